@@ -289,7 +289,9 @@ function greet(s: Sage, node: NodeId, { message }: Admitted): void {
     peers: some.map(([peer, addresses]) => ({ peer, addresses })),
     registered: presentOf(s),
   });
-  if (s.certificate !== null) answerContest(s, node, { manifest: false, authorities: false, memberList: true });
+  // A guest has no use for the member list, which grows with the contest.
+  if (s.certificate !== null && !s.guests.has(node))
+    answerContest(s, node, { manifest: false, authorities: false, memberList: true });
 }
 
 /** Sends the contest's state so far to a node that missed it. */

@@ -64,7 +64,10 @@ export {
   setRules,
   signedBoardOf,
   type Standings,
+  setTeam,
   setTeams,
+  shareTeams,
+  teamChangesIn,
 } from "./standings.ts";
 export { competesForRank, rankText, type TeamDetails, teamDetailsOf, unhidden } from "./team-details.ts";
 export { elapsedMs, endOf, instantOf, isOver, isPaused, type Pause, type Timeline } from "./timeline.ts";

@@ -9,6 +9,7 @@ import type { JudgedSubmission, ScoringRules, Team } from "./rules.ts";
 
 export interface Standings {
   rules: ScoringRules;
+  /** It can change in place, so a cache of it must also watch {@link teamChangesIn}. */
   teams: ReadonlyMap<NodeId, Team>;
   /** Each team's submissions in log order. The lists are short, and take a third of the memory of maps. */
   readonly submissions: Map<NodeId, readonly JudgedSubmission[]>;
@@ -35,6 +36,34 @@ export function setTeams(standings: Standings, teams: readonly Team[]): void {
   if (standings.shown === undefined) return;
   for (const id of before.keys()) if (!standings.teams.has(id)) touchTeam(standings, id);
   for (const team of teams) if (!isSame(before.get(team.id), team)) touchTeam(standings, team.id);
+}
+
+/** The tables that are changed in place, with the team of each change. All others may be shared, and never change. */
+const teamChanges = new WeakMap<Standings["teams"], NodeId[]>();
+
+/** The teams that {@link setTeam} has put into this table, in order. The list only grows. */
+export function teamChangesIn(teams: Standings["teams"]): readonly NodeId[] {
+  return teamChanges.get(teams) ?? [];
+}
+
+/** Replaces one team, or adds it after the others. */
+export function setTeam(standings: Standings, team: Team): void {
+  const changes = teamChanges.get(standings.teams) ?? [];
+  if (changes.length === 0) {
+    standings.teams = new Map(standings.teams);
+    teamChanges.set(standings.teams, changes);
+  }
+  (standings.teams as Map<NodeId, Team>).set(team.id, team);
+  changes.push(team.id);
+  touchTeam(standings, team.id);
+}
+
+/** Makes a copy of some standings use their table of teams. `seen` is what the previous call has returned. */
+export function shareTeams(copy: Standings, teams: Standings["teams"], seen: number): number {
+  for (const id of teamChangesIn(copy.teams).slice(seen)) touchTeam(copy, id);
+  if (copy.teams !== teams) setTeams(copy, [...teams.values()]);
+  copy.teams = teams;
+  return teamChangesIn(teams).length;
 }
 
 /** Called when the end moves, when a pause begins or ends, or when a team starts its window. */

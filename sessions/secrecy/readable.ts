@@ -2,7 +2,7 @@
  * The ledger is the same on every node, so frozen verdicts stay encrypted in it. A submitter decrypts its own for its
  * user here, and a sage decrypts all of them. Nothing in this file may feed back into the fold.
  */
-import { newStandings, recordTeam, setRules, setTeams, type Standings } from "../../protocol/contest/index.ts";
+import { newStandings, recordTeam, setRules, shareTeams, type Standings } from "../../protocol/contest/index.ts";
 import { isConcealed, resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
 import { readsAsOrganizer } from "../administration/reading.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
@@ -61,7 +61,7 @@ export function readableLedger(m: Machine, { ledger, chain }: Live): Ledger {
     const read = isSage ? readableSubmission(m, logged) : logged;
     return isSealed(read) && read.verdict !== null ? { ...read, verdict: null, phase: "assigned" } : read;
   });
-  const copy = known?.copy ?? { standings: newStandings(ledger.standings.rules, []), lists: new Map() };
+  const copy = known?.copy ?? { standings: newStandings(ledger.standings.rules, []), lists: new Map(), teamChanges: 0 };
   const standings = isSage ? decryptedStandings(copy, ledger.standings, submissions) : ledger.standings;
   m.secrets.readable = { head, source: ledger, access, copy, ledger: { ...ledger, submissions, standings } };
   return m.secrets.readable.ledger;
@@ -69,13 +69,13 @@ export function readableLedger(m: Machine, { ledger, chain }: Live): Ledger {
 
 /** The fold replaces a team's list whenever it changes, so only those teams are read again. */
 function decryptedStandings(
-  { standings, lists }: StandingsCopy,
+  copy: StandingsCopy,
   { rules, teams, submissions }: Standings,
   readable: Ledger["submissions"],
 ): Standings {
+  const { standings, lists } = copy;
   if (standings.rules !== rules) setRules(standings, rules);
-  if (standings.teams !== teams) setTeams(standings, [...teams.values()]);
-  standings.teams = teams;
+  copy.teamChanges = shareTeams(standings, teams, copy.teamChanges);
   for (const [team, list] of submissions) {
     if (lists.get(team) === list) continue;
     lists.set(team, list);

@@ -49,6 +49,8 @@ export interface Secrets {
 export interface StandingsCopy {
   readonly standings: Standings;
   readonly lists: Standings["submissions"];
+  /** How many changes of the table of teams it has followed. */
+  teamChanges: number;
 }
 
 export interface JudgeReport extends BodyOf<"judge-status"> {

@@ -45,7 +45,11 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
   const copy: Ledger = {
     ...ledger,
     leaders: new Map(ledger.leaders),
-    maps: { ...maps, anchors: maps.anchors.map((anchor) => ({ ...anchor, reached: { ...anchor.reached } })) },
+    maps: {
+      ...maps,
+      guests: new Map(maps.guests),
+      anchors: maps.anchors.map((anchor) => ({ ...anchor, reached: { ...anchor.reached } })),
+    },
     excluded: new Set(ledger.excluded),
     attendance: {
       ...attendance,
@@ -77,7 +81,12 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
       // Rebuilt when a task needs it.
       byLanguage: new Map(),
     },
-    standings: { ...standings, submissions: new Map(standings.submissions), shown: undefined },
+    standings: {
+      ...standings,
+      teams: new Map(standings.teams),
+      submissions: new Map(standings.submissions),
+      shown: undefined,
+    },
     verdicts: [...ledger.verdicts],
     lastReceipts: new Map(ledger.lastReceipts),
     limits: { ...limits, counts: new Map(limits.counts), lastAt: new Map(limits.lastAt) },

@@ -9,10 +9,8 @@ import {
   ADMISSION_KIND,
   type Block,
   codec,
-  distinctName,
   type EntryOf,
   MEMBERS_MAX,
-  nameKey,
   type NodeId,
   REGISTER_BYTES_MAX,
   rule,
@@ -21,7 +19,9 @@ import {
   verifyMessage,
 } from "../../model/index.ts";
 import { admitGuest, admitMember, takesPart } from "../clusters/history.ts";
+import { freeNameIn } from "../clusters/names.ts";
 import { teamsOf } from "./orders.ts";
+import { showTeam } from "./teams.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 
 export type AdmissionError = "closed" | "known" | "not-a-sage" | "over" | "full" | "malformed" | "forged";
@@ -63,12 +63,17 @@ export function applyAdmission(
 
 export function admit(ledger: Ledger, found: Admission): LedgerChange {
   const { node: id, role, capabilities, region } = found;
-  const { members, guests } = ledger.maps;
-  const taken = new Set([...members.values(), ...guests.values()].map((each) => nameKey(each.displayName)));
-  const displayName = distinctName(taken, found.displayName);
+  const displayName = freeNameIn(ledger.maps, found.displayName);
   if (role === "guest") admitGuest(ledger.maps, { id, displayName });
   else admitMember(ledger.maps, { id, displayName, role, capabilities, region }, found.at);
+
   // A node can be admitted after the finalization, so that its submissions are kept.
-  if (ledger.administration.finalized === null) setTeams(ledger.standings, teamsOf(ledger));
+  if (ledger.administration.finalized === null) addRow(ledger, found);
   return { type: "admitted", member: { id, displayName } };
+}
+
+function addRow(ledger: Ledger, { node, role }: Admission): void {
+  if (role === "guest") showTeam(ledger, node);
+  // Members are listed before all guests, and a finalization signs that order.
+  else if (role === "participant") setTeams(ledger.standings, teamsOf(ledger));
 }

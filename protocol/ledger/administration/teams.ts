@@ -4,24 +4,24 @@
  * Invariant: once a login is reset, nothing that only the old login signed takes effect, and the team keeps its id and
  * everything that it did before.
  */
-import { type Team, type TeamDetails, teamDetailsOf } from "../../contest/index.ts";
+import { setTeam, type Team, type TeamDetails, teamDetailsOf } from "../../contest/index.ts";
 import {
   type codec,
   countersignatureHolds,
   decodeBody,
-  distinctName,
   isMessageKind,
+  type ListedGuest,
   MEMBERS_MAX,
   MESSAGES,
-  nameKey,
   type NodeId,
   rule,
   type SignedMessage,
   type TeamEntry,
   type Verifier,
 } from "../../model/index.ts";
-import { rankedOf, takesPart } from "../clusters/history.ts";
+import { competes, rankedOf, setNames, takesPart } from "../clusters/history.ts";
 import { endMandate } from "../clusters/mandates.ts";
+import { distinctNamesFor } from "../clusters/names.ts";
 import type { Ledger } from "../state.ts";
 
 export type TeamsError = "no-rosters" | "unknown-node" | "too-many";
@@ -40,22 +40,11 @@ export function fitsParticipant({ maps, administration }: Ledger, { id, enrolled
 
 export function setTeamEntries(ledger: Ledger, newer: ReadonlyMap<NodeId, TeamEntry>): void {
   const { maps, administration } = ledger;
-  // Several ledgers of one process may share these maps.
-  const members = new Map(maps.members);
-  const guests = new Map(maps.guests);
-  const named = [...[...members.values()].filter(({ team }) => team === undefined), ...guests.values()];
-  const others = named.filter(({ id }) => !newer.has(id));
-  const taken = new Set(others.map(({ displayName }) => nameKey(displayName)));
+  setNames(maps, distinctNamesFor(maps, newer));
   for (const [id, team] of newer) {
-    const displayName = distinctName(taken, team.displayName);
-    const member = members.get(id);
-    if (member === undefined) guests.set(id, { id, displayName });
-    else members.set(id, { ...member, displayName });
     if (team.login !== administration.teams.get(id)?.login) endMandate(ledger, id);
     administration.teams.set(id, team);
   }
-  maps.members = members;
-  maps.guests = guests;
 }
 
 export function isNewLogin({ administration }: Ledger, { id, login }: TeamEntry): boolean {
@@ -73,10 +62,24 @@ export function describedTeamsOf(
   { maps, administration }: Ledger,
   entries: ReadonlyMap<NodeId, TeamEntry> = administration.teams,
 ): readonly Team[] {
-  return rankedOf(maps).map((team) => {
-    const entry = entries.get(team.id);
-    return entry === undefined ? team : { id: team.id, displayName: team.displayName, ...teamDetailsOf(entry) };
-  });
+  return rankedOf(maps).map((team) => described(team, entries.get(team.id)));
+}
+
+/** Undefined unless the team competes. It may be disqualified. */
+export function describedTeamOf({ maps, administration }: Ledger, id: NodeId): Team | undefined {
+  const member = maps.members.get(id);
+  const team = maps.guests.get(id) ?? (competes(member) ? member : undefined);
+  return team && described(team, administration.teams.get(id));
+}
+
+function described(team: ListedGuest, entry: TeamEntry | undefined): Team {
+  return entry === undefined ? team : { id: team.id, displayName: team.displayName, ...teamDetailsOf(entry) };
+}
+
+/** Brings one team's row up to date. A new row comes last, which is right only for a guest. */
+export function showTeam(ledger: Ledger, id: NodeId): void {
+  const team = describedTeamOf(ledger, id);
+  if (team !== undefined && !ledger.administration.disqualified.has(id)) setTeam(ledger.standings, team);
 }
 
 /**

@@ -13,6 +13,7 @@ import {
 import { majorityOf } from "../certificates/quorum.ts";
 import { beaconBefore, nextBeacon, revealFits } from "./beacon.ts";
 import { bySortition, type ClusterMap, drawClusters } from "./cluster-map.ts";
+import { noteName } from "./names.ts";
 
 /** The logged inputs of a session. Later sessions reuse them until new ones are logged. */
 interface Anchor {
@@ -41,11 +42,13 @@ export interface MapHistory {
   readonly manifest: Manifest;
   readonly roster: MemberList;
   readonly rosterHash: Hash;
+  /** Several ledgers of one process may share this map, so a change replaces it. */
   members: ReadonlyMap<NodeId, ListedMember>;
   /**
    * Guests submit, ask and dispute from browsers. They are not members, so they are never drawn, elected or counted.
+   * Only {@link admitGuest} changes this map.
    */
-  guests: ReadonlyMap<NodeId, ListedGuest>;
+  readonly guests: Map<NodeId, ListedGuest>;
   /** Admitted after the member list was signed, in the order of the log. */
   latecomers: readonly ListedMember[];
   /** When each of those joined. */
@@ -127,12 +130,27 @@ export function displayNameOf({ members, guests }: MapHistory, node: NodeId): st
   return (guests.get(member?.team ?? node) ?? member)?.displayName;
 }
 
+/** Adds a guest, or renames one. */
 export function admitGuest(history: MapHistory, guest: ListedGuest): void {
-  history.guests = new Map([...history.guests, [guest.id, guest]]);
+  noteName(history, history.guests.get(guest.id), guest);
+  history.guests.set(guest.id, guest);
+}
+
+/** Gives members and guests new names, and admits the others as guests. */
+export function setNames(history: MapHistory, names: ReadonlyMap<NodeId, string>): void {
+  const renamed: [NodeId, ListedMember][] = [];
+  for (const [id, displayName] of names) {
+    const member = history.members.get(id);
+    if (member === undefined) admitGuest(history, { id, displayName });
+    else if (member.displayName !== displayName) renamed.push([id, { ...member, displayName }]);
+  }
+  for (const [id, member] of renamed) noteName(history, history.members.get(id), member);
+  if (renamed.length > 0) history.members = new Map([...history.members, ...renamed]);
 }
 
 /** Adds a member, who joins a cluster with the next logged inputs. */
 export function admitMember(history: MapHistory, member: ListedMember, at: number): void {
+  noteName(history, history.members.get(member.id), member);
   history.joinedAt = new Map([...history.joinedAt, [member.id, at]]);
   history.members = new Map([...history.members, [member.id, member]]);
   history.latecomers = [...history.latecomers, member];

@@ -27,7 +27,7 @@ import { validateAgainstSecrecy } from "../secrecy/orders.ts";
 import { rotateSourceKey } from "../secrecy/source-keys.ts";
 import { problemOf } from "../secrecy/tests.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
-import { showEverything, showFreeze, showOutcomes, showRules, showTeams } from "./showing.ts";
+import { showEverything, showFreeze, showOutcomes, showRules, showSomeTeams, showTeams } from "./showing.ts";
 import { type FactBook, hasFact } from "./state.ts";
 
 /** A machine that has lost its authority can still sign, and a dishonest leader could log all of that. */
@@ -72,7 +72,13 @@ function showDecision(
   block: Block,
 ): LedgerChange[] {
   const { timeline } = ledger.administration;
-  if (action.type === "teams" || action.type === "disqualify") showTeams(ledger, book);
+  if (action.type === "teams")
+    showSomeTeams(
+      ledger,
+      book,
+      action.teams.map(({ id }) => id),
+    );
+  if (action.type === "disqualify") showTeams(ledger, book);
   const movesClock = (book.final ?? book.result).timeline !== timeline;
   if (movesClock || action.type === "withdraw" || action.type === "adjust") showRules(ledger, book);
   showFreeze(ledger, book, block.at);

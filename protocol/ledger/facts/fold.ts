@@ -7,7 +7,7 @@ import { applyQuestion } from "../administration/questions.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { addDecision, addEarlyAnswers, followSeats } from "./decisions.ts";
 import { addAttested, addOrganizerFact, addReceipt, addStart } from "./entries.ts";
-import { showTeams } from "./showing.ts";
+import { showSomeTeams } from "./showing.ts";
 import type { FactBook } from "./state.ts";
 
 /** Returns undefined if the entry carries no fact. */
@@ -40,6 +40,6 @@ export function applyFact(
   if (entry.type !== "admission") return undefined;
   const change = applyAdmission(ledger, entry, block, verifier);
   // A decision about the team, or a finalization with it, may have been logged first.
-  if (change.type === "admitted" && book.result.decisions.size > 0) showTeams(ledger, book);
+  if (change.type === "admitted" && book.result.decisions.size > 0) showSomeTeams(ledger, book, [change.member.id]);
   return [change];
 }

@@ -19,7 +19,7 @@ import { hiddenFrom } from "../administration/hidden-from.ts";
 import { setDisqualified } from "../administration/disqualification.ts";
 import { applyOverride } from "../administration/overrides.ts";
 import { revive, stopJudging } from "../administration/rejudging.ts";
-import { describedTeamsOf, fitsParticipant, setTeamEntries } from "../administration/teams.ts";
+import { describedTeamsOf, fitsParticipant, setTeamEntries, showTeam } from "../administration/teams.ts";
 import { CLAIM_MIN_MS } from "../attestation.ts";
 import { countReceipt, giveBack } from "../scheduling/limits.ts";
 import { sealLater } from "../secrecy/freeze.ts";
@@ -65,18 +65,70 @@ export function rankedUnder(decided: Decided, teams: readonly Team[]): readonly 
   return teams.filter(({ id }) => actionInForce(decided, "disqualify", id)?.out !== true);
 }
 
-/** Logins and names follow the latest decisions even after a finalization, but the scoreboard does not. */
-export function showTeams(ledger: Ledger, { result, final, shownEntries }: FactBook): void {
-  const { administration } = ledger;
+/**
+ * The teams whose entries do not fit yet, because they were logged before the admission. Decisions that have been
+ * replayed since {@link showTeams} last ran have no such set.
+ */
+const waitingTeams = new WeakMap<Decided, Set<NodeId>>();
+
+/** Has the effect of {@link showTeams} after an admission or a `teams` command, and reads only the teams concerned. */
+export function showSomeTeams(ledger: Ledger, book: FactBook, changed: readonly NodeId[]): void {
+  const { decided } = book.result;
+  const waiting = waitingTeams.get(decided);
+  if (waiting === undefined) return showTeams(ledger, book);
+  const candidates = new Set([...waiting, ...changed]);
+  const ids = new Set([...candidates].filter((id) => decided.teams.has(id)));
+  const mayChangeFinalRow = book.final !== null && [...candidates].some((id) => ledger.standings.teams.has(id));
+  if (mayChangeFinalRow) return showTeams(ledger, book);
+
+  // If two teams want the same name, the one that was decided first gets it.
+  const entries = dueEntries(ledger, decided, ids, waiting);
+  const ordered = entries.size < 2 ? entries : new Map([...decided.teams].filter(([id]) => entries.has(id)));
+  showEntries(ledger, book, ordered, []);
+  // A disqualified team may have got a node since.
+  for (const [team, reason] of ledger.administration.disqualified) setDisqualified(ledger, team, reason);
+  if (book.final === null) for (const id of ordered.keys()) showTeam(ledger, id);
+}
+
+/** The entries of these teams that the ledger lacks and can take. It brings `waiting` up to date. */
+function dueEntries(
+  ledger: Ledger,
+  decided: Decided,
+  ids: Iterable<NodeId>,
+  waiting: Set<NodeId>,
+): ReadonlyMap<NodeId, TeamEntry> {
   const entries = new Map<NodeId, TeamEntry>();
-  for (const [id, entry] of result.decided.teams)
-    if (administration.teams.get(id) !== entry && fitsParticipant(ledger, entry)) entries.set(id, entry);
+  for (const id of ids) {
+    const entry = decided.teams.get(id) as TeamEntry;
+    waiting.delete(id);
+    if (ledger.administration.teams.get(id) === entry) continue;
+    if (fitsParticipant(ledger, entry)) entries.set(id, entry);
+    else waiting.add(id);
+  }
+  return entries;
+}
+
+function showEntries(
+  ledger: Ledger,
+  { shownEntries }: FactBook,
+  entries: ReadonlyMap<NodeId, TeamEntry>,
+  withdrawn: readonly NodeId[],
+): void {
   if (entries.size > 0) setTeamEntries(ledger, entries);
-  const withdrawn = [...administration.teams.keys()].filter((id) => !result.decided.teams.has(id));
-  for (const id of withdrawn) administration.teams.delete(id);
+  for (const id of withdrawn) ledger.administration.teams.delete(id);
   const block = ledger.history.times.length - 1;
   for (const id of [...entries.keys(), ...withdrawn])
     shownEntries.set(id, [...(shownEntries.get(id) ?? []), { block, entry: entries.get(id) }]);
+}
+
+/** Logins and names follow the latest decisions even after a finalization, but the scoreboard does not. */
+export function showTeams(ledger: Ledger, book: FactBook): void {
+  const { administration } = ledger;
+  const { result, final } = book;
+  const waiting = new Set<NodeId>();
+  const withdrawn = [...administration.teams.keys()].filter((id) => !result.decided.teams.has(id));
+  showEntries(ledger, book, dueEntries(ledger, result.decided, result.decided.teams.keys(), waiting), withdrawn);
+  waitingTeams.set(result.decided, waiting);
 
   const { decided } = final ?? result;
   for (const node of administration.disqualified.keys())

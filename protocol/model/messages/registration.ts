@@ -38,7 +38,7 @@ export function nameKey(name: string): string {
 }
 
 /** Returns the name, with a number appended if it is taken, and marks it as taken. */
-export function distinctName(taken: Set<string>, name: string): string {
+export function distinctName(taken: { has(key: string): boolean; add(key: string): unknown }, name: string): string {
   let distinct = name;
   for (let count = 2; taken.has(nameKey(distinct)); count += 1) {
     const suffix = ` (${count})`;
