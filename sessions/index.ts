@@ -109,6 +109,7 @@ export { standingsChange, standingsView, type StandingsView } from "./standings-
 export { DEFAULT_TIMING, type Timing } from "./timing.ts";
 export {
   boardOf,
+  rankingOf,
   isCollected,
   isElecting,
   logOf,

@@ -1,7 +1,9 @@
 /** Builds the read-only views that `views.ts` declares. */
 import {
   type Board,
-  boardOf as boardOfStandings,
+  type Ranking,
+  rankingOf as rankingOfStandings,
+  wholeBoardOf,
   endOf,
   isOver,
   isPaused,
@@ -136,11 +138,17 @@ function phaseOf(m: Machine): Phase {
  * With `full`, organizers look behind the freeze.
  */
 export function boardOf(m: Machine, full = false): Board | null {
+  const ranking = rankingOf(m, full);
+  return ranking && wholeBoardOf(ranking);
+}
+
+/** The same scoreboard, for a reader of some rows or of the totals. */
+export function rankingOf(m: Machine, full = false): Ranking | null {
   const { live } = m;
   if (live === null || isClosed(m)) return null;
   const isHidden = !full || !readsAsOrganizer(m, live.ledger);
   const { standings } = isHidden ? live.ledger : readableLedger(m, live);
-  return boardOfStandings(standings, isHidden ? hiddenFrom(live.ledger, m.now) : null);
+  return rankingOfStandings(standings, isHidden ? hiddenFrom(live.ledger, m.now) : null);
 }
 
 export function peersOf(m: Machine): readonly PeerView[] {

@@ -1,21 +1,14 @@
 /** The rows of a scoreboard that one viewer has on the screen, with the totals that only the whole can give. */
 import type { Board, BoardRow } from "./board.ts";
 import { type DivisionStart, divisionStarts } from "./divisions.ts";
+import { placeOfTeam, rankedRow, type Ranking, selectedRows } from "./ranking.ts";
+import { matches, type RowFilter, rowTestOf } from "./row-filter.ts";
+
+export { FAVOURITE_CHARACTERS, type RowFilter } from "./row-filter.ts";
 
 export const PART_ROWS_MAX = 400;
 export const FAVOURITES_MAX = 1_000;
-/** A favourite is sent as the end of its id, so that all of them fit in a small request. */
-export const FAVOURITE_CHARACTERS = 16;
 export const FILTER_CHARACTERS_MAX = 200;
-
-/** An empty text matches every row. */
-export interface RowFilter {
-  readonly search: string;
-  readonly category: string;
-  readonly organization: string;
-  /** Unless null, only these teams and the viewer's match. */
-  readonly favourites: readonly string[] | null;
-}
 
 export interface BoardPart {
   /** Has only the requested rows. */
@@ -31,8 +24,32 @@ export interface BoardPart {
   readonly solvedBy: readonly number[];
 }
 
+/** Reads only the rows that it returns. */
+export function partOfRanking(
+  ranking: Ranking,
+  viewer: string | null,
+  filter: RowFilter | undefined,
+  from: number,
+  count: number,
+): BoardPart {
+  const rows = selectedRows(ranking, rowTestOf(filter, viewer));
+  const place = placeOfTeam(ranking, viewer, rows);
+  const own = rows[place];
+  const divisions = divisionStarts(rows);
+  return {
+    ...(divisions.length > 0 && { divisions }),
+    board: { ...ranking.head, rows: rows.slice(from, from + count).map((row) => rankedRow(ranking, row)) },
+    from,
+    total: rows.length,
+    own: own === undefined ? null : { place, row: rankedRow(ranking, own) },
+    solvedBy: [...ranking.solvedBy],
+  };
+}
+
+/** The same for a page that has the whole scoreboard. */
 export function partOf(board: Board, viewer: string | null, filter?: RowFilter, from = 0, count = Infinity): BoardPart {
-  const rows = filter === undefined ? board.rows : matching(board.rows, viewer, filter);
+  const test = rowTestOf(filter, viewer);
+  const rows = test === undefined ? board.rows : board.rows.filter((row) => matches(test, row));
   const place = rows.findIndex(({ team }) => team === viewer);
   const row = rows[place];
   const divisions = divisionStarts(rows);
@@ -46,21 +63,7 @@ export function partOf(board: Board, viewer: string | null, filter?: RowFilter, 
   };
 }
 
-function matching(rows: readonly BoardRow[], viewer: string | null, filter: RowFilter): readonly BoardRow[] {
-  const { category, organization, favourites } = filter;
-  const wanted = filter.search.trim().toLowerCase();
-  if (wanted + category + organization === "" && favourites === null) return rows;
-  const marked = new Set(favourites);
-  return rows.filter(
-    (row) =>
-      (favourites === null || row.team === viewer || marked.has(row.team.slice(-FAVOURITE_CHARACTERS))) &&
-      [row.category, ""].includes(category) &&
-      [row.organization, ""].includes(organization) &&
-      (wanted === "" || [row.displayName, row.organization, row.members].join("\n").toLowerCase().includes(wanted)),
-  );
-}
-
-/** Many viewers read the same scoreboard. */
+/** Each letter of a search reads the same scoreboard. */
 const solves = new WeakMap<Board, readonly number[]>();
 
 function solvedBy(board: Board): readonly number[] {
@@ -76,4 +79,8 @@ export type FilterChoices = Readonly<Record<"category" | "organization", readonl
 export function filterChoicesOf(rows: readonly BoardRow[]): FilterChoices {
   const valuesOf = (field: keyof FilterChoices): string[] => [...new Set(rows.flatMap((row) => row[field] ?? []))];
   return { category: valuesOf("category"), organization: valuesOf("organization") };
+}
+
+export function filterChoicesIn({ labels }: Ranking): FilterChoices {
+  return { category: [...labels.category.keys()], organization: [...labels.organization.keys()] };
 }

@@ -13,7 +13,7 @@
 import type { NodeId } from "../model/index.ts";
 import type { Award } from "./awards.ts";
 import type { Board, BoardCell, BoardRow } from "./board.ts";
-import { type Places, placesOf, summed } from "./ranking.ts";
+import { type Places, placesOf, summed } from "./rows.ts";
 
 export interface Ceremony {
   readonly type: Board["rules"];
@@ -122,7 +122,6 @@ function revealed(ceremony: Ceremony, stage: Stage, row: BoardRow, problem: numb
   const places = placesOf(
     ceremony.frozen,
     before.rows.map((each) => (each.team === team ? changed : each)),
-    before,
   );
   const { rows } = places.board;
   const to = rows.findIndex((each) => each.team === team);

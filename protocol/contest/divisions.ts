@@ -1,6 +1,7 @@
 /** Parts of a scoreboard: one division, or any teams ranked among themselves. */
 import type { Board, BoardRow } from "./board.ts";
-import { placesOf, summed } from "./ranking.ts";
+import { compareDivisions, placesOf, summed } from "./rows.ts";
+import { countBefore } from "./sorted.ts";
 
 /** The divisions that have a ranked team, in the scoreboard's order. The teams without one are `undefined`. */
 export function divisionsOf({ rows }: Pick<Board, "rows">): readonly (string | undefined)[] {
@@ -24,12 +25,19 @@ export interface DivisionStart {
   readonly division: string | null;
 }
 
-/** Empty if no team has a division. */
+/** Empty if no team has a division. The rows are in the scoreboard's order. */
 export function divisionStarts(rows: readonly Pick<BoardRow, "division">[]): readonly DivisionStart[] {
-  if (rows.every(({ division }) => division === undefined)) return [];
-  return rows.flatMap(({ division }, place) =>
-    place > 0 && rows[place - 1]?.division === division ? [] : { place, division: division ?? null },
-  );
+  if (rows.at(-1)?.division === undefined) return [];
+  const starts: DivisionStart[] = [];
+  for (let place = 0; place < rows.length; ) {
+    const first = rows[place] ?? {};
+    starts.push({ place, division: first.division ?? null });
+    place = Math.max(
+      place + 1,
+      countBefore(rows, (row) => compareDivisions(row, first) <= 0),
+    );
+  }
+  return starts;
 }
 
 /** The line of a row, if each division's heading takes one too. */

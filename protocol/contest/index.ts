@@ -59,6 +59,7 @@ export {
   boardOf,
   forget,
   newStandings,
+  rankingOf,
   record,
   recordTeam,
   setRules,
@@ -100,11 +101,14 @@ export {
   FAVOURITES_MAX,
   FILTER_CHARACTERS_MAX,
   type FilterChoices,
+  filterChoicesIn,
   filterChoicesOf,
   PART_ROWS_MAX,
   partOf,
+  partOfRanking,
   type RowFilter,
 } from "./board-part.ts";
+export { placeOfTeam, rankedRow, type Ranking, wholeBoardOf } from "./ranking.ts";
 export { countsLast } from "./cell.ts";
 export {
   changesText,

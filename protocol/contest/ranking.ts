@@ -1,173 +1,205 @@
 /**
- * Builds the scoreboard from all teams' cells. A verdict changes only one row and perhaps the first solver, so the rest
- * is reused from the previous ranking. An update for two thousand teams then costs only a sort.
+ * All teams' rows in the scoreboard's order, with their totals. A verdict moves one row, and perhaps changes the first
+ * solver. It can change the ranks of thousands, so ranks are not stored: a binary search finds that of a shown row.
  */
 import type { NodeId } from "../model/index.ts";
 import type { Board, BoardCell, BoardRow } from "./board.ts";
-import { cellOf, isFull, isPending, countsLast } from "./cell.ts";
-import { roundedPoints } from "./precision.ts";
-import type { Ranked, ScoredProblem, ScoringRules, Team } from "./rules.ts";
-import { competesForRank, teamDetailsOf } from "./team-details.ts";
-import { isScored, ownElapsedMs } from "./windows.ts";
+import { cellOf, countsLast } from "./cell.ts";
+import { newRace, type Race, updateRace } from "./first-solvers.ts";
 import { compare, type Comparison, newComparison } from "./relative.ts";
+import { matches, type RowTest } from "./row-filter.ts";
+import {
+  compareDivisions,
+  compareRows,
+  orderOf,
+  rowOrderOf,
+  summed,
+  type UnrankedRow,
+  withRank,
+  withRanks,
+} from "./rows.ts";
+import type { Ranked, ScoredProblem, ScoringRules, Team } from "./rules.ts";
+import { countBefore, placeIn, replaceIn } from "./sorted.ts";
 
 export type { Ranked };
 export type Submissions = Ranked["submissions"];
 
-/** A team's earliest submission to a problem that is a full solution, or may turn out to be one. */
-interface Contender {
-  readonly team: NodeId;
-  readonly division: string | undefined;
-  readonly at: number;
-  readonly index: number;
-  readonly isJudged: boolean;
+/** Each selection costs every verdict a binary search. One that was dropped costs its next reader a scan. */
+const SELECTIONS_MAX = 64;
+
+/** The rows that match a filter, in the scoreboard's order. */
+interface Selection {
+  readonly test: RowTest;
+  readonly rows: UnrankedRow[];
 }
-
-/** The cells of optimization problems, by problem and team. One team's verdict can change all of them. */
-type RelativeCells = ReadonlyMap<string, Comparison>;
-
-/** What decides the totals and the order of the rows. */
-export type Order = Pick<Board, "rules" | "measure" | "scorePrecision" | "penaltyRounding" | "sharedRanks">;
-
-/** By problem. Each division has at most one. */
-type FirstSolvers = ReadonlyMap<string, ReadonlySet<NodeId>>;
 
 export interface Ranking {
   readonly hiddenFrom: number | null;
-  readonly board: Board;
-  /** In the board's order. */
-  readonly rows: readonly UnrankedRow[];
-  readonly first: FirstSolvers;
-  readonly relative: RelativeCells;
-  /** By problem and team. */
-  readonly contenders: ReadonlyMap<string, Map<NodeId, Contender>>;
-  /** The teams that changed since then. */
+  /** The scoreboard without its rows. */
+  readonly head: Omit<Board, "rows">;
+  /** In the scoreboard's order. */
+  readonly rows: UnrankedRow[];
+  /** Those that take no rank, in the same order. */
+  readonly unofficialRows: UnrankedRow[];
+  readonly rowOfTeam: Map<NodeId, UnrankedRow>;
+  /** The number of rows that have solved each problem. */
+  readonly solvedBy: number[];
+  /** The number of rows with each category and each organization. */
+  readonly labels: Readonly<Record<"category" | "organization", Map<string, number>>>;
+  /** By filter. The one that was used longest ago is first. */
+  readonly selections: Map<string, Selection>;
+  /** By problem. */
+  readonly races: Map<string, Race>;
+  /** The cells of optimization problems, by problem. One team's verdict can change all of them. */
+  readonly relative: Map<string, Comparison>;
+  /** What has changed since the last update. */
   readonly changedTeams: Set<NodeId>;
   readonly changedProblems: Set<string>;
+  /** Each update adds the teams whose rows it replaces. An index that follows the rows empties its own set. */
+  readonly followers: Set<NodeId>[];
+  /** The whole scoreboard, if someone has asked for it since the last update. */
+  board: Board | undefined;
 }
 
-export interface UnrankedRow extends Omit<BoardRow, "rank"> {
-  /** When the last problem was solved: the ICPC tie-break. It has a fraction if the penalty is not rounded. */
-  readonly lastMinutes: number;
-}
-
-/** The sorted rows, without and with their ranks. */
-export interface Places {
-  readonly rows: readonly UnrankedRow[];
-  readonly board: Pick<Board, "rows">;
-}
-
-/** Reads only the submissions of the teams that changed since `before`, which has the same freeze and is used up. */
-export function rank(ranked: Ranked, hiddenFrom: number | null, before?: Ranking): Ranking {
+export function rank(ranked: Ranked, hiddenFrom: number | null): Ranking {
   const { rules, teams } = ranked;
-  const first = new Map(before?.first);
-  const relative = new Map(before?.relative);
-  const contenders = new Map(before?.contenders);
-  const changed = before?.changedTeams ?? new Set(teams.keys());
-  const stale = new Set(changed);
-  for (const problem of rules.problems) {
-    const { id } = problem;
-    if (before?.changedProblems.has(id) === false) continue;
-    // Any valid answer is accepted in an optimization problem, so being first there means nothing.
-    if (problem.optimization !== undefined) {
-      const comparison = relative.get(id) ?? newComparison();
-      relative.set(id, comparison);
-      for (const team of compare(comparison, ranked, problem, changed, hiddenFrom)) stale.add(team);
-      continue;
-    }
-    const known = contenders.get(id) ?? new Map<NodeId, Contender>();
-    contenders.set(id, known);
-    const was = first.get(id) ?? new Set();
-    const is = firstSolvers(known, ranked, problem, changed, hiddenFrom);
-    for (const team of [...was, ...is]) if (was.has(team) !== is.has(team)) stale.add(team);
-    first.set(id, is);
-  }
-  const order = orderOf(rules);
-  const rows = before?.rows.filter(({ team }) => !stale.has(team)) ?? [];
-  for (const id of stale) {
-    const team = teams.get(id);
-    if (team !== undefined && team.hidden !== true) rows.push(rowOf(ranked, order, team, first, relative, hiddenFrom));
-  }
-  const places = placesOf(order, rows, before);
-  const board: Board = {
-    ...order,
-    problems: rules.problems.map(({ id, label, name, optimization, outputOnly }) => ({
-      id,
-      label,
-      name,
-      ...(optimization && { isRelative: true as const }),
-      ...(countsLast(rules, { outputOnly }) && { countsLast: true as const }),
-    })),
-    frozen: hiddenFrom !== null,
-    rows: places.board.rows,
-  };
-  return {
+  const ranking: Ranking = {
     hiddenFrom,
-    board,
-    rows: places.rows,
-    first,
-    relative,
-    contenders,
-    changedTeams: new Set(),
-    changedProblems: new Set(),
+    head: { ...orderOf(rules), problems: problemsOf(rules), frozen: hiddenFrom !== null },
+    rows: [],
+    unofficialRows: [],
+    rowOfTeam: new Map(),
+    solvedBy: rules.problems.map(() => 0),
+    labels: { category: new Map(), organization: new Map() },
+    selections: new Map(),
+    races: new Map(),
+    relative: new Map(),
+    changedTeams: new Set(teams.keys()),
+    changedProblems: new Set(rules.problems.map(({ id }) => id)),
+    followers: [],
+    board: undefined,
   };
+  update(ranking, ranked);
+  return ranking;
 }
 
-function orderOf({ type, rankBy, tieBreak, scorePrecision, penaltyRounding, sharedRanks }: ScoringRules): Order {
-  const of = rankBy ?? tieBreak;
-  return {
-    rules: type,
-    ...(of && { measure: { of, ranks: rankBy !== undefined } }),
-    ...(type === "ioi" && scorePrecision !== undefined && { scorePrecision }),
-    ...(type === "icpc" && penaltyRounding !== undefined && { penaltyRounding }),
-    ...(type === "icpc" && sharedRanks === true && { sharedRanks }),
-  };
+function problemsOf(rules: ScoringRules): Board["problems"] {
+  return rules.problems.map(({ id, label, name, optimization, outputOnly }) => ({
+    id,
+    label,
+    name,
+    ...(optimization && { isRelative: true as const }),
+    ...(countsLast(rules, { outputOnly }) && { countsLast: true as const }),
+  }));
 }
 
-/** Sorts the rows as the rules require. */
-export function placesOf(order: Order, rows: readonly UnrankedRow[], before?: Places): Places {
-  const sorted = rows.toSorted(
-    (a, b) =>
-      compareText(a.division ?? "", b.division ?? "") ||
-      compareRows(order, a, b) ||
-      compareText(a.displayName, b.displayName) ||
-      compareText(a.team, b.team),
-  );
-  return { rows: sorted, board: { rows: withRanks(order, sorted, before) } };
-}
+/** Reads only the submissions of the teams that have changed. */
+export function update(ranking: Ranking, ranked: Ranked): void {
+  const { changedTeams, changedProblems, rowOfTeam } = ranking;
+  if (changedTeams.size === 0) return;
+  const stale = new Set(changedTeams);
+  for (const problem of ranked.rules.problems)
+    if (changedProblems.has(problem.id)) for (const team of updateProblem(ranking, ranked, problem)) stale.add(team);
+  changedTeams.clear();
+  changedProblems.clear();
 
-/** Unchanged rows keep their identity, so that views can skip them. */
-function withRanks(order: Order, rows: readonly UnrankedRow[], before?: Places): BoardRow[] {
-  const known = new Map(before?.rows.map((row, index) => [row, before.board.rows[index]]));
-  const result: BoardRow[] = [];
-  let above: UnrankedRow | undefined;
-  let officials = 0;
-  let shared = 0;
-  for (const unranked of rows) {
-    if (!unranked.unofficial) {
-      if (above?.division !== unranked.division) [above, officials] = [undefined, 0];
-      officials += 1;
-      if (above === undefined || compareRows(order, above, unranked) !== 0) shared = officials;
-      above = unranked;
-    }
-    const place = unranked.unofficial ? 0 : shared;
-    const same = known.get(unranked);
-    if (same?.rank === place) result.push(same);
+  const removed: UnrankedRow[] = [];
+  const added: UnrankedRow[] = [];
+  for (const id of stale) {
+    const before = rowOfTeam.get(id);
+    if (before !== undefined) removed.push(before);
+    for (const follower of ranking.followers) follower.add(id);
+    const team = ranked.teams.get(id);
+    if (team === undefined || team.hidden === true) rowOfTeam.delete(id);
     else {
-      const { lastMinutes: _, ...row } = unranked;
-      result.push({ ...row, rank: place });
+      const row = rowOf(ranking, ranked, team);
+      rowOfTeam.set(id, row);
+      added.push(row);
     }
   }
-  return result;
+  replaceRows(ranking, removed, added);
+}
+
+/** Returns the teams whose cells have changed through other teams' submissions. */
+function updateProblem(ranking: Ranking, ranked: Ranked, problem: ScoredProblem): readonly NodeId[] {
+  const { races, relative, changedTeams, hiddenFrom } = ranking;
+  // Any valid answer is accepted in an optimization problem, so being first there means nothing.
+  if (problem.optimization !== undefined) {
+    const comparison = relative.get(problem.id) ?? newComparison();
+    relative.set(problem.id, comparison);
+    return compare(comparison, ranked, problem, changedTeams, hiddenFrom);
+  }
+  const race = races.get(problem.id) ?? newRace();
+  races.set(problem.id, race);
+  return updateRace(race, ranked, problem, changedTeams, hiddenFrom);
+}
+
+function replaceRows(ranking: Ranking, removed: readonly UnrankedRow[], added: readonly UnrankedRow[]): void {
+  const order = rowOrderOf(ranking.head);
+  const replace = (rows: UnrankedRow[], belongs: (row: UnrankedRow) => boolean): void =>
+    replaceIn(rows, removed.filter(belongs), added.filter(belongs), order);
+  replaceIn(ranking.rows, removed, added, order);
+  replace(ranking.unofficialRows, ({ unofficial }) => Boolean(unofficial));
+  for (const { test, rows } of ranking.selections.values()) replace(rows, (row) => matches(test, row));
+
+  for (const row of added) addToTotals(ranking, row, 1);
+  for (const row of removed) addToTotals(ranking, row, -1);
+  ranking.board = undefined;
+}
+
+function addToTotals({ solvedBy, labels }: Ranking, row: UnrankedRow, change: 1 | -1): void {
+  for (const [column, { solved }] of row.cells.entries())
+    if (solved) solvedBy[column] = (solvedBy[column] ?? 0) + change;
+  for (const field of ["category", "organization"] as const) {
+    const label = row[field];
+    if (label === undefined) continue;
+    const count = (labels[field].get(label) ?? 0) + change;
+    if (count === 0) labels[field].delete(label);
+    else labels[field].set(label, count);
+  }
+}
+
+/** It takes time in proportion to the teams, so a view that shows only some rows reads those instead. */
+export function wholeBoardOf(ranking: Ranking): Board {
+  ranking.board ??= { ...ranking.head, rows: withRanks(ranking.head, ranking.rows) };
+  return ranking.board;
+}
+
+/** A row's rank is one more than the number of ranked teams in its division that are strictly better. */
+export function rankedRow({ head, rows, unofficialRows }: Ranking, row: UnrankedRow): BoardRow {
+  if (row.unofficial) return withRank(row, 0);
+  const betterIn = (list: readonly UnrankedRow[]): number =>
+    countBefore(list, (other) => (compareDivisions(other, row) || compareRows(head, other, row)) < 0) -
+    countBefore(list, (other) => compareDivisions(other, row) < 0);
+  return withRank(row, 1 + betterIn(rows) - betterIn(unofficialRows));
+}
+
+/** Counts from 0 among `rows`, which are all rows or a selection. Returns -1 if the team is not among them. */
+export function placeOfTeam(
+  ranking: Ranking,
+  team: string | null,
+  rows: readonly UnrankedRow[] = ranking.rows,
+): number {
+  const row = ranking.rowOfTeam.get(team as NodeId);
+  return row === undefined ? -1 : placeIn(rows, row, rowOrderOf(ranking.head));
+}
+
+/** The rows that match. An open scoreboard asks again after each verdict, so the selection is kept up to date. */
+export function selectedRows({ rows, selections }: Ranking, test: RowTest | undefined): readonly UnrankedRow[] {
+  if (test === undefined) return rows;
+  const key = JSON.stringify({ ...test, favourites: test.favourites && [...test.favourites] });
+  const selection = selections.get(key) ?? { test, rows: rows.filter((row) => matches(test, row)) };
+  selections.delete(key);
+  selections.set(key, selection);
+  const [oldest = key] = selections.keys();
+  if (selections.size > SELECTIONS_MAX) selections.delete(oldest);
+  return selection.rows;
 }
 
 function rowOf(
+  { head, races, relative, hiddenFrom }: Ranking,
   { rules, submissions }: Ranked,
-  order: Order,
   team: Team,
-  first: FirstSolvers,
-  relative: RelativeCells,
-  hiddenFrom: number | null,
 ): UnrankedRow {
   const { id } = team;
   const mine = submissions.get(id) ?? [];
@@ -175,43 +207,11 @@ function rowOf(
     const made = mine.length === 0 ? mine : mine.filter((each) => each.problem === problem.id);
     if (made.length === 0) return untried(problem);
     const cell = relative.get(problem.id)?.cells.get(id) ?? cellOf(rules, problem, made, hiddenFrom);
-    return { ...cell, first: first.get(problem.id)?.has(id) === true && (cell.solved || !countsLast(rules, problem)) };
+    const isFirst = races.get(problem.id)?.winners.get(team.division ?? "") === id;
+    return { ...cell, first: isFirst && (cell.solved || !countsLast(rules, problem)) };
   });
   const adjustment = rules.adjustments?.[id];
-  return summed(adjustment === undefined ? team : { ...team, adjustment }, cells, order);
-}
-
-/** Sums a team's cells into its row. */
-export function summed(
-  team: Team & Pick<BoardRow, "adjustment">,
-  cells: readonly BoardCell[],
-  { scorePrecision, penaltyRounding }: Partial<Order> = {},
-): UnrankedRow {
-  const { id, displayName, adjustment } = team;
-  const row = { team: id, displayName, solved: 0, penaltyMinutes: 0, pointsMicros: 0, lastMinutes: 0 };
-  let measured: number | undefined;
-  let penaltySeconds = 60 * (adjustment?.penaltyMinutes ?? 0);
-  for (const cell of cells) {
-    if (cell.measured !== undefined) measured = (measured ?? 0) + cell.measured;
-    penaltySeconds += cell.penaltySeconds ?? 60 * cell.penaltyMinutes;
-    row.pointsMicros += cell.pointsMicros;
-    if (!cell.solved) continue;
-    row.solved += 1;
-    const minutes = penaltyRounding === "none" ? (cell.seconds ?? 0) / 60 : (cell.minutes ?? 0);
-    row.lastMinutes = Math.max(row.lastMinutes, minutes);
-  }
-  penaltySeconds = Math.max(0, penaltySeconds);
-  row.penaltyMinutes = Math.floor(penaltySeconds / 60);
-  const adjustedMicros = Math.max(0, row.pointsMicros + (adjustment?.pointsMicros ?? 0));
-  row.pointsMicros = roundedPoints(adjustedMicros, scorePrecision, cells.length);
-  return {
-    ...row,
-    ...(penaltyRounding === "none" && { penaltySeconds }),
-    ...(adjustment && { adjustment }),
-    ...(measured === undefined ? {} : { measured }),
-    ...teamDetailsOf(team),
-    cells,
-  };
+  return summed(adjustment === undefined ? team : { ...team, adjustment }, cells, head);
 }
 
 /** Most cells are empty, so all empty cells of a problem share one object. */
@@ -234,78 +234,4 @@ function untried(problem: ScoredProblem): BoardCell {
     untriedCells.set(problem, cell);
   }
   return cell;
-}
-
-/**
- * ICPC ranks by problems solved, then penalty, then the time of the last solve. IOI ranks by points alone. Equal rows
- * share a rank; names only decide the display order.
- */
-function compareRows({ rules, measure, sharedRanks }: Order, a: UnrankedRow, b: UnrankedRow): number {
-  if (rules === "ioi") return b.pointsMicros - a.pointsMicros || (measure === undefined ? 0 : compareMeasured(a, b));
-  return (
-    b.solved - a.solved ||
-    (measure?.ranks === true ? compareMeasured(a, b) : 0) ||
-    a.penaltyMinutes - b.penaltyMinutes ||
-    (a.penaltySeconds ?? 0) - (b.penaltySeconds ?? 0) ||
-    (measure?.ranks === false ? compareMeasured(a, b) : 0) ||
-    (sharedRanks === true ? 0 : a.lastMinutes - b.lastMinutes)
-  );
-}
-
-/** A sum over fewer problems would be smaller, so the number of measured solutions comes first. */
-function compareMeasured(a: UnrankedRow, b: UnrankedRow): number {
-  return measuredCount(b) - measuredCount(a) || (a.measured ?? 0) - (b.measured ?? 0);
-}
-
-function measuredCount({ cells }: UnrankedRow): number {
-  return cells.reduce((count, { measured }) => count + (measured === undefined ? 0 : 1), 0);
-}
-
-/**
- * Each division's first team to solve a problem fully with one submission, by the time of the receipt. Only ranked
- * teams count. While an earlier submission of the division waits for its verdict, no team is first yet.
- */
-function firstSolvers(
-  contenders: Map<NodeId, Contender>,
-  ranked: Ranked,
-  problem: ScoredProblem,
-  changed: ReadonlySet<NodeId>,
-  hiddenFrom: number | null,
-): ReadonlySet<NodeId> {
-  for (const team of changed) {
-    const contender = contenderOf(ranked, problem, team, hiddenFrom);
-    if (contender === undefined) contenders.delete(team);
-    else contenders.set(team, contender);
-  }
-  const first = new Map<string | undefined, Contender>();
-  for (const each of contenders.values()) if (!isBefore(first.get(each.division), each)) first.set(each.division, each);
-  return new Set([...first.values()].filter(({ isJudged }) => isJudged).map(({ team }) => team));
-}
-
-function contenderOf(
-  { rules, teams, submissions }: Ranked,
-  problem: ScoredProblem,
-  team: NodeId,
-  hiddenFrom: number | null,
-): Contender | undefined {
-  const details = teams.get(team);
-  if (details === undefined || !competesForRank(details)) return undefined;
-  let first: Contender | undefined;
-  for (const each of submissions.get(team) ?? []) {
-    if (each.problem !== problem.id || !(isPending(each) || isFull(rules, problem, each))) continue;
-    if (!isScored(rules, each) || (hiddenFrom !== null && each.at >= hiddenFrom)) continue;
-    // With individual windows, the first team is the one that took the least time.
-    const at = rules.starts === undefined ? each.at : ownElapsedMs(rules, team, each.at);
-    const contender = { team, division: details.division, at, index: each.index, isJudged: !isPending(each) };
-    if (!isBefore(first, contender)) first = contender;
-  }
-  return first;
-}
-
-function isBefore(a: Contender | undefined, b: Contender): boolean {
-  return a !== undefined && (a.at < b.at || (a.at === b.at && a.index < b.index));
-}
-
-function compareText(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }

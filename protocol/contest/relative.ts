@@ -26,13 +26,15 @@ interface Entry {
 export interface Comparison {
   readonly entries: Map<NodeId, Entry>;
   readonly cells: Map<NodeId, Cell>;
+  /** How many entries have each number of values, other than none. */
+  readonly lengths: Map<number, number>;
   best: TestValues;
   /** Values from different sets of tests cannot be compared one by one, so their averages are. */
   isMixed: boolean;
 }
 
 export function newComparison(): Comparison {
-  return { entries: new Map(), cells: new Map(), best: [], isMixed: false };
+  return { entries: new Map(), cells: new Map(), lengths: new Map(), best: [], isMixed: false };
 }
 
 /** Reads the submissions of the `changed` teams again. Returns the teams whose points moved. */
@@ -44,20 +46,33 @@ export function compare(
   hiddenFrom: number | null,
 ): readonly NodeId[] {
   const { optimization: objective = "max" } = problem;
-  const { entries, cells } = comparison;
+  const { entries, cells, lengths } = comparison;
+  const replaced = new Map<NodeId, Entry | undefined>();
   for (const id of changed) {
     const team = teams.get(id);
     const made = submissions.get(id)?.filter((each) => each.problem === problem.id) ?? [];
+    replaced.set(id, entries.get(id));
+    countLength(lengths, entries.get(id), -1);
     cells.delete(id);
     if (team === undefined || made.length === 0) entries.delete(id);
     else entries.set(id, { isOfficial: competesForRank(team), ...entryOf(rules, problem, made, hiddenFrom) });
+    countLength(lengths, entries.get(id), 1);
   }
-  const lengths = new Set<number>();
-  for (const { values } of entries.values()) if (values.length > 0) lengths.add(values.length);
+
   const isMixed = lengths.size > 1;
   const comparable = ({ values }: Entry): TestValues => (isMixed ? [averageOf(values, objective)] : values);
-  const best: (number | null)[] = [];
-  for (const entry of entries.values()) if (entry.isOfficial) improve(best, comparable(entry), objective);
+  const official = (entry: Entry | undefined): TestValues => (entry?.isOfficial === true ? comparable(entry) : []);
+  const losesBest = ([id, before]: readonly [NodeId, Entry | undefined]): boolean => {
+    const after = official(entries.get(id));
+    return official(before).some(
+      (value, test) => value !== null && value === comparison.best[test] && value !== after[test],
+    );
+  };
+  // The other teams are read only if a best value may be gone.
+  const keepsBest = isMixed === comparison.isMixed && ![...replaced].some(losesBest);
+  const best = keepsBest ? [...comparison.best] : [];
+  for (const id of keepsBest ? changed : entries.keys()) improve(best, official(entries.get(id)), objective);
+
   const isSameBest = isMixed === comparison.isMixed && best.join() === comparison.best.join();
   Object.assign(comparison, { best, isMixed });
   const moved: NodeId[] = [];
@@ -71,6 +86,13 @@ export function compare(
     moved.push(id);
   }
   return moved;
+}
+
+function countLength(lengths: Map<number, number>, entry: Entry | undefined, change: 1 | -1): void {
+  const length = entry?.values.length ?? 0;
+  const count = (lengths.get(length) ?? 0) + change;
+  if (length === 0 || count === 0) lengths.delete(length);
+  else lengths.set(length, count);
 }
 
 function entryOf(

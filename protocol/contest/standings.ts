@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../model/index.ts";
 import type { Board } from "./board.ts";
-import { rank, type Ranking } from "./ranking.ts";
+import { rank, type Ranking, update, wholeBoardOf } from "./ranking.ts";
 import type { JudgedSubmission, ScoringRules, Team } from "./rules.ts";
 
 export interface Standings {
@@ -124,12 +124,20 @@ function touchTeam(standings: Standings, submitter: NodeId): void {
 
 /** Returns the same object until something changes. `hiddenFrom` is the start of the freeze, or null for no freeze. */
 export function boardOf(standings: Standings, hiddenFrom: number | null): Board {
-  const before = standings.shown?.find((each) => each.hiddenFrom === hiddenFrom);
-  if (before !== undefined && before.changedTeams.size === 0) return before.board;
-  const ranking = rank(standings, hiddenFrom, before);
-  const other = standings.shown?.filter(({ board }) => board.frozen !== ranking.board.frozen) ?? [];
+  return wholeBoardOf(rankingOf(standings, hiddenFrom));
+}
+
+/** For readers of some rows. The next call changes it in place. */
+export function rankingOf(standings: Standings, hiddenFrom: number | null): Ranking {
+  const kept = standings.shown?.find((each) => each.hiddenFrom === hiddenFrom);
+  if (kept !== undefined) {
+    update(kept, standings);
+    return kept;
+  }
+  const ranking = rank(standings, hiddenFrom);
+  const other = standings.shown?.filter(({ head }) => head.frozen !== ranking.head.frozen) ?? [];
   standings.shown = [ranking, ...other];
-  return ranking.board;
+  return ranking;
 }
 
 /**
@@ -139,5 +147,5 @@ export function boardOf(standings: Standings, hiddenFrom: number | null): Board 
  */
 export function signedBoardOf({ rules, teams, submissions }: Standings): Board {
   const signed = { ...rules, signed: true } as const;
-  return rank({ rules: signed, teams, submissions }, null).board;
+  return wholeBoardOf(rank({ rules: signed, teams, submissions }, null));
 }

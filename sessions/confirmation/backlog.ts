@@ -1,5 +1,5 @@
 /** Which verdicts this node runs again, and in what order. */
-import { boardOf } from "../../protocol/contest/index.ts";
+import { placeOfTeam, rankingOf } from "../../protocol/contest/index.ts";
 import { isRuledOn } from "../../protocol/ledger/administration/settling.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
 import { awaitsConfirmation, createRelevanceTest, mayScore } from "../../protocol/ledger/confirmation/status.ts";
@@ -144,9 +144,12 @@ export function activeMachines(m: Machine, { ledger, confirming }: Live): readon
 function inOrderOfUrgency(m: Machine, live: Live, available: readonly LedgerSubmission[]): readonly LedgerSubmission[] {
   const { ledger, confirming } = live;
   // These standings are the ones in the log, so the order reveals nothing about encrypted verdicts.
-  const rows = available.length > 1 ? boardOf(ledger.standings, null).rows : [];
-  const places = new Map(rows.map(({ team }, place) => [team, place]));
-  const placeOf = ({ submitter }: LedgerSubmission): number => places.get(submitter) ?? places.size;
+  const ranking = available.length > 1 ? rankingOf(ledger.standings, null) : undefined;
+  const places = new Map(available.map(({ submitter }) => [submitter, ranking ? placeOfTeam(ranking, submitter) : -1]));
+  const placeOf = ({ submitter }: LedgerSubmission): number => {
+    const place = places.get(submitter) ?? -1;
+    return place < 0 ? ledger.standings.teams.size : place;
+  };
   const onTime = available
     .filter(({ practice }) => !practice)
     .sort((a, b) => Number(mayScore(b)) - Number(mayScore(a)) || placeOf(a) - placeOf(b));

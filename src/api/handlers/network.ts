@@ -1,5 +1,6 @@
 /** Builds the Network page's overview. */
-import { boardOf, isClosed, type ParticipantState } from "../../../sessions/index.ts";
+import { partOfRanking } from "../../../protocol/contest/index.ts";
+import { rankingOf, isClosed, type ParticipantState } from "../../../sessions/index.ts";
 import { hiddenFrom } from "../../../protocol/ledger/administration/hidden-from.ts";
 import { displayNameOf, mapOf } from "../../../protocol/ledger/clusters/history.ts";
 import { isQuarantined } from "../../../protocol/ledger/disputes/quarantine.ts";
@@ -41,7 +42,7 @@ export async function networkOverview(node: ServiceNode, state: ParticipantState
   const sages = [...ledger.administration.seats.holders()];
   const leader = live.leader === null ? null : (ledger.central?.leader ?? null);
   const mentioned = [sages, leader ?? [], clusters.flatMap(({ members }) => members), events.flatMap(nodesIn)].flat();
-  const board = boardOf(state);
+  const ranking = rankingOf(state);
   return {
     machines: Object.fromEntries(
       mentioned.map((id) => [id, { name: displayNameOf(ledger.maps, id) ?? "", standing: standingOf(ledger, id) }]),
@@ -52,7 +53,7 @@ export async function networkOverview(node: ServiceNode, state: ParticipantState
     clusters,
     omittedClusters: all.length - clusters.length,
     events,
-    board: board && { ...board, rows: board.rows.slice(0, BOARD_ROWS_MAX) },
+    board: ranking && partOfRanking(ranking, null, undefined, 0, BOARD_ROWS_MAX).board,
   };
 }
 

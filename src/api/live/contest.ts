@@ -2,6 +2,7 @@
 import {
   administrationView,
   boardOf,
+  rankingOf,
   clarificationLedger,
   clarificationsFor,
   isClosed,
@@ -11,7 +12,7 @@ import {
   standingsView,
   statusOf,
 } from "../../../sessions/index.ts";
-import { filterChoicesOf, packed, partOf } from "../../../protocol/contest/index.ts";
+import { filterChoicesIn, packed, partOfRanking } from "../../../protocol/contest/index.ts";
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
 import { guestFolderOf, languagesOf, renderPage } from "../handlers/problem-page.ts";
 import { notesFor } from "../handlers/results-review.ts";
@@ -82,11 +83,10 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
     return { type: "file", bytes: file === undefined ? null : Buffer.from(file.bytes).toString("base64") };
   },
   board: ({ state, guest }, { full, top }) => {
-    const board = boardOf(state, full && guest === null);
-    return {
-      type: "board",
-      board: board && top !== undefined ? { ...board, rows: board.rows.slice(0, top) } : board,
-    };
+    const isFull = full && guest === null;
+    if (top === undefined) return { type: "board", board: boardOf(state, isFull) };
+    const ranking = rankingOf(state, isFull);
+    return { type: "board", board: ranking && partOfRanking(ranking, null, undefined, 0, top).board };
   },
   "result-notes": ({ node, state, guest }) => ({
     type: "result-notes",
@@ -106,10 +106,14 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
     return { type: "standings", standings: null, packed: standings && packed(standings) };
   },
   "board-part": ({ state, guest }, { from, count, filter }) => {
-    const board = boardOf(state);
-    return { type: "board-part", part: board && partOf(board, guest, filter, from, count) };
+    const ranking = rankingOf(state);
+    return { type: "board-part", part: ranking && partOfRanking(ranking, guest, filter, from, count) };
   },
-  "board-filters": ({ state }) => ({ type: "board-filters", choices: filterChoicesOf(boardOf(state)?.rows ?? []) }),
+  "board-filters": ({ state }) => {
+    const ranking = rankingOf(state);
+    const choices = ranking === null ? { category: [], organization: [] } : filterChoicesIn(ranking);
+    return { type: "board-filters", choices };
+  },
   // The appearance follows later edits of contest.yaml, as the feed's awards do.
   medals: async ({ node }) => {
     const appearance = await node.archived.appearance();

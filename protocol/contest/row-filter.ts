@@ -1,0 +1,44 @@
+/** The search and the filters above a scoreboard. */
+import type { BoardRow } from "./board.ts";
+
+/** A favourite is sent as the end of its id, so that all of them fit in a small request. */
+export const FAVOURITE_CHARACTERS = 16;
+
+/** An empty text matches every row. */
+export interface RowFilter {
+  readonly search: string;
+  readonly category: string;
+  readonly organization: string;
+  /** Unless null, only these teams and the viewer's match. */
+  readonly favourites: readonly string[] | null;
+}
+
+/** A filter in the form in which it is applied to many rows. */
+export interface RowTest extends Omit<RowFilter, "favourites"> {
+  readonly favourites: ReadonlySet<string> | null;
+  /** Null unless it matters. */
+  readonly viewer: string | null;
+}
+
+/** Returns undefined if every row matches. */
+export function rowTestOf(filter: RowFilter | undefined, viewer: string | null): RowTest | undefined {
+  if (filter === undefined) return undefined;
+  const { category, organization, favourites } = filter;
+  const search = filter.search.trim().toLowerCase();
+  if (favourites !== null) return { search, category, organization, favourites: new Set(favourites), viewer };
+  if (search + category + organization === "") return undefined;
+  return { search, category, organization, favourites, viewer: null };
+}
+
+export function matches(
+  { search, category, organization, favourites, viewer }: RowTest,
+  row: Omit<BoardRow, "rank">,
+): boolean {
+  const isChosen = favourites === null || row.team === viewer || favourites.has(row.team.slice(-FAVOURITE_CHARACTERS));
+  return (
+    isChosen &&
+    (category === "" || category === row.category) &&
+    (organization === "" || organization === row.organization) &&
+    (search === "" || [row.displayName, row.organization, row.members].join("\n").toLowerCase().includes(search))
+  );
+}
