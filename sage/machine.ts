@@ -339,7 +339,7 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
       open(s, command.inMs);
       return { type: "opening" };
     case "registrations":
-      return { type: "registrations", registrations: registrationsOf(s) };
+      return { type: "registrations", registrations: registrationsOf(s, command.nodes) };
     case "guest-waiting":
       s.guestSeenAt = s.now;
       return { type: "done" };
@@ -378,8 +378,12 @@ function takeOwnSeatBack(
   return reply;
 }
 
-function registrationsOf(s: Sage): Extract<SageReply, { readonly type: "registrations" }>["registrations"] {
-  return [...s.admitted.values()].map(({ admission, message }) => ({
+function registrationsOf(
+  s: Sage,
+  nodes?: readonly NodeId[],
+): Extract<SageReply, { readonly type: "registrations" }>["registrations"] {
+  const admitted = nodes?.flatMap((node) => s.admitted.get(node) ?? []) ?? [...s.admitted.values()];
+  return admitted.map(({ admission, message }) => ({
     node: admission.node,
     displayName: admission.displayName,
     role: admission.role,

@@ -71,7 +71,8 @@ export type SageCommand =
    * `failed`.
    */
   | { readonly type: "open-contest"; readonly inMs: number | null }
-  | { readonly type: "registrations" }
+  /** Without `nodes`, all of them. */
+  | { readonly type: "registrations"; readonly nodes?: readonly NodeId[] | undefined }
   /** This node's session machine has given up its member list for this one. */
   | { readonly type: "follow-member-list"; readonly certificate: MemberListCertificate }
   /** Signs the seats of this sage over to another sage or a registered node. Answer: `transferred` or `failed`. */

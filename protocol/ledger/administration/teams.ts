@@ -23,6 +23,7 @@ import { competes, rankedOf, setNames, takesPart } from "../clusters/history.ts"
 import { endMandate } from "../clusters/mandates.ts";
 import { distinctNamesFor } from "../clusters/names.ts";
 import type { Ledger } from "../state.ts";
+import { setTeamEntry } from "./vaults.ts";
 
 export type TeamsError = "no-rosters" | "unknown-node" | "too-many";
 
@@ -43,7 +44,7 @@ export function setTeamEntries(ledger: Ledger, newer: ReadonlyMap<NodeId, TeamEn
   setNames(maps, distinctNamesFor(maps, newer));
   for (const [id, team] of newer) {
     if (team.login !== administration.teams.get(id)?.login) endMandate(ledger, id);
-    administration.teams.set(id, team);
+    setTeamEntry(ledger, team);
   }
 }
 

@@ -9,6 +9,7 @@ import { applyOverride } from "../administration/overrides.ts";
 import { stopJudging } from "../administration/rejudging.ts";
 import { dismissible } from "../administration/settling.ts";
 import { setTeamEntries } from "../administration/teams.ts";
+import { setTeamEntry } from "../administration/vaults.ts";
 import { endMandate } from "../clusters/mandates.ts";
 import { giveBack } from "../scheduling/limits.ts";
 import type { Ledger } from "../state.ts";
@@ -115,7 +116,7 @@ function applyLogins(ledger: Ledger, teams: readonly TeamEntry[]): void {
     if (known === undefined || login === undefined || revision <= known.revision) continue;
     const { vault: _replaced, ...details } = known;
     endMandate(ledger, id);
-    ledger.administration.teams.set(id, { ...details, revision, login, ...(vault && { vault }) });
+    setTeamEntry(ledger, { ...details, revision, login, ...(vault && { vault }) });
   }
 }
 

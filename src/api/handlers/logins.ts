@@ -1,4 +1,5 @@
 /** Signs a browser in with a login of the roster (`protocol/model/login.ts`). */
+import { teamsWithFirstLogin, teamsWithVault } from "../../../protocol/ledger/administration/vaults.ts";
 import { counted, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -12,11 +13,10 @@ export interface Unlocked {
 }
 
 export async function hasLoginsAt(node: ServiceNode): Promise<boolean> {
+  const ledger = node.state.live?.ledger;
   // A reset also enrolls a team that joined by name. Only the organizers' machines can always tell the two apart.
-  for (const { id, enrolled, login } of node.state.live?.ledger.administration.teams.values() ?? []) {
-    if (enrolled !== true || login !== undefined) continue;
+  for (const id of ledger === undefined ? [] : teamsWithFirstLogin(ledger))
     if (node.organizing.roster.recordOf(id)?.login?.isSelfMade !== true) return true;
-  }
   return await node.organizing.logins.areOffered();
 }
 
@@ -45,9 +45,11 @@ export function assertNotErased(node: ServiceNode, team: NodeId): void {
 
 /** @throws ApiError */
 export async function unlock(node: ServiceNode, locator: Hash | null, request: Uint8Array): Promise<Unlocked> {
-  for (const team of node.state.live?.ledger.administration.teams.values() ?? [])
-    if (team.vault?.locator === locator && !node.organizing.logins.isOutdated(team))
-      return { from: "vault", box: team.vault.box };
+  const ledger = node.state.live?.ledger;
+  const owners = ledger === undefined || locator === null ? [] : teamsWithVault(ledger, locator);
+  const vault = owners.find((team) => !node.organizing.logins.isOutdated(team))?.vault;
+  if (vault !== undefined) return { from: "vault", box: vault.box };
+
   const answer = await node.organizing.logins.signIn(request);
   if (answer?.type === "accepted") return { from: "organizer", box: answer.box };
   if (answer?.type === "wrong") throw new ApiError("DIKAST_WRONG_LOGIN", "the username or the password is wrong");

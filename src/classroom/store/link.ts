@@ -34,6 +34,7 @@ const CLASS_KEY = "class";
  */
 const PROGRESS_KEY = "class-progress";
 const PERSON_PREFIX = "person/";
+const FOLLOWED_SECTIONS = [CLASS_KEY, PROGRESS_KEY, PERSON_PREFIX, "team/"];
 /** The class of contest.yaml, until the new sage has taken it over. */
 const INITIAL_FILE = stateFile("initial-class.json", v.object({ id: v.string() }));
 const GATHER_MS = 200;
@@ -82,6 +83,7 @@ export class ClassLink {
   #names: ReadonlyMap<string, string> | undefined;
   /** An event goes to many pages, and is encoded once if it stays the same object. */
   #named = new WeakMap<object, unknown>();
+  #deskRevision = -1;
   readonly #followLock = new Mutex();
   #unfollow: (() => void) | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -113,7 +115,12 @@ export class ClassLink {
   }
 
   onNotice({ type }: { readonly type: string }): void {
-    if (type === "desk-changed") [this.#names, this.#named] = [undefined, new WeakMap()];
+    if (type === "desk-changed") {
+      // Most changes are visits, which concern neither the names nor the class.
+      const revision = this.#options.desk.revisionOf(FOLLOWED_SECTIONS);
+      if (revision === this.#deskRevision) return;
+      [this.#deskRevision, this.#names, this.#named] = [revision, undefined, new WeakMap()];
+    }
     if (FOLLOW_AFTER.has(type) && this.#link() !== undefined) this.#followSoon(GATHER_MS);
   }
 

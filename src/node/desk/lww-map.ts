@@ -3,8 +3,10 @@
  * locations, and the roster with its logins. Machines converge after a partition. What affects results counts only once
  * it is in the log.
  */
-import { codec, type Hash, hashOf } from "../../../protocol/model/index.ts";
+import { codec, type Hash } from "../../../protocol/model/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
+import { Buckets } from "./buckets.ts";
+import { type Change, Journal } from "./journal.ts";
 
 /** A full roster with a place for each team, and as much again for resets and balloons. */
 export const LWW_ENTRIES_MAX = 100_000;
@@ -32,7 +34,10 @@ export class LwwMap {
   readonly #onChanged: () => void;
   readonly #now: () => number;
   readonly #entries = new Map<string, LwwEntry>();
-  #digest: Hash | undefined;
+  readonly #journal = new Journal();
+  /** The revision of the last change, by the keys' first part. */
+  readonly #sectionRevisions = new Map<string, number>();
+  readonly buckets = new Buckets(this.#journal, (key) => codec.encode(entryShape, this.get(key) as LwwEntry));
 
   constructor(store: Store, onChanged: () => void, now: () => number = Date.now) {
     this.#store = store;
@@ -44,7 +49,7 @@ export class LwwMap {
   async load(): Promise<void> {
     for (const { value } of await this.#store.read({ from: "", to: KEY_END })) {
       const entry = codec.decode(entryShape, value, ENTRY_BYTES_MAX);
-      if (entry !== undefined) this.#entries.set(entry.key, entry);
+      if (entry !== undefined) this.#set(entry);
     }
   }
 
@@ -56,15 +61,24 @@ export class LwwMap {
     return [...this.#entries.values()];
   }
 
+  /** Counts this process's changes of the map. It means nothing to another process. */
+  get revision(): number {
+    return this.#journal.revision;
+  }
+
+  /** The revision of the last change in these sections. A section is a key up to its first slash, such as `team/`. */
+  revisionOf(sections: readonly string[]): number {
+    return Math.max(0, ...sections.map((section) => this.#sectionRevisions.get(section) ?? 0));
+  }
+
+  /** Oldest first, and each key once. */
+  changesSince(revision: number): Iterable<Change> {
+    return this.#journal.since(revision);
+  }
+
   /** Equal on two machines if their entries are equal. */
   digest(): Hash {
-    this.#digest ??= hashOf(
-      codec.encode(
-        lwwEntriesShape,
-        this.entries().toSorted((one, other) => (one.key < other.key ? -1 : 1)),
-      ),
-    );
-    return this.#digest;
+    return this.buckets.digest();
   }
 
   /** The entry is durable when this resolves. @throws RangeError if the map is full or the entry is too large */
@@ -85,18 +99,27 @@ export class LwwMap {
     await this.#take(entries);
   }
 
-  /** Merges the entries of another organizer's machine. */
-  async merge(entries: readonly LwwEntry[]): Promise<void> {
-    await this.#take(entries.filter((entry) => wins(entry, this.#entries.get(entry.key))));
+  /** Merges the entries of another organizer's machine. `source` names it, so that it is not sent them again. */
+  async merge(entries: readonly LwwEntry[], source?: string): Promise<void> {
+    await this.#take(
+      entries.filter((entry) => wins(entry, this.#entries.get(entry.key))),
+      source,
+    );
   }
 
-  async #take(entries: readonly LwwEntry[]): Promise<void> {
+  async #take(entries: readonly LwwEntry[], source?: string): Promise<void> {
     const taken = entries.filter(({ key }) => this.#entries.has(key) || this.#entries.size < LWW_ENTRIES_MAX);
     if (taken.length === 0) return;
-    for (const entry of taken) this.#entries.set(entry.key, entry);
-    this.#digest = undefined;
+    for (const entry of taken) this.#set(entry, source);
     this.#onChanged();
     await this.#store.write(taken.map((entry) => ({ key: entry.key, value: codec.encode(entryShape, entry) })));
+  }
+
+  #set(entry: LwwEntry, source?: string): void {
+    const { key } = entry;
+    this.#entries.set(key, entry);
+    this.#journal.note(key, source);
+    this.#sectionRevisions.set(key.slice(0, key.indexOf("/") + 1) || key, this.revision);
   }
 }
 

@@ -160,8 +160,7 @@ export class Logins {
 
   async #answer(box: Uint8Array | null): Promise<LoginAnswer> {
     const { store, open } = this.#options;
-    if (box === null)
-      return { type: "offer", hasLogins: store.records().some(({ login }) => login !== null && !login.isSelfMade) };
+    if (box === null) return { type: "offer", hasLogins: store.hasListedLogins };
     const plain = open(box);
     const request = plain && codec.decode(loginRequest, plain, LOGIN_BYTES_MAX);
     if (request !== undefined) return (await this.#signInByName(request)) ?? this.#signInFromRoster(request);
@@ -190,7 +189,9 @@ export class Logins {
     const isDerived = (login: Login): boolean =>
       usernameKey(login.username) === usernameKey(username) &&
       isPasswordOf({ ...login, password: passwordOfKey(contest, fromHex(login.key)) }, password);
-    const team = store.selfMadeLogins().find(({ login }) => isPasswordOf(login, password) || isDerived(login));
+    const team = store
+      .selfMadeLoginsLike(username, password)
+      .find(({ login }) => isPasswordOf(login, password) || isDerived(login));
     const name = team && (await guestName?.(team.id));
     if (team === undefined || name === undefined) return undefined;
     const names = [name, team.login.username, store.recordOf(team.id)?.name ?? name];
@@ -199,11 +200,8 @@ export class Logins {
 
   #signInFromRoster(request: LoginRequest): LoginAnswer {
     const { store, now = () => performance.now() } = this.#options;
-    const username = usernameKey(request.username);
     // Someone who has come from another class may have a namesake's username.
-    const named = store
-      .records()
-      .filter(({ login }) => login !== null && login.issue !== RETIRED && usernameKey(login.username) === username);
+    const named = store.withUsername(request.username).filter(({ login }) => login?.issue !== RETIRED);
     const team = named.find(({ login }) => login !== null && isPasswordOf(login, request.password)) ?? named[0];
     if (team?.login == null) return { type: "wrong" };
     const { login, id } = team;

@@ -10,6 +10,7 @@ import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { rankedOf, takesPart } from "../../../protocol/ledger/clusters/history.ts";
 import {
   codec,
+  type NodeId,
   ORDER_BYTES_MAX,
   supports,
   type TeamEntry,
@@ -19,7 +20,7 @@ import {
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { defaultDetails, entryOf, TeamError, vaultOf, withLoggedId } from "./records.ts";
 import type { StoredTeam, TeamStore } from "./store.ts";
-import { isNewLogin } from "../../../protocol/ledger/administration/teams.ts";
+import { describedTeamOf, isNewLogin } from "../../../protocol/ledger/administration/teams.ts";
 
 export interface RosterNode {
   readonly machine: NodeMachine;
@@ -34,9 +35,12 @@ const ENTRIES_BYTES_MAX = ORDER_BYTES_MAX - 1024;
 /** The revision of details that come from contest.yaml or a registration. Every edit has a higher one. */
 const DEFAULTS_REVISION = 1;
 
-/** Empty on a node that is not a sage. */
-export async function registrationsAt({ machine, command }: RosterNode): Promise<readonly RegistrationView[]> {
-  const reply = machine.sage() == null ? undefined : await command({ type: "registrations" });
+/** Those of `nodes`, or all. Empty on a node that is not a sage. */
+export async function registrationsAt(
+  { machine, command }: RosterNode,
+  nodes?: readonly NodeId[],
+): Promise<readonly RegistrationView[]> {
+  const reply = machine.sage() == null ? undefined : await command({ type: "registrations", nodes });
   return reply?.type === "registrations" ? reply.registrations : [];
 }
 
@@ -60,17 +64,18 @@ export async function publishToSage(node: RosterNode, store: TeamStore): Promise
     await node.command({ type: "enroll", teams: due.slice(from, from + ENROLLED_AT_ONCE) });
 }
 
-/** Resolves when the log has everything. @throws TeamError if the log refuses a command */
-export async function publishToLog(node: RosterNode, store: TeamStore): Promise<void> {
+/** Resolves when the log has everything about `only`, or about all. @throws TeamError if the log refuses a command */
+export async function publishToLog(node: RosterNode, store: TeamStore, only?: readonly NodeId[]): Promise<void> {
   const ledger = node.machine.participant.live?.ledger;
   if (ledger === undefined) return;
   const isFinal = ledger.administration.finalized !== null;
   if (isFinal && !supports(ledger.basis.manifest, "finalLogins")) return;
   const appearance = await node.appearance();
-  const teams = new Map<string, StoredTeam>(store.all());
-  const registrations = await registrationsAt(node);
+  const teams = new Map<string, StoredTeam>(only === undefined ? store.all() : storedAmong(store, only));
+  const registrations = await registrationsAt(node, only);
   const outOfCompetition = new Set(registrations.flatMap((each) => (each.unofficial ? [each.node] : [])));
-  for (const { id, displayName: name } of rankedOf(ledger.maps)) {
+  const ranked = only?.flatMap((id) => describedTeamOf(ledger, id) ?? []) ?? rankedOf(ledger.maps);
+  for (const { id, displayName: name } of ranked) {
     if (teams.has(id)) continue;
     const details = { ...defaultDetails(name, appearance), unofficial: outOfCompetition.has(id) };
     if (details.unofficial || details.category + details.organization !== "")
@@ -105,6 +110,13 @@ export async function publishToLog(node: RosterNode, store: TeamStore): Promise<
     bytes += length;
   }
   if (entries.length > 0) await send(node, entries);
+}
+
+function storedAmong(store: TeamStore, ids: readonly NodeId[]): readonly (readonly [NodeId, StoredTeam])[] {
+  return ids.flatMap((id) => {
+    const team = store.all().get(id);
+    return team === undefined ? [] : [[id, team] as const];
+  });
 }
 
 async function send({ command }: RosterNode, teams: readonly TeamEntry[]): Promise<void> {

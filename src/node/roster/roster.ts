@@ -51,13 +51,8 @@ const LOGGED_MS = 3_000;
 /** Changes that arrive within this time are published together. */
 const GATHER_MS = 200;
 const RETRY_MS = 10_000;
-const PUBLISH_AFTER: ReadonlySet<string> = new Set([
-  "repair",
-  "desk-changed",
-  "roster",
-  "latecomer",
-  "authority-passed",
-]);
+/** After these notices, any team may be missing from the sage or the log. */
+const PUBLISH_ALL_AFTER: ReadonlySet<string> = new Set(["repair", "roster", "authority-passed"]);
 
 export class Roster {
   readonly #options: RosterOptions;
@@ -68,6 +63,10 @@ export class Roster {
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
   #copy: string | null | undefined;
+  /** What the last publication of all teams depended on. While that stays the same, only late joiners need a look. */
+  #published: readonly unknown[] | undefined;
+  readonly #lateJoiners = new Set<NodeId>();
+  #isAllDueInLog = false;
 
   constructor(options: RosterOptions) {
     this.#options = options;
@@ -90,8 +89,15 @@ export class Roster {
     clearTimeout(this.#timer);
   }
 
-  onNotice({ type }: { readonly type: string }): void {
-    if (PUBLISH_AFTER.has(type)) this.#publishSoon(GATHER_MS);
+  onNotice({ type, node }: { readonly type: string; readonly node?: NodeId }): void {
+    if (PUBLISH_ALL_AFTER.has(type)) return this.#publishAllSoon(GATHER_MS);
+    const isNewcomer = node !== undefined && (type === "latecomer" || type === "admitted");
+    if (isNewcomer) {
+      // Another machine may have edited or removed the team before this one heard of its registration.
+      if (this.#options.store.revisionOf(node) > 0) this.#published = undefined;
+      if (type === "latecomer") this.#lateJoiners.add(node);
+    }
+    if (isNewcomer || type === "desk-changed") this.#publishSoon(GATHER_MS);
   }
 
   /** All competing teams, whether they have a login or registered themselves. */
@@ -129,7 +135,7 @@ export class Roster {
   async guestNameOf(id: NodeId): Promise<string | undefined> {
     const logged = this.#options.machine.participant.live?.ledger.maps.guests.get(id);
     if (logged !== undefined) return logged.displayName;
-    const registration = (await registrationsAt(this.#options)).find(({ node }) => node === id);
+    const [registration] = await registrationsAt(this.#options, [id]);
     return registration?.role === "guest" && !registration.removed ? registration.displayName : undefined;
   }
 
@@ -140,14 +146,12 @@ export class Roster {
 
   /** The teams of this contest that belong to the same person, or have the same login, as a team of another. */
   teamsLike({ person, login }: TeamRecord): readonly NodeId[] {
-    const isSame = (own: TeamRecord): boolean => {
-      if (person !== undefined && own.person === person) return true;
-      return login !== null && own.login?.username === login.username && own.login.password === login.password;
-    };
-    return this.#options.store
-      .records()
-      .filter(isSame)
-      .map(({ id }) => id);
+    const { store } = this.#options;
+    const hasSameLogin = (own: TeamRecord): boolean =>
+      own.login?.username === login?.username && own.login?.password === login?.password;
+    const byLogin = login === null ? [] : store.withUsername(login.username).filter(hasSameLogin);
+    const byPerson = person === undefined ? [] : store.teamsOfPerson(person);
+    return [...new Set([...byPerson, ...byLogin.map(({ id }) => id)])];
   }
 
   /** Whether this key was removed from the roster, or replaced by a reset. */
@@ -382,6 +386,17 @@ export class Roster {
   }
 
   async #publishLocally(): Promise<void> {
+    this.#published = this.#circumstances();
+    try {
+      await this.#publishToSageAndFile();
+    } catch (error) {
+      this.#published = undefined;
+      throw error;
+    }
+    this.#isAllDueInLog = true;
+  }
+
+  async #publishToSageAndFile(): Promise<void> {
     const { store, dataDirectory } = this.#options;
     if (store.all().size === 0) return;
     if (!this.#isStopped) await store.restoreResets();
@@ -402,7 +417,10 @@ export class Roster {
       this.#logging = this.#logLock
         .withLock(async () => {
           this.#isLoggingQueued = false;
-          await publishToLog(this.#options, this.#options.store);
+          const only = this.#isAllDueInLog ? undefined : [...this.#lateJoiners];
+          this.#isAllDueInLog = false;
+          this.#lateJoiners.clear();
+          if (only?.length !== 0) await publishToLog(this.#options, this.#options.store, only);
         })
         .catch((error: unknown) => this.#retry(error));
     }
@@ -411,7 +429,23 @@ export class Roster {
 
   #retry(error: unknown): void {
     if (!this.#isStopped) this.#options.onError(error);
-    this.#publishSoon(RETRY_MS);
+    this.#publishAllSoon(RETRY_MS);
+  }
+
+  #circumstances(): readonly unknown[] {
+    const { machine, store } = this.#options;
+    const ledger = machine.participant.live?.ledger;
+    return [store.revision, machine.sage()?.holdsSeat, ledger, ledger?.administration.finalized];
+  }
+
+  #publishAllSoon(inMs: number): void {
+    this.#published = undefined;
+    this.#publishSoon(inMs);
+  }
+
+  async #publishIfChanged(): Promise<void> {
+    const isCurrent = this.#circumstances().every((value, index) => value === this.#published?.[index]);
+    if (!isCurrent) await this.#publishLocally();
   }
 
   #publishSoon(inMs: number): void {
@@ -419,9 +453,12 @@ export class Roster {
     this.#timer = setTimeout(() => {
       this.#timer = undefined;
       const { machine, isOrganizer } = this.#options;
-      if (!isOrganizer() || !supports(machine.manifest() ?? {}, "teams")) return;
+      if (!isOrganizer() || !supports(machine.manifest() ?? {}, "teams")) {
+        this.#published = undefined;
+        return this.#lateJoiners.clear();
+      }
       this.#editLock
-        .withLock(async () => await this.#publishLocally())
+        .withLock(async () => await this.#publishIfChanged())
         .then(
           async () => await this.#log(),
           (error: unknown) => this.#retry(error),

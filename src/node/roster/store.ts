@@ -1,8 +1,10 @@
 /** The team records in the organizers' shared map. */
 import type { ExternalIdOf } from "../../../protocol/contest/export/index.ts";
-import type { NodeId } from "../../../protocol/model/index.ts";
+import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
+import { asGeneratedPassword, usernameKey } from "../../../protocol/model/login.ts";
 import { type LwwEntry, LwwMap } from "../desk/index.ts";
 import { section, type Store } from "../store/index.ts";
+import { Lookup } from "./lookup.ts";
 import { type Login, RETIRED, type TeamRecord } from "./records.ts";
 
 const PREFIX = "team/";
@@ -24,26 +26,80 @@ export interface StoredTeam {
   readonly revision: number;
 }
 
+/** What finds a team without reading all of them. It follows the map's changes when it is next used. */
+class TeamIndex {
+  readonly teams = new Map<NodeId, StoredTeam>();
+  readonly byUsername = new Lookup();
+  readonly byPerson = new Lookup();
+  /** The teams whose login the organizers have made. */
+  readonly listed = new Set<NodeId>();
+  readonly selfMadeByUsername = new Lookup();
+  readonly selfMadeByPassword = new Lookup();
+  revision = 0;
+
+  setTeam(id: NodeId, { value, at }: LwwEntry): void {
+    const record = JSON.parse(value) as TeamRecord | null;
+    const login = record?.login ?? undefined;
+    this.teams.set(id, { record, revision: at });
+    this.byUsername.set(id, login && usernameKey(login.username));
+    this.byPerson.set(id, record?.person);
+    if (login !== undefined && !login.isSelfMade) this.listed.add(id);
+    else this.listed.delete(id);
+  }
+
+  setSelfMadeLogin(id: NodeId, { value }: LwwEntry): void {
+    const login = (JSON.parse(value) as Login | null) ?? undefined;
+    this.selfMadeByUsername.set(id, login && usernameKey(login.username));
+    this.selfMadeByPassword.set(id, login && passwordKey(login.password));
+  }
+}
+
+/** A hash, so that the time of a lookup says nothing about the stored passwords. */
+function passwordKey(password: string): string {
+  return hashOfText(asGeneratedPassword(password) ?? "");
+}
+
 export class TeamStore {
   readonly #desk: LwwMap;
-  readonly #parsed = new WeakMap<LwwEntry, StoredTeam>();
+  readonly #followed = new TeamIndex();
 
   constructor(desk: LwwMap) {
     this.#desk = desk;
   }
 
-  all(): ReadonlyMap<NodeId, StoredTeam> {
-    const teams = new Map<NodeId, StoredTeam>();
-    for (const entry of this.#desk.entries()) {
-      if (!entry.key.startsWith(PREFIX)) continue;
-      const team = this.#parsed.get(entry) ?? {
-        record: JSON.parse(entry.value) as TeamRecord | null,
-        revision: entry.at,
-      };
-      this.#parsed.set(entry, team);
-      teams.set(entry.key.slice(PREFIX.length) as NodeId, team);
+  get #index(): TeamIndex {
+    const index = this.#followed;
+    for (const { key } of this.#desk.changesSince(index.revision)) {
+      const [id, entry] = [key.slice(key.indexOf("/") + 1) as NodeId, this.#desk.get(key) as LwwEntry];
+      if (key.startsWith(PREFIX)) index.setTeam(id, entry);
+      else if (key.startsWith(JOINED_PREFIX)) index.setSelfMadeLogin(id, entry);
     }
-    return teams;
+    index.revision = this.#desk.revision;
+    return index;
+  }
+
+  /** Grows when a record or a reset changes, but not when a guest makes her own login. */
+  get revision(): number {
+    return this.#desk.revisionOf([PREFIX, RESET_PREFIX]);
+  }
+
+  /** Later changes show in this map, so copy it before you wait for anything. */
+  all(): ReadonlyMap<NodeId, StoredTeam> {
+    return this.#index.teams;
+  }
+
+  /** Whether the organizers have made any login. */
+  get hasListedLogins(): boolean {
+    return this.#index.listed.size > 0;
+  }
+
+  /** Letter case and surrounding spaces do not matter. */
+  withUsername(username: string): readonly TeamRecord[] {
+    return this.#index.byUsername.get(usernameKey(username)).flatMap((id) => this.recordOf(id) ?? []);
+  }
+
+  teamsOfPerson(person: string): readonly NodeId[] {
+    return this.#index.byPerson.get(person);
   }
 
   /** The teams' records, logins and resets as the map stores them. */
@@ -82,10 +138,12 @@ export class TeamStore {
     return record === null ? !this.hasDropped(id) : record.login === null && record.isErased !== true;
   }
 
-  selfMadeLogins(): readonly { readonly id: NodeId; readonly login: Login }[] {
-    return [...this.#desk.entries()].flatMap(({ key }) => {
-      const id = key.slice(JOINED_PREFIX.length) as NodeId;
-      const login = key.startsWith(JOINED_PREFIX) ? this.selfMadeLoginOf(id) : null;
+  /** The logins of those who joined by name that have this username or this password. */
+  selfMadeLoginsLike(username: string, password: string): readonly { readonly id: NodeId; readonly login: Login }[] {
+    const { selfMadeByPassword, selfMadeByUsername } = this.#index;
+    const ids = [...selfMadeByPassword.get(passwordKey(password)), ...selfMadeByUsername.get(usernameKey(username))];
+    return [...new Set(ids)].flatMap((id) => {
+      const login = this.selfMadeLoginOf(id);
       return login === null ? [] : [{ id, login }];
     });
   }

@@ -16,6 +16,8 @@ import { bookOf } from "../../../../src/classroom/store/index.ts";
 import { teamsFor } from "../../../../src/classroom/store/teams.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
 import { ClassLink } from "../../../../src/classroom/store/link.ts";
+import { LwwMap } from "../../../../src/node/desk/index.ts";
+import { MemoryStore } from "../../../support/memory-store.ts";
 
 async function rowsOf(text) {
   return (await readRoster([{ name: "list.csv", bytes: Buffer.from(text.replaceAll("|", "\n")) }])).rows;
@@ -138,13 +140,14 @@ test("teams: a person's key is derived as in earlier releases, and differs in ea
   }
 });
 
-test("pseudonyms: a pupil is renamed: a reply that was shown before has the new name", () => {
+test("pseudonyms: a pupil is renamed: a reply that was shown before has the new name", async () => {
   const team = { pseudonym: "Pupil 3F9A61C07B2E", name: "Ann" };
-  const link = new ClassLink({ dataDirectory: "unused", store: { records: () => [team] }, desk: new Map() });
+  const desk = new LwwMap(new MemoryStore(), () => link.onNotice({ type: "desk-changed" }));
+  const link = new ClassLink({ dataDirectory: "unused", store: { records: () => [team] }, desk });
   const reply = { displayName: team.pseudonym };
   assert.deepEqual(link.named(reply), { displayName: "Ann" });
   team.name = "Anne";
-  link.onNotice({ type: "desk-changed" });
+  await desk.write("team/1", JSON.stringify(team), "");
   assert.deepEqual(link.named(reply), { displayName: "Anne" });
 });
 
