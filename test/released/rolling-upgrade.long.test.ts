@@ -212,6 +212,19 @@ for (const [version, commit] of sized(LATER_RELEASES.slice(-1), LATER_RELEASES))
     assert.equal(code, 0, stdout + stderr);
   });
 
+test("rolling upgrade: from 0.10.0: members of both versions keep judging, and the scoreboard stays", {
+  skip: repeats("test/released/stored-data.long.test.ts").skip || skipWithout("cb5d160f"),
+}, async (t) => {
+  const contest = await contestOf(t, "cb5d160f", released("cb5d160f"), MAIN);
+  await contest.membersJudge();
+  const rows = await contest.rowsAt("ada");
+  for (const who of ["sage", "cleo"]) {
+    await contest.upgrade(who);
+    await contest.membersJudge();
+    assert.deepEqual(await contest.rowsAt(who), rows);
+  }
+});
+
 test(
   "rolling upgrade: from this version: the contest switches when most members have the sage's sandbox",
   repeats("test/sim/rules/upgrading.test.ts", "test/released/rolling-upgrade.long.test.ts"),

@@ -24,6 +24,7 @@ export const RELEASED_COMMITS = [
   "2971946",
   "23a96d0",
   "bfc7d91",
+  "cb5d160",
 ];
 
 /** For a step that costs too much to repeat for every release. Each release's data is still opened elsewhere. */
