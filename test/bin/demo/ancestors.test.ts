@@ -33,7 +33,7 @@ for (const killed of ["npm", "between"] as const) {
     skip: process.platform === "win32" && "kills by signal",
   }, async (t) => {
     const directory = await temporaryDirectory(t);
-    const module = path.join(import.meta.dirname, "../../../bin/demo/ancestors.ts");
+    const module = import.meta.resolve("../../../bin/demo/ancestors.ts");
     const script = async (name: string, text: string): Promise<string> => {
       const file = path.join(directory, name);
       await writeFile(file, text);

@@ -1,5 +1,8 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { createServer } from "node:net";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 import { commandName } from "../../../bin/demo/child.ts";
@@ -33,6 +36,20 @@ test("sockets: elsewhere a file beside the data, with a stand-in where the path 
   assert.equal(socketPathOf("/home/ada/.dikast", "darwin"), path.normalize("/home/ada/.dikast/api.sock"));
   assert.ok(Buffer.byteLength(socketPathOf(`/home/${"a".repeat(120)}`, "darwin")) <= 103);
   assert.equal(socketOf("/run/judge.sock", "darwin"), "/run/judge.sock");
+});
+
+test("sockets: the temporary folder has a long path too: each gets an address that can be listened on", async (t) => {
+  const long = path.join(await temporaryDirectory(t), "t".repeat(100));
+  await mkdir(long);
+  const before = tmpdir();
+  process.env["TMPDIR"] = long;
+  t.after(() => (process.env["TMPDIR"] = before));
+  const files = ["a.sock", "b.sock"].map((name) => socketOf(path.join(long, name)));
+  for (const address of [socketPathOf(long), ...files]) {
+    const server = createServer();
+    t.after(() => server.close());
+    await once(server.listen(address), "listening");
+  }
 });
 
 test("printed commands: one line that sh, cmd.exe and PowerShell read alike", () => {

@@ -105,7 +105,7 @@ test("terminal: paused with Ctrl-S: the process keeps working, and its output is
     path.join(directory, "server.mjs"),
     `import { existsSync, writeFileSync } from "node:fs";
     import { setTimeout } from "node:timers/promises";
-    import { unblockTerminal } from ${JSON.stringify(path.join(ROOT, "system/platform/terminal.ts"))};
+    import { unblockTerminal } from ${JSON.stringify(import.meta.resolve("../../../system/platform/terminal.ts"))};
     unblockTerminal();
     console.log("Zoë is ready");
     await new Promise((resolve) => process.stdin.once("data", resolve));
