@@ -11,7 +11,7 @@ import {
   webPort,
 } from "../../src/node/config/index.ts";
 import { contestNamed, labelOf, onlyContest } from "./contests.ts";
-import { usageError } from "./output.ts";
+import { printable, printNote, usageError } from "./output.ts";
 import { commandScope } from "./command-scope.ts";
 
 export interface SharedOptions {
@@ -140,7 +140,15 @@ export async function settingsOf(options: DaemonOptions): Promise<Settings> {
   const secrets = { judgeSecretFile: options.judgeSecretFile, standbySecretFile: options.standbySecretFile };
   const given = Object.entries({ ...rest, ...secrets, dataDirectory: dataDir, listen: listenOf(options) });
   const flags = Object.fromEntries(given.filter(([, value]) => value !== undefined)) as SettingsSources["flags"];
-  return await loadSettings({ flags, environment: process.env, workingDirectory: process.cwd() });
+  return await loadSettings({ flags, environment: process.env, workingDirectory: process.cwd(), onWarning: warnOnce });
+}
+
+/** One command may load the settings several times. */
+const shownWarnings = new Set<string>();
+
+function warnOnce(text: string): void {
+  if (!shownWarnings.has(text)) printNote(`warning: ${printable(text)}\n`);
+  shownWarnings.add(text);
 }
 
 function listenOf({ port, listen }: DaemonOptions): string | undefined {

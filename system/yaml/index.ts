@@ -130,3 +130,14 @@ function cutByComment(value: unknown, text: string): { readonly whole: string; r
   if (comment === undefined) return undefined;
   return { whole: `${text.slice(start, end).slice(0, QUOTED_LENGTH_MAX)} ${comment}`.trim(), comment: comment.trim() };
 }
+
+/** A copy in which numbers and booleans are the texts that stand in the file, such as `007` and `True`. */
+export function scalarsAsWritten(document: Document): Document {
+  const copy = document.clone();
+  visit(copy, {
+    Scalar(_, scalar) {
+      if (typeof scalar.value === "number" || typeof scalar.value === "boolean") scalar.value = scalar.source;
+    },
+  });
+  return copy;
+}

@@ -1,9 +1,8 @@
 /** Reads the settings. A flag beats an environment variable, which beats the settings file, which beats the default. */
-import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import path from "node:path";
-import { statOf } from "../../../system/files/index.ts";
 import { expandHome } from "../../../system/platform/index.ts";
+import { readSettingsFile } from "./settings-file.ts";
 import { type Setting, SETTINGS, type Settings, SettingsError, type Table } from "./settings.ts";
 
 export interface SettingsSources {
@@ -11,12 +10,13 @@ export interface SettingsSources {
   readonly flags: Readonly<Partial<Record<keyof Settings, string>>>;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly workingDirectory: string;
+  /** Gets what the settings file may not say as its author meant it. */
+  readonly onWarning?: (text: string) => void;
 }
 
 export const SETTINGS_FILE = "dikast.yaml";
 /** Relative to a contest's data directory. */
 export const LOG_FILE = path.join("log", "dikast.log");
-const SETTINGS_FILE_BYTES_MAX = 64 * 1024;
 
 /** `~/.dikast`, or what `--data-dir` or `DIKAST_DATA_DIR` says. */
 export function dataDirectoryOf({ flags, environment, workingDirectory }: SettingsSources): string {
@@ -27,24 +27,28 @@ export function dataDirectoryOf({ flags, environment, workingDirectory }: Settin
 /** @throws SettingsError naming the setting, where it was set, and what is expected. */
 export async function loadSettings(sources: SettingsSources): Promise<Settings> {
   const dataDirectory = dataDirectoryOf(sources);
+  const keys = Object.keys(SETTINGS).map(dashed);
   const file =
-    (await readSettingsFile(path.join(dataDirectory, SETTINGS_FILE))) ??
-    (await readSettingsFile(path.join(sources.workingDirectory, SETTINGS_FILE)));
+    (await readSettingsFile(path.join(dataDirectory, SETTINGS_FILE), keys)) ??
+    (await readSettingsFile(path.join(sources.workingDirectory, SETTINGS_FILE), keys));
+  for (const warning of file?.warnings ?? []) sources.onWarning?.(warning);
+
   const explicit: string[] = [];
   const chosen: Record<string, unknown> = { dataDirectory, explicit };
   for (const [key, setting] of Object.entries(SETTINGS) as [keyof Table, Setting<unknown>][]) {
-    const [text, where] =
+    const inFile = file?.values.get(dashed(key));
+    const [text, where, converted] =
       sources.flags[key] !== undefined
         ? [sources.flags[key], `--${dashed(key)}`]
         : sources.environment[setting.variable] !== undefined
           ? [sources.environment[setting.variable] as string, setting.variable]
-          : [file?.values.get(dashed(key)), `${dashed(key)} in ${file?.name}`];
+          : [inFile?.written, `${dashed(key)} in ${file?.name}`, inFile?.converted];
     if (key === "slots") chosen["areSlotsAutomatic"] = text === undefined || text === "auto";
     if (text === undefined) {
       chosen[key] = setting.fallback;
       continue;
     }
-    const value = setting.read(text);
+    const value = setting.read(text) ?? setting.read(converted ?? text);
     if (value === undefined) throw new SettingsError(`${where} is "${text}"; expected ${setting.expected}`);
     chosen[key] = value;
     explicit.push(key);
@@ -58,40 +62,4 @@ export async function loadSettings(sources: SettingsSources): Promise<Settings> 
 /** `logLevel` → `log-level`. */
 export function dashed(key: string): string {
   return key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-}
-
-async function readSettingsFile(
-  name: string,
-): Promise<{ readonly name: string; readonly values: ReadonlyMap<string, string> } | undefined> {
-  const found = await statOf(name);
-  if (found === undefined) return undefined;
-  if (found.size > SETTINGS_FILE_BYTES_MAX) throw new SettingsError(`${name} is too large`);
-  // Loaded only when there is a file, because most commands have none.
-  const { parseYamlText } = await import("../../../system/yaml/index.ts");
-  const bytes = await readFile(name);
-  // Windows PowerShell's `>` writes UTF-16.
-  const { document, errors } = parseYamlText(
-    bytes.toString(bytes[0] === 0xff && bytes[1] === 0xfe ? "utf16le" : "utf8"),
-  );
-  if (errors[0] !== undefined) throw new SettingsError(`${name}:${errors[0].line}: ${errors[0].message}`);
-  let content: unknown;
-  try {
-    content = document.toJS({ maxAliasCount: 0 });
-  } catch (error) {
-    throw new SettingsError(`${name} must not use YAML aliases`, { cause: error });
-  }
-  if (content === null) return { name, values: new Map() };
-  if (typeof content !== "object" || Array.isArray(content))
-    throw new SettingsError(`${name} must contain lines such as "name: Ada"`);
-  const known = new Set(Object.keys(SETTINGS).map(dashed));
-  const values = new Map<string, string>();
-  for (const [key, value] of Object.entries(content)) {
-    if (!known.has(key))
-      throw new SettingsError(`${name}: unknown setting "${key}"; the settings are ${[...known].join(", ")}`);
-    const parts: unknown[] = Array.isArray(value) ? value : [value];
-    if (parts.some((part) => !["string", "number", "boolean"].includes(typeof part)))
-      throw new SettingsError(`${name}: ${key} must be text, a number, or a list of them`);
-    values.set(key, parts.map((part) => (part === true ? "on" : part === false ? "off" : part)).join(","));
-  }
-  return { name, values };
 }

@@ -92,6 +92,41 @@ test("settings: the file as Windows saves it, with true for on", async (context)
   }
 });
 
+async function fromFile(context, content) {
+  const workingDirectory = await temporaryDirectory(context);
+  await writeFile(path.join(workingDirectory, "dikast.yaml"), content);
+  const warnings = [];
+  const onWarning = (text) => warnings.push(text.slice(workingDirectory.length + 1));
+  const sources = { flags: { dataDirectory: "x" }, environment: {}, workingDirectory, onWarning };
+  return { ...(await loadSettings(sources)), warnings };
+}
+
+test("settings: text that YAML takes for a number or a boolean: it stays as it is written", async (context) => {
+  for (const text of ["007", "True", "false", "1.10", "1e3", "0x1F", "+49", ".inf", "12345678901234567890"]) {
+    const { name, region, template } = await fromFile(context, `name: ${text}\nregion: ${text}\ntemplate: ${text}\n`);
+    assert.deepEqual([name, region, template], [text, text, text]);
+  }
+  const converted = await fromFile(context, "internet: True\nguests: false\nslots: 2.0\neditor-ports: [0x10, 17]\n");
+  assert.partialDeepStrictEqual(converted, { internet: "on", guests: "off", slots: 2, editorPorts: [16, 17] });
+});
+
+test("settings: the file in another encoding: the text is the same, and a guess is reported", async (context) => {
+  const text = "# für alle\r\nname: Jürgen\r\n";
+  const utf32 = Uint32Array.from(`\uFEFF${text}`, (letter) => letter.codePointAt(0));
+  for (const bytes of [Buffer.from(text, "utf16le"), Buffer.from(`\uFEFF${text}`, "utf16le").swap16(), utf32]) {
+    const { name, warnings } = await fromFile(context, bytes);
+    assert.deepEqual([name, warnings], ["Jürgen", []]);
+  }
+  const { name, warnings } = await fromFile(context, Buffer.from(`${text}region: Nord\r\n`, "latin1"));
+  const guess = 'dikast.yaml is not in UTF-8, and name was read as "Jürgen" (windows-1252); save the file as UTF-8';
+  assert.deepEqual([name, warnings], ["Jürgen", [guess]]);
+  assert.equal((await fromFile(context, Buffer.from("name: \xcc\xe0\xf0\xe8\xff\n", "latin1"))).name, "Мария");
+});
+
+test("settings: a name that YAML cuts at its #: a warning says how to keep it", async (context) => {
+  assert.match((await fromFile(context, "name: Team #1\n")).warnings.join(), /in quotes: name: "Team #1"$/);
+});
+
 async function read(flags: Record<string, string>) {
   return await loadSettings({ flags, environment: {}, workingDirectory: "/nowhere" });
 }
