@@ -133,7 +133,9 @@ export { administrationView, noticesOf, questionsOf } from "./administration/vie
 export { disputesOf } from "./disputes/command.ts";
 export { refusalOf } from "./submissions/delivery.ts";
 export { notStartedMessage } from "./submissions/outbox.ts";
-export { forgetDetail, restoreDetail } from "./submissions/details.ts";
+export { forgetDetail, type Report as DetailReport, restoreDetail } from "./submissions/details.ts";
+export { missingReport } from "./submissions/view.ts";
+export { channelFor } from "./secrecy/keyring.ts";
 export { REPAIRING } from "./repair/repair.ts";
 export { isCallingRoll, unheardMembers } from "./review/roll-call.ts";
 export { readableRejudging } from "./secrecy/readable.ts";

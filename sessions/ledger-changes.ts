@@ -33,7 +33,7 @@ import { followEnd, onMapLogged } from "./session.ts";
 import { onGuestLogged } from "./guests/registering.ts";
 import { reportPresence } from "./liveness/attendance.ts";
 import { deliver, releaseAfterReceipt } from "./submissions/outbox.ts";
-import { beginDetail, settleDetail } from "./submissions/details.ts";
+import { beginDetail, saveRejudgedDetail, settleDetail } from "./submissions/details.ts";
 import { notifyWatchers } from "./submissions/watches.ts";
 import { readableVerdict } from "./secrecy/readable.ts";
 import { provenTime } from "./submissions/attesting.ts";
@@ -232,6 +232,7 @@ function onRejudged(m: Machine, live: Live, change: Extract<LedgerChange, { read
   const [before, after] = [change.before, change.verdict].map((verdict) =>
     nameOf(verdict && readableVerdict(m, submission, verdict)),
   ) as [Verdict, Verdict];
+  saveRejudgedDetail(m, submission.id, change.verdict);
   notify(m, { type: "rejudged", submission: submission.id, before, after });
   if (change.verdict === submission.verdict)
     notify(m, { type: "board-changed", index: live.chain.committed.head.index });

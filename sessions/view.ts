@@ -36,7 +36,7 @@ import { submissionView, waitingReason } from "./submissions/view.ts";
 import type { PeerView, Phase, Status, SubmissionView } from "./views.ts";
 import { readableLedger } from "./secrecy/readable.ts";
 import { secrecyStatus } from "./secrecy/view.ts";
-import { currentTests } from "./submissions/details.ts";
+import { currentTests, type Report } from "./submissions/details.ts";
 import { isClosed, timelineUntilEnd, windowView } from "./administration/windows.ts";
 import { repairView } from "./repair/view.ts";
 import { upgradeStatus } from "./upgrades/switching.ts";
@@ -222,8 +222,8 @@ export function submissionsOf(m: Machine, of: NodeId | null, countMax: number): 
   return found;
 }
 
-export function submissionOf(m: Machine, submission: Hash): SubmissionView | undefined {
-  return submissionView(m, submission);
+export function submissionOf(m: Machine, submission: Hash, stored?: Report): SubmissionView | undefined {
+  return submissionView(m, submission, stored);
 }
 
 /** The tests of one of this node's submissions, once an evaluator has reported them. */

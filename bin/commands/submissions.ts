@@ -52,7 +52,7 @@ export function registerSubmissions(program: Command): void {
     .addHelpText(
       "after",
       `
-Test results and compiler output are kept for your last 1,000 submissions. This works without a running node.
+This works without a running node.
 Once the tests are released, a submission is shown with its source and its first failed test.
 
 Examples:

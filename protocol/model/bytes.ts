@@ -1,13 +1,11 @@
 /** Byte strings without `Buffer`, so that the pure folders run anywhere. */
 
 const HEX_CODES = Uint8Array.from("0123456789abcdef", (digitOf) => digitOf.charCodeAt(0));
-/** Longer byte strings are turned into text piece by piece. */
-const HEX_BYTES_AT_ONCE = 1024;
+/** Up to this length, a decoder's setup costs more than it saves. */
+const SHORT_BYTES_MAX = 128;
 
 export function toHex(bytes: Uint8Array): string {
-  if (bytes.length > HEX_BYTES_AT_ONCE) {
-    return toHex(bytes.subarray(0, HEX_BYTES_AT_ONCE)) + toHex(bytes.subarray(HEX_BYTES_AT_ONCE));
-  }
+  if (bytes.length > SHORT_BYTES_MAX) return longHex(bytes);
   // In one go: text put together from pairs is copied again when it is first read.
   const codes: number[] = [];
   for (let index = 0; index < bytes.length; index += 1) {
@@ -15,6 +13,16 @@ export function toHex(bytes: Uint8Array): string {
     codes.push(HEX_CODES[byte >> 4] as number, HEX_CODES[byte & 15] as number);
   }
   return String.fromCharCode.apply(null, codes);
+}
+
+function longHex(bytes: Uint8Array): string {
+  const codes = new Uint8Array(2 * bytes.length);
+  for (let index = 0; index < bytes.length; index += 1) {
+    const byte = bytes[index] as number;
+    codes[2 * index] = HEX_CODES[byte >> 4] as number;
+    codes[2 * index + 1] = HEX_CODES[byte & 15] as number;
+  }
+  return new TextDecoder().decode(codes);
 }
 
 /** @throws RangeError unless `text` is an even number of lower-case hex digits. */

@@ -251,3 +251,27 @@ export function openDetail(channel: Uint8Array, submission: Hash, sealed: Uint8A
   const padded = decryptDeterministic(deriveKey(channel, "detail", submission), sealed);
   return padded && decode(detail, padded.subarray(0, padded.lastIndexOf(0x80)), DETAIL_BYTES_MAX);
 }
+
+/**
+ * The padding is zeros, so its ciphertext is the key stream, which a holder of the key can compute again. This cuts it
+ * off for storage. What is left is still encrypted, but its length is no longer hidden.
+ */
+export function withoutDetailPadding(channel: Uint8Array, submission: Hash, sealed: Uint8Array): Uint8Array {
+  if (sealed.length <= TAG_BYTES) return sealed;
+  const padding = withDetailPadding(channel, submission, sealed.subarray(0, TAG_BYTES), sealed.length);
+  let length = sealed.length;
+  while (length > TAG_BYTES && sealed[length - 1] === padding[length - 1]) length -= 1;
+  return sealed.subarray(0, length);
+}
+
+/** Undoes {@link withoutDetailPadding}, given the original length. */
+export function withDetailPadding(channel: Uint8Array, submission: Hash, cut: Uint8Array, length: number): Uint8Array {
+  if (cut.length >= length) return cut;
+  const tag = cut.subarray(0, TAG_BYTES);
+  const sealed = concat(
+    tag,
+    streamed(deriveKey(channel, "detail", submission), tag, new Uint8Array(length - TAG_BYTES)),
+  );
+  sealed.set(cut);
+  return sealed;
+}

@@ -1,10 +1,11 @@
-/** Evaluators' reports on this node's submissions, beyond the log. Only the most recent ones are stored. */
+/** Evaluators' reports on this node's submissions. Memory holds the recent ones, and the driver stores them all. */
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
+import { isFullHost } from "../guests/carrying.ts";
 import type { Machine } from "../state.ts";
 import type { DetailUsage, SubmissionDetail, EvaluatorReport } from "./state.ts";
 
-/** The number of own submissions, and separately of guests', whose test results and compiler output are kept. */
+/** The number of own submissions, and separately of guests', whose test results and compiler output are in memory. */
 const DETAILS_MAX = 1000;
 /** Enough for a class's contest on a node that serves guests. */
 const GUEST_DETAILS_MAX = 5000;
@@ -15,13 +16,13 @@ const TEST_BYTES = 128;
 /** The number of evaluators' reports that are buffered per submission before its verdict is known. */
 const EARLY_MAX = 4;
 /** The memory limit for all buffered reports. Under load most reports are faster than the log. */
-const EARLY_BYTES_MAX = 16 * 1024 * 1024;
+const EARLY_BYTES_MAX = 64 * 1024 * 1024;
 /** Memory for a report without tests or messages. */
 const REPORT_BYTES = 1024;
 const NONE: ReadonlyMap<NodeId, EvaluatorReport> = new Map();
 
 export function newDetailUsage(): DetailUsage {
-  return { own: { count: 0, bytes: 0 }, guests: { count: 0, bytes: 0 }, earlyBytes: 0, changed: null };
+  return { own: { count: 0, bytes: 0 }, guests: { count: 0, bytes: 0 }, earlyBytes: 0, unsaved: null };
 }
 
 /** Own and guests' submissions have separate limits. */
@@ -35,14 +36,14 @@ export function beginDetail(m: Machine, id: Hash, submitter: NodeId): void {
     m,
     isGuests,
     () => usage.count > (isGuests ? GUEST_DETAILS_MAX : DETAILS_MAX),
-    (old) => m.outbox.has(old),
+    (old) => old === id || m.outbox.has(old),
   );
 }
 
 /** Call this for the oldest submission first. */
 export function restoreDetail(m: Machine, id: Hash, isGuests: boolean, report: Report): void {
   forgetDetail(m, id);
-  m.details.set(id, { isGuests, shortage: null, progress: null, early: NONE, ...report });
+  m.details.set(id, newDetail(isGuests, report));
   const usage = usageOf(m, isGuests);
   usage.count += 1;
   usage.bytes += bytesOf(report);
@@ -60,17 +61,67 @@ export function heardDetail(
   from: NodeId,
   report: EvaluatorReport,
 ): boolean {
-  const own = m.details.get(id);
+  const own = m.details.get(id) ?? resumeDetail(m, id);
   if (own === undefined) return false;
   if (verdict !== null && explains(verdict, from, report)) {
     noteDetail(m, id, own, report);
     return true;
   }
+  const explainsRejudging = rejudgedVerdictsOf(m, id).some((rejudged) => explains(rejudged, from, report));
+  if (explainsRejudging && save(m, id, own, report) && isCrowded(m)) return true;
+
   const isLate = report.attempt <= (verdict?.statement.attempt ?? 0);
   const isFull = own.early.size >= EARLY_MAX && !own.early.has(from);
   if (isLate || isFull || m.detailUsage.earlyBytes >= EARLY_BYTES_MAX) return false;
   setEarly(m, own, new Map(own.early).set(from, report));
   return true;
+}
+
+/** A submission can be judged long after its receipt, or again, when newer ones have taken its place in memory. */
+function resumeDetail(m: Machine, id: Hash): SubmissionDetail | undefined {
+  const submitter = m.live?.ledger.submissions.get(id)?.submitter;
+  if (submitter === undefined || !keepsDetailsOf(m, submitter)) return undefined;
+  beginDetail(m, id, submitter);
+  return m.details.get(id);
+}
+
+function keepsDetailsOf(m: Machine, submitter: NodeId): boolean {
+  // A team's own node is a host too, although it announces no page.
+  const isHost = isFullHost(m) || m.detailUsage.guests.count > 0;
+  return submitter === m.self || (isHost && m.live?.ledger.maps.guests.has(submitter) === true);
+}
+
+/** The verdicts that the open rejudgings would apply. */
+function rejudgedVerdictsOf({ live }: Machine, id: Hash): readonly LedgerVerdict[] {
+  return [...(live?.ledger.administration.rejudgings.values() ?? [])]
+    .filter(({ status }) => status === "judging" || status === "judged")
+    .flatMap(({ results }) => results.get(id) ?? []);
+}
+
+/**
+ * Call this when a rejudging has a submission's new verdict. The jury may apply it hours later, so the report is stored
+ * now. It also waits in memory, unless a large rejudging would then leave no room for the reports on new submissions.
+ */
+export function saveRejudgedDetail(m: Machine, id: Hash, verdict: LedgerVerdict | null): void {
+  const own = m.details.get(id);
+  if (own === undefined || verdict === null) return;
+  for (const [from, report] of own.early)
+    if (explains(verdict, from, report) && save(m, id, own, report) && isCrowded(m)) setEarly(m, own, NONE);
+}
+
+function isCrowded({ detailUsage }: Machine): boolean {
+  return detailUsage.earlyBytes >= EARLY_BYTES_MAX / 4;
+}
+
+/** Returns false if the driver stores no reports. */
+function save(
+  { detailUsage: { unsaved } }: Machine,
+  id: Hash,
+  { isGuests }: SubmissionDetail,
+  report: EvaluatorReport,
+): boolean {
+  unsaved?.push({ id, isGuests, report });
+  return unsaved !== null;
 }
 
 /** Call this when a verdict takes effect or is confirmed. It determines whose report counts. */
@@ -84,6 +135,14 @@ export function settleDetail(m: Machine, id: Hash, verdict: LedgerVerdict | null
 
 function explains({ voters, statement }: LedgerVerdict, from: NodeId, report: EvaluatorReport): boolean {
   return report.attempt === statement.attempt && voters.includes(from);
+}
+
+export function detailOf(m: Machine, id: Hash, stored: Report | undefined): SubmissionDetail | undefined {
+  return stored === undefined ? m.details.get(id) : newDetail(false, stored);
+}
+
+function newDetail(isGuests: boolean, report: Report): SubmissionDetail {
+  return { isGuests, shortage: null, progress: null, early: NONE, ...report };
 }
 
 /** The test results, unless they belong to a verdict that has been replaced. */
@@ -108,7 +167,7 @@ function noteDetail(m: Machine, id: Hash, own: SubmissionDetail, report: Evaluat
   own.compileLog = report.compileLog;
   own.sealed = report.sealed;
   own.attempt = report.attempt;
-  m.detailUsage.changed?.add(id);
+  save(m, id, own, report);
   forgetOldest(
     m,
     own.isGuests,
@@ -120,7 +179,9 @@ function noteDetail(m: Machine, id: Hash, own: SubmissionDetail, report: Evaluat
 function forgetOldest(m: Machine, isGuests: boolean, isOver: () => boolean, isKept: (id: Hash) => boolean): void {
   for (const [id, each] of m.details) {
     if (!isOver()) return;
-    if (each.isGuests === isGuests && !isKept(id)) forget(m, id, each);
+    // A buffered report is not stored yet.
+    const awaitsVerdict = each.early.size > 0 && m.live?.ledger.pending.has(id) === true;
+    if (each.isGuests === isGuests && !awaitsVerdict && !isKept(id)) forget(m, id, each);
   }
 }
 
@@ -147,14 +208,13 @@ function forget(m: Machine, id: Hash, detail: SubmissionDetail): void {
   usage.bytes -= bytesOf(detail);
   setEarly(m, detail, NONE);
   m.details.delete(id);
-  m.detailUsage.changed?.add(id);
 }
 
 function usageOf({ detailUsage }: Machine, isGuests: boolean): DetailUsage["own"] {
   return isGuests ? detailUsage.guests : detailUsage.own;
 }
 
-type Report = Pick<SubmissionDetail, "tests" | "compileLog" | "sealed" | "attempt">;
+export type Report = Pick<SubmissionDetail, "tests" | "compileLog" | "sealed" | "attempt">;
 
 function bytesOf({ tests, compileLog, sealed }: Report): number {
   let bytes = (tests?.length ?? 0) * TEST_BYTES + (compileLog?.length ?? 0) + (sealed?.length ?? 0);

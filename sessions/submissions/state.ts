@@ -101,8 +101,8 @@ export interface DetailUsage {
   readonly own: { count: number; bytes: number };
   readonly guests: { count: number; bytes: number };
   earlyBytes: number;
-  /** The details that got a report or were forgotten. Only a driver that stores them sets this, and it empties it. */
-  changed: Set<Hash> | null;
+  /** The reports that explain a verdict. Only a driver that stores them sets this, and it empties it. */
+  unsaved: { readonly id: Hash; readonly isGuests: boolean; readonly report: EvaluatorReport }[] | null;
 }
 
 /** The details that an evaluator sends to the submitter beside the verdict. */

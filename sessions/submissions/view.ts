@@ -14,7 +14,7 @@ import { isSealed } from "../../protocol/ledger/submission.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import { provenTime } from "./attesting.ts";
 import { logShowsRush } from "./rush.ts";
-import { currentTests } from "./details.ts";
+import { currentTests, detailOf, type Report } from "./details.ts";
 import { isClosed } from "../administration/windows.ts";
 import { withOverride } from "../../protocol/contest/index.ts";
 import { hasBecomePunctual } from "../../protocol/ledger/grading.ts";
@@ -27,11 +27,12 @@ import { pendingClaim } from "./pending-claim.ts";
 import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
 import { refusalOf } from "./delivery.ts";
 
-export function submissionView(m: Machine, id: Hash): SubmissionView | undefined {
+/** `stored` is the report that the caller has read from the disk, for the attempt that {@link missingReport} named. */
+export function submissionView(m: Machine, id: Hash, stored?: Report): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
   const item = m.outbox.get(id);
   if (logged !== undefined) {
-    const detail = maySeeDetail(m, logged) ? m.details.get(id) : undefined;
+    const detail = maySeeDetail(m, logged) ? detailOf(m, id, stored) : undefined;
     const shortage =
       logged.verdict === null && logged.phase !== "dead-letter" ? shortageMessage(m, detail?.shortage) : null;
     const waits = shortage === null ? {} : { waits: shortageText(shortage) };
@@ -55,6 +56,17 @@ export function submissionView(m: Machine, id: Hash): SubmissionView | undefined
     };
   }
   return item === undefined ? undefined : viewOfQueued(m, id, item);
+}
+
+/** The attempt whose report the viewer may see, if memory lacks it and the disk may have it. */
+export function missingReport(m: Machine, id: Hash): number | undefined {
+  const logged = m.live?.ledger.submissions.get(id);
+  if (logged?.verdict == null || !maySeeDetail(m, logged)) return undefined;
+  const mayBeStored = logged.submitter === m.config.signer.id || m.live?.ledger.maps.guests.has(logged.submitter);
+  const { attempt } = logged.verdict.statement;
+  const detail = m.details.get(id);
+  const isInMemory = detail?.compileLog != null && (detail.attempt ?? attempt) === attempt;
+  return mayBeStored && !isInMemory ? attempt : undefined;
 }
 
 function changesTo({ live }: Machine, logged: LedgerSubmission): Pick<SubmissionView, "dismissed" | "movedMs"> {

@@ -70,7 +70,7 @@ test("details: before any verdict is known: what is kept of all submissions toge
   for (const other of others) {
     beginDetail(state, other, state.self);
     for (let index = 0; index < 4; index += 1)
-      heardDetail(state, other, null, `evaluator ${index}` as NodeId, { ...told(0), compileLog: "x".repeat(2 ** 19) });
+      heardDetail(state, other, null, `evaluator ${index}` as NodeId, { ...told(0), compileLog: "x".repeat(2 ** 21) });
   }
   assert.equal(heardDetail(state, id, null, "evaluator" as NodeId, told(0)), false);
   settleDetail(state, others[0] ?? assert.fail(), null);

@@ -127,10 +127,12 @@ test("backlog: its totals and its index by submitter follow every change", () =>
 test("details: a node keeps those of 1,000 own and 5,000 guests' submissions, and all that are in its outbox", () => {
   const { m } = loneNode(SELF);
   m.outbox.set("own 0", outboxItem(messageOf(1), {}, m.now));
-  m.detailUsage.changed = new Set();
   for (let number = 0; number <= 5000; number += 1) beginDetail(m, `guest ${number}`, PEER.id);
   for (let number = 0; number <= 1000; number += 1) beginDetail(m, `own ${number}`, m.self);
-  assert.deepEqual([...m.detailUsage.changed], ["guest 0", "own 1"]);
+  assert.deepEqual(
+    ["guest 0", "guest 1", "own 0", "own 1"].filter((id) => m.details.has(id)),
+    ["guest 1", "own 0"],
+  );
   assert.deepEqual([m.details.size, m.detailUsage.own.count, m.detailUsage.guests.count], [6000, 1000, 5000]);
 });
 

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { forgetDetail } from "../../../sessions/index.ts";
 import { type Hash, type NodeId, STORED } from "../../../protocol/model/index.ts";
-import { RESULTS_PREFIX } from "../../node/runtime/index.ts";
+import { resultRecordsOf } from "../../node/runtime/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { removeDownloads } from "./downloads.ts";
 import { eraseDrafts } from "./guest-drafts.ts";
@@ -30,13 +30,15 @@ export async function eraseWork(
     node.state.live?.bodies.delete(id);
     node.state.live?.uncollected.delete(id);
   }
-  await node.archived.store.write(
-    erased.flatMap((id) => [
+  const results = await Promise.all(erased.map(async (id) => await resultRecordsOf(node.archived.store, id)));
+  await node.archived.store.write([
+    ...erased.flatMap((id) => [
       // An empty record stays, so that the node does not fetch the source from another machine.
       { key: STORED.body + id, value: new Uint8Array(0) },
-      ...[STORED.outbox, STORED.attested, RESULTS_PREFIX].map((prefix) => ({ key: prefix + id, value: undefined })),
+      ...[STORED.outbox, STORED.attested].map((prefix) => ({ key: prefix + id, value: undefined })),
     ]),
-  );
+    ...results.flat().map(({ key }) => ({ key, value: undefined })),
+  ]);
   await node.archived.store.purge?.();
   await removeDownloads(dataDirectory, node.manifest()?.name);
   if (erased.length < all.length)

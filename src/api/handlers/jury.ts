@@ -11,6 +11,7 @@ import { inspectTest, type TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { sourceFiles, sourceOf, type SourceReply, waitForSource } from "./source.ts";
+import { withStoredDetails } from "./stored-details.ts";
 
 export interface JurySubmission extends SubmissionView {
   readonly displayName: string;
@@ -104,7 +105,8 @@ export async function detailsOf(node: ServiceNode, id: Hash): Promise<JuryDetail
     (await sourceOf(node, each, null).catch(ifError(["ApiError"])))?.files ?? [];
   const [files, earlier] = [await filesOf(id), before === undefined ? [] : await filesOf(before.id)];
   const diff = files.length === 0 || earlier.length === 0 ? null : await diffOf(earlier, files);
-  return { submission: viewOf(node, found), files, previous: before === undefined ? null : viewOf(node, before), diff };
+  const submission = await withStoredDetails(node, node.state, viewOf(node, found));
+  return { submission, files, previous: before === undefined ? null : viewOf(node, before), diff };
 }
 
 async function diffOf(earlier: SourceReply["files"], files: SourceReply["files"]): Promise<string | null> {

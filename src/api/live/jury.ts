@@ -4,16 +4,20 @@ import { similarIn, similarTo } from "../handlers/jury-similar.ts";
 import { problemSummary, teamSummary } from "../handlers/jury-summaries.ts";
 import { detailsOf, listSubmissions, rerun, testOf } from "../handlers/jury.ts";
 import { problemId } from "../handlers/machine.ts";
+import { allWithStoredDetails } from "../handlers/stored-details.ts";
 import type { JURY_OPERATIONS } from "../operations/jury.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 import { orderAs } from "../handlers/authors.ts";
 
 export const JURY_HANDLERS: Handlers<typeof JURY_OPERATIONS, Context> = {
-  "jury-submissions": ({ node }, filter) => ({
-    type: "jury-submissions",
-    ...listSubmissions(node, { ...filter, problem: filter.problem && problemId(node, filter.problem) }),
-  }),
+  "jury-submissions": async ({ node }, filter) => {
+    const { total, submissions } = listSubmissions(node, {
+      ...filter,
+      problem: filter.problem && problemId(node, filter.problem),
+    });
+    return { type: "jury-submissions", total, submissions: await allWithStoredDetails(node, node.state, submissions) };
+  },
   "jury-submission": async ({ node }, { submission }) => ({
     type: "jury-submission",
     ...(await detailsOf(node, submission)),

@@ -11,6 +11,7 @@ import { requestPrint } from "../handlers/printing.ts";
 import { renderPage } from "../handlers/problem-page.ts";
 import { proofOf } from "../handlers/proof.ts";
 import { sourceOf } from "../handlers/source.ts";
+import { allWithStoredDetails, withStoredDetails } from "../handlers/stored-details.ts";
 import type { TestDetailReply } from "../handlers/test-detail.ts";
 import { traceOf } from "../handlers/trace.ts";
 import { ownTestDetail, watchLocal } from "../handlers/upsolving.ts";
@@ -44,16 +45,19 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
       { signal, onProgress: () => undefined },
     ),
   undelivered: (context) => ({ type: "undelivered", ...undeliveredAt(context) }),
-  submissions: ({ node, state, guest, explain }, request) => {
+  submissions: async ({ node, state, guest, explain }, request) => {
     const of = guest ?? request.of;
     const count = guest === null ? request.countMax : Math.min(request.countMax, GUEST_LIST_MAX);
     const local = of === node.id ? node.practice.submissions.views() : [];
     return explain({
       type: "submissions",
-      submissions: [...local, ...submissionsOf(state, of, count)].slice(0, count),
+      submissions: [...local, ...(await allWithStoredDetails(node, state, submissionsOf(state, of, count)))].slice(
+        0,
+        count,
+      ),
     });
   },
-  submission: ({ node, state, guest, explain }, request) => {
+  submission: async ({ node, state, guest, explain }, request) => {
     const local = guest === null ? node.practice.submissions.view(request.submission) : undefined;
     const submission = local ?? submissionOf(state, request.submission);
     if (submission === undefined)
@@ -62,12 +66,15 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
         code: "unknown-submission",
         reason: "this node does not know that submission",
       });
-    return explain({ type: "submission", submission });
+    return explain({ type: "submission", submission: await withStoredDetails(node, state, submission) });
   },
   watch: async (context, request) => {
     const local = context.node.practice.submissions;
     const view = local.view(request.submission);
-    if (view === undefined) return await askMachine<"submission">(context, { type: "watch", ...request });
+    if (view === undefined) {
+      const reply = await askMachine<"submission">(context, { type: "watch", ...request });
+      return { ...reply, submission: await withStoredDetails(context.node, context.node.state, reply.submission) };
+    }
     const emit = (submission: typeof view): void => context.emit({ type: "submission", submission });
     return { type: "submission", submission: await watchLocal(local, view, context.signal, emit) };
   },
