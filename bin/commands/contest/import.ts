@@ -66,7 +66,7 @@ Tests that the source lacks are made by its generators and its model solution, w
       (options.verbose === true ? printImportedInFull : printImported)({ imported: lettered, leftOut, unused });
       for (const { message } of leftOut) print(styled("red", `left out: ${printable(message)}`));
       if (imported.length > 1 && imported.every(({ label }) => label === undefined))
-        print(styled("yellow", "warning: no letters were found in the source, so they may differ from its booklet's"));
+        print("note: no letters were found in the source, so they may differ from its booklet's");
       const done = isDryRun ? "can be imported" : "imported";
       print(`${counted(imported.length, "problem")} ${done}, ${leftOut.length} left out.`);
       if (broken > 0)

@@ -30,7 +30,7 @@ import { CHECKER_KEYS, type Keys, keysNamed, PROBLEM_KEYS, SOURCE_KEYS, TEST_KEY
 export { scanPackage } from "../tree.ts";
 export { type Audience, type HandedFile, judgingFiles, withoutUnused };
 
-type ReadProblem = Pick<Problem, "constants" | "validator" | "hasSecretValidator">;
+type ReadProblem = Pick<Problem, "constants" | "validator" | "hasSecretValidator" | "passesMax">;
 
 /** `problem` is the audience's version of the problem, which names only the tests and programs that it may have. */
 export type Recipient =
@@ -87,23 +87,27 @@ export function statementCandidates(tree: PackageTree): TreeEntry[] {
 }
 
 /** The statements, the files that they use, the attachments, the samples and the licences. */
-async function readingFiles(tree: PackageTree, { validator, constants }: ReadProblem): Promise<HandedFile[]> {
+async function readingFiles(tree: PackageTree, problem: ReadProblem): Promise<HandedFile[]> {
   const beside = statementCandidates(tree);
   const all = statementFiles(beside.map(({ path }) => path));
   const statements = [...new Set([...shownStatements(all), ...all.filter(({ type }) => type === "pdf")])];
   const attachments = tree.below("attachments");
-  const inSamples = tree
-    .below("data/sample")
-    .filter(({ path }) => validator.type !== "interactive" || !INTERACTOR_INPUT.test(path));
+  const inSamples = tree.below("data/sample").filter(({ path }) => !isForValidator(path, problem));
   const stems = sampleStems(tree);
   const samples = inSamples.filter(({ path }) => stems.has(SAMPLE_FILE.exec(path)?.[1] ?? ""));
   const licences = [...tree.list(""), ...beside].filter(({ path }) => isLicenceFile(path) && tree.has(path));
   const files = [
-    ...(await documentFiles(tree, statements, [...beside, ...attachments, ...inSamples], constants)),
+    ...(await documentFiles(tree, statements, [...beside, ...attachments, ...inSamples], problem.constants)),
     ...[...attachments, ...samples, ...licences].map(({ path }) => unchanged(path)),
   ];
   const isSpare = tree.has(BUILT_PDF) && !files.some(({ path }) => path === BUILT_PDF);
   return isSpare && needsBuiltPdf(files) ? [...files, unchanged(BUILT_PDF)] : files;
+}
+
+function isForValidator(sampleFile: string, { validator, passesMax }: ReadProblem): boolean {
+  if (validator.type === "interactive") return INTERACTOR_INPUT.test(sampleFile);
+  // No pass prints the answer file of a multi-pass test. It often tells the validator what to do between the passes.
+  return passesMax !== undefined && sampleFile.endsWith(".ans");
 }
 
 /** The PDF may be older than its source, so it goes out only if the source cannot be shown in full. */

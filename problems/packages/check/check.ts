@@ -26,7 +26,7 @@ import { checkPrompts } from "./rules/prompts.ts";
 import { checkStatements } from "./rules/statements.ts";
 import { checkTests } from "./rules/test-files.ts";
 import { type CheckOptions, keyLines, subjectOf } from "./subject.ts";
-import { checkSolution, type SolutionResult } from "./solution.ts";
+import { checkSolution, distinctFailures, type SolutionResult } from "./solution.ts";
 import { checkWeakTests } from "./rules/weak-tests.ts";
 import { checkFunctionTests } from "./rules/functions.ts";
 import { checkContestFolder } from "./rules/contest-folder.ts";
@@ -49,7 +49,7 @@ export interface ContestCheckOptions extends CheckOptions {
   readonly generation?: GenerationOptions;
   /** Uses `generation` only to compile the checkers. */
   readonly keepsTests?: boolean;
-  /** With `generation`, an accepted solution is run on these tests, or only its remembered result is reported. */
+  /** With `generation`, accepted solutions are run on these tests, or only remembered results are reported. */
   readonly solutions?: "samples" | "all" | "recall" | undefined;
 }
 
@@ -102,7 +102,6 @@ export async function checkContest(
     findings.push(...checked.findings.filter(({ rule }) => !(isLimited && rule === "time-limit-missing")));
     if (named !== undefined) packages.push(named);
     if (named === undefined || generation === undefined) continue;
-    const found = new Findings(folder === root ? "" : basename(folder));
     const compiled = await checkCompiling(named, generation, options, folder === root ? "" : basename(folder));
     const printed = new Findings(folder === root ? "" : basename(folder));
     await checkPrintedPromises(named, generation.memory, printed.report);
@@ -120,13 +119,17 @@ export async function checkContest(
     if (result !== undefined) solutions.set(folder, result);
     if (result?.type !== "failed") continue;
     const label = read?.problems.find((problem) => problem.package === named)?.label ?? named.problem.id;
-    found.report(
-      "warning",
-      "solution-fails",
-      { file: `submissions/${result.path}` },
-      `${label}: the jury's solution ${result.text}`,
-    );
-    findings.push(...found.list());
+    for (const { path, text } of distinctFailures(result.failures)) {
+      // A list of its own keeps each failure from being counted among "more of the same".
+      const found = new Findings(folder === root ? "" : basename(folder));
+      found.report(
+        "warning",
+        "solution-fails",
+        { file: `submissions/${path}` },
+        `${label}: the jury's solution ${text}`,
+      );
+      findings.push(...found.list());
+    }
   }
   if (read !== undefined) {
     const lines = keyLines(await readFile(join(read.directory, "contest.yaml"), "utf8").catch(ifMissing("")));
@@ -230,7 +233,7 @@ function withoutPosition(message: string, position: Position): string {
 function reportWarnings(warnings: readonly Warning[], report: Report): void {
   for (const { message, ...position } of warnings) {
     const unknown = message.startsWith("unknown key");
-    const severity = isHarmless(message) ? "advice" : "warning";
+    const severity = isHarmless(message, position.file) ? "advice" : "warning";
     report(severity, unknown ? "unknown-key" : "package", position, message);
   }
 }

@@ -22,11 +22,31 @@ export type Report = (severity: Severity | "advice", rule: string, position: Pos
  */
 const SAME_RULE_MAX = 5;
 
-/** Whether a package reader's warning is about what only the jury or another tool uses. */
-export function isHarmless(message: string): boolean {
-  return /^(?:neither its folder nor a tag|its tag @EXPECTED|these keys of other tools|is not used: problem\.yaml names)/.test(
-    message,
-  );
+/** Keys that people add to describe a problem. */
+export const DESCRIPTIVE_KEY =
+  /^(?:problem|task|contest)?[-_]?(?:authors?|setters?|testers?|source|origin|credits?|tags?|topics?|keywords?|categor(?:y|ies)|difficulty|level|description|text|comments?|notes?|title|name|label|id|url|licen[cs]e|date|year|editorial)$/i;
+const HARMLESS: readonly RegExp[] = [
+  // Only the jury or another tool uses these.
+  /^(?:neither its folder nor a tag|its tag @EXPECTED|these keys of other tools|is not JSON; it is ignored)/,
+  /^is not used(?:: problem\.yaml names|, and the tests stay as they are)/,
+  /^"limits\.(?:validation|compilation)_\w+" is lowered/,
+  // The package departs from its format, but is judged as it was meant.
+  /^the time limit of .* is not a multiple of the time_resolution/,
+  /^stands for ".*", as a link that became a plain file/,
+  /^sample must not contain test groups/,
+  // A generator's other tests are as good as the original ones. Its warning says if something needs a check.
+  /^may make other tests here (?!.*; check its \w+$)/,
+  // The PDF has what the text lacks.
+  /\(contestants see \S+ first\)$/,
+];
+
+/** Whether a warning of a package's reader or generator has no consequence for contestants. */
+export function isHarmless(message: string, file = ""): boolean {
+  const unknownKey = /^unknown key "([^"]+)"(?:; it is ignored)?$/.exec(message)?.[1];
+  // Contestants would miss a title or a description, and in contest.yaml such a key may be meant as a setting.
+  const isAboutProblem = file.endsWith("problem.yaml") && !/title|name|description|text/i.test(unknownKey ?? "");
+  if (unknownKey !== undefined) return isAboutProblem && DESCRIPTIVE_KEY.test(unknownKey);
+  return HARMLESS.some((pattern) => pattern.test(message));
 }
 
 /** `hello/problem.yaml:3: error: … [license-unknown]` */

@@ -1,4 +1,4 @@
-/** Runs the jury's own solution. Whatever is wrong with a checker, an answer or a limit then shows as its verdict. */
+/** Runs the jury's own solutions. Whatever is wrong with a checker, an answer or a limit then shows as a verdict. */
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { constantsInFile } from "../../../protocol/model/constants.ts";
@@ -11,12 +11,13 @@ import { firstError } from "../generate/compiling.ts";
 import type { GenerationOptions } from "../generate/index.ts";
 import { digestOf } from "../generate/memory.ts";
 import { withContestPrompts } from "../ignored-prompts.ts";
+import { listed } from "../leftovers.ts";
 import type { PackageSubmission, ProblemPackage } from "../model.ts";
 import { isUntouchedSample } from "../template/untouched.ts";
 import { CHECKER_ABSENT } from "../validators.ts";
 
-/** A failure other than a wrong answer may be the solution's own, as with Python 2, so the next one is tried. */
-const SOLUTIONS_MAX = 3;
+/** At most this many run on all tests. The next one is tried after a failure that may be the solution's own. */
+const FULL_RUNS_MAX = 3;
 /** A limit that is not stated will be measured from the solutions, so they cannot exceed it. */
 const UNSTATED_TIME_MS = 20_000;
 /** These are the likeliest to be fast enough, and start soonest. */
@@ -32,32 +33,39 @@ const VERDICT_NAMES: Readonly<Partial<Record<Verdict, string>>> = {
 };
 
 export interface SolutionFailure {
-  readonly type: "failed";
   /** Below `submissions/`. */
   readonly path: string;
   /** For example "gets Wrong answer on sample 1", and then the likely cause. */
   readonly text: string;
 }
 
+export interface FailedSolutions extends SolutionFailure {
+  readonly type: "failed";
+  /** Each solution that fails. `path` is the first one's, and `text` names them all if the problem has several. */
+  readonly failures: readonly SolutionFailure[];
+}
+
 /** `none` means that no accepted solution can be run here. */
-export type SolutionResult = { readonly type: "passed" | "none" } | SolutionFailure;
+export type SolutionResult = { readonly type: "passed" | "none" } | FailedSolutions;
+
+type Tests = "samples" | "all";
 
 export interface SolutionOptions extends GenerationOptions {
   /** Those of the sandbox. */
   readonly languages: readonly string[];
-  readonly tests: "samples" | "all";
+  /** Every accepted solution runs on the samples. With `all`, one that passes them also runs on the other tests. */
+  readonly tests: Tests;
   /** Gives only a result that is remembered, and starts no sandbox. */
   readonly onlyRecalls?: boolean;
 }
 
-interface Remembered {
-  readonly tests: SolutionOptions["tests"];
-  readonly result: SolutionResult;
-}
-
 interface Run {
   readonly verdict: Verdict;
-  readonly failure: SolutionFailure | undefined;
+  readonly failure?: SolutionFailure;
+}
+
+interface RememberedRun extends Run {
+  readonly tests: Tests;
 }
 
 type Runnable = PackageSubmission & { readonly language: Language };
@@ -76,31 +84,63 @@ export async function checkSolution(
   // Every new contest has it, and its first check should not wait for a compiler.
   if (problem.limits.timeMs >= 1000 && problem.limits.memoryMiB >= 256 && (await isUntouchedSample(directory)))
     return { type: "passed" };
-  const files = [...judgingFiles(problem), ...solutions.flatMap((each) => each.files)];
-  const question = [
-    "solution",
-    problem,
-    read.timeLimitSource,
-    lacksChecker(read),
-    files,
-    await digestOf(directory, files),
-  ];
-  const known = await options.memory?.recall<Remembered>(question);
-  const isAnswer = known?.tests === "all" || options.tests === "samples" || known?.result.type === "failed";
-  if (known !== undefined && isAnswer) return known.result;
-  if (options.onlyRecalls === true) return undefined;
-  const runs: Run[] = [];
-  for (const solution of solutions) {
-    const run = await runOf(read, solution, options);
-    runs.push(run);
-    if (run.failure === undefined || ["WA", "JE"].includes(run.verdict)) break;
+
+  const run = await createRunner(read, options);
+  const runs = new Map<Runnable, Run | undefined>();
+  for (const solution of options.tests === "all" ? solutions.slice(0, FULL_RUNS_MAX) : []) {
+    const result = await run(solution, "all");
+    runs.set(solution, result);
+    if (result === undefined || ["AC", "WA", "JE"].includes(result.verdict)) break;
   }
-  options.signal?.throwIfAborted();
-  const last = runs.at(-1);
-  const result = last?.failure ?? { type: "passed" };
-  // This machine may only have been short of memory.
-  if (last?.verdict !== "JE") await options.memory?.remember(question, { tests: options.tests, result });
-  return result;
+
+  // The solution that wrote the answers passes without a checker, so only the others can show that one is missing.
+  const waiting = solutions.filter((solution) => !runs.has(solution)).values();
+  const worker = async (): Promise<void> => {
+    for (const solution of waiting) runs.set(solution, await run(solution, "samples"));
+  };
+  await Promise.all(Array.from({ length: options.jobs ?? 1 }, worker));
+
+  const failures = solutions.flatMap((solution) => runs.get(solution)?.failure ?? []);
+  const [first] = failures;
+  if (first === undefined) return [...runs.values()].includes(undefined) ? undefined : { type: "passed" };
+  const text = solutions.length === 1 ? first.text : namedFailures(failures);
+  return { type: "failed", path: first.path, text, failures };
+}
+
+/** One for each way of failing. Solutions that fail alike are named in the text of the first. */
+export function distinctFailures(failures: readonly SolutionFailure[]): SolutionFailure[] {
+  return [...Map.groupBy(failures, ({ text }) => text).values()].flatMap(([first, ...others]) => {
+    if (first === undefined || others.length === 0) return first ?? [];
+    return { ...first, text: `${first.text} (also ${others.map(({ path }) => basename(path)).join(", ")})` };
+  });
+}
+
+function namedFailures(failures: readonly SolutionFailure[]): string {
+  const [first, ...others] = distinctFailures(failures).map(({ path, text }) => ({ name: basename(path), text }));
+  const rest = failures.filter(({ text }) => text !== failures[0]?.text).map(({ path }) => basename(path));
+  return `${first?.name} ${first?.text}${others.length === 0 ? "" : `. Other failures: ${listed(rest)}`}`;
+}
+
+/** Each solution's result is remembered separately, so that editing one does not run the others again. */
+async function createRunner(
+  read: ProblemPackage,
+  options: SolutionOptions,
+): Promise<(solution: Runnable, tests: Tests) => Promise<Run | undefined>> {
+  const { problem, directory, timeLimitSource } = read;
+  const judging = [problem, timeLimitSource, lacksChecker(read), await digestOf(directory, judgingFiles(problem))];
+  return async (solution, tests) => {
+    const question = ["run", judging, solution.language, solution.files, await digestOf(directory, solution.files)];
+    const remembered = await options.memory?.recall<RememberedRun>(question);
+    const isAnswer = remembered?.tests === "all" || tests === "samples" || remembered?.failure !== undefined;
+    if (remembered !== undefined && isAnswer) return remembered;
+    if (options.onlyRecalls === true) return undefined;
+
+    const run = await runOf(read, solution, tests, options);
+    options.signal?.throwIfAborted();
+    // This machine may only have been short of memory.
+    if (run.verdict !== "JE") await options.memory?.remember(question, { ...run, tests });
+    return run;
+  };
 }
 
 function solutionsOf({ submissions }: ProblemPackage, languages: readonly string[]): readonly Runnable[] {
@@ -110,13 +150,13 @@ function solutionsOf({ submissions }: ProblemPackage, languages: readonly string
     .filter((each): each is Runnable => each.language !== undefined && each.skipped === undefined)
     .filter(({ expectation }) => expectation?.verdicts.join() === "AC" && expectation.partial !== true)
     .filter(({ language }) => language !== "text" && canJudgeIn(languages as readonly Language[], language))
-    .toSorted((a, b) => rankOf(a) - rankOf(b))
-    .slice(0, SOLUTIONS_MAX);
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
 
 async function runOf(
   read: ProblemPackage,
   { path, files, language }: Runnable,
+  tests: Tests,
   options: SolutionOptions,
 ): Promise<Run> {
   const { signal, onProgress } = options;
@@ -130,21 +170,21 @@ async function runOf(
       ),
     })),
   );
-  const problem = problemFor(read, options.tests);
+  const problem = problemFor(read, tests);
   const task = { language, sources, problem, packageDirectory: read.directory, tests: "all" } as const;
   const result = await (await options.sandbox()).judge(task, { isTestRun: true, ...(signal && { signal }) });
   const failed = result.tests.find((test) => test.verdict !== "AC");
   const verdict = failed?.verdict ?? result.verdict;
-  if (verdict === "AC") return { verdict, failure: undefined };
+  if (verdict === "AC") return { verdict };
   const where =
     failed === undefined ? "" : ` on ${failed.id.replace(/^sample\//, "sample ").replace(/^secret\//, "test ")}`;
   const cause = causeOf(read, verdict, result.compileLog);
   const text = `gets ${VERDICT_NAMES[verdict] ?? verdict}${where}${cause === "" ? "" : `. ${cause}`}`;
-  return { verdict, failure: { type: "failed", path, text } };
+  return { verdict, failure: { path, text } };
 }
 
 /** An interactive problem may have no sample to run, and then its first test stands in. */
-function problemFor({ problem, timeLimitSource }: ProblemPackage, tests: SolutionOptions["tests"]): Problem {
+function problemFor({ problem, timeLimitSource }: ProblemPackage, tests: Tests): Problem {
   const limits = timeLimitSource === "package" ? problem.limits : { ...problem.limits, timeMs: UNSTATED_TIME_MS };
   if (tests === "all") return { ...problem, limits };
   const all = testsOf(problem.root);

@@ -1,13 +1,17 @@
 /** Runs generators and model solutions in the sandbox. Nothing from a package ever runs outside it. */
+import { createHash } from "node:crypto";
 import { constantsInFile } from "../../../protocol/model/constants.ts";
+import { formatMs } from "../../../protocol/model/format.ts";
 import type { Language } from "../../../protocol/model/language.ts";
 import { LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
-import type { Problem } from "../../../protocol/model/problem.ts";
+import { type Problem, timeLimitMsFor } from "../../../protocol/model/problem.ts";
 import { markedToUtf8 } from "../../../protocol/model/text.ts";
 import type { Verdict } from "../../../protocol/model/verdict.ts";
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
 import type { Warn } from "../errors.ts";
+import { defaultTimeFactors, mergeJudgingSettings } from "../judging-settings.ts";
 import type { PackageSubmission } from "../model.ts";
+import { readPackage } from "../package.ts";
 import { clashingNames, systemHeaders, UNNAMED_TESTLIB } from "../polygon/testlib-adapter.ts";
 import type { PackageTree } from "../tree.ts";
 import type { CheckMemory } from "./memory.ts";
@@ -48,6 +52,8 @@ interface Ended {
 interface SolutionReport {
   readonly id: string;
   readonly verdict: Verdict;
+  readonly cost: number;
+  readonly memoryBytes: number;
   readonly answer?: Uint8Array;
   readonly remark: string;
   readonly stderr: Uint8Array;
@@ -57,7 +63,7 @@ interface SolutionReport {
 
 /** The part of a sandbox that generation needs. */
 export interface GeneratingSandbox {
-  readonly profile: { readonly languages: readonly Language[] };
+  readonly profile: { readonly languages: readonly Language[]; readonly costPerVirtualMs: number };
   run(
     task: Compiled & {
       readonly programName?: string;
@@ -122,14 +128,26 @@ export interface ModelSolution {
   readonly submission: Pick<PackageSubmission, "files" | "language">;
 }
 
+/** The test on which a model solution exceeds one of its problem's limits by the most. */
+interface Excess {
+  readonly model: ModelSolution;
+  readonly limit: "time" | "memory";
+  readonly ratio: number;
+  readonly text: string;
+}
+
 export class Generation {
   readonly #options: GenerationOptions;
   /** The versions of each generator that have not failed to compile, with the best one first. */
   readonly #versions = new WeakMap<GeneratorProgram, readonly (readonly NamedFile[])[]>();
   readonly #warn: Warn;
   readonly #warned = new Set<string>();
+  /** The hashes of what generators with a seed from the clock have printed. */
+  readonly #seeded = new Set<string>();
+  /** By the solution and the limit, until `each` reports them. */
+  readonly #excesses = new Map<string, Excess>();
 
-  /** `warn` hears of programs that may write other tests here than with the package's own tools. */
+  /** `warn` hears of programs that may write other tests than with the package's own tools, or exceed its limits. */
   constructor(options: GenerationOptions, warn: Warn = () => {}) {
     this.#warn = warn;
     this.#options = options;
@@ -156,11 +174,7 @@ export class Generation {
     const run = await sandbox.run({ ...task, sources }, this.#signal);
     if (run.verdict === "AC") {
       this.#reportDifferences(run, path);
-      if (CLOCK_SEED.test(new TextDecoder().decode(program.sources[0]?.bytes)))
-        this.#warnOnce(
-          path,
-          "it seems to take a seed from the clock or the system, which give the same one in every run here",
-        );
+      this.#reportClockSeed(program, run);
       return run;
     }
     if (run.verdict === "CE" && versions.length > 1) {
@@ -176,7 +190,9 @@ export class Generation {
     const mistake = model.problem.function && mistakeInArguments(input, model.problem.function.signature);
     if (mistake !== undefined) return cannotGenerate(mistake, { file: `data/${test}.in` });
     const reportOn = await this.#judge(model, { ownInput: input, makesAnswer: true });
-    return reportOn(test).answer ?? NOTHING;
+    const report = reportOn(test);
+    await this.#compareWithLimits(model, report, test);
+    return report.answer ?? NOTHING;
   }
 
   /** The text of a sample's `.interaction` file. @throws PackageError that names the solution and the test. */
@@ -224,7 +240,7 @@ export class Generation {
       { ...task, tests: "samples", ...input },
       { ...this.#signal, onTest: (report) => void reports.push(report) },
     );
-    this.#reportDifferences(result, path);
+    this.#reportDifferences(result, path, "; check its answers");
     return (test) => {
       const report = reports.find(({ id }) => input.ownInput !== undefined || id === test);
       if (report?.verdict === "AC") return report;
@@ -233,8 +249,51 @@ export class Generation {
     };
   }
 
-  #reportDifferences({ compileLog }: Ended, file: string): void {
-    for (const [, place = "", message = ""] of compileLog.matchAll(DIFFERENCE)) this.#warnOnce(file, place + message);
+  #reportDifferences({ compileLog }: Ended, file: string, remedy = ""): void {
+    for (const [, place = "", message = ""] of compileLog.matchAll(DIFFERENCE))
+      this.#warnOnce(file, place + message + remedy);
+  }
+
+  /** A fixed seed makes tests that are as good as any, unless it makes the same one again. */
+  #reportClockSeed({ path, sources }: GeneratorProgram, { stdout, writtenFiles = {} }: Generated): void {
+    if (!CLOCK_SEED.test(new TextDecoder().decode(sources[0]?.bytes))) return;
+
+    const hash = createHash("sha256").update(path);
+    for (const bytes of [stdout, ...Object.values(writtenFiles)]) hash.update(bytes);
+    const digest = hash.digest("hex");
+    const reason = "it seems to take a seed from the clock or the system, which give the same one in every run here";
+    this.#warnOnce(path, this.#seeded.has(digest) ? `${reason}, and it made a test twice; check its seed` : reason);
+    this.#seeded.add(digest);
+  }
+
+  /** Answers are made with generous limits, but contestants who write the same solution get the problem's own. */
+  async #compareWithLimits(model: ModelSolution, { cost, memoryBytes }: SolutionReport, test: string): Promise<void> {
+    const { problem, submission } = model;
+    if (submission.language === undefined || problem.outputOnly !== undefined) return;
+
+    const factors = mergeJudgingSettings(defaultTimeFactors(problem.timeFactors), problem);
+    const limitMs = timeLimitMsFor({ ...problem, ...factors }, submission.language);
+    const timeMs = Math.ceil(cost / (await this.#options.sandbox()).profile.costPerVirtualMs);
+    const [memoryMiB, limitMiB] = [Math.ceil(memoryBytes / 2 ** 20), problem.limits.memoryMiB];
+    const note = (limit: Excess["limit"], ratio: number, used: string, allowed: string): void => {
+      const key = `${submission.files[0]} ${limit}`;
+      const text = `needs ${used} on the test ${test}, but the ${limit} limit is ${allowed}`;
+      if (ratio > (this.#excesses.get(key)?.ratio ?? 1)) this.#excesses.set(key, { model, limit, ratio, text });
+    };
+    note("time", timeMs / limitMs, formatMs(timeMs), formatMs(limitMs));
+    note("memory", memoryMiB / limitMiB, `${memoryMiB} MiB`, `${limitMiB} MiB`);
+  }
+
+  async #reportExcesses(): Promise<void> {
+    const excesses = [...this.#excesses.values()];
+    this.#excesses.clear();
+    for (const { model, limit, text } of excesses) {
+      // A time limit that is not stated will be measured from this solution.
+      const { timeLimitSource } = await readPackage(model.tree.directory, { withoutTests: true });
+      if (limit === "time" && timeLimitSource !== "package") continue;
+      const message = `the model solution ${text}; raise the limit, or right programs may fail`;
+      this.#warn({ file: model.submission.files[0] ?? "submissions", message });
+    }
   }
 
   #warnOnce(file: string, reason: string): void {
@@ -255,6 +314,7 @@ export class Generation {
     };
     await Promise.all(Array.from({ length: this.#options.jobs ?? 1 }, worker));
     if (failures.length > 0) throw failures[0];
+    await this.#reportExcesses();
   }
 
   get ignoresPrompts(): boolean {

@@ -49,11 +49,13 @@ export const CMS_CONTEST_KEYS = {
       "it is a setting of contest.yaml here",
     ]),
   ),
+  defaults: { score_mode: "max" },
 } satisfies KeyTable;
 
 /** task-maker writes the last ones for every task, but they matter only with a manager or controller. */
 const KEYS: KeyTable = {
   reported: { ...CMS_CONTEST_KEYS.reported, max_score: "CMS does not read it either" },
+  defaults: CMS_CONTEST_KEYS.defaults,
   known: [
     ...CMS_CONTEST_KEYS.known,
     ...words(`

@@ -83,6 +83,8 @@ export class PlannedTests {
       subtasks: [],
       tests: [{ name: "", input: "", answer: "" }],
       isOutputOnly: false,
+      // No contestant's program has to meet the limits of an output-only problem.
+      ...(draft.isOutputOnly && { timeMs: undefined, memoryMiB: undefined }),
     });
     const { directory } = await writeDraft(bare, this.#work);
     const [{ problem, submissions }, tree] = [await readPackage(directory), await scanPackage(directory)];

@@ -67,7 +67,14 @@ export function statementInText(text: string): Recognized | undefined {
 
 /** A PDF cannot be cut, so it is the statement only if it has no rest. */
 export function statementInPdf(pages: readonly Page[]): Omit<Recognized, "text"> | undefined {
-  const headings = headingsOf(pages, usualSize(pages.flat()));
+  const size = usualSize(pages.flat());
+  // The line below "Output" describes the output, even if it is as short as a heading.
+  const isDescription = (lines: Page, at: number): boolean =>
+    lines[at]?.size === size && isOutputHeading(lines[at - 1]?.text ?? "") && !isStatementHeading(lines[at].text);
+  const headings = headingsOf(
+    pages.map((lines) => lines.filter((_line, at) => !isDescription(lines, at))),
+    size,
+  );
   const parts = partsOf(headings.map(({ text }) => ({ words: text, line: text, offset: 0, isHeading: false })));
   return parts && { restBegins: parts.rest?.line, storyHeading: undefined };
 }

@@ -22,7 +22,10 @@ export interface ShownFile {
   readonly bytes: Uint8Array;
 }
 
-type ShownProblem = Pick<Problem, "function" | "constants" | "validator" | "hasSecretValidator" | "outputOnly"> &
+type ShownProblem = Pick<
+  Problem,
+  "function" | "constants" | "validator" | "hasSecretValidator" | "outputOnly" | "passesMax"
+> &
   Partial<Pick<Problem, "root">>;
 
 /** Choosing the files parses the statements, which is too slow to repeat for every image that a page asks for. */

@@ -37,8 +37,8 @@ const KNOWN = [
 /** Files that authors commonly keep with a problem. They are ignored without a warning. */
 const OWN = /^(?:README|LICENSE|CHANGELOG|COPYING|Makefile)(?:\.[a-z]+)?$|\.(?:md|txt)$/i;
 const DATA_ENDINGS = /\.(?:in|ans|out|yaml|hint|desc|png|jpe?g|svg|files|interaction|args|statement|download)$/;
-/** Folders of programs that only the jury runs. */
-const OF_TOOLS = /^(?:input|answer)_\w*validators$|visualizers?$/;
+/** Folders that only the jury uses during a contest. */
+const OF_TOOLS = /^(?:(?:input|answer)_\w*validators|solution|submissions|generators)$|visualizers?$/;
 /** Generators and notes, which cannot be misnamed tests. */
 const OF_THE_JURY = /\.(?:py|c|cc|cpp|java|sh|md|pdf|log)$|^(?:README|Makefile)/i;
 /** More takes minutes to reach everybody; distribution is designed for 100 MB. */
@@ -48,7 +48,8 @@ export function checkLayout({ tree, package: read }: PackageSubject, report: Rep
   const solutions = read.submissions.length === 0 ? straySolutions(tree) : [];
   for (const { from, to } of solutions)
     report(
-      "warning",
+      // A time limit that is not stated is measured from the solutions.
+      read.timeLimitSource === "package" ? "advice" : "warning",
       "solution-misplaced",
       { file: from },
       `is not used; if it is a correct solution, move it to ${to}`,

@@ -25,7 +25,7 @@ export function checkMetadata({ package: read, lineOf }: PackageSubject, report:
     report("error", "name-length", yaml("name"), `the name is longer than ${NAME_MAX} characters`);
   // An importer writes the folder's name if it finds none, but `Doubling` is as good as a name.
   if (name === id && !/^\p{Lu}\p{Ll}+$/u.test(name))
-    report("warning", "name-missing", yaml("name"), "the problem has no name, so its folder's name is shown");
+    report("warning", "name-missing", yaml("name"), "the problem has no name other than its folder's");
   if (!LICENSES.includes(read.license)) {
     report(
       "error",

@@ -97,7 +97,7 @@ function checkText(
     const at = text.indexOf(quoted ?? command ?? "\0");
     const line = at < 0 ? undefined : text.slice(0, at).split("\n").length;
     report(
-      "warning",
+      pdf === undefined ? "warning" : "advice",
       warning.startsWith("the image") ? "image-missing" : "statement-incomplete",
       { file, line },
       pdf === undefined ? warning : `${warning} (contestants see ${pdf} first)`,

@@ -35,8 +35,19 @@ export async function checkTests(subject: PackageSubject, report: Report): Promi
   const ofNoSample = read.statements.some(({ type }) => type === "pdf") ? "advice" : "warning";
   if (sampleTests.length === 0 && !(interactive && read.samples.length > 0))
     report(ofNoSample, "sample-missing", { file: "data/sample" }, "contestants get no sample");
+  if (read.problem.passesMax !== undefined && !interactive)
+    for (const { name, answerFile: file } of read.samples)
+      if (file?.endsWith(".ans") === true)
+        report(
+          ofNoSample,
+          "sample-answer-hidden",
+          { file },
+          `is only for the validator in a multi-pass problem, so the sample shows no output; add ${name}.interaction or ${name}.ans.statement`,
+        );
   if (secretTests.length === 0)
     report("error", "secret-missing", { file: "data/secret" }, `there is no secret test${howToGenerate(subject.tree)}`);
+  // If such an answer is a mistake, the jury's solution fails on it.
+  const ofEmptyAnswer = read.submissions.some(({ path }) => path.startsWith("accepted/")) ? "advice" : "warning";
   const inputs = new Map<string, string>();
   const ofSamples = new Set<string>();
   const ofSecrets = new Set<string>();
@@ -53,7 +64,7 @@ export async function checkTests(subject: PackageSubject, report: Report): Promi
     }
     if (answer.bytes === 0 && read.problem.validator.type === "default")
       report(
-        "warning",
+        ofEmptyAnswer,
         "answer-empty",
         { file: test.answerFile },
         "the answer is empty: only programs that print nothing pass",

@@ -47,7 +47,8 @@ export async function checkUnused(subject: PackageSubject, report: Report): Prom
   const groupFile = groupFileOf(subject);
   for (const file of files) {
     const reason = whyUnused(file, subject, groupFile);
-    if (reason !== undefined) report("warning", "no-effect", { file: file.path }, `has no effect: ${reason}`);
+    const severity = isScratchInput(file.path, subject.tree) ? "advice" : "warning";
+    if (reason !== undefined) report(severity, "no-effect", { file: file.path }, `has no effect: ${reason}`);
     else if (file.name === "test_group.yaml") await checkPoints(file.path, subject, report);
   }
   await checkGenerators(subject, report);
@@ -69,6 +70,11 @@ export function explainMissingTests(tree: PackageTree, report: Report): void {
       { file: path },
       "has no effect: a test is NAME.in with NAME.ans, in data/sample or data/secret",
     );
+}
+
+/** An input without an answer is not a test that was put into the wrong folder. */
+function isScratchInput(path: string, tree: PackageTree): boolean {
+  return path.endsWith(".in") && !["ans", "out"].some((extension) => tree.has(path.replace(/in$/, extension)));
 }
 
 function isNamedLikeChecker({ path, name }: TreeEntry): boolean {

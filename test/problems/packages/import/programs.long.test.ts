@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { checkContest } from "../../../../problems/packages/check/index.ts";
+import { adviceOf } from "../../../../problems/packages/import/index.ts";
 import { readPackage } from "../../../../problems/packages/index.ts";
 import { run } from "../../../support/command.ts";
 import { sharedSandbox } from "../../../support/sandbox.ts";
@@ -96,6 +97,31 @@ test("import: a generator sees its path, and its differences from g++ are report
   );
   assert.equal(await text("data/secret/a.in"), "4 1");
   assert.equal(warnings.match(/generators\/g\.c: may make other tests .*g\.c:3: pointers have 4 bytes/g)?.length, 1);
+});
+
+test("import: a model solution that exceeds a stated limit while it makes the answers is reported", async (t) => {
+  const slow = {
+    "submissions/accepted/sum.py": "a, b = map(int, input().split())\nprint(len(str(sum(i * i for i in range(b)))))\n",
+  };
+  const files = (limits) => bapc(`pass-fail\n${limits}`, 'a: {in: "1 3000000"}, b: {in: "1 2000000"}', slow);
+  const { warnings } = await importTree(t, files("limits: {time_limit: 0.001, time_resolution: 0.001}"), options);
+  assert.equal(
+    warnings.match(/sum\.py: the model solution needs .* on the test secret\/a, but the time limit is 1 ms/g)?.length,
+    1,
+  );
+  assert.doesNotMatch((await importTree(t, files(""), options)).warnings, /model solution/);
+});
+
+test("import: a seed from the clock is a warning only if it makes a test twice", async (t) => {
+  const generator = { "generators/g.py": "import os, sys\nseed = os.urandom(4)\nprint(1, sys.argv[1])\n" };
+  for (const [second, count] of [
+    [2, 0],
+    [1, 1],
+  ]) {
+    const { imported } = await importTree(t, bapc("pass-fail", `a: g.py 1, b: g.py ${second} x`, generator), options);
+    const warnings = imported[0].warnings.filter((each) => /clock/.test(each) && !adviceOf(imported[0]).includes(each));
+    assert.equal(warnings.length, count);
+  }
 });
 
 test("import: a problem that is left without hidden tests: it is an error", async (t) => {

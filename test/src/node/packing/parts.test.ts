@@ -66,25 +66,18 @@ const communication = { ...RULES, checker: program };
 const HIDDEN = { hasSecretValidator: true };
 const [WITH_HINT, WITHOUT_HINT] = [["hint"], []].map((validatorArgs) => [testCase("sample/1", { validatorArgs })]);
 
-/** The problem, whether samples may interact, what contestants see of it, its samples, and if they get the input. */
-for (const [name, own, isAllowed, shown, samples, hasInput] of [
-  ["the default validator is public", {}, false, {}, WITH_HINT, true],
-  ["a checker is secret", { validator: CHECKER }, false, HIDDEN, WITHOUT_HINT, true],
-  [
-    "a checker stays secret if interactive samples are allowed",
-    { validator: CHECKER },
-    true,
-    HIDDEN,
-    WITHOUT_HINT,
-    true,
-  ],
+/** The problem, whether samples may interact, what contestants see of it, its samples, and how many files are hidden. */
+for (const [name, own, isAllowed, shown, samples, hiddenFiles] of [
+  ["the default validator is public", {}, false, {}, WITH_HINT, 0],
+  ["a checker is secret", { validator: CHECKER }, false, HIDDEN, WITHOUT_HINT, 0],
+  ["a checker stays secret if interactive samples are allowed", { validator: CHECKER }, true, HIDDEN, WITHOUT_HINT, 0],
   [
     "an interactor is secret with its samples",
     { validator: INTERACTOR, communication },
     undefined,
     { validator: STAND_IN, communication: RULES, ...HIDDEN },
     [],
-    false,
+    2,
   ],
   [
     "an interactor is public if that is allowed",
@@ -92,7 +85,7 @@ for (const [name, own, isAllowed, shown, samples, hasInput] of [
     true,
     { validator: INTERACTOR, communication },
     WITH_HINT,
-    true,
+    0,
   ],
   [
     "samples of several passes cannot run",
@@ -100,7 +93,7 @@ for (const [name, own, isAllowed, shown, samples, hasInput] of [
     false,
     { passesMax: 2, ...HIDDEN },
     [],
-    true,
+    1,
   ],
 ] as const) {
   test(`statement bundle: ${name}`, async () => {
@@ -114,7 +107,7 @@ for (const [name, own, isAllowed, shown, samples, hasInput] of [
     const files = await filesFor(await scanPackage(written.directory), { problem, audience });
     assert.deepEqual(
       all.filter((file) => files.some((each) => each.path === file)),
-      hasInput ? all : all.slice(2),
+      all.slice(hiddenFiles),
     );
   });
 }
