@@ -52,6 +52,7 @@ Example:
         judging,
         newTitle,
         announcement,
+        hasSameTests,
         remember,
       } = await replacementOf(
         directory,
@@ -69,9 +70,12 @@ Example:
       printMistakes(findings, directory);
       if (options.json !== true) printNote(printable(`${label}: ${judging}\n`));
       const problem = newTitle === undefined ? label : `${label} (now "${printable(newTitle)}")`;
+      const duringContest = hasSameTests
+        ? `${problem} has its new statement; its tests are unchanged`
+        : `${problem} is judged with the new tests from now on; to rejudge earlier submissions, run dikast rejudge --problem ${label}`;
       const done = isBeforeStart
         ? `${problem} is replaced; contestants download it now, and can open it at the start`
-        : `${problem} is judged with the new tests from now on; to rejudge earlier submissions, run dikast rejudge --problem ${label}`;
+        : duringContest;
       await withApi(
         options,
         async (api) =>

@@ -1,6 +1,6 @@
 /** The claimed times that finalizing leaves out, and the verdicts that differ from what the tests now say. */
 import { type Hash, rule } from "../../model/index.ts";
-import { STATEMENT_ONLY } from "../../model/statement-only.ts";
+import { changesOnlyStatement } from "../../model/statement-only.ts";
 import { unattestedClaim } from "../attestation.ts";
 import { isPretested, judgedRevision, testsAt } from "../secrecy/tests.ts";
 import type { Ledger } from "../state.ts";
@@ -59,7 +59,7 @@ export function outdatedVerdicts(ledger: Ledger): readonly OutdatedVerdicts[] {
   const rejudged = new Set(open.flatMap((each) => each.submissions.map(({ id }) => id)));
   const harmless = new Set(
     administration.orders.flatMap(({ action }) =>
-      action.type === "replace" && action.reason === STATEMENT_ONLY ? [action.sealedBundle] : [],
+      action.type === "replace" && changesOnlyStatement(action) ? [action.sealedBundle] : [],
     ),
   );
   return [...administration.revisions].flatMap(([problem, revisions]) => {

@@ -5,7 +5,7 @@ import type { SavedGrades } from "../../classroom/store/index.ts";
 import { conflictsIn, EDIT_PREFIX, writeTracked } from "../../node/desk/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { STATEMENT_ONLY } from "../../../protocol/model/statement-only.ts";
+import { changesOnlyStatement } from "../../../protocol/model/statement-only.ts";
 import { lastOutageEnd, OUTAGE_PREFIX } from "./outages.ts";
 import { VISITS_PREFIX } from "./presence.ts";
 import { DRAFT_PREFIX } from "./draft-scores.ts";
@@ -46,7 +46,7 @@ export function outdatedMarksAt({ organizing: { desk }, state: { live } }: Servi
   if (live === null) return [];
   const changedAt = new Map<string, number>();
   for (const { action, at } of live.ledger.administration.orders)
-    if (action.type === "replace" && action.reason !== STATEMENT_ONLY) changedAt.set(action.problem, at);
+    if (action.type === "replace" && !changesOnlyStatement(action)) changedAt.set(action.problem, at);
   return desk
     .entries()
     .filter(({ key, at }) => key.startsWith(PREFIX) && at < (changedAt.get(key.split("/")[2] ?? "") ?? 0))

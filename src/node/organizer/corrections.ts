@@ -1,5 +1,6 @@
 /** What a correction changes in a problem, in words for its announcement. */
 import { hash } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import * as v from "valibot";
 import type { BundlePlan } from "../../../problems/packages/bundle/index.ts";
 import { formatBytes, formatMs } from "../../../protocol/model/format.ts";
@@ -34,6 +35,12 @@ export function partsOf({ index }: Pick<BundlePlan, "index">, { limits, root }: 
     tests: digestOf(TESTS),
     checker: digestOf(CHECKER, [...flags]),
   };
+}
+
+/** False if `before` is unknown. */
+export function differsOnlyInStatement(before: ProblemParts | undefined, after: ProblemParts): boolean {
+  if (before === undefined || before.statement === after.statement) return false;
+  return isDeepStrictEqual({ ...before, statement: "" }, { ...after, statement: "" });
 }
 
 /** For example "The time limit is now 2 s." `before` is unknown at a standby, and in contests of 0.9.0. */

@@ -14,7 +14,7 @@ import {
 } from "../../../problems/packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { packContestProblem } from "../packing/index.ts";
-import { correctionText, partsOf } from "./corrections.ts";
+import { correctionText, differsOnlyInStatement, partsOf } from "./corrections.ts";
 import { requireDockerProblem } from "./docker-problems.ts";
 import { OrganizerError } from "./errors.ts";
 import type { LockedBundle } from "../../../protocol/model/messages/manifest.ts";
@@ -46,6 +46,8 @@ export interface Replacement {
   readonly newTitle: string | undefined;
   /** What contestants are told. Undefined before the start, when they have not seen the problem. */
   readonly announcement: string | undefined;
+  /** True if the statement has changed, and the tests, the checker and the limits have not. */
+  readonly hasSameTests: boolean;
   /** Call it once the command has been accepted. */
   readonly remember: () => Promise<void>;
   /** The admin command that applies it to the contest. */
@@ -156,10 +158,9 @@ export async function replacementOf(
   const plan = await planPackageBundle(found.package.directory);
   const [fingerprint, parts] = [plan.contentHash, partsOf(plan, problem.package.problem)];
   const applied = dataDirectory === undefined ? undefined : REPLACED_FILE.read(dataDirectory)?.[id];
-  const told =
-    shortName === (applied?.shortName ?? organized?.folderNames?.[id] ?? id)
-      ? correctionText(applied === undefined ? organized?.parts?.[id] : applied.parts, parts)
-      : "Another problem has taken its place.";
+  const isSameProblem = shortName === (applied?.shortName ?? organized?.folderNames?.[id] ?? id);
+  const earlierParts = applied === undefined ? organized?.parts?.[id] : applied.parts;
+  const told = isSameProblem ? correctionText(earlierParts, parts) : "Another problem has taken its place.";
   const announcement = isBeforeStart || running === undefined ? undefined : told;
   const remember = async (): Promise<void> => {
     if (dataDirectory === undefined) return;
@@ -174,6 +175,7 @@ export async function replacementOf(
     judging: judgingOf(problem.package),
     newTitle,
     announcement,
+    hasSameTests: differsOnlyInStatement(earlierParts, parts),
     remember,
     wish,
   };

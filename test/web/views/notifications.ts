@@ -34,12 +34,12 @@ test("page: updated tests, the end and a stopped node are announced in the page 
     const about = { by: nodeOf(9), at: Date.now() as never };
     const replaced = { type: "contest-changed", ...about, change: "replace", problem: "problem-b" } as const;
     stage.emit({ type: "notice", at: Date.now(), notice: replaced });
-    await page.getByRole("link", { name: "Test data for problem B was updated" }).waitFor();
+    await page.getByRole("link", { name: "Problem B was updated" }).waitFor();
     stage.emit({ type: "status", status: { ...status, phase: "ended" } });
     await page.getByRole("link", { name: "The contest is over" }).waitFor();
     const shown = async (): Promise<readonly string[]> => await page.evaluate("shown");
     await eventually("both are on the desktop", async () => (await shown()).length === 2);
-    assert.match((await shown()).join("\n"), /^Test data for problem B was updated\|.+\nThe contest is over\|/);
+    assert.match((await shown()).join("\n"), /^Problem B was updated\|.+\nThe contest is over\|/);
     stage.emit({ type: "ended", code: "DIKAST_DISK_FULL", message: "the disk is full" });
     await page.getByText("dikast has stopped: the disk is full").waitFor();
   } finally {

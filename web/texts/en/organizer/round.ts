@@ -6,7 +6,7 @@ export const roundTexts = translated("organizer/round", {
   whileOff: "While it is off, no one can register or ask a question, and the contest cannot start.",
   offer: "To go offline, first hand the contest over to someone you trust.",
   replaced: "The problem is replaced. Contestants download it now, and can open it at the start.",
-  editEarly: "Contestants get a change before the start, and cannot read it until then.",
+  editEarly: "Contestants download your change now, but cannot read it until the start.",
   schedule: {
     title: "Change start or length",
     more: "The invite and the registrations stay valid. Contestants who are offline see the change when they return.",

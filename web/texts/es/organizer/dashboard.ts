@@ -254,7 +254,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
       adjust: "Resultado ajustado",
       message: "Mensaje enviado",
       "restart-window": "Tiempo reiniciado",
-      replace: "Casos reemplazados",
+      replace: "Problema actualizado",
       judge: "Juez de confianza añadido",
       "switch-sandbox": "La evaluación pasó a otra versión de dikast",
       "open-verdicts": "Veredictos congelados descifrados",
