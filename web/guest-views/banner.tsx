@@ -9,7 +9,7 @@ import { GUEST_CONTEST } from "../base.ts";
 import { stored } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { ContinueAt, mayBeBlocked } from "./blocked-hosts.tsx";
-import { move } from "./failover.ts";
+import { hasChannelTo, move } from "./failover.ts";
 import { SaveKey } from "./key.tsx";
 import { hasLogin } from "./login.tsx";
 import { NewAddress } from "./new-address.tsx";
@@ -78,7 +78,8 @@ function OtherPath({ guest }: { readonly guest: Guest }) {
   return (
     <div class="banner tone-pending">
       <strong>{words.switched(nameOfHost(host))}</strong>{" "}
-      {state.name === "standby" ? words.switchedMore : words.atContestant}
+      {state.name === "standby" ? words.switchedMore : words.atContestant}{" "}
+      {state.name === "standby" && hasChannelTo(host) && words.keepOpen}
       <button type="button" class="button compact" onClick={() => void move()}>
         {words.move}
       </button>
@@ -96,6 +97,7 @@ function Outage({ guest, isAtRisk }: { readonly guest: Guest; readonly isAtRisk:
         <strong>{limit === null ? t().guest.noHost : limitText(limit)}</strong>{" "}
         {isAtRisk ? deliveryTexts().onlyHere : loginTexts().host.noHostMore} {mustStay && deliveryTexts().noReload}
       </p>
+      {limit === null && <p>{loginTexts().host.ifItLasts}</p>}
       {isAtRisk && <SaveWork guest={guest} />}
       {blocked.slice(0, OFFERED_HOSTS_MAX).map((other) => (
         <ContinueAt key={other.node} host={other} />

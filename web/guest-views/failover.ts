@@ -1,6 +1,8 @@
 /**
  * After a fail-over, the page still belongs to the dead host's origin, so reloading it or loading an image would fail.
- * As soon as the user is idle, the page navigates to the new host and takes its storage along in the URL fragment.
+ * A page with a channel to the new host stays all the same: another origin would download its compiler again, and
+ * would not return to the organizer's machine. Any other page navigates to the new host as soon as the user is idle,
+ * and takes its storage along in the URL fragment.
  */
 import { effect, signal } from "@preact/signals";
 import { FETCH_ERRORS, logFailure, logRoutine } from "../../system/errors/index.ts";
@@ -64,12 +66,16 @@ export function followHost(): void {
   effect(() => {
     // The move hands the guest's key to the new page, so it goes only to the organizer's machines.
     const state = guest.value?.connection.value;
-    if (state?.name !== "standby" || state.path.via !== "address") return;
+    if (state?.name !== "standby" || state.path.via !== "address" || hasChannelTo(state.path.host)) return;
     const timer = setInterval(() => {
       if (performance.now() - touchedMs > PAUSE_MS) void move();
     }, 500);
     return () => clearInterval(timer);
   });
+}
+
+export function hasChannelTo({ node }: Pick<GuestHost, "node">): boolean {
+  return guest.value?.spares.value.includes(node) === true;
 }
 
 /** No code comes over a channel, so the views that a guest needs in an outage are loaded before it. */

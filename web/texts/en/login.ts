@@ -54,6 +54,7 @@ export const loginTexts = translated("login", {
   host: {
     ended: "You are no longer in this contest.",
     noHostMore: "You can keep working. The page will reconnect automatically.",
+    ifItLasts: "If this lasts, open the contest's link in a new tab, or ask the organizer for its current address.",
     switched: (host: string) => `Your host stopped responding. Switched to ${host}.`,
     organizerAway: "The organizer's machine is not responding.",
     atStandby: "You are connected to its standby, and nothing was lost.",
