@@ -21,8 +21,8 @@ export const name = stored("name", "", (value) => typeof value === "string");
 export const text = signal(new URLSearchParams(location.search).get("invite") ?? "");
 
 /** Joins with the form's invite and name, and goes to the contest's page. */
-export async function joinAndOpen(): Promise<void> {
-  const { path } = await call("join", { text: text.peek().trim(), name: name.peek().trim() });
+export async function joinAndOpen(ownName = name.peek()): Promise<void> {
+  const { path } = await call("join", { text: text.peek().trim(), name: ownName.trim() });
   if (path !== undefined) location.assign(urlAt(path));
 }
 
@@ -67,7 +67,7 @@ export function Join() {
     isBusy.value = true;
     fault.value = "";
     try {
-      await joinAndOpen();
+      await joinAndOpen(invite.value.isForStandby === true ? words.standbyName : undefined);
     } catch (error) {
       isBusy.value = false;
       fault.value = messageOf(error);
@@ -124,6 +124,7 @@ export function Join() {
         />
       </p>
       {invite.value !== null && <p class="message tone-good">{words.goodInvite(invite.value.contest.slice(0, 8))}</p>}
+      {invite.value?.isForStandby === true && <p>{words.forStandby}</p>}
       {needsName && (
         <label class="field">
           {words.name}

@@ -38,10 +38,11 @@ export const CLASSROOM_HANDLERS: Handlers<Omit<typeof CLASSROOM_OPERATIONS, "cav
     type: "failed-test",
     failed: await failedTestOf(context, context.guest ?? context.node.id, submission, context.signal),
   }),
-  "start-conditions": ({ state: { manifest } }) => ({
+  "start-conditions": ({ node, state: { manifest } }) => ({
     type: "start-conditions",
     allowsLate: manifest?.registration.late === true,
     hasFallback: manifest !== null && hasFallback(manifest),
+    hasStandby: node.organizing.organizers().length > 1,
   }),
   "kept-backup": ({ dataDirectory }) => ({ type: "kept-backup", kept: keptBackupIn(rootOf(dataDirectory)) }),
   confirmations: ({ state }) => ({ type: "confirmations", ...confirmationProgress(state, startedContest(state)) }),

@@ -39,8 +39,9 @@ export const CLASSROOM_OPERATIONS = {
   },
   /** `hasFallback` says whether the organizer's machines judge when there are too few others. */
   "start-conditions": {
-    reply: typed<{ type: "start-conditions"; allowsLate: boolean; hasFallback: boolean }>(),
+    reply: typed<{ type: "start-conditions"; allowsLate: boolean; hasFallback: boolean; hasStandby: boolean }>(),
     allow: ["organizer"],
+    invalidatedBy: ["authority-passed"],
   },
   /** Everything that may still change the results. */
   caveats: {

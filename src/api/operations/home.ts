@@ -86,7 +86,13 @@ export const FIRST_PAGE_OPERATIONS = {
   /** Decodes an invite without using it. */
   invite: {
     request: v.object({ text: invite }),
-    reply: typed<{ type: "invite"; contest: string; sages: readonly string[]; needsName: boolean }>(),
+    reply: typed<{
+      type: "invite";
+      contest: string;
+      sages: readonly string[];
+      needsName: boolean;
+      isForStandby?: true;
+    }>(),
     allow: ["owner"],
   },
   join: { request: v.object({ text: invite, name }), reply: typed<Joined>(), allow: ["owner"] },

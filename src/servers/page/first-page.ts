@@ -27,6 +27,7 @@ export interface FirstPageOptions {
     readonly contest: string;
     readonly sages: readonly string[];
     readonly needsName: boolean;
+    readonly isForStandby?: true;
   };
   readonly earlier: () => readonly EarlierContest[];
   /** Searches the local network, where others can see the query. Absent if the settings forbid it. */

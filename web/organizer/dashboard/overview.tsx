@@ -16,6 +16,7 @@ import { machines, nodes, warnings, openQuestions, waitingBalloons, waitingPrint
 import { Exposures } from "./exposures.tsx";
 import { juryPath } from "../jury/paths.ts";
 import { LastSage } from "./last-sage.tsx";
+import { StandbyNotice } from "./standby-notice.tsx";
 import { Standbys } from "./standbys.tsx";
 import { attendance } from "./start.tsx";
 import { TeamTimes } from "./team-times.tsx";
@@ -36,6 +37,7 @@ export function Overview() {
   useGuests();
   return (
     <div class="dashboard-stack">
+      <StandbyNotice />
       <AddressWarning />
       <OpenItems onDashboard />
       <FailedCommands />

@@ -30,13 +30,14 @@ export function attendance() {
   const hasFallback = conditions.value?.hasFallback !== false;
   const pupils = present.filter(({ role }) => role !== "juror");
   const nobody = isClass.value ? teachingTexts().nobody : text.nobody;
+  const ownJudges = conditions.value?.hasStandby === true ? text.withStandby : text.alone;
   return {
     pupils: pupils.length,
     onOwnMachines: pupils.filter(({ role, connected }) => role !== "guest" && connected).length,
     registered: isClass.value
       ? teachingTexts().pupils(pupils.length)
       : text.registered(present.length - nodes.length, nodes.length),
-    judging: isFew ? (hasFallback ? text.alone : text.tooFew(MACHINES_MIN)) : null,
+    judging: isFew ? (hasFallback ? ownJudges : text.tooFew(MACHINES_MIN)) : null,
     obstacle: !hasFallback && nodes.length === 0 ? text.needsMachine : present.length === 0 ? nobody : null,
   };
 }

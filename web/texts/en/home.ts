@@ -11,6 +11,9 @@ export const homeTexts = translated("home", {
   noCode: "No QR code was found in this picture. Try a sharper or closer one.",
   noInvite: "This file contains no invite. An invite starts with dikast://",
   goodInvite: (contest: string) => `Valid invite for contest ${contest}.`,
+  forStandby:
+    "It makes this computer the contest's standby, which takes over if the organizer's computer stops. You will not be on the scoreboard.",
+  standbyName: "Standby",
   name: "Your name on the scoreboard",
   joinNow: "Join",
   joining: "Joining…",

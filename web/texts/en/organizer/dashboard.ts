@@ -7,6 +7,10 @@ export const dashboardTexts = translated("organizer/dashboard", {
   print: "Print",
   back: "Back",
   menu: "More",
+  standby: {
+    role: "This computer is the contest's standby.",
+    duty: "Leave dikast running, and keep the computer awake and online until the results are final. You can close this page.",
+  },
   pages: {
     machines: "Machines",
     questions: "Clarifications",
@@ -254,7 +258,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
       adjust: "Result adjusted",
       message: "Message sent",
       "restart-window": "Window restarted",
-      replace: "Tests replaced",
+      replace: "Problem updated",
       judge: "Trusted judge added",
       schedule: "Moved the start",
       "switch-sandbox": "Judging moved to another version of dikast",

@@ -8,6 +8,7 @@ export const startTexts = translated("organizer/start", {
   },
   nobody: "You can start as soon as one contestant has registered.",
   needsMachine: "This contest needs other machines to judge, because its organizer_fallback setting is off.",
+  withStandby: "Your computers judge the submissions.",
   alone: "This machine judges the submissions. A second computer can share that work.",
   tooFew: (count: number) => `Submissions will wait until ${count} machines are connected to judge them.`,
   staysOpen: "Registration stays open, so latecomers can still join.",
