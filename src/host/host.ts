@@ -12,7 +12,7 @@ import {
   SYSTEM_ERRORS,
 } from "../../system/errors/index.ts";
 import { type ContestId, InvariantError } from "../../protocol/model/index.ts";
-import { hasLeft, isFinished, markLeft, type Settings } from "../node/config/index.ts";
+import { hasLeft, isFinished, type KnownContest, markLeft, type Settings } from "../node/config/index.ts";
 import { Budget, SharedPorts } from "../node/network/index.ts";
 import { type Lock, LockError, lockDirectory } from "../node/store/index.ts";
 import type { GuestServers } from "../servers/guests/index.ts";
@@ -24,7 +24,7 @@ import type { HomeFactory, Pages } from "./pages.ts";
 import { ResourceMeter } from "./resource-meter.ts";
 import { SharedSandboxes } from "./shared-sandboxes.ts";
 import { StartupFiles } from "./startup-files.ts";
-import { awaitSuccessor, mayFollow, storeSuccessor } from "./succession.ts";
+import { awaitSuccessor, prepareToFollow } from "./succession.ts";
 
 export interface HostOptions {
   readonly root: string;
@@ -206,11 +206,16 @@ export class Host {
     if (node === undefined || node.isReadOnly || plan.successor === undefined) return;
     const contest = await awaitSuccessor(node, run.stopped);
     if (contest === undefined) return;
-    if (mayFollow(node)) {
-      const moving = this.#move(run, contest, plan.successor);
+
+    const store = await prepareToFollow(node, contest);
+    if (run.isEnding || node.state.live !== null) return;
+    if (store === undefined) return await this.#watchForSuccessor(run);
+    if (store !== "refused") {
+      const moving = this.#move(run, contest, store, plan.successor);
       this.#successors.set(run, moving);
       return void moving.catch(this.#owned.has(run) ? this.end : this.options.onFailure);
     }
+
     // A standby would otherwise start the old contest at its scheduled time.
     await markLeft(run.directory, true);
     plan.onWarning?.("the organizer has changed the problems; add this machine again, with a new invite");
@@ -220,6 +225,7 @@ export class Host {
   async #move(
     old: ContestRun,
     contest: ContestId,
+    store: (old: KnownContest) => Promise<void>,
     planOf: (contest: string) => Promise<ContestPlan>,
   ): Promise<ContestRun> {
     const known = this.opener.contests().find(({ directory }) => directory === old.directory);
@@ -227,7 +233,7 @@ export class Host {
     old.keepFiles();
     old.end("replaced");
     await old.ended;
-    if (known !== undefined) await storeSuccessor(known, contest);
+    if (known !== undefined) await store(known);
     const plan = { ...(await planOf(contest)), replaces: known?.contest };
     if (this.#owned.has(old)) return await this.runForCommand(plan);
     return this.runIn(plan.settings.dataDirectory) ?? (await this.opener.start(plan));

@@ -16,6 +16,8 @@ export interface SageOptions extends DaemonOptions {
   readonly unusedAt?: number;
   /** The id of the contest that `--replace` has stopped. */
   readonly replaced?: string;
+  /** The folder in which the replacement has been prepared, and whether the old contest's teams stay. */
+  readonly staged?: { readonly directory: string; readonly keepsRoster: boolean };
   /** A standby's invite has just stored the contest here, so nothing is resumed. */
   readonly isNewStandby?: boolean;
   readonly forum?: string;

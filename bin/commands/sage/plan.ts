@@ -1,31 +1,14 @@
 /** How `dikast sage` creates or resumes its contest, and what it prints. */
-import { existsSync } from "node:fs";
-import { rm } from "node:fs/promises";
-import path from "node:path";
 import { inviteOf } from "../../../src/api/service/index.ts";
-import { type Manifest, openManifest } from "../../../protocol/model/index.ts";
-import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
-import { LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
-import { BundleFiles } from "../../../src/node/bundles/index.ts";
+import { openManifest } from "../../../protocol/model/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
+import { contestsIn, type Invite, membershipIn, rootOf, type Settings } from "../../../src/node/config/index.ts";
 import {
-  contestsIn,
-  type Invite,
-  type KnownContest,
-  membershipIn,
-  rootOf,
-  type Settings,
-} from "../../../src/node/config/index.ts";
-import {
-  keepDueDate,
   keepOrganized,
   loadCard,
   loadOrganized,
-  openContestSource,
-  organize,
   type OrganizedContest,
   stampOf,
-  titledEntriesOf,
 } from "../../../src/node/organizer/index.ts";
 import type { RunningNode } from "../../../src/node/runtime/index.ts";
 import { commandLine } from "../../../system/platform/index.ts";
@@ -37,33 +20,18 @@ import { noticeLine } from "../../support/notices.ts";
 import { NodeNames } from "../../support/console/names.ts";
 import { NodeConsole } from "../../support/console/index.ts";
 import type { SageOptions } from "./options.ts";
-import {
-  CommandError,
-  isTerminal,
-  print,
-  printable,
-  printJson,
-  printNoticeJson,
-  printNote,
-  styled,
-} from "../../support/output.ts";
+import { CommandError, print, printable, printJson, printNoticeJson, printNote } from "../../support/output.ts";
 import { askAsNewcomer } from "../../../src/node/sages/index.ts";
 import { forumText } from "../../support/forum-text.ts";
 import { openInvite } from "../../support/invites.ts";
-import { settleContest } from "../judging/verification.ts";
 import { reportExposures } from "./exposures.ts";
 import { sageFolder } from "./place.ts";
 import { withRequestedAddresses, reportChanges } from "./restart.ts";
-import { inheritFiles, inheritPeople, keepInitialRoster } from "../../../src/node/roster/index.ts";
-import { keepInitialClass, readRegistry } from "../../../src/classroom/store/index.ts";
 import { titleOf } from "../../support/contests.ts";
-import { rulesSummary } from "../../support/rules-summary.ts";
-import { effectiveSettings } from "../../../src/api/views/index.ts";
-import { checkedForSigning, judgingTable } from "../contest/folder-check.ts";
-import { printGreeting, problemsText } from "./greeting.ts";
-import { deleteReplaced, rosterFolderFor } from "./replace.ts";
+import { printGreeting } from "./greeting.ts";
+import { createContest, overridesOf, replacedBy } from "./organizing.ts";
+import { deleteReplaced } from "./replace.ts";
 import { watchSolutions } from "./solutions.ts";
-import { capacityLine } from "./capacity.ts";
 
 export const LEAD_MS = 5_000;
 
@@ -91,10 +59,8 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
       served = await loadOrganized(directory);
       ({ sandbox } = context);
       const before = membershipIn(directory);
-      const old = replacedBy(options, context.root);
       if (!json && before !== undefined && options.isNewStandby !== true)
         print(`Resuming ${titleOf(before)} (${(before.contest as string).slice(0, 8)}).`);
-      if (!json && old !== undefined) print(`Replacing ${titleOf(old)}. Everyone keeps their link, name and password.`);
       if (common !== undefined && !json) {
         const words = commandLine(optionsFor(common.settings));
         printNote(`sharing the port of ${printable(common.name)}: ${words} (--port gives a contest its own)\n`);
@@ -121,10 +87,6 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
   };
 }
 
-function replacedBy({ replaced }: SageOptions, root: string): KnownContest | undefined {
-  return contestsIn(root).find(({ contest }) => contest === replaced);
-}
-
 async function postToForum({ service }: Served, url: string, json: boolean): Promise<void> {
   try {
     const reply = await service.ask("post-to-forum", { url });
@@ -144,7 +106,7 @@ async function prepare(
   const organized =
     known === undefined
       ? joined === undefined
-        ? await organizeNew(context, options)
+        ? await createContest(context, options)
         : await joinSages(context, joined)
       : await withRequestedAddresses(context.settings, known);
   return {
@@ -195,98 +157,6 @@ async function joinSages(
     listen: card.listen,
     token: found.token,
   });
-}
-
-async function organizeNew(context: DaemonContext, options: SageOptions): Promise<OrganizedContest> {
-  if (options.contest === undefined) {
-    throw new CommandError(
-      "DIKAST_NO_CONTEST",
-      "this data directory has no contest yet; give one with --contest DIR, or join another sage with --join INVITE",
-    );
-  }
-  const work = path.join(context.settings.dataDirectory, "contest-source");
-  await rm(work, { recursive: true, force: true });
-  try {
-    return await organizeFrom(options.contest, work, options, context);
-  } finally {
-    await rm(work, { recursive: true, force: true });
-  }
-}
-
-async function organizeFrom(
-  given: string,
-  work: string,
-  options: SageOptions,
-  { settings, root, signer, sandbox, store }: DaemonContext,
-): Promise<OrganizedContest> {
-  const keys = options.keys === undefined ? undefined : path.resolve(options.keys);
-  const source = await openContestSource(path.resolve(given), work, keys);
-  const checking = { sandbox: settings.sandbox, shared: settings.sandbox === "wasm" ? sandbox : undefined };
-  // Checked before waiting for the sandbox, so that a mistake in the files is reported at once.
-  const read = source.type === "folder" ? await checkedForSigning(source.directory, given, checking) : source.contest;
-  const old = replacedBy(options, root);
-  const oldClass = (old && readRegistry(root).contests.get(old.contest)) ?? null;
-  const folder = source.type === "folder" ? source.directory : null;
-  const { class: className = oldClass, due } = options.rehearsal === true ? {} : read.settings;
-  await keepInitialClass(className, settings.dataDirectory);
-  const untilDue = await keepDueDate(due, read.start, settings.dataDirectory);
-  if (className !== null && folder !== null && existsSync(path.join(folder, "roster.csv")))
-    printNote("note: roster.csv is not used, because the contest belongs to a class\n");
-  const rosterFolder = old === undefined ? folder : await rosterFolderFor(old, folder);
-  const keepsRoster = className === oldClass && (className !== null || rosterFolder === old?.directory);
-  for (const note of await keepInitialRoster(
-    className !== null || keepsRoster ? null : rosterFolder,
-    settings.dataDirectory,
-  ))
-    printNote(`${styled("yellow", printable(`note: ${note}`))}\n`);
-  const judging = await sandbox();
-  const { profile } = judging;
-  const effective = effectiveSettings(read, profile.languages);
-  for (const language of effective.missingLanguages) {
-    const remedy = packLanguagesOf(profile).includes(language)
-      ? `\`dikast languages add ${language}\``
-      : "--sandbox docker";
-    printNote(`note: the contest will not offer ${LANGUAGE_NAMES[language]}, which needs ${remedy}\n`);
-  }
-  const contest =
-    "entries" in read
-      ? read
-      : await settleContest(read, judging, ({ id }) =>
-          printNote(`measuring a time limit for ${id}, because its package does not set one\n`),
-        );
-  if (options.json !== true) {
-    if (!("entries" in contest)) print(`${judgingTable(contest)}\n${capacityLine(contest, given)}`);
-    else if (isTerminal())
-      print(`${printable(problemsText(titledEntriesOf(contest)))}\n${capacityLine(contest, given)}`);
-    print(`${rulesSummary(effective)}\n`);
-  }
-  const organized = await organize({
-    dataDirectory: settings.dataDirectory,
-    files: new BundleFiles(path.join(settings.dataDirectory, "bundles")),
-    contest,
-    signer,
-    profile,
-    deterministic: profile.sandbox !== "docker",
-    listen: settings.listen,
-    announce: settings.announce,
-    nowMs: Date.now(),
-    replaced: old && (await loadOrganized(old.directory)),
-    overrides: { ...overridesOf(options), ...untilDue },
-  });
-  if (old === undefined) return organized;
-  await inheritPeople(old.directory, { contest: organized.contest, signer, store, keepsRoster });
-  await inheritFiles(old.directory, settings.dataDirectory);
-  return organized;
-}
-
-function overridesOf({
-  sessionLength,
-  clusterSize,
-}: SageOptions): Partial<Pick<Manifest, "sessionMs" | "clusterSize">> {
-  return {
-    ...(sessionLength === undefined ? {} : { sessionMs: sessionLength }),
-    ...(clusterSize === undefined ? {} : { clusterSize }),
-  };
 }
 
 function onReady(

@@ -1,31 +1,20 @@
-/** `dikast sage FOLDER --replace`. The old contest is stopped first, but deleted only once the new one is served. */
-import path from "node:path";
-import { requireUsableCheckers } from "../../../problems/packages/check/index.ts";
-import { readContest } from "../../../problems/packages/index.ts";
+/** `dikast sage FOLDER --replace`. The old contest runs until the new one is ready, and is deleted last. */
 import type { ApiClient } from "../../../src/api/client/index.ts";
-import { ROSTER_FILE } from "../../../src/classroom/rules/roster/index.ts";
 import { isStartNear } from "../../../src/host/back-to-draft.ts";
 import { deleteContest } from "../../../src/host/removal.ts";
 import { isRestored } from "../../../src/host/restored.ts";
 import { keptSettings } from "../../../src/host/saved-settings.ts";
-import { type KnownContest, markLeft, rootOf, type Settings } from "../../../src/node/config/index.ts";
+import { contestsIn, type KnownContest, markLeft, rootOf } from "../../../src/node/config/index.ts";
 import { contestsFrom } from "../../../src/node/organizer/index.ts";
 import { lockSoon } from "../../../src/node/store/index.ts";
-import { exists, isFile, statOf } from "../../../system/files/index.ts";
-import { keepCopy } from "../../../system/files/replaced/index.ts";
+import { exists } from "../../../system/files/index.ts";
 import { checked, withReading } from "../../support/api.ts";
 import { titleOf } from "../../support/contests.ts";
 import { CommandError, printable, printNote, usageError } from "../../support/output.ts";
-import { checkFolder } from "../contest/folder-check.ts";
 import { stopContest } from "../contest/stored.ts";
-import type { SageOptions } from "./options.ts";
+import { type SageCommand, stageReplacement } from "./staging.ts";
 
 const STOP_MS_MAX = 30_000;
-
-interface SageCommand {
-  readonly options: SageOptions;
-  readonly settings: Settings;
-}
 
 /** Stops the folder's contest, and returns the command that creates its successor. @throws CommandError */
 export async function asReplacement({ options, settings }: SageCommand): Promise<SageCommand> {
@@ -33,18 +22,16 @@ export async function asReplacement({ options, settings }: SageCommand): Promise
   if (folder === undefined || !(await exists(folder))) throw usageError("--replace needs the contest's folder");
   const [old] = await contestsFrom(rootOf(settings.dataDirectory), folder, options.keys);
   if (old === undefined) return { options, settings };
-  // A typo should not even take the old contest offline.
-  if (old.isRunning && (await isFile(path.join(folder, "contest.yaml")))) {
-    requireUsableCheckers((await checkFolder(folder, { ...settings, solutions: "recall" })).findings);
-    await readContest(folder);
-  }
   await requireUnused(old);
-  if (old.isRunning) await stopUnused(old);
+
   const kept = options.resetOptions === true ? {} : await keptSettings(old.directory, settings);
-  return {
-    options: { ...options, new: true, replaced: old.contest, unusedAt: Date.now() },
-    settings: { ...settings, ...kept },
-  };
+  const staged = await stageReplacement(old, { options, settings: { ...settings, ...kept } });
+
+  // Preparing can take minutes, in which the contest may have been resumed, joined or started.
+  const current = contestsIn(rootOf(old.directory)).find(({ contest }) => contest === old.contest) ?? old;
+  if (current.isRunning || current.usedAt !== old.usedAt) await requireUnused(current);
+  if (current.isRunning) await stopUnused(current);
+  return { ...staged, options: { ...staged.options, unusedAt: Date.now() } };
 }
 
 async function stopUnused(old: KnownContest): Promise<void> {
@@ -53,16 +40,16 @@ async function stopUnused(old: KnownContest): Promise<void> {
   try {
     await stopContest(old);
     await (await lockSoon(old.directory, STOP_MS_MAX)).release();
-    // Someone may have joined while it stopped.
-    await requireUnused(old);
+    // Someone may have joined while it stopped. The standbys were asked a moment ago, and are out of reach now.
+    await requireUnused(old, whyStartedOrJoined);
   } finally {
     await markLeft(old.directory, false);
   }
 }
 
-async function requireUnused(known: KnownContest): Promise<void> {
+async function requireUnused(known: KnownContest, check = whyInUse): Promise<void> {
   const options = { dataDir: rootOf(known.directory), contest: known.contest };
-  const obstacle = isRestored(known.directory) ? "it is a restored copy" : await withReading(options, whyInUse);
+  const obstacle = isRestored(known.directory) ? "it is a restored copy" : await withReading(options, check);
   if (obstacle === undefined) return;
   throw new CommandError(
     "DIKAST_CONTEST_IN_USE",
@@ -72,6 +59,19 @@ async function requireUnused(known: KnownContest): Promise<void> {
 
 /** Undefined if everyone who has joined can move to the successor. */
 export async function whyInUse(api: ApiClient): Promise<string | undefined> {
+  const obstacle = await whyStartedOrJoined(api);
+  if (obstacle !== undefined) return obstacle;
+
+  const others = (await api.call("in-charge", {})).machines.filter(({ isSelf }) => !isSelf);
+  if (others.length === 0) return undefined;
+  if (others.some(({ connected }) => !connected)) return "someone may have joined at its standby or another sage";
+
+  // Standbys follow the change, but a partner's sage cannot.
+  const { machines } = await api.call("standbys", {});
+  return machines.some(({ role }) => role === "partner") ? "someone may have joined at another sage" : undefined;
+}
+
+async function whyStartedOrJoined(api: ApiClient): Promise<string | undefined> {
   const { status } = await api.call("status", {});
   if (status.phase === "running" || status.phase === "ended") return "it has started";
   if (status.repair?.isIncomplete === true) return "its data is incomplete, so someone may have joined";
@@ -83,26 +83,13 @@ export async function whyInUse(api: ApiClient): Promise<string | undefined> {
     .find(({ node, isFromRoster }) => isFromRoster !== true || seen.has(node));
   // Nodes that have the member list would start without their sage.
   const isOpen = status.hasLobby === true && !isStartNear(status.startsAt);
-  if (joined !== undefined && !isOpen)
-    return `"${printable(joined.displayName)}" has joined, and it may start at any moment`;
-  const { machines } = await api.call("in-charge", {});
-  return machines.some(({ isSelf }) => !isSelf) ? "someone may have joined at its standby or another sage" : undefined;
-}
-
-/** The folder whose roster.csv the successor gets: the old contest's own, unless the organizer has edited theirs. */
-export async function rosterFolderFor(old: KnownContest, folder: string | null): Promise<string | null> {
-  const hosted = path.join(old.directory, ROSTER_FILE);
-  if (!(await isFile(hosted))) return folder;
-  const own = folder === null ? undefined : await statOf(path.join(folder, ROSTER_FILE));
-  if (own === undefined || own.ctimeMs < (old.stamp?.since ?? 0)) return old.directory;
-  const copy = await keepCopy(rootOf(old.directory), hosted);
-  printNote(`note: the teams come from the folder's roster.csv; the earlier logins are kept in ${printable(copy)}\n`);
-  return folder;
+  if (joined === undefined || isOpen) return undefined;
+  return `"${printable(joined.displayName)}" has joined, and it may start at any moment`;
 }
 
 export async function deleteReplaced(old: KnownContest, unusedAt = 0): Promise<void> {
   try {
-    // Checking and signing can take minutes, in which a page or a command may have resumed it.
+    // A page or a command may have resumed it during the switch.
     const wasResumed = old.isRunning || (old.usedAt ?? 0) > unusedAt;
     if (wasResumed) await requireUnused(old);
     if (old.isRunning) await stopUnused(old);

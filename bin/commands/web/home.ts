@@ -6,12 +6,14 @@ import { Home } from "../../../src/host/home.ts";
 import { discoversNearby } from "../../../src/host/nearby.ts";
 import type { HomeBackend, PageHost } from "../../../src/host/pages.ts";
 import { contestPath } from "../../../protocol/model/contest-path.ts";
+import { standbyProofIn } from "../../../protocol/model/recovery-key.ts";
 import { isFinished, type KnownContest, parseLink, SETTINGS } from "../../../src/node/config/index.ts";
 import type { Choice, FirstPageOptions } from "../../../src/servers/page/index.ts";
 import { isLink, openInvite, resolveLink } from "../../support/invites.ts";
 import type { SharedOptions } from "../../support/options.ts";
 import { CommandError } from "../../support/output.ts";
 import { type ContestCommand, planOf } from "../hosting/plans.ts";
+import { stageReplacement } from "../sage/staging.ts";
 import { setupPage } from "./setup.ts";
 
 export function homeOf(host: PageHost, output: Pick<SharedOptions, "json">): HomeBackend {
@@ -26,13 +28,12 @@ export function homeOf(host: PageHost, output: Pick<SharedOptions, "json">): Hom
     const resolved = choice.type === "join" ? { ...choice, text: await resolveLink(choice.text) } : choice;
     const old = resolved.type === "serve" && !resolved.isNew ? redraftedFrom(resolved.folder) : undefined;
     if (old === undefined) return await run(commandFor(resolved, host, output));
+
+    const { options, settings: given } = commandFor(resolved, host, output);
+    const kept = await keptSettings(old.directory, given);
+    const staged = await stageReplacement(old, { options, settings: { ...given, ...kept } });
     return await replaceByDraft(host, old, async () => {
-      const { options, settings: given } = commandFor(resolved, host, output);
-      return await run({
-        name: "sage",
-        options: { ...options, new: true, replaced: old.contest, unusedAt: Date.now() },
-        settings: { ...given, ...(await keptSettings(old.directory, given)) },
-      });
+      return await run({ name: "sage", ...staged, options: { ...staged.options, unusedAt: Date.now() } });
     });
   };
   const redraftedFrom = (folder: string): KnownContest | undefined => {
@@ -68,7 +69,9 @@ function describeInvite(text: string): ReturnType<FirstPageOptions["open"]> {
   const expiredMs = claimedExpiryOf(token);
   if (expiredMs !== undefined && expiredMs <= Date.now())
     throw new CommandError("DIKAST_REJECTED_EXPIRED", "this invite has expired; ask the organizer for a new one");
-  return { contest, sages: sages.flatMap(({ addresses }) => addresses), needsName: true };
+  const addresses = sages.flatMap((sage) => sage.addresses);
+  if (standbyProofIn(token) !== undefined) return { contest, sages: addresses, needsName: false, isForStandby: true };
+  return { contest, sages: addresses, needsName: true };
 }
 
 /** What is entered in the page overrides the process's settings. */

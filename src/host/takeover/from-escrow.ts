@@ -202,7 +202,7 @@ async function refuseIfHere(root: string, secret: Uint8Array): Promise<void> {
   }
 }
 
-async function escrowAt(connection: Connection, peer: NodeId, secret: Uint8Array): Promise<Found | undefined> {
+export async function escrowAt(connection: Connection, peer: NodeId, secret: Uint8Array): Promise<Found | undefined> {
   const copy = await fetchEscrow(connection);
   const contents = copy?.box == null ? undefined : openEscrow(secret, copy.box);
   if (copy === undefined || contents === undefined) return undefined;
@@ -211,7 +211,12 @@ async function escrowAt(connection: Connection, peer: NodeId, secret: Uint8Array
   return manifest && { ...copy, secret, contents, name: manifest.name, peer, address };
 }
 
-async function setUp(role: Succession["role"], found: Found, machine: NewMachine, settings: Settings): Promise<void> {
+export async function setUp(
+  role: Succession["role"],
+  found: Found,
+  machine: NewMachine,
+  settings: Settings,
+): Promise<void> {
   const { manifest, chain, secret: recoverySecret, contents, name, peer, address } = found;
   const root = rootOf(settings.dataDirectory);
   const contest = contents.contest as ContestId;

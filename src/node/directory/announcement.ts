@@ -88,6 +88,19 @@ export function signOpening(signer: Signer, contest: ContestId, nonce: Hash): st
   return base64(signMessage(signer, contest, OPENING_KIND, encode(hash, nonce)));
 }
 
+export function nonceOfOpening(opening: unknown): Hash | undefined {
+  const message = messageIn(opening);
+  return message?.kind === OPENING_KIND ? decode(hash, message.body, DETAILS_BYTES_MAX) : undefined;
+}
+
+/**
+ * The entries that share this id are one round, whose problems were changed before the start. A round that was never
+ * announced uses the id of its first contest as the nonce.
+ */
+export function roundIdOf(creator: NodeId, contest: string, announcedAs: string | undefined): string {
+  return announcedAs ?? idOf(creator, contest as Hash);
+}
+
 /** The id of the announcement whose place the contest takes. Undefined unless its creator has signed that. */
 export function announcementOpenedBy(
   verifier: Verifier,

@@ -4,6 +4,7 @@ export {
   type Announcement,
   isAnnouncement,
   openAnnouncement,
+  roundIdOf,
   signAnnouncement,
 } from "./announcement.ts";
 export { checkedPosting, DESCRIPTION_CHARACTERS_MAX, type Details, ORGANIZER_CHARACTERS_MAX } from "./details.ts";

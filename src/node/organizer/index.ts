@@ -29,9 +29,11 @@ export {
   type Organized,
   type OrganizedContest,
   type OrganizeOptions,
+  predecessorsAfter,
 } from "./organizer.ts";
 export { reachableFrom, withFixedPort } from "./addresses.ts";
 export { APPEARANCE_FILE, appearanceIn, keepAppearance } from "./appearance.ts";
 export { hostedProblems, unpackHostedProblem } from "./hosted-problems.ts";
 export { manifestSettings } from "./manifest-settings.ts";
 export { keepDueDate } from "./due-date.ts";
+export { inheritedOrders } from "./inherited-orders.ts";

@@ -210,10 +210,13 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     ...(!("entries" in contest) && contest !== options.contest && { folderNames: folderNamesOf(contest) }),
     ...("medals" in contest && contest.medals !== undefined ? { medals: contest.medals } : {}),
     token,
-    ...(replaced && {
-      predecessors: [...(replaced.predecessors ?? []).slice(0, PREDECESSORS_MAX - 1), replaced.manifest],
-    }),
+    ...(replaced && { predecessors: predecessorsAfter(replaced) }),
   });
+}
+
+/** The predecessors of the contest that replaces this one. */
+export function predecessorsAfter({ predecessors = [], manifest }: OrganizedContest): readonly SignedMessage[] {
+  return [...predecessors.slice(0, PREDECESSORS_MAX - 1), manifest];
 }
 
 /** Applies a changed `--listen` or `--announce`, which new invites then use. */

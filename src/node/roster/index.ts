@@ -4,7 +4,7 @@
  */
 export { type LoginAnswer, Logins } from "./logins.ts";
 export { type ImportPlan, lookAlikesAmong, newUsername, planImport } from "./plan.ts";
-export { keepInitialRoster, keepUsersRoster, readFolderRoster } from "./files.ts";
+export { initialRoster, keepInitialRoster, keepUsersRoster, readFolderRoster } from "./files.ts";
 export {
   defaultDetails,
   type Details,

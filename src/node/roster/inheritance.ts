@@ -2,7 +2,14 @@
 import { copyFile } from "node:fs/promises";
 import path from "node:path";
 import { inheritedRegistrations } from "../../../sage/index.ts";
-import { type ContestId, type Signer, STORED } from "../../../protocol/model/index.ts";
+import {
+  type ContestId,
+  decodeMessage,
+  type NodeId,
+  REGISTER_BYTES_MAX,
+  type Signer,
+  STORED,
+} from "../../../protocol/model/index.ts";
 import { ifMissing } from "../../../system/files/index.ts";
 import { LwwMap } from "../desk/index.ts";
 import { KEY_END, lockSoon, MACHINE, openStore, section, type Store } from "../store/index.ts";
@@ -18,6 +25,8 @@ export interface Heir {
   readonly store: Store;
   /** False if another list takes the roster's place. Those who joined by name stay in any case. */
   readonly keepsRoster: boolean;
+  /** If given, only the registrations and bans that this machine has signed are taken over. */
+  readonly by?: NodeId;
 }
 
 /** `from` is the folder of a contest that is not running. @throws LockError if it is */
@@ -28,7 +37,7 @@ export async function inheritPeople(from: string, heir: Heir): Promise<void> {
   await copyPeople(old, heir);
 }
 
-async function copyPeople(old: Store, { contest, signer, store, keepsRoster }: Heir): Promise<void> {
+async function copyPeople(old: Store, { contest, signer, store, keepsRoster, by }: Heir): Promise<void> {
   const [before, after] = await Promise.all([deskIn(old), deskIn(store)]);
   const teams = new TeamStore(before);
   const listed = teams.records().filter(({ login }) => login !== null && login.isSelfMade !== true);
@@ -37,7 +46,11 @@ async function copyPeople(old: Store, { contest, signer, store, keepsRoster }: H
   const read = async (from: string): ReturnType<Store["read"]> =>
     await section(old, MACHINE).read({ from, to: from + KEY_END });
   const records = [...(await read(STORED.sageAdmission)), ...(await read(STORED.sageRemoval))];
-  await section(store, MACHINE).write(inheritedRegistrations(records, signer, contest, dropped));
+  const isOfAnother = (value: Uint8Array): boolean =>
+    by !== undefined && decodeMessage(value, REGISTER_BYTES_MAX)?.signer !== by;
+  const skipped = new Set(records.filter(({ value }) => isOfAnother(value)).map(({ key }) => key));
+  const inherited = inheritedRegistrations(records, signer, contest, dropped);
+  await section(store, MACHINE).write(inherited.filter(({ key }) => !skipped.has(key)));
 }
 
 export async function inheritFiles(from: string, to: string): Promise<void> {

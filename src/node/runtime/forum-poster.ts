@@ -5,7 +5,7 @@
 import Mutex from "p-mutex";
 import { type Board, formatPenalty, sectionsOf } from "../../../protocol/contest/index.ts";
 import { formatPoints } from "../../../protocol/model/format.ts";
-import { type Hash, protocolOf, type Signer } from "../../../protocol/model/index.ts";
+import { type ContestId, type Hash, protocolOf, type Signer } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { boardOf } from "../../../sessions/index.ts";
 import { formatInvite, type Invite, membershipIn, rootOf } from "../config/index.ts";
@@ -20,7 +20,7 @@ import {
 import { type DirectoryEntry, type EntrySource, signEntry } from "../directory/entry.ts";
 import { fastVerifier } from "../identity/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
-import { ANNOUNCED_FILE, signOpening } from "../directory/announcement.ts";
+import { ANNOUNCED_FILE, nonceOfOpening, signOpening } from "../directory/announcement.ts";
 import { contestPath } from "../../../protocol/model/contest-path.ts";
 
 const KEYS = { url: "forum/url", description: "forum/description", organizer: "forum/organizer" } as const;
@@ -135,6 +135,16 @@ export class ForumPoster {
     await this.#lock.withLock(() => ([this.#posted, this.#failed] = [undefined, undefined]));
     await this.#post(POST_TIMEOUT_MS);
     return this.status();
+  }
+
+  /** The desk's entries with which the contest that replaces this one takes its place in the forum. */
+  entriesFor(successor: ContestId, creator: Signer): ReadonlyMap<string, string> {
+    const posting = this.status();
+    if (posting.url === "") return new Map();
+    const { desk, machine } = this.#options;
+    const nonce = nonceOfOpening(desk.get(OPENING_KEY)?.value) ?? (machine.participant.contest as string as Hash);
+    const entries = new Map<string, string>(NAMES.map((name) => [KEYS[name], posting[name]]));
+    return entries.set(OPENING_KEY, signOpening(creator, successor, nonce));
   }
 
   /** Open items do not keep the results from being posted, but the entry says that they may change. */

@@ -9,6 +9,7 @@ import {
   openAnnouncement,
   type OpenedEntry,
   openEntry,
+  roundIdOf,
 } from "../../node/directory/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { RateLimiter } from "../http/rate-limiter.ts";
@@ -69,11 +70,20 @@ export class ForumStore {
     return `${this.#posts} ${versionOfRules(this.#folder)}`;
   }
 
+  /** The latest contest of each round. Its id as a round stays that of its announcement or its first contest. */
   listed(): readonly OpenedEntry[] {
     const removed = new Set(this.rules.removed);
-    return [...this.#entries.values()]
-      .filter((each) => "listed" in each)
-      .filter(({ entry }) => !removed.has(entry.contest));
+    const entries = [...this.#entries.values()].filter((each) => "listed" in each);
+    const rounds = Map.groupBy(entries, (each) => roundIdOf(each.creator, each.entry.contest, each.announcedAs));
+
+    return [...rounds.values()].flatMap((versions) => {
+      if (versions.some(({ entry }) => removed.has(entry.contest))) return [];
+      const first = versions.find(({ announcedAs }) => announcedAs === undefined);
+      const replacements = versions.filter((version) => version !== first);
+      const latest = replacements.toSorted((a, b) => (summaryOf(a).at ?? 0) - (summaryOf(b).at ?? 0)).at(-1);
+      if (latest === undefined) return versions;
+      return first === undefined ? latest : { ...latest, announcedAs: first.entry.contest };
+    });
   }
 
   /** The rounds that have not opened for registration, and are not past their planned end. */

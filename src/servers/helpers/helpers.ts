@@ -47,6 +47,25 @@ export interface HelpersOptions extends Pick<PageServerOptions, "origin" | "tls"
   readonly onWarning?: (text: string) => void;
 }
 
+/** Gives a new contest the valid links of the one that it replaces, including those that other machines created. */
+export async function inheritHelpers(from: string, to: string, shared: SharedLinks): Promise<void> {
+  const { port = 0, place = "machine", links: own = [], revoked = [] } = FILE.read(from) ?? {};
+  const others = shared.linksOfOthers();
+  const valid = [...own.filter((link) => link.unknownTo === undefined || shared.isValid(link)), ...others].filter(
+    ({ id }) => !revoked.includes(id),
+  );
+  if (valid.length === 0) return;
+
+  const links = [...new Map(valid.map((link) => [link.id, { ...link, unknownTo: [] }])).values()];
+  await FILE.write(to, { port, place: own.length === 0 ? "network" : place, links });
+}
+
+/** A standby gets the links from the sage again, and only has to serve them where it did before. */
+export async function inheritHelpersPort(from: string, to: string): Promise<void> {
+  const saved = FILE.read(from);
+  if (saved !== undefined) await FILE.write(to, { port: saved.port, place: saved.place, links: [] });
+}
+
 /** Adds the operations that create and revoke links to the node's page. */
 export class Helpers extends OrganizerBackend {
   readonly #options: HelpersOptions;

@@ -1,2 +1,2 @@
-export { type HelperOperations, Helpers, type HelpersOptions } from "./helpers.ts";
+export { type HelperOperations, Helpers, type HelpersOptions, inheritHelpers, inheritHelpersPort } from "./helpers.ts";
 export { SharedLinks } from "./shared-links.ts";

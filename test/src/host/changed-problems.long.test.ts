@@ -9,10 +9,11 @@ import { contestsIn } from "../../../src/node/config/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { command, contestFolder, freePort, guestAt, Machine, newStorage, programOf, until } from "./machine.ts";
 
-test("changed problems: guests, logins, bans, nodes and links all carry over, twice", async (t) => {
-  t.after(async () => await Promise.all([host.kill(), bob.kill(), late.kill()]));
+test("changed problems: people, machines, announcements and links all carry over, twice", async (t) => {
+  t.after(async () => await Promise.all(machines.map((machine) => machine.kill())));
   const directory = await temporaryDirectory(t);
-  const [host, bob, late] = ["host", "bob", "late"].map((name) => new Machine(path.join(directory, name)));
+  const machines = ["host", "bob", "late", "spare", "judge"].map((name) => new Machine(path.join(directory, name)));
+  const [host, bob, late, spare, judge] = machines;
   const dueDate = new Date(Date.now() + 24 * 3_600_000).toISOString();
   const settings = `registration: token\nlanguages: [cpp]\ndue_date: ${dueDate}\n`;
   const folder = await contestFolder(path.join(directory, "cup"), "Cup", settings);
@@ -38,6 +39,31 @@ test("changed problems: guests, logins, bans, nodes and links all carry over, tw
   await until("Bob has registered", async () => (await people(first)).length === 4);
   const before = await people(first);
 
+  const spareAddress = `127.0.0.1:${await freePort()}`;
+  await Promise.all([
+    spare.start([
+      "join",
+      (await host.call(first, "standby-invite")).invite,
+      "--name",
+      "Spare",
+      "--guests",
+      spareAddress,
+    ]),
+    judge.start(["join", (await host.call(first, "judges")).invite, "--name", "Judge"]),
+  ]);
+  const hasMachines = async (contest) => {
+    const [{ machines: sages }, { judges }] = [
+      await host.call(contest, "standbys"),
+      await host.call(contest, "judges"),
+    ];
+    const others = [...sages.filter(({ isSelf }) => !isSelf), ...judges.filter(({ state }) => state === "planned")];
+    return others.map(({ name, state }) => `${name} ${state}`).join() === "Spare ready,Judge planned";
+  };
+  await until("the standby and the judge are there", async () => await hasMachines(first));
+  await host.call(first, "order", { wish: { type: "notice", problem: null, text: "Bring a pencil." } });
+  const wanted = { name: "Balloons", scopes: ["balloons"], place: "machine" };
+  const helpers = await host.ask(first, "invite-helper", wanted);
+
   const { durationMs } = (await host.call(first, "status")).status;
   await host.call(first, "order", { wish: { type: "extend", byMs: -3_600_000 } });
 
@@ -46,20 +72,29 @@ test("changed problems: guests, logins, bans, nodes and links all carry over, tw
   await cp(path.join(folder, "sum"), path.join(folder, "more"), { recursive: true });
   await host.ask(null, "change-problem", { problem: "more", change: { type: "take-in" } });
   await writeFile(path.join(folder, "roster.csv"), "\n");
+  const { usedAt } = host.known(first);
   await assert.rejects(host.ask(null, "open-registration", { port: 0, announce: "" }), /roster|names|empty/);
   assert.deepEqual(await people(first), before);
+  assert.equal(host.known(first).usedAt, usedAt, "it was never stopped");
   await rm(path.join(folder, "roster.csv"));
 
   await host.ask(null, "open-registration", { port: 0, announce: "" });
   await until("the old contest is gone", async () => contestsIn(host.root).length === 1);
   const { status } = await host.call(contestsIn(host.root)[0].contest, "status");
   assert.equal(status.durationMs, durationMs - 3_600_000, "the length that was changed after inviting is kept");
+  await until("they have followed", async () => await hasMachines(contestsIn(host.root)[0].contest));
   await writeFile(
     path.join(folder, "contest.yaml"),
     "name: Cup\nproblems: [more, sum]\nduration: 5h\nregistration: token\nlanguages: [python3]\n",
   );
   const { contest } = await host.start(["sage", folder, "--replace", "--lead", "1"]);
   assert.deepEqual(await people(contest), before);
+  await until("they have followed again", async () => await hasMachines(contest));
+  assert.deepEqual((await host.ask(contest, "helpers")).links, helpers.links);
+  const atSpare = await guestAt(`http://${spareAddress}`, contest, newStorage());
+  assert.equal(await atSpare.signIn("lambda", "correct-horse"), "Lambda");
+  const movedThere = await fetch(contestLink(`http://${spareAddress}`, first, token), { redirect: "manual" });
+  assert.equal(movedThere.headers.get("location"), `${contestPath(contest)}/`);
 
   const moved = await fetch(contestLink(address, first, token), { redirect: "manual" });
   assert.equal(moved.headers.get("location"), `${contestPath(contest)}/`);
@@ -87,4 +122,10 @@ test("changed problems: guests, logins, bans, nodes and links all carry over, tw
   await host.open(contest);
   await until("Bob submits", async () => await bob.call(contest, "submit", programOf("AC")));
   await until("it is accepted", async () => (await bob.call(contest, "submissions")).submissions[0].verdict === "AC");
+  const { notices } = await bob.call(contest, "clarifications");
+  assert.equal(notices.map(({ text }) => text).join(), "Bring a pencil.");
+  await until("the judge has reported, as a trusted one", async () => {
+    const { judges } = await host.call(contest, "judges");
+    return judges.some(({ name, state, slots }) => name === "Judge" && state === "trusted" && slots > 0);
+  });
 });

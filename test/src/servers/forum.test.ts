@@ -167,6 +167,24 @@ test("forum: a round without problems: it is listed, can move, and later opens a
   assert.match(await forum.text("contests.ics"), /\r\nURL:https:\/\/example.org\/\r\n/);
 });
 
+test("forum: a round's problems are changed twice: it stays one entry and one event, with the latest invite", async (t) => {
+  const forum = await forumIn(t);
+  await changeRules(forum.folder, () => ({ isOpen: true }));
+  const events = async () => (await forum.text("contests.ics")).match(/UID:\w+/g);
+  const [first, second, third] = ["First", "Second", "Third"].map((name) => roundNamed(name));
+  const startsAt = Date.UTC(2090, 0, 2);
+  await forum.post(first.entry({ startsAt, at: 1 }));
+  const before = await events();
+
+  await forum.post(third.entry({ startsAt, at: 3, opening: signOpening(ORGANIZER, third.contest, first.contest) }));
+  await forum.post(second.entry({ startsAt, at: 2, opening: signOpening(ORGANIZER, second.contest, first.contest) }));
+  assert.deepEqual(await events(), before);
+  assert.deepEqual(
+    (await forum.listed()).map(({ contest }) => contest),
+    [third.contest],
+  );
+});
+
 test("forum: a short address: readers follow it, and an organizer is told where to post", async (t) => {
   const forum = await forumIn(t);
   const short = createServer((_, response) => response.writeHead(301, { location: forum.url }).end());

@@ -1,0 +1,74 @@
+/** What the organizer has set up for a contest passes to the contest that replaces it before the start. */
+import { ApiError } from "../api/client/index.ts";
+import { equalBytes, type NodeId, openManifest, type Signer } from "../../protocol/model/index.ts";
+import type { KnownContest, Settings } from "../node/config/index.ts";
+import { LwwMap } from "../node/desk/index.ts";
+import { fastVerifier } from "../node/identity/index.ts";
+import { inheritedOrders, type OrganizedContest } from "../node/organizer/index.ts";
+import { inheritFiles, inheritPeople } from "../node/roster/index.ts";
+import type { RunningNode } from "../node/runtime/index.ts";
+import { MACHINE, section, type Store } from "../node/store/index.ts";
+import { inheritHelpers, SharedLinks } from "../servers/helpers/index.ts";
+import { whileReading } from "./reading.ts";
+
+/** Marks a machine that was a standby of an earlier contest, and had not been removed. */
+const FOLLOWER_PREFIX = "may-follow/";
+/** The desk's entries that do not depend on the problems, apart from the people's. */
+const KEPT_ENTRIES = /^(?:name\/|enrollment\/|may-follow\/|recovery-key-shown$)/;
+
+export function followerKeyOf(machine: NodeId): string {
+  return FOLLOWER_PREFIX + machine;
+}
+
+export interface Successor {
+  readonly organized: OrganizedContest;
+  readonly signer: Signer;
+  readonly store: Store;
+  /** Its `dataDirectory` is the new contest's folder. */
+  readonly settings: Settings;
+  /** False if another list takes the roster's place. */
+  readonly keepsRoster: boolean;
+}
+
+/** `old` has stopped, and the successor has not started yet. @throws ApiError or LockError */
+export async function inherit(old: KnownContest, successor: Successor): Promise<void> {
+  const { organized, signer, store, settings, keepsRoster } = successor;
+  await inheritPeople(old.directory, { contest: organized.contest, signer, store, keepsRoster });
+  await inheritFiles(old.directory, settings.dataDirectory);
+
+  await whileReading(old, settings, async (node) => {
+    assertSameRecoveryKey(node, organized);
+    const keepsProblem = (id: string): boolean => isSameProblem(id, node.organized, organized);
+    await section(store, MACHINE).write(
+      inheritedOrders(node.state, { contest: organized.contest, signer, keepsProblem }),
+    );
+    await inheritDesk(node, successor);
+
+    const links = new SharedLinks(node.id, node.organizing.desk, () => node.organizing.organizerMachines());
+    await inheritHelpers(old.directory, settings.dataDirectory, links);
+  });
+}
+
+/** The successor was signed while the old contest ran. A key that was replaced since would work again. */
+function assertSameRecoveryKey({ organized: old }: RunningNode, { recoverySecret }: OrganizedContest): void {
+  if (old?.recoverySecret === undefined || recoverySecret === undefined) return;
+  if (equalBytes(old.recoverySecret, recoverySecret)) return;
+  throw new ApiError("DIKAST_RECOVERY_KEY", "the recovery key was replaced while the changes were prepared; try again");
+}
+
+/** Ids that hide the folders' names follow the problems' order, so one id can pass to another problem. */
+function isSameProblem(id: string, old: OrganizedContest | undefined, next: OrganizedContest): boolean {
+  const problems = openManifest(fastVerifier, next.contest, next.manifest)?.problems ?? [];
+  const hasSameFolder = (old?.folderNames?.[id] ?? id) === (next.folderNames?.[id] ?? id);
+  return hasSameFolder && problems.some((problem) => problem.id === id);
+}
+
+async function inheritDesk(old: RunningNode, { organized, signer, store }: Successor): Promise<void> {
+  const desk = new LwwMap(section(store, "desk/"), () => {});
+  await desk.load();
+  await desk.merge(old.organizing.desk.entries().filter(({ key }) => KEPT_ENTRIES.test(key)));
+
+  const standbys = old.organizing.organizerMachines().current.filter((machine) => machine !== old.id);
+  const followers = standbys.map((machine) => [followerKeyOf(machine), "true"] as const);
+  await desk.writeAll(new Map([...followers, ...old.forum.entriesFor(organized.contest, signer)]), "");
+}

@@ -1,0 +1,67 @@
+/** Makes a standby the standby of the contest that has replaced its own. The recovery key stands in for an invite. */
+import { type ContestId, InvariantError } from "../../../protocol/model/index.ts";
+import {
+  type Invite,
+  type KnownContest,
+  membershipIn,
+  placeOfContest,
+  rootOf,
+  saveMembership,
+} from "../../node/config/index.ts";
+import { fastSigner } from "../../node/identity/index.ts";
+import { keepOrganized, loadOrganized, predecessorsAfter } from "../../node/organizer/index.ts";
+import { inheritFiles, inheritPeople } from "../../node/roster/index.ts";
+import type { RunningNode } from "../../node/runtime/index.ts";
+import { askAround } from "../../node/sages/index.ts";
+import { inheritHelpersPort } from "../../servers/helpers/index.ts";
+import { followerKeyOf } from "../inheritance.ts";
+import { newMachine, withStore } from "./appoint.ts";
+import { escrowAt, setUp } from "./from-escrow.ts";
+
+/** The sage has just answered, so it either answers again at once or has stopped. */
+const ANSWER_WAIT_MS = 5_000;
+
+/** Stores the new contest beside `old`, which has stopped. */
+export type StoreSuccessor = (old: KnownContest) => Promise<void>;
+
+/**
+ * Fetches the new contest while the old one still serves its guests. The result is "refused" if this machine has been
+ * removed or locked out, and undefined if the sage did not answer.
+ */
+export async function fetchAsStandby(
+  node: RunningNode,
+  contest: ContestId,
+  sages: Invite["sages"],
+): Promise<StoreSuccessor | "refused" | undefined> {
+  const { organized, settings } = node;
+  const secret = organized?.recoverySecret;
+  if (organized === undefined || secret === undefined || !node.organizing.isOrganizer) return "refused";
+
+  const machine = await newMachine({ listen: organized.listen, announce: settings.announce });
+  const search = { contest, secretKey: machine.secretKey, peers: sages, signal: AbortSignal.timeout(ANSWER_WAIT_MS) };
+  const found = await askAround(search, async (connection, peer) => await escrowAt(connection, peer, secret));
+  if (found === undefined) return undefined;
+  const { contents } = found;
+  if (contents.contest !== contest || !contents.notes.some(({ key }) => key === followerKeyOf(node.id)))
+    return "refused";
+
+  return async (old) => {
+    const directory = placeOfContest(rootOf(old.directory), contest);
+    // The process may have stopped before it deleted the old contest.
+    if ((await loadOrganized(directory))?.predecessors !== undefined) return;
+    await setUp("standby", found, machine, settings);
+    const [stored, membership] = [await loadOrganized(directory), membershipIn(directory)];
+    if (stored === undefined || membership === undefined) throw new InvariantError("the standby was not set up");
+
+    await saveMembership(directory, { ...membership, displayName: old.displayName ?? null });
+    await inheritFiles(old.directory, directory);
+    await inheritHelpersPort(old.directory, directory);
+
+    // Someone may have joined here while the organizer's machine was switching.
+    const heir = { contest, signer: fastSigner(stored.nodeKeys?.[0] ?? machine.secretKey), keepsRoster: false };
+    await withStore(directory, async (store) => await inheritPeople(old.directory, { ...heir, store, by: node.id }));
+
+    // Old links and the guests' keys lead to the new contest here too.
+    await keepOrganized(directory, { ...stored, predecessors: predecessorsAfter(organized) });
+  };
+}

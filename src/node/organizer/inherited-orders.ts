@@ -1,0 +1,81 @@
+/** Signs the announcements and the decisions about judges again, for the contest that replaces theirs. */
+import {
+  type Action,
+  type ContestId,
+  decodeBody,
+  encodeBody,
+  encodeMessage,
+  type Hash,
+  type Order,
+  ORDER_KIND,
+  requestIdOf,
+  type SignedMessage,
+  type Signer,
+  signMessage,
+  STORED,
+  type StoredRecord,
+} from "../../../protocol/model/index.ts";
+import { LETTER_CHARACTERS_MAX } from "../../../protocol/model/messages/orders.ts";
+import type { ParticipantState } from "../../../sessions/index.ts";
+
+export interface OrderHeir {
+  readonly contest: ContestId;
+  readonly signer: Signer;
+  /** Whether this id still means the same problem. */
+  readonly keepsProblem: (id: string) => boolean;
+}
+
+/** The records for the new contest's store. The commands keep their times. */
+export function inheritedOrders(old: ParticipantState, heir: OrderHeir): readonly StoredRecord[] {
+  const keyReplacements = old.joining.seats?.keyReplacements ?? 0;
+  const announcements = decisionsAmong(old.lobby.facts.values()).flatMap((decision) =>
+    asAnnouncements(decision.action, heir).map((action) => ({ ...decision, action, prefix: STORED.lobby })),
+  );
+  const judges = decisionsAmong(old.requests.values()).flatMap((decision) =>
+    asJudgeDecision(decision.action, keyReplacements).map((action) => ({ ...decision, action, prefix: STORED.letter })),
+  );
+
+  // Each decision names its signer's previous one, so the chain is built again.
+  const records: StoredRecord[] = [];
+  let previous: Hash | null = null;
+  let counter = 0;
+  for (const kept of [...announcements, ...judges].toSorted((a, b) => a.counter - b.counter)) {
+    counter = Math.max(counter + 1, kept.counter);
+    const decision = { counter, previous, replaces: [] };
+    const body = encodeBody(ORDER_KIND, { nonce: kept.nonce, at: kept.at, action: kept.action, decision });
+    const message = signMessage(heir.signer, heir.contest, ORDER_KIND, body);
+    previous = requestIdOf(message);
+    records.push({ key: kept.prefix + previous, value: encodeMessage(message) });
+  }
+  return records;
+}
+
+interface StoredDecision extends Pick<Order, "nonce" | "at" | "action"> {
+  readonly counter: number;
+}
+
+function decisionsAmong(facts: Iterable<{ readonly message: SignedMessage }>): readonly StoredDecision[] {
+  return [...facts].flatMap(({ message }) => {
+    const order = message.kind === ORDER_KIND ? decodeBody(ORDER_KIND, message.body) : undefined;
+    return order?.decision === undefined ? [] : { ...order, counter: order.decision.counter };
+  });
+}
+
+/** A question bears its author's signature for the old contest, so an answer to everyone becomes an announcement. */
+function asAnnouncements(action: Action, { keepsProblem }: OrderHeir): readonly Action[] {
+  if (action.type === "notice")
+    return [{ ...action, problem: action.problem !== null && keepsProblem(action.problem) ? action.problem : null }];
+  if (action.type !== "answer" || !action.toAll || action.content.type !== "open") return [];
+
+  const parts = [action.asked ?? "", action.content.text].filter((text) => text.trim() !== "");
+  const joined = parts.join("\n\n");
+  const texts = joined !== "" && joined.length <= LETTER_CHARACTERS_MAX ? [joined] : parts;
+  return texts.map((text) => ({ type: "notice", problem: null, text }));
+}
+
+/** An approval is void once a new recovery key has revoked its invite. The new contest counts its invites from 0. */
+function asJudgeDecision(action: Action, keyReplacements: number): readonly Action[] {
+  if (action.type !== "judge") return [];
+  if (action.invite === undefined) return [action];
+  return action.invite === keyReplacements ? [{ ...action, invite: 0 }] : [];
+}
