@@ -43,7 +43,8 @@ export interface Checker {
   readonly stepped?: (host: Host, event: Event, effects: readonly Effect[]) => void;
   /** A message leaves its node, after any liar changed it. */
   readonly sent?: (host: Host, message: SignedMessage) => void;
-  readonly noticed?: (host: Host, notice: Notice) => void;
+  /** A new branch is shown the earlier notices, so `host.incarnation` may be later than the notice's `incarnation`. */
+  readonly noticed?: (host: Host, notice: Notice, incarnation?: number) => void;
   /** Gets the ledger of the block's branch, before the block is applied to it. */
   readonly folding?: (committed: CommittedBlock, before: Ledger) => void;
   /** Gets the same ledger afterwards. */

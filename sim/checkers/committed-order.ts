@@ -16,14 +16,14 @@ export const committedOrder: CheckerMaker = ({ contest }) => {
   return {
     name: NAME,
     survivesForks: true,
-    noticed(host, notice) {
+    noticed(host, notice, incarnation = host.incarnation) {
       if (notice.type === "fork" && notice.switched) reached.delete(host.index);
       if (notice.type !== "block-committed") return;
       const before = reached.get(host.index);
-      if (before !== undefined && before.incarnation === host.incarnation && notice.index !== before.index + 1) {
+      if (before !== undefined && before.incarnation === incarnation && notice.index !== before.index + 1) {
         throw new Violation(NAME, `node ${host.index} went from block ${before.index} to ${notice.index}`);
       }
-      reached.set(host.index, { incarnation: host.incarnation, index: notice.index });
+      reached.set(host.index, { incarnation, index: notice.index });
     },
     committed({ index, hash, block }) {
       if (block.index !== index) throw new Violation(NAME, `block ${index} calls itself ${block.index}`);

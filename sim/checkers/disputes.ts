@@ -54,13 +54,13 @@ export const disputes: CheckerMaker = ({ contest, isHonest, maps, model, excuses
   };
   return {
     name: NAME,
-    noticed(host, notice) {
+    noticed(host, notice, incarnation = host.incarnation) {
       if (notice.type === "evaluation-finished" && judges(host)) {
-        const place = `${host.index}/${host.incarnation}/${notice.submission}/${notice.attempt}`;
+        const place = `${host.index}/${incarnation}/${notice.submission}/${notice.attempt}`;
         if (notice.verdict !== "abstained") found.set(place, notice.verdict);
       }
       if (notice.type === "verdict-settled" && judges(host)) {
-        const place = `${host.index}/${host.incarnation}/${notice.submission}/${notice.attempt}`;
+        const place = `${host.index}/${incarnation}/${notice.submission}/${notice.attempt}`;
         const own = found.get(place);
         const isOwn = notice.submitter === host.id;
         const isOutvoted = own !== undefined && own !== notice.verdict && notice.verdict !== "JE" && !isOwn;

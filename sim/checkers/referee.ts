@@ -125,10 +125,11 @@ export class Referee {
       if (added === undefined) throw new Violation(NAME, `node ${host.index} has not stored block ${notice.index}`);
       for (const block of added) this.#append(block);
     }
-    this.#tell(host, (checker) => checker.noticed?.(host, notice));
+    const { incarnation } = host;
+    this.#tell(host, (checker) => checker.noticed?.(host, notice, incarnation));
     this.#past.push({
       position: this.#positions.get(host) ?? BEFORE_FIRST_BLOCK,
-      show: ({ checkers }) => replay(checkers, (checker) => checker.noticed?.(host, notice)),
+      show: ({ checkers }) => replay(checkers, (checker) => checker.noticed?.(host, notice, incarnation)),
     });
   }
 

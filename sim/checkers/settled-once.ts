@@ -31,9 +31,9 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model, history })
     committed({ block }) {
       for (const entry of block.entries) if (entry.type === "dead-letter") loggedDeadLetters.add(entry.submission);
     },
-    noticed(host, notice) {
+    noticed(host, notice, restarts = host.incarnation) {
       if (!isHonest(host.index)) return;
-      const incarnation = `${host.index} in incarnation ${host.incarnation}`;
+      const incarnation = `${host.index} in incarnation ${restarts}`;
       // A node that switches to this branch reports some of the common blocks again.
       if (notice.type === "log-replaced") byIncarnation.delete(incarnation);
       if (notice.type === "submission-accepted") received.add(notice.submission);

@@ -9,6 +9,7 @@ import {
   carriesGuests,
   type ParticipantReply,
   type ParticipantState,
+  wantedSources,
 } from "../../sessions/index.ts";
 import {
   type ContestId,
@@ -219,6 +220,7 @@ class Browser {
       this.#unproven.delete(id);
       world.command(host.index, { type: "request-checkpoint" });
     }
+    this.#returnSources(host, state);
     const incarnation = `${host.index}/${host.incarnation}`;
     if (incarnation === this.#entered || state.live === null) return;
     this.#entered = incarnation;
@@ -228,6 +230,14 @@ class Browser {
       for (const [id, message] of this.#copies)
         if (!state.live.ledger.submissions.has(id)) this.#unlogged.set(id, message);
     for (const message of this.#unlogged.values()) this.#present(host, message);
+  }
+
+  /** A damaged disk can keep a receipt and lose its source. A real browser returns the sources that its host wants. */
+  #returnSources(host: Host, state: ParticipantState): void {
+    const { scenario } = this.#place;
+    if (!losesData(scenario.mishap) || !mayLackHelp(scenario) || host.incarnation === 0) return;
+    const copies = [...this.#copies.keys()].map((submission) => ({ submission, at: null }));
+    for (const id of wantedSources(state, copies)) this.#present(host, this.#copies.get(id) as SignedMessage);
   }
 
   get #isByDefault(): boolean {

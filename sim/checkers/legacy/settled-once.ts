@@ -78,10 +78,10 @@ export const receivedAndSettledOnce: CheckerMaker = ({ contest, isHonest, model 
         if (entry.type === "assignment" && isOrganized && buried.has(entry.submission)) retried.add(entry.submission);
       }
     },
-    noticed(host, notice) {
+    noticed(host, notice, restarts = host.incarnation) {
       if (!isHonest(host.index)) return;
       if (notice.type === "dead-letter-retried") retried.add(notice.submission);
-      const incarnation = `${host.index} in incarnation ${host.incarnation}`;
+      const incarnation = `${host.index} in incarnation ${restarts}`;
       // A node that switches to this branch reports some of the common blocks again.
       if (notice.type === "log-replaced") byIncarnation.delete(incarnation);
       if (notice.type === "submission-accepted") {

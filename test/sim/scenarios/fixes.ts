@@ -164,4 +164,18 @@ export const FIXES = {
     fixed: "now + STEP_MS",
     undone: "now + CLOCK_SKEW_MAX_MS / 2",
   },
+  "verdict-shown-to-new-branch": {
+    situation: "a sage loses its disk during a fork, and reports the old verdicts again after its restart",
+    breaks: "3-settled-once",
+    file: "sim/checkers/referee.ts",
+    fixed: "replay(checkers, (checker) => checker.noticed?.(host, notice, incarnation))",
+    undone: "replay(checkers, (checker) => checker.noticed?.(host, notice))",
+  },
+  "receipt-without-source": {
+    situation: "a damaged disk keeps a guest's receipt and loses its source, while the standby is down",
+    breaks: "18-any-one-machine",
+    file: "sessions/command.ts",
+    fixed: "takeSourceBack(m, command.message)",
+    undone: "undefined",
+  },
 };
