@@ -66,9 +66,11 @@ export async function whyInUse(api: ApiClient): Promise<string | undefined> {
   if (others.length === 0) return undefined;
   if (others.some(({ connected }) => !connected)) return "someone may have joined at its standby or another sage";
 
-  // Standbys follow the change, but a partner's sage cannot.
-  const { machines } = await api.call("standbys", {});
-  return machines.some(({ role }) => role === "partner") ? "someone may have joined at another sage" : undefined;
+  // A standby follows the change by dialling this machine. A partner's sage cannot follow at all.
+  const { machines, risk } = await api.call("standbys", {});
+  if (machines.some(({ role }) => role === "partner")) return "someone may have joined at another sage";
+  const isReachedThroughStandby = risk?.cause === "address" && risk.machine !== null;
+  return isReachedThroughStandby ? "its standby cannot dial this machine, and would keep the old contest" : undefined;
 }
 
 async function whyStartedOrJoined(api: ApiClient): Promise<string | undefined> {
