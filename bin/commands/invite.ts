@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import process from "node:process";
 import { type Command, Option } from "commander";
-import { type LinkView, tunnelAddressIn } from "../../src/api/views/index.ts";
+import { audienceText, type LinkView, tunnelAddressIn } from "../../src/api/views/index.ts";
 import { ask, withApi } from "../support/api.ts";
 import { positiveDuration } from "../support/durations.ts";
 import { linkLines } from "../support/link.ts";
@@ -80,6 +80,10 @@ async function showLink(options: InviteOptions): Promise<void> {
     // The guests' server answers these, so they are not in the client's table.
     const call = async (operation: string, request: object): Promise<unknown> =>
       await api.call(operation as "status", request);
+    const opens = isElsewhere === true || publicAddress !== null;
+    const audience = opens && options.json !== true ? audienceText((await call("link", {})) as LinkView) : null;
+    if (audience !== null) print(audience);
+
     const { fault } = (await call("serve-guests", { isOn: true, isElsewhere, publicAddress })) as {
       fault: string | null;
     };

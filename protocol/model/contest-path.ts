@@ -7,6 +7,9 @@ const KEY_DIGITS = 12;
 const LINK_DIGITS = 32;
 const PLACE = /^\/(?:home|c\/[0-9a-f]{12}(?:[0-9a-f]{20})?)(?=\/|$)/;
 
+/** How many contests a browser may name when it asks for the list. A school has fewer in a year. */
+export const KNOWN_CONTESTS_MAX = 500;
+
 export function contestPath(contest: string): string {
   return `/c/${contest.slice(0, KEY_DIGITS)}`;
 }

@@ -8,6 +8,7 @@ import { takeKeyFromAddress } from "./address.ts";
 import { isCarrier } from "./carriers.ts";
 import { Decrypter } from "./decrypting.ts";
 import { DraftSaver } from "./draft-saving.ts";
+import { type Credentials, findContests } from "./finding.ts";
 import { HostConnection } from "./host.ts";
 import { reportNow, type WorkReport } from "./host-watch.ts";
 import { Hosts } from "./hosts.ts";
@@ -111,6 +112,14 @@ function assemble({
     account.resume(connection);
   }
 
+  /** From another network, the bare address leads to a contest only with its token or one of its logins. */
+  async function locate(credentials: Credentials): Promise<void> {
+    if (store.contest === null) await hosts.connect().catch(logRoutine(FETCH_ERRORS, "connect to a host"));
+    if (store.contest !== null) return;
+    const list = await findContests(address, credentials).catch(logRoutine(FETCH_ERRORS, "find the contest"));
+    store.contest ??= list?.found?.at(-1) ?? null;
+  }
+
   const workReport = (): WorkReport => ({ ...guest.pageReport(), hasUndelivered: saver.hasUndelivered() });
   const guest: Guest = {
     get id(): NodeId {
@@ -154,9 +163,15 @@ function assemble({
     refusal: account.refusal,
     closed: account.closed,
     isPractice: account.isPractice,
-    register: async (...asked) => await account.register(...asked),
+    register: async (name, token, isUnofficial) => {
+      if (store.contest === null && token !== null) await locate({ code: token });
+      await account.register(name, token, isUnofficial);
+    },
     makeLogin: async () => await account.makeLogin(),
-    signIn: async (username, password) => await account.signIn(username, password),
+    signIn: async (username, password) => {
+      if (store.contest === null) await locate({ login: { username, password } });
+      return await account.signIn(username, password);
+    },
     signInAgain: async () => await account.signInAgain(),
     importKey: async (text) => await account.importKey(text),
     exportKey: () => `dikast-guest:${store.key().text}`,

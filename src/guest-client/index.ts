@@ -13,6 +13,7 @@ export { type Checked, type Guest, type GuestOptions, type HostStatus, openGuest
 export { allCopies } from "./copies.ts";
 export { deliverAll, queueLost } from "./courier.ts";
 export { type DraftChange, Drafts, migrateDrafts } from "./drafts.ts";
+export { type Credentials, findContests } from "./finding.ts";
 export { signOut } from "./sign-out.ts";
 export { undeliveredWork } from "./undelivered.ts";
 export type { SavedConnection } from "./host.ts";

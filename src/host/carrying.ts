@@ -68,6 +68,7 @@ export async function startCarrying(
     const channelsMax = CHANNELS_MAX[node.organizing.isOrganizer ? "organizer" : "contestant"];
     const description = await node.guestChannels.open(offer.message.signer, offer.description, channelsMax, attach);
     if (description === undefined) return undefined;
+    deskOf(options).introduce(offer.message.signer);
     const body = codec.encode(channelAnswer, { offer: offer.description.fingerprint, description });
     return encodeMessage(signMessage(node.state.config.signer, node.contest, CHANNEL_ANSWER_KIND, body));
   });

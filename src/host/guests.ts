@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { createSecureContext } from "node:tls";
-import type { ServiceOptions } from "../api/service/index.ts";
+import { isHeldInRoom, isRoomPreset, presetIn, type ServiceOptions } from "../api/service/index.ts";
 import { isJudgeToken } from "../../protocol/model/secrecy.ts";
 import { contestsIn, GUESTS_PORT, type GuestsAddress, rootOf, type Settings } from "../node/config/index.ts";
 import {
@@ -19,6 +19,8 @@ import { deskOf } from "./carrying.ts";
 import { pageClient } from "./page.ts";
 
 export type { Guests };
+
+type EarlierAddress = SavedGuests & { readonly directory: string };
 
 /** @throws ApiError if the node cannot listen on the requested address */
 export async function openGuests(
@@ -39,7 +41,9 @@ export async function openGuests(
   try {
     const isAsked = guests !== "off" || url !== undefined;
     const downloads = path.join(rootOf(directory), DOWNLOADS_FOLDER);
-    const shared = { client: pageClient(), servers, downloads, earlier: await earlierAddresses(directory) };
+    const earlier = await earlierAddresses(directory);
+    const staysInRoom = await isBackInRoom(options, earlier[0]);
+    const shared = { client: pageClient(), servers, downloads, earlier, staysInRoom };
     const isReadOnly = options.node.isReadOnly;
     const listening = { place, tls, url, trustedProxies };
     const contest = { node, linked: options.node, desk, directory, token };
@@ -61,10 +65,18 @@ export async function openGuests(
 }
 
 /** The guests' addresses of the other contests that had one, latest first. */
-async function earlierAddresses(own: string): Promise<readonly SavedGuests[]> {
+async function earlierAddresses(own: string): Promise<readonly EarlierAddress[]> {
   const others = contestsIn(rootOf(own)).filter(({ directory }) => directory !== own);
-  const saved = await Promise.all(others.map(async ({ directory }) => await loadGuests(directory)));
+  const saved = await Promise.all(
+    others.map(async ({ directory }) => ({ ...(await loadGuests(directory)), directory })),
+  );
   return saved.filter(({ port }) => port !== 0);
+}
+
+/** A lesson or an exam is for the room. It takes over a public address only from another one, as in a remote course. */
+async function isBackInRoom(options: ServiceOptions, previous: EarlierAddress | undefined): Promise<boolean> {
+  if (previous?.publicAddress == null || (await loadGuests(options.dataDirectory)).port !== 0) return false;
+  return (await isHeldInRoom(options)) && !isRoomPreset(await presetIn(previous.directory));
 }
 
 function nameOf(place: GuestsAddress): string {

@@ -3,7 +3,9 @@ import { signal } from "@preact/signals";
 import { logFailure } from "../../system/errors/index.ts";
 import {
   allCopies,
+  type Credentials,
   deliverAll,
+  findContests,
   type Guest,
   GuestMemory,
   type GuestOptions,
@@ -11,7 +13,7 @@ import {
   queueLost,
 } from "../../src/guest-client/index.ts";
 import { retryWaitMs } from "../../src/guest-client/retrying.ts";
-import { answerIn } from "../../src/guest-client/transport.ts";
+import type { ContestList } from "../../src/api/operations/index.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import { GUEST_CONTEST, PROXY_BASE, scoped, unscoped } from "../base.ts";
 import { onEvent } from "../events.ts";
@@ -22,7 +24,6 @@ const ADDRESS = location.origin + PROXY_BASE;
 const LOOK_EVERY_MS = 3_000;
 /** Something may wait for good, for example for a contest that was deleted. */
 const RETRIES = { firstMs: 3_000, limitMs: 20_000 };
-const LIST_MS_MAX = 20_000;
 /** A sign-in page gets no events, so it does not notice when a backup takes its host's place. */
 const COMPARE_EVERY_MS = 120_000;
 
@@ -57,18 +58,24 @@ export async function guestIn(contest: string | undefined, saved?: GuestOptions[
   });
 }
 
+/** The contests that this page has been shown. From another network, the host lists only those that it names. */
+const shown = new Set<string>();
+
+export function noteContests(ids: Iterable<string>): void {
+  for (const id of ids) shown.add(id);
+}
+
+/** @throws NodeError */
+export async function askForContests(credentials: Credentials = {}): Promise<ContestList> {
+  const known = [...new Set([...memory.visited(), ...shown, GUEST_CONTEST ?? []].flat())];
+  const list = await findContests(ADDRESS, { ...credentials, known });
+  noteContests(list.found ?? []);
+  return list;
+}
+
 /** Null if the host does not answer. */
-export async function listContests(): Promise<readonly ListedContest[] | null> {
-  try {
-    const response = await fetch(`${ADDRESS}/guest/contests`, {
-      method: "POST",
-      signal: AbortSignal.timeout(LIST_MS_MAX),
-    });
-    return (await answerIn<{ readonly contests: readonly ListedContest[] }>(response, () => {})).contests;
-  } catch (error) {
-    logFailure("list the contests")(error);
-    return null;
-  }
+export async function listContests(credentials?: Credentials): Promise<readonly ListedContest[] | null> {
+  return (await askForContests(credentials).catch(logFailure("list the contests")))?.contests ?? null;
 }
 
 /** Makes one attempt. Returns false if nothing was waiting. */

@@ -1,7 +1,7 @@
 /** The state of the guests' home page. It asks the host again and again, so a new lesson appears without a reload. */
 import { signal } from "@preact/signals";
 import { logFailure } from "../../system/errors/index.ts";
-import type { Guest } from "../../src/guest-client/index.ts";
+import type { Credentials, Guest } from "../../src/guest-client/index.ts";
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import { urlAt, withoutBase } from "../base.ts";
@@ -9,7 +9,7 @@ import { errorText } from "../error-text.ts";
 import { isStorageBlocked } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { t } from "../texts/index.ts";
-import { guestIn, hasLeft, keepDelivering, listContests, memory } from "./contests.ts";
+import { askForContests, guestIn, hasLeft, keepDelivering, memory, noteContests } from "./contests.ts";
 import { prepareBrowser } from "./leaving.tsx";
 import { loginInLink } from "./login.tsx";
 import { type Overview, overviewIn, updateOverview } from "./overview.ts";
@@ -18,9 +18,14 @@ const LIST_EVERY_MS = 4_000;
 const OVERVIEW_EVERY_MS = { running: 20_000, upcoming: 20_000, finished: 300_000 } as const;
 /** The host must open a closed contest to answer, so only the latest few are asked. */
 const CLOSED_ASKED_MAX = 3;
+/** Each search counts as a guess against a namesake in another class, who is forgiven two a minute. */
+const SEARCH_EVERY_MS = 120_000;
+const TOKEN = /[#&]token=([^&]+)/;
 
 export const contests = signal<readonly ListedContest[]>([]);
 export const isOnline = signal(true);
+/** True on another network than the host's, where a contest is listed only after its login or entry code. */
+export const isOutside = signal(false);
 /** The contests in which this person has a name. */
 export const own = signal<ReadonlyMap<string, Overview | null>>(new Map());
 export const fault = signal("");
@@ -28,6 +33,7 @@ export const isBusy = signal(false);
 
 const guests = new Map<string, { readonly key: string | null; readonly guest: Guest }>();
 const askedMs = new Map<string, number>();
+let searchedMs = Number.NEGATIVE_INFINITY;
 
 /** Call once, before the first render. */
 export async function loadGuestHome(): Promise<void> {
@@ -38,6 +44,8 @@ export async function loadGuestHome(): Promise<void> {
     return location.replace(urlAt(contestPath(last), path + location.hash));
   prepareBrowser();
   await list();
+  const token = TOKEN.exec(location.hash)?.[1];
+  if (token !== undefined && isOutside.peek()) await enterWithCode(decodeURIComponent(token), location.hash);
   void keepDelivering();
   addEventListener("storage", ({ key }) => void (key?.startsWith("dikast/guest-") !== false && showOwn()));
   addEventListener("pageshow", showOwn);
@@ -58,9 +66,11 @@ export function ownName(): string | null {
 /** Tries the login in the contests that have logins. */
 export async function signIn(username: string, password: string): Promise<void> {
   [isBusy.value, fault.value] = [true, ""];
+  const found = isOutside.peek() ? await search({ login: { username, password } }) : [];
   const entered: ListedContest[] = [];
   for (const each of asked()) {
-    if (each.hasLogins === false || (each.hasLogins === null && entered.length > 0)) continue;
+    const isUnlikely = each.hasLogins === false || (each.hasLogins === null && entered.length > 0);
+    if (isUnlikely && !found.includes(each.contest)) continue;
     try {
       await (await guestIn(each.contest)).signIn(username, password);
       entered.push(each);
@@ -78,18 +88,48 @@ export async function signIn(username: string, password: string): Promise<void> 
   else await updateAll();
 }
 
+/** Opens the contest that has this entry code or token. Its form takes it from the fragment. */
+export async function enterWithCode(code: string, fragment = `#token=${encodeURIComponent(code)}`): Promise<void> {
+  [isBusy.value, fault.value] = [true, ""];
+  const contest = (await search({ code })).at(-1);
+  isBusy.value = false;
+  if (contest !== undefined) location.replace(urlAt(contestPath(contest), `/${fragment}`));
+  else fault.value ||= errorText({ code: "DIKAST_GUEST_CODE", message: "The entry code is wrong." });
+}
+
+/** Returns the contests that these credentials open, which are listed from now on. */
+async function search(credentials: Credentials): Promise<readonly string[]> {
+  try {
+    const { contests: listed, found = [] } = await askForContests(credentials);
+    contests.value = listed;
+    return found;
+  } catch (error) {
+    fault.value = errorText(error);
+    return [];
+  }
+}
+
+/** New homework appears for a pupil at home too. */
+async function searchWithOwnLogin(): Promise<void> {
+  const login = memory.login();
+  if (login === null || !isOutside.peek() || performance.now() - searchedMs < SEARCH_EVERY_MS) return;
+  searchedMs = performance.now();
+  await list({ login });
+}
+
 async function follow(): Promise<void> {
   while (!hasLeft.peek()) {
+    if (!document.hidden && isOnline.peek()) await searchWithOwnLogin();
     if (!document.hidden && isOnline.peek()) await updateAll();
     await new Promise((resolve) => setTimeout(resolve, LIST_EVERY_MS));
     if (!document.hidden) await list();
   }
 }
 
-async function list(): Promise<void> {
-  const listed = await listContests();
-  isOnline.value = listed !== null;
-  if (listed !== null) contests.value = listed;
+async function list(credentials?: Credentials): Promise<void> {
+  const listed = await askForContests(credentials).catch(logFailure("list the contests"));
+  isOnline.value = listed !== undefined;
+  if (listed !== undefined) [contests.value, isOutside.value] = [listed.contests, listed.readers !== undefined];
   showOwn();
 }
 
@@ -104,6 +144,7 @@ function showOwn(): void {
   for (const [contest, overview] of reported)
     if (!open.includes(contest) || !all.has(contest))
       all.set(contest, { ...overview, comments: all.get(contest)?.comments ?? [] });
+  noteContests(all.keys());
   own.value = all;
 }
 

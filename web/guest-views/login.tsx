@@ -45,7 +45,8 @@ async function signIn(guest: Guest, typed: string, password: string): Promise<vo
 
 /** A lab computer still shows the previous class's contest. Returns an open one in which the login works. */
 async function signInElsewhere(typed: string, password: string): Promise<string | null> {
-  const others = ((await listContests()) ?? []).filter((each) => each.contest !== GUEST_CONTEST && each.hasLogins);
+  const listed = (await listContests({ login: { username: typed, password } })) ?? [];
+  const others = listed.filter((each) => each.contest !== GUEST_CONTEST && each.hasLogins);
   const current = others.filter(({ stage }) => stage !== "finished");
   // A finished contest still takes late work.
   for (const { contest } of new Set([...current, ...others])) {

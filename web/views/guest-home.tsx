@@ -7,7 +7,17 @@ import { History } from "../first-page/history.tsx";
 import { StorageBlocked } from "../guest-views/blocked.tsx";
 import { memory } from "../guest-views/contests.ts";
 import { history, loadHistory } from "../guest-views/history.ts";
-import { contests, fault, isBusy, isOnline, own, ownName, signIn } from "../guest-views/home.ts";
+import {
+  contests,
+  enterWithCode,
+  fault,
+  isBusy,
+  isOnline,
+  isOutside,
+  own,
+  ownName,
+  signIn,
+} from "../guest-views/home.ts";
 import { signOutGuest } from "../guest-views/leaving.tsx";
 import { hasLogin } from "../guest-views/login.tsx";
 import type { Overview } from "../guest-views/overview.ts";
@@ -45,7 +55,7 @@ function Contests() {
   const name = ownName();
   const [isSwitching, setSwitching] = useState(false);
   useEffect(() => setSwitching(false), [name]);
-  const needsLogin = isSwitching || (others.length > 0 && memory.login() === null);
+  const needsLogin = isSwitching || ((others.length > 0 || isOutside.value) && memory.login() === null);
   return (
     <div class="sheet guest-home">
       {name !== null && (
@@ -90,6 +100,7 @@ function Contests() {
           </section>
         );
       })}
+      {isOutside.value && <CodeForm />}
       {others.length > 0 && (
         <details class="card padded">
           <summary>{words.otherContests}</summary>
@@ -175,6 +186,28 @@ function Facts({ overview, stage }: { readonly overview: Overview | null; readon
 function resultText({ unit, got, of }: NonNullable<Overview["result"]>): string {
   if (unit === "solved") return loginTexts().solved(`${got}/${of}`);
   return t().problems.points(points(got) + (of === null ? "" : `/${points(of)}`));
+}
+
+function CodeForm() {
+  const words = loginTexts().byName;
+  return (
+    <form
+      class="card padded join"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void enterWithCode((new FormData(event.currentTarget).get("code") as string).trim());
+      }}
+    >
+      <label class="field">
+        {words.token}
+        <input class="input" name="code" required autocomplete="off" maxLength={100} />
+        <span class="muted small">{words.tokenMore}</span>
+      </label>
+      <button type="submit" class="button" disabled={isBusy.value}>
+        {words.enter}
+      </button>
+    </form>
+  );
 }
 
 function LoginForm() {

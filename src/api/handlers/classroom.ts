@@ -86,6 +86,21 @@ export async function classroomOf({
   };
 }
 
+export function isRoomPreset(preset: Preset | undefined): boolean {
+  return preset === "lesson" || preset === "exam";
+}
+
+/** A standby lacks the contest's folder, and so takes homework for a lesson. */
+export async function isHeldInRoom(options: Pick<ServiceOptions, "node" | "dataDirectory">): Promise<boolean> {
+  const { preset, isClass } = await classroomOf(options);
+  return preset === undefined ? isClass : isRoomPreset(preset);
+}
+
+/** The preset of the contest in this directory, which need not be open. */
+export async function presetIn(dataDirectory: string): Promise<Preset | undefined> {
+  return (await readFolder(dataDirectory).catch(logRoutine(FILE_ERRORS, "read the contest's folder")))?.preset;
+}
+
 /** Only the organizer's machine has the contest's folder. */
 async function readFolder(dataDirectory: string): Promise<FolderFacts | undefined> {
   const source = membershipIn(dataDirectory)?.source;

@@ -7,6 +7,7 @@ import { decodeMessage, type NodeId, openPayload, type SignedMessage, STORED } f
 import { ApiError, malformed, refused } from "../client/errors.ts";
 import type { GuestHost } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
+import { isForMembersOnly } from "./membership.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { logKey } from "./proof.ts";
 import { Devices } from "./devices.ts";
@@ -103,6 +104,11 @@ export function otherHosts(node: ServiceNode): readonly GuestHost[] {
 /** Browsers may come over from a removed machine, but are never sent to it, because a thief may be running it. */
 export function offeredHosts(node: ServiceNode): readonly GuestHost[] {
   return otherHosts(node).filter((host) => node.state.joining.seats?.wasRemoved(host.node) !== true);
+}
+
+/** A contestant's node has her name, which a visitor who has not joined must not learn. */
+export function hostForVisitors(node: ServiceNode, host: GuestHost): GuestHost {
+  return isForMembersOnly(node) ? { ...host, name: "" } : host;
 }
 
 /** The size of one reply. */

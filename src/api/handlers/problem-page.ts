@@ -6,6 +6,7 @@ import type { ProblemPage } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { hasLimits } from "./devices.ts";
 import { latestLoginOf } from "./logins.ts";
+import { isForMembersOnly } from "./membership.ts";
 
 export async function renderPage(
   { files, ...text }: ProblemText,
@@ -30,12 +31,14 @@ export function languagesOf(node: ServiceNode, problem: string): readonly Langua
   return (entry?.outputOnly ? undefined : entry?.languages) ?? node.manifest()?.languages ?? node.profile.languages;
 }
 
-/**
- * Browsers fetch images and PDFs without a guest's session. With individual windows or limits on logins their address
- * therefore contains a secret, which only the problem's page reveals. It is the same at every host.
- */
+/** Browsers fetch images and PDFs without a guest's session, so only their address can keep anyone from them. */
+export function hasSecretFolders(node: ServiceNode): boolean {
+  return isForMembersOnly(node) || node.manifest()?.windowMs !== undefined || hasLimits(node);
+}
+
+/** The folder with a secret in its name, which only the problem's page reveals. It is the same at every host. */
 export function guestFolderOf(node: ServiceNode, problem: string): string | undefined {
-  return node.manifest()?.windowMs === undefined && !hasLimits(node) ? undefined : withSecret(node, problem);
+  return hasSecretFolders(node) ? withSecret(node, problem) : undefined;
 }
 
 /** With limits on logins, the address also says whom it was given to. It stops working if the login is reset. */

@@ -45,7 +45,7 @@ interface Dispatch<Target> extends OperationHooks {
   readonly around?: (run: () => Promise<unknown>, contract: Contract, request: unknown) => Promise<unknown>;
 }
 
-function unknownOperation(name: string): ApiError {
+export function unknownOperation(name: string): ApiError {
   return malformed(`there is no operation ${JSON.stringify(name.slice(0, 100))}`);
 }
 

@@ -7,21 +7,23 @@ import { DIKAST_ERRORS, logRoutine, whenRejected } from "../../../system/errors/
 import type { ToolchainFiles } from "../../../sandbox/index.ts";
 import { guestNameOf, isClosed, isLastMinuteFor, seenBy, statusOf } from "../../../sessions/index.ts";
 import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
-import type { Language, NodeId, SignedMessage } from "../../../protocol/model/index.ts";
+import { hashOf, type Language, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import { otherHosts } from "../handlers/guests.ts";
 import { hasLoginsAt } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
+import { isForMembersOnly } from "../handlers/membership.ts";
 import type { ServiceOptions } from "../handlers/node-info.ts";
 import { noteSeen, noteVisit } from "../handlers/presence.ts";
-import { guestFolderOf, personalFolderOf } from "../handlers/problem-page.ts";
+import { guestFolderOf, hasSecretFolders, personalFolderOf } from "../handlers/problem-page.ts";
 import type { Context, Hosting } from "../live/context.ts";
 import { GUEST_HANDLERS } from "../live/guests.ts";
 import { LIVE_ROUTES } from "../live/index.ts";
+import { GUEST_EVENTS, OPERATION_ACCESS } from "../operations/access.ts";
 import { GUEST_OPERATIONS } from "../operations/guests.ts";
-import { implement, route, routeNamed, type Routes } from "../operations/router.ts";
+import { implement, route, routeNamed, type Routes, unknownOperation } from "../operations/router.ts";
 import { STALE_AFTER } from "../operations/table.ts";
 import type { GuestHost, PageEvent, ReplyOf, StreamEvent } from "../operations/types.ts";
 import { guestAudience } from "./audiences.ts";
@@ -30,7 +32,7 @@ import { GuestRuns } from "./guest-runs.ts";
 import { GuestSessions } from "./guest-sessions.ts";
 import { contextOf, type ProblemFile, problemFile } from "./service.ts";
 import { PagedStreams } from "./paged-streams.ts";
-import { LoginGate, type Purpose } from "./login-gate.ts";
+import { LoginGate } from "./login-gate.ts";
 import { hasLimits, type Origin } from "../handlers/devices.ts";
 import { setGuestCounts } from "../handlers/spare-hosts.ts";
 import type { Budget } from "../../node/network/index.ts";
@@ -48,24 +50,6 @@ export interface GuestCall extends OperationHooks {
 }
 
 const ROUTES: Routes<Context & Hosting> = { ...LIVE_ROUTES, ...implement(GUEST_OPERATIONS, GUEST_HANDLERS) };
-
-/** The operations that a guest may call from any device and address, whatever limits the contest puts on logins. */
-const UNLIMITED: ReadonlySet<string> = new Set([
-  // These show nothing of the problems.
-  "register",
-  "hosts",
-  "carriers",
-  "open-channel",
-  // On a shared computer, these send work that someone else left in the browser. Their handlers apply the limits to
-  // its author. Checking only the caller would let in the work of a login that is tied to another device.
-  "deliver",
-  "save-drafts",
-]);
-
-function purposeOf(name: string): Purpose {
-  if (name === "present" || routeNamed(ROUTES, name)?.when === "window-open") return "work";
-  return name === "clarifications" || name === "test-detail" ? "hints" : "overview";
-}
 
 /** More than any contest has problems. */
 const CACHED_PAGES_MAX = 200;
@@ -168,6 +152,32 @@ export class GuestService {
     return { name: name ?? "", stage, hasLogins: async () => await hasLoginsAt(node) };
   }
 
+  /** False if anyone may join the contest, and so may see it. */
+  get isForMembersOnly(): boolean {
+    return isForMembersOnly(this.#options.node);
+  }
+
+  /** The nodes for which a login must be encrypted, so that this host can have it checked. */
+  get loginReaders(): readonly NodeId[] {
+    const { id, organizing } = this.#options.node;
+    return organizing.isOrganizer ? [id] : organizing.organizers();
+  }
+
+  /** Every host can tell, even one that has joined with another invite. */
+  acceptsToken(token: string): boolean {
+    return this.#options.node.manifest()?.registration.tokenHash === hashOf(new TextEncoder().encode(token));
+  }
+
+  /** A wrong login counts as a guess, as it does when someone signs in. */
+  async acceptsLogin(box: Uint8Array): Promise<boolean> {
+    return (await this.#options.node.organizing.logins.signIn(box))?.type === "accepted";
+  }
+
+  /** Call this when another host has passed on a guest's offer of a channel. */
+  introduce(guest: NodeId): void {
+    this.#gate.introduce(guest);
+  }
+
   /** Where guests reach this node. Empty while it serves none. */
   get addresses(): readonly string[] {
     return this.#addresses;
@@ -214,11 +224,14 @@ export class GuestService {
   async call(name: string, request: unknown, call: GuestCall): Promise<unknown> {
     this.#assertOpen();
     this.#options.activity?.touch();
-    const isPublic = routeNamed(ROUTES, name)?.allow.includes("visitor") === true;
+    const access = OPERATION_ACCESS.get(name);
+    if (access === undefined) throw unknownOperation(name);
+    const isPublic = access.needs === "address";
     const guest = isPublic ? ANYONE : this.#guestOf(call.session);
     const origin = { device: this.#sessions.deviceOf(call.session), address: call.address ?? "" };
-    if (!isPublic && !UNLIMITED.has(name)) this.#gate.admit(guest, origin, purposeOf(name));
-    if (!isPublic && purposeOf(name) === "work") this.#noteVisit(guest, origin);
+    this.#gate.check(guest, origin, access);
+    if (access.purpose === "work") this.#noteVisit(guest, origin);
+
     const target = { ...contextOf(this.#options, guest), ...this.#hosting(guest, origin, call.signal) };
     const answering = route(ROUTES, name, request, {
       ...call,
@@ -304,7 +317,7 @@ export class GuestService {
     let hasEnded = false;
     const guest = this.#guestOf(session);
     const send = (event: PageEvent): void => {
-      if (hasEnded) return;
+      if (hasEnded || !GUEST_EVENTS.has(event.type)) return;
       hasEnded = this.#isReset(session);
       listener(
         hasEnded
@@ -358,13 +371,14 @@ export class GuestService {
     if (folder === personalFolderOf(node, problem, guest as NodeId, device))
       this.#gate.admit(guest as NodeId, { device, address }, "hints");
     else if (this.#gate.needsLogin) return undefined;
-    else if (node.manifest()?.windowMs !== undefined && folder !== guestFolderOf(node, problem)) return undefined;
+    else if (hasSecretFolders(node) && folder !== guestFolderOf(node, problem)) return undefined;
+
     const key = JSON.stringify([problem, path]);
     const bytes = this.#files.get(key)?.deref() ?? (await this.#readOnce(key, problem, path))?.bytes;
     if (bytes === undefined) return undefined;
     if (this.#files.size >= CACHED_PAGES_MAX) this.#files.clear();
     this.#files.set(key, new WeakRef(bytes));
-    return { path, bytes };
+    return { path, bytes, isForAllMembers: node.manifest()?.windowMs === undefined && !hasLimits(node) };
   }
 
   /** At the start, a hundred guests ask for a picture before its first read has finished. */
@@ -441,7 +455,8 @@ export class GuestService {
   /** Renders a reply that is the same for all guests only once. */
   async #shared(name: string, request: unknown, render: () => Promise<unknown>, isCached = false): Promise<unknown> {
     if (!isCached) return await render();
-    const key = JSON.stringify([name, request]);
+    // A contest may be added to a class while it runs, which changes the addresses of its pictures.
+    const key = JSON.stringify([name, request, hasSecretFolders(this.#options.node)]);
     if (this.#pages.size >= CACHED_PAGES_MAX) this.#pages.clear();
     const page = this.#pages.get(key) ?? render();
     this.#pages.set(key, page);

@@ -1,24 +1,16 @@
-/** Applies a contest's limits on logins to the requests of its guests. */
+/** Decides whom a contest admits: its members, within its limits on logins. */
 import { logFailure } from "../../../system/errors/index.ts";
 import { isClosed, seenBy } from "../../../sessions/index.ts";
 import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { Devices, isExam, type Origin } from "../handlers/devices.ts";
+import { isForMembersOnly, isMember } from "../handlers/membership.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
+import { type Access, type Purpose, STREAM_ACCESS } from "../operations/access.ts";
 import { deviceLabel, type LoginRefusal } from "../views/index.ts";
 import { rootOf } from "../../node/config/index.ts";
 import { isInAnotherExam, otherExamOf, type Served, servedContests, wasAddedByMistake } from "./exams.ts";
-
-/**
- * What a request does with the contest.
- *
- * - `work`: it reads or solves the problems. Only this takes the team's place or counts as an attempt.
- * - `hints`: it reads texts that may give the problems away.
- * - `overview`: it reads times and results, as a pupil's home page does for every contest in the background.
- * - `delivery`: it brings work that a browser has saved, and learns nothing.
- */
-export type Purpose = "work" | "hints" | "overview" | "delivery";
 
 type Reason = LoginRefusal["reason"] | "login";
 
@@ -34,11 +26,14 @@ const MESSAGES: Readonly<Record<Reason, string>> = {
 };
 /** An open page notices within this time that the contest has started, or that its team was moved. */
 const WATCH_MS = 2_000;
+/** More than a machine takes channels. */
+const INTRODUCED_MAX = 10_000;
 
 export class LoginGate {
   readonly #node: ServiceNode;
   readonly #devices: Devices;
   readonly #served: Served;
+  readonly #introduced = new Set<NodeId>();
 
   constructor({ node, dataDirectory }: ServiceOptions) {
     this.#served = { node, root: rootOf(dataDirectory) };
@@ -66,11 +61,24 @@ export class LoginGate {
     return { reason, device: deviceLabel(origin.device), address: origin.address, ...(exam !== undefined && { exam }) };
   }
 
-  mayWork(guest: NodeId, origin: Origin): boolean {
-    return this.#reasonAgainst(guest, origin, "work") === undefined;
+  /** Takes another host's word that this guest has registered there. It counts until the log can tell. */
+  introduce(guest: NodeId): void {
+    if (this.#introduced.size >= INTRODUCED_MAX) this.#introduced.clear();
+    this.#introduced.add(guest);
   }
 
-  /** @throws ApiError */
+  mayWork(guest: NodeId, origin: Origin): boolean {
+    return this.#mayRead(guest) && this.#reasonAgainst(guest, origin, "work") === undefined;
+  }
+
+  /** Applies a row of the access table. @throws ApiError */
+  check(guest: NodeId, origin: Origin, { needs, purpose }: Access): void {
+    if (needs === "membership" && !this.#mayRead(guest))
+      throw new ApiError("DIKAST_LOGIN_REFUSED", "join this contest or sign in to see it", { status: 403 });
+    if (purpose !== undefined) this.admit(guest, origin, purpose);
+  }
+
+  /** Applies an exam's rules and the limits on logins. @throws ApiError */
   admit(guest: NodeId, origin: Origin, purpose: Purpose): void {
     const reason = this.#reasonAgainst(guest, origin, purpose);
     // The desk changes at once. A full disk must neither lock a team out nor let one in.
@@ -87,18 +95,23 @@ export class LoginGate {
 
   /** Admits an open page again and again, until it is refused or the returned function is called. @throws ApiError */
   watch(guest: NodeId, origin: Origin, isReset: () => boolean, onRefused: (error: ApiError) => void): () => void {
-    this.admit(guest, origin, "work");
+    this.check(guest, origin, STREAM_ACCESS);
     const timer = setInterval(() => {
       try {
         // A page with the old password must not take the place that the reset has freed.
         if (isReset()) throw new ApiError("DIKAST_LOGIN_RESET", LOGIN_RESET);
-        this.admit(guest, origin, "work");
+        this.check(guest, origin, STREAM_ACCESS);
       } catch (error) {
         clearInterval(timer);
         onRefused(error as ApiError);
       }
     }, WATCH_MS).unref();
     return () => clearInterval(timer);
+  }
+
+  #mayRead(guest: NodeId): boolean {
+    if (!isForMembersOnly(this.#node) || isMember(this.#node, guest)) return true;
+    return this.#node.state.live === null && this.#introduced.has(guest);
   }
 
   #reasonAgainst(guest: NodeId, origin: Origin, purpose: Purpose): Reason | undefined {

@@ -41,6 +41,10 @@ export interface LinkView {
   readonly needsTest: boolean;
   /** The origin at which a tunnel on this machine finds the contest. */
   readonly target: string;
+  /** Who can read the contest, wherever it can be reached. Nodes of 0.10.0 and earlier omit it. */
+  readonly audience?: "anyone" | "members";
+  /** The public address that this new contest has taken over from the one before. */
+  readonly inheritedAddress?: string | undefined;
 }
 
 export interface Tunnel {
@@ -61,6 +65,12 @@ export interface FailedAddress {
 
 /** The commands print these sentences, and the page may lay a translation over them. */
 export const LINK_WORDS = {
+  audiences: {
+    anyone:
+      "On the internet, anyone who finds the address can join this contest and read its problems, names and results, and no other contest is opened with it.",
+    members:
+      "On the internet, only people with its link, entry code or a login can read this contest's problems, names and results, and no other contest is opened with it.",
+  },
   tunnels: {
     cloudflare: "It needs no account. Cloudflare can read the problems, names and results, and change the page.",
     tailscale: "It needs an account. Tailscale sees who connects, but the traffic stays encrypted.",
@@ -111,6 +121,11 @@ export function tunnelsTo(target: string, { tunnels } = LINK_WORDS): readonly Tu
 /** Tunnels print their address in a frame or a sentence, and all of them have HTTPS. */
 export function tunnelAddressIn(typed: string): string {
   return /https?:\/\/[^\s|"'<>]+/i.exec(typed)?.[0] ?? (/:\d+$/.test(typed) ? typed : `https://${typed}`);
+}
+
+/** What opening the contest to other networks makes reachable, and for whom. Null if the node does not say. */
+export function audienceText({ audience }: LinkView, { audiences } = LINK_WORDS): string | null {
+  return audience === undefined ? null : audiences[audience];
 }
 
 /** Why the link does not work from other networks, in one sentence. */

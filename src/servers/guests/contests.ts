@@ -5,11 +5,14 @@ import { ApiError } from "../../api/client/index.ts";
 import type { GuestService } from "../../api/service/index.ts";
 import { contestPath } from "../../../protocol/model/contest-path.ts";
 import { contestIdOf, type SignedMessage } from "../../../protocol/model/index.ts";
+import { READERS_MAX } from "../../../protocol/model/sealed-box.ts";
 import type { EntryCodes } from "./entry-code.ts";
 import type { LinkKeeper } from "./link-keeper.ts";
+import type { Arrival, Reach } from "./reach.ts";
 
 export type Desk = Pick<GuestService, "call" | "contest" | "listen" | "file" | "others"> &
   Partial<Pick<GuestService, "noteTurnedAway" | "teamOf" | "predecessors">> &
+  Partial<Pick<GuestService, "acceptsLogin" | "acceptsToken" | "isForMembersOnly" | "loginReaders">> &
   Partial<Pick<GuestService, "describe" | "isLastMinute" | "takesAnswers" | "toolchain">> &
   Partial<Pick<GuestService, "listenWithPatches" | "noteSlowLine" | "sealedFile" | "budget" | "startsInMs">>;
 
@@ -18,6 +21,8 @@ export interface ServedContest {
   readonly codes: EntryCodes;
   /** The origin of an address that the organizer has added, such as a name for the school's router. */
   readonly publicOrigin: () => string | undefined;
+  /** Undefined if the server exists for this contest alone, so that whatever leads to it is the contest's own. */
+  readonly reach: (() => Reach) | undefined;
   /** Undefined if nodes cannot join here. */
   readonly link: Pick<LinkKeeper, "accept" | "card" | "noteVisitor" | "trustsOwnProxy"> | undefined;
   /** The manifests of the contests that this one has replaced, by their ids. */
@@ -28,76 +33,89 @@ export interface ServedContest {
   readonly origins: Set<string>;
 }
 
-/** A row of the guests' home page. */
-export interface ListedContest {
-  readonly contest: string;
-  readonly name: string;
-  readonly stage: "upcoming" | "running" | "finished";
-  /** Null while the contest is closed on this machine. */
-  readonly hasLogins: boolean | null;
-  /** The contests that this one has replaced before their start. */
-  readonly replaces?: readonly string[];
-}
-
 export function replacedBy({ predecessors = [] }: Desk): ServedContest["replaced"] {
   return new Map(predecessors.map((manifest) => [contestIdOf(manifest), manifest]));
 }
 
-/** The finished contests that are not open, but were served at this address. */
+/** A finished contest that is not open, but was served at this address. */
+export interface ClosedContest {
+  readonly contest: string;
+  readonly name: string;
+  /** True if it reached other networks. */
+  readonly isPublic?: boolean;
+}
+
 export interface ClosedContests {
-  list(): Promise<readonly { readonly contest: string; readonly name: string }[]>;
+  list(): Promise<readonly ClosedContest[]>;
   open(contest: string): Promise<void>;
 }
 
-export class ServedContests {
-  readonly all = new Set<ServedContest>();
+/** The contests that a request can reach. To that request, the server has no others. */
+export class ReachedContests {
+  /** True if the request has come from another network, where a contest is shown only to those who know of it. */
+  readonly isFromOutside: boolean;
+  readonly #served: ReadonlySet<ServedContest>;
   readonly #closed: ClosedContests | undefined;
+  readonly #arrival: Arrival;
 
-  constructor(closed: ClosedContests | undefined) {
+  constructor(served: ReadonlySet<ServedContest>, closed: ClosedContests | undefined, arrival: Arrival) {
+    this.isFromOutside = !arrival.isFromRoom;
+    this.#served = served;
     this.#closed = closed;
+    this.#arrival = arrival;
   }
 
-  /** What the bare address means: the only contest, or the only one that is not over. */
-  front(): ServedContest | undefined {
-    const all = [...this.all];
-    const unfinished = all.filter(({ desk }) => desk.describe?.().stage !== "finished");
-    const [only, second] = unfinished.length > 0 ? unfinished : all;
+  /** Oldest first. */
+  get open(): readonly ServedContest[] {
+    return [...this.#served].filter(({ reach }) => reach === undefined || this.#arrival.reaches(reach()));
+  }
+
+  /** Latest first. */
+  async closed(): Promise<readonly ClosedContest[]> {
+    const served = new Set(Array.from(this.#served, ({ desk }) => desk.contest));
+    const stored = (await this.#closed?.list()) ?? [];
+    return stored.filter(({ contest, isPublic }) => !served.has(contest) && (!this.isFromOutside || isPublic === true));
+  }
+
+  /** The nodes that can check a login. A machine has one key for all its contests, so this tells nothing of them. */
+  get loginReaders(): readonly string[] {
+    const readers = [...this.#served].flatMap(({ desk }) => desk.loginReaders ?? []);
+    return [...new Set(readers)].slice(0, READERS_MAX);
+  }
+
+  /** Whether a visitor may learn of this contest without having its link. */
+  isShown({ desk }: ServedContest): boolean {
+    return !this.isFromOutside || desk.isForMembersOnly !== true;
+  }
+
+  /** The only contest, or the only one that is not over. */
+  current(): ServedContest | undefined {
+    const { open } = this;
+    const unfinished = open.filter(({ desk }) => desk.describe?.().stage !== "finished");
+    const [only, second] = unfinished.length > 0 ? unfinished : open;
     return second === undefined ? only : undefined;
+  }
+
+  /** What the bare address means. */
+  front(): ServedContest | undefined {
+    const current = this.current();
+    return current !== undefined && this.isShown(current) ? current : undefined;
   }
 
   /** `path` is a contest's path. A finished contest is opened for the guest. */
   async at(path: string): Promise<ServedContest | undefined> {
-    const find = (): ServedContest | undefined => [...this.all].find(({ desk }) => contestPath(desk.contest) === path);
+    const find = (): ServedContest | undefined => this.open.find(({ desk }) => contestPath(desk.contest) === path);
     if (find() !== undefined) return find();
-    const closed = (await this.#closed?.list())?.find(({ contest }) => contestPath(contest) === path);
+    const closed = (await this.closed()).find(({ contest }) => contestPath(contest) === path);
     if (closed !== undefined) await this.#closed?.open(closed.contest).catch(logFailure("open a contest for a guest"));
     return find();
   }
 
   /** The contest that has replaced the one at `path`, and the manifest of the old one. */
   successorOf(path: string): { readonly served: ServedContest; readonly manifest: SignedMessage } | undefined {
-    for (const served of this.all)
+    for (const served of this.open)
       for (const [contest, manifest] of served.replaced) if (contestPath(contest) === path) return { served, manifest };
     return undefined;
-  }
-
-  async list(): Promise<readonly ListedContest[]> {
-    const open = await Promise.all(
-      [...this.all].map(async ({ desk, replaced }): Promise<ListedContest> => {
-        const { name = "", stage = "running", hasLogins } = desk.describe?.() ?? {};
-        return {
-          contest: desk.contest,
-          name,
-          stage,
-          hasLogins: (await hasLogins?.()) ?? false,
-          ...(replaced.size > 0 && { replaces: [...replaced.keys()] }),
-        };
-      }),
-    );
-    const closed = ((await this.#closed?.list()) ?? [])
-      .filter(({ contest }) => !open.some((each) => each.contest === contest))
-      .map(({ contest, name }): ListedContest => ({ contest, name, stage: "finished", hasLogins: null }));
-    return [...open.toReversed(), ...closed];
   }
 }
 

@@ -2,13 +2,13 @@
 import { timingSafeEqual } from "node:crypto";
 import * as v from "valibot";
 import { ApiError } from "../../api/client/index.ts";
-import { parseRequest, text } from "../../api/operations/schemas.ts";
+import { typedCode } from "../../api/operations/contest-list.ts";
+import { parseRequest } from "../../api/operations/schemas.ts";
 import { entryCodeOf } from "../../../protocol/model/entry-code.ts";
 import { RateLimiter } from "../http/rate-limiter.ts";
 import { tooManyRequests } from "../http/responses.ts";
 import type { GuestLimits } from "./limits.ts";
 
-const TYPED_LENGTH_MAX = 100;
 const EVERYBODY = "";
 
 function normalized(code: string): Buffer {
@@ -33,17 +33,27 @@ export class EntryCodes {
 
   /** Only wrong codes count, but past a limit the right one is refused too. @throws ApiError */
   redeem(request: unknown, address: string, nowMs: number): { readonly type: "token"; readonly token: string } {
-    const { code } = parseRequest(v.object({ code: text(TYPED_LENGTH_MAX) }), request);
+    const { code } = parseRequest(v.object({ code: typedCode }), request);
     const token = this.#token;
     if (token === null)
       throw new ApiError("DIKAST_GUEST_CODE", "this host has no entry code; open the organizer's address instead");
+    if (this.accepts(code, address, nowMs)) return { type: "token", token };
+    this.noteWrong(address, nowMs);
+    throw new ApiError("DIKAST_GUEST_CODE", "this entry code is wrong; check it and try again");
+  }
+
+  /** @throws ApiError past a limit */
+  accepts(typed: string, address: string, nowMs: number): boolean {
+    if (this.#token === null) return false;
     const seconds = Math.max(this.#ofAddress.waitOf(address, nowMs), this.#overall.waitOf(EVERYBODY, nowMs));
     if (seconds > 0)
       throw tooManyRequests("too many wrong codes; scan the QR code, or wait a moment", seconds, "DIKAST_GUEST_PACE");
-    const [typed, right] = [normalized(code), normalized(entryCodeOf(token))];
-    if (typed.length === right.length && timingSafeEqual(typed, right)) return { type: "token", token };
+    const [given, right] = [normalized(typed), normalized(entryCodeOf(this.#token))];
+    return given.length === right.length && timingSafeEqual(given, right);
+  }
+
+  noteWrong(address: string, nowMs: number): void {
     this.#ofAddress.take(address, nowMs);
     this.#overall.take(EVERYBODY, nowMs);
-    throw new ApiError("DIKAST_GUEST_CODE", "this entry code is wrong; check it and try again");
   }
 }

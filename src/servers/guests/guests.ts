@@ -16,6 +16,7 @@ import { OrganizerBackend, type PageBackend } from "../page/backend.ts";
 import { addressesOf, certificateWarning } from "./addresses.ts";
 import { LinkKeeper, type LinkedNode } from "./link-keeper.ts";
 import { publicOriginOf, readPublicAddress } from "./public-url.ts";
+import type { Reach } from "./reach.ts";
 import { loadGuests, NOTHING_SAVED, type SavedGuests, saveGuests } from "./saved.ts";
 import type { GuestServerOptions } from "./server.ts";
 import { type Attachment, GuestServers } from "./servers.ts";
@@ -35,6 +36,8 @@ export interface GuestsOptions
   readonly servers?: GuestServers;
   /** The other contests' addresses, latest first. A new contest takes one over, so that login cards keep working. */
   readonly earlier?: readonly SavedGuests[];
+  /** True if the new contest is meant for this network, and so takes over no public address. */
+  readonly staysInRoom?: boolean;
   /** True if the contest cannot take guests. */
   readonly isReadOnly?: boolean;
   /** Without it, the link works only in browsers, and is not tested. */
@@ -67,9 +70,10 @@ export class Guests extends OrganizerBackend {
       return { type: "link" as const, ...this.link };
     },
     "serve-guests": async (_, { isOn, publicAddress: entered, tls: given, isElsewhere }) => {
-      const publicAddress = entered === undefined ? this.#saved.publicAddress : readPublicAddress(entered);
-      // A lesson that follows a homework takes after the last lesson, and the other way round.
       const isNew = this.#previous !== undefined;
+      const kept = isNew && isElsewhere === false ? null : this.#saved.publicAddress;
+      const publicAddress = entered === undefined ? kept : readPublicAddress(entered);
+      // A lesson that follows a homework takes after the last lesson, and the other way round.
       if (isNew) this.#previous = this.#options.earlier?.find((each) => each.publicAddress === publicAddress);
       const tls = given === undefined ? ((isNew ? this.#previous : this.#saved)?.tls ?? null) : given;
       if (tls !== null) checkCertificate(tls);
@@ -81,7 +85,7 @@ export class Guests extends OrganizerBackend {
       // A silent router takes seconds, and meanwhile the link says that it is being tested.
       this.#place().catch(logFailure("ask the router for the contest's ports"));
       this.#previous = undefined;
-      await saveGuests(this.#options.directory, this.#saved);
+      await this.#save();
       return this.#reply();
     },
   });
@@ -99,7 +103,8 @@ export class Guests extends OrganizerBackend {
     const guests = new Guests(options);
     const saved = await loadGuests(options.directory, options.onWarning);
     guests.#previous = saved.port === 0 ? options.earlier?.[0] : undefined;
-    const { publicAddress = null, tls = null } = guests.#previous ?? {};
+    const model = options.staysInRoom ? options.earlier?.find((each) => each.publicAddress === null) : guests.#previous;
+    const { publicAddress = null, tls = null } = model ?? {};
     guests.#saved = saved.port === 0 ? { ...saved, publicAddress, tls } : saved;
     if (options.isReadOnly === true) return guests;
     guests.#isElsewhere = saved.isElsewhere || options.linked?.settings.internet === "on";
@@ -122,7 +127,14 @@ export class Guests extends OrganizerBackend {
     const [address] = desk.addresses;
     const host = place.address === null || ["0.0.0.0", "::"].includes(place.address) ? "127.0.0.1" : place.address;
     const target = `${this.#scheme}://${host.includes(":") ? `[${host}]` : host}:${this.#saved.port}`;
-    const view = { isElsewhere: this.#isElsewhere, needsTest: this.#needsTest, target };
+    const isInherited = this.#previous !== undefined && this.#named !== undefined && this.#named !== this.#options.url;
+    const view = {
+      isElsewhere: this.#isElsewhere,
+      needsTest: this.#needsTest,
+      target,
+      audience: desk.isForMembersOnly ? "members" : "anyone",
+      ...(isInherited && { inheritedAddress: this.#named }),
+    } as const;
     if (address === undefined) return { ...view, link: { state: "off" } };
     const url = contestLink(address, desk.contest, token);
     const plain = { state: "ready", url, address, route: "network", proof: "untested", takesNodes: true } as const;
@@ -159,6 +171,12 @@ export class Guests extends OrganizerBackend {
   get #named(): string | undefined {
     const { url } = this.#options;
     return url === undefined || url === this.#saved.replacedUrl ? (this.#givenOrigin() ?? url) : url;
+  }
+
+  /** Whether the organizer has opened this very contest to other networks, or has named its proxy. */
+  get #isPublic(): boolean {
+    const { trustedProxies = "" } = this.#options;
+    return this.#isElsewhere || this.#named !== undefined || !["", "none"].includes(trustedProxies);
   }
 
   get #needsTest(): boolean {
@@ -217,7 +235,7 @@ export class Guests extends OrganizerBackend {
 
   async #start(): Promise<void> {
     if (this.#attachment !== undefined) return;
-    const { client, desk, directory, isReadOnly, limits, place, token, url } = this.#options;
+    const { client, desk, isReadOnly, limits, place, token, url } = this.#options;
     if (isReadOnly === true) throw new ApiError("DIKAST_READ_ONLY", "this contest is open only for reading");
     // A proxy forwards to one port, so there is no falling back to another.
     const port = place.port ?? (url === undefined ? null : GUESTS_PORT);
@@ -231,15 +249,20 @@ export class Guests extends OrganizerBackend {
       trustedProxies: this.#options.trustedProxies,
       downloads: this.#options.downloads,
     };
+    const reach = (): Reach => ({ isPublic: this.#isPublic, addresses: desk.addresses });
     this.#attachment = await this.#servers.attach(
-      { desk, token, publicOrigin: () => this.#givenOrigin(), link: this.#keeper },
+      { desk, token, publicOrigin: () => this.#givenOrigin(), link: this.#keeper, reach },
       limits === undefined ? listening : { ...listening, limits },
       port === null ? ports : [port],
     );
     this.#saved = { ...this.#saved, port: this.#attachment.port, isRefused: false };
     this.#timer = setInterval(() => this.#needsTest && this.#refresh(), REFRESH_MS).unref();
     this.#announce();
-    await saveGuests(directory, this.#saved);
+    await this.#save();
+  }
+
+  async #save(): Promise<void> {
+    await saveGuests(this.#options.directory, { ...this.#saved, isPublic: this.#isPublic });
   }
 
   #givenOrigin(): string | undefined {

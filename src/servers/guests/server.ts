@@ -11,6 +11,7 @@
  * - `/files/…`, `/assets/…`, `/toolchains/…` and the page need no session. A restricted file's address is a secret.
  * - `POST /guest/contests` lists the contests at this address, for the page at `/home`.
  *
+ * `src/api/operations/access.ts` says what each of these needs, and `reach.ts` which contests a request can reach.
  * A request names its contest with a path such as `/c/5f0c19a2e7b4`, or with `?contest=ID`.
  */
 import { randomBytes } from "node:crypto";
@@ -20,6 +21,9 @@ import { logFailure } from "../../../system/errors/index.ts";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { encodeMessage } from "../../../protocol/model/index.ts";
 import { ApiError } from "../../api/client/index.ts";
+import { type GuestRoute, ROUTE_ACCESS } from "../../api/operations/access.ts";
+import { listRequest } from "../../api/operations/contest-list.ts";
+import { parseRequest } from "../../api/operations/schemas.ts";
 import { isLargeOperation } from "../../api/service/index.ts";
 import { proxyAddress } from "../../api/views/index.ts";
 import { contestPath, HOME_PATH, nodesPath, splitPath, successorPath } from "../../../protocol/model/contest-path.ts";
@@ -43,15 +47,17 @@ import {
   type ClosedContests,
   type Desk,
   notOnline,
+  ReachedContests,
   replacedBy,
   type ServedContest,
-  ServedContests,
 } from "./contests.ts";
 import { Downloads } from "./downloads.ts";
 import { EntryCodes } from "./entry-code.ts";
 import { GUEST_LIMITS, type GuestLimits } from "./limits.ts";
+import { listContests, withOwnContest } from "./listing.ts";
 import { Polls } from "./polls.ts";
 import { PublicUrl } from "./public-url.ts";
+import { Arrival } from "./reach.ts";
 import { Streams, type Subscriber } from "./streams.ts";
 import { Toolchains } from "./toolchains.ts";
 import { Turns } from "./turns.ts";
@@ -84,7 +90,10 @@ interface Target {
   /** The path of the contest that the request names in any way. */
   readonly path: string;
   readonly served: ServedContest | undefined;
+  readonly contests: ReachedContests;
 }
+
+type ReadRoute = Exclude<GuestRoute, `/guest/${string}` | "nodes' WebSocket">;
 
 const SESSION_LENGTH_MAX = 200;
 const SMALL_BYTES_MAX = 64 * 1024;
@@ -93,6 +102,8 @@ const TINY_BYTES_MAX = 200;
 const REPLY_KEEPALIVE_MS = 4_000;
 const SEALED_TYPE = "application/octet-stream";
 const SEALED_HEADERS = { ...fileHeaders(SEALED_TYPE), "cache-control": "max-age=604800, immutable" };
+const OUT_OF_REACH =
+  "Someone came from another network or through a tunnel, and was turned away. To let such people in, choose Elsewhere under Invite, or run `dikast invite --internet`.";
 const ORIGINS_MAX = 500;
 const LEARN_ORIGINS_MS = 3_000;
 /** A sleeping phone reads nothing, so it is disconnected early. The keepalive lets pages notice a failed host. */
@@ -112,7 +123,7 @@ export class GuestServer {
   readonly #assets: Assets;
   readonly #downloads: Downloads;
   readonly #toolchains: Toolchains;
-  readonly #contests: ServedContests;
+  readonly #contests = new Set<ServedContest>();
   readonly #url: PublicUrl | undefined;
   readonly #proxies: TrustedProxies;
   readonly #lines: Lines;
@@ -131,15 +142,14 @@ export class GuestServer {
     this.#assets = new Assets(options.client);
     this.#downloads = new Downloads(options.downloads);
     this.#toolchains = new Toolchains(this.#limits);
-    this.#contests = new ServedContests(options.closed);
     if (options.desk !== undefined) this.add(options.desk, options.token ?? null);
     this.#url = options.url === undefined ? undefined : new PublicUrl(options.url);
     this.#proxies = new TrustedProxies(options.trustedProxies || (options.url === undefined ? "" : LOOPBACK), () =>
-      [...this.#contests.all].some(({ link }) => link?.trustsOwnProxy === true),
+      [...this.#contests].some(({ link }) => link?.trustsOwnProxy === true),
     );
     this.#lines = new Lines(this.#proxies);
     this.#admission = new Admission(this.#limits, (warning) => {
-      for (const { desk } of this.#contests.all) desk.noteTurnedAway?.(warning);
+      for (const { desk } of this.#contests) desk.noteTurnedAway?.(warning);
     });
     this.#streams = new Streams(this.#limits, this.#admission, this.#lines);
     this.#polls = new Polls(this.#streams, this.#limits);
@@ -175,7 +185,7 @@ export class GuestServer {
   }
 
   get isUnused(): boolean {
-    return this.#contests.all.size === 0;
+    return this.#contests.size === 0;
   }
 
   /** Serves a contest until the returned function is called. */
@@ -184,20 +194,22 @@ export class GuestServer {
     token: string | null,
     publicOrigin: ServedContest["publicOrigin"] = () => undefined,
     link?: ServedContest["link"],
+    reach?: ServedContest["reach"],
   ): () => void {
     const codes = new EntryCodes(token, this.#limits);
     const served = {
       desk,
       codes,
       publicOrigin,
+      reach,
       link,
       replaced: replacedBy(desk),
       nodes: new Set<Duplex>(),
       origins: new Set<string>(),
     };
-    this.#contests.all.add(served);
+    this.#contests.add(served);
     return () => {
-      this.#contests.all.delete(served);
+      this.#contests.delete(served);
       this.#disconnect(served);
     };
   }
@@ -221,7 +233,7 @@ export class GuestServer {
 
   async close(): Promise<void> {
     clearInterval(this.#learning);
-    for (const served of this.#contests.all) this.#disconnect(served);
+    for (const served of this.#contests) this.#disconnect(served);
     await this.#http.close();
   }
 
@@ -229,21 +241,58 @@ export class GuestServer {
     const [base, pathname] = splitPath(this.#url?.withoutBase(url.pathname) ?? url.pathname);
     const named = url.searchParams.get("contest");
     const path = pathOf(base, named);
-    const served = path === "" ? this.#contests.front() : await this.#contests.at(path);
+    const contests = this.#reachedBy(request);
+    const served = path === "" ? contests.front() : await contests.at(path);
+    if (served === undefined && contests.isFromOutside) this.#noteOutOfReach(contests, path);
+    const target = { base, pathname, path, served, contests };
     const [, operation] = /^\/guest\/([a-z-]{1,40})$/.exec(pathname) ?? [];
-    if (operation === undefined) return await this.#read({ base, pathname, path, served }, request, response);
+    if (operation === undefined) return await this.#read(target, request, response);
+
     this.#allowOrigin(served, named, request, response);
-    if (operation === "contests" && request.method === "POST")
-      return sendJson(response, 200, { type: "contests", contests: await this.#contests.list() });
+    if (operation === "contests") return await this.#list(contests, caller, request, response);
     if (served === undefined && base.length > path.length)
-      return this.#answerOldLink(path, operation, request, response);
+      return this.#answerOldLink(target, operation, request, response);
     if (served === undefined) throw notOnline();
     await this.#operation(served, operation, caller, request, response);
   }
 
+  #reachedBy(request: IncomingMessage): ReachedContests {
+    const { url, closed, trustedProxies } = this.#options;
+    const given = [url ?? [], this.#publicOrigins()].flat();
+    return new ReachedContests(this.#contests, closed, new Arrival(request, given, trustedProxies === "none"));
+  }
+
+  /** The visitor is told nothing, but the organizer may have forgotten to open her contest. */
+  #noteOutOfReach({ open }: ReachedContests, path: string): void {
+    for (const served of this.#contests) {
+      const isWanted = path === "" ? open.length === 0 : path === contestPath(served.desk.contest);
+      if (isWanted && !open.includes(served)) served.desk.noteTurnedAway?.(OUT_OF_REACH);
+    }
+  }
+
+  async #list(
+    contests: ReachedContests,
+    { address }: Caller,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<void> {
+    if (request.method !== "POST") throw methodNotAllowed("POST");
+    const body = parseRequest(listRequest, parseJson(await readBody(request, SMALL_BYTES_MAX)));
+    if (body.login !== undefined) this.#admission.limitAddress("loginsOfAddress", address);
+    const list = await listContests(contests, withOwnContest(body, request.headers.referer), address);
+    const isRightLogin = body.login !== undefined && body.code === undefined && list.found?.length !== 0;
+    if (isRightLogin) this.#admission.refundLogin(address);
+    sendJson(response, 200, list);
+  }
+
   /** A node verifies its link against the old manifest, and then asks that contest's sage for the successor. */
-  #answerOldLink(path: string, operation: string, request: IncomingMessage, response: ServerResponse): void {
-    const { served, manifest } = this.#contests.successorOf(path) ?? {};
+  #answerOldLink(
+    { contests, path }: Target,
+    operation: string,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): void {
+    const { served, manifest } = contests.successorOf(path) ?? {};
     if (manifest !== undefined && operation === "invitation")
       return sendJson(response, 200, { manifest: toBase64(encodeMessage(manifest)), authorities: [] });
     if (served?.link === undefined || operation !== "host-card") throw notOnline();
@@ -329,9 +378,10 @@ export class GuestServer {
   }
 
   /** The contest that a node's WebSocket is for. Pages of other sites can open one too, but they send an Origin. */
-  #joinedBy({ url = "", headers }: IncomingMessage): ServedContest | undefined {
+  #joinedBy(request: IncomingMessage): ServedContest | undefined {
+    const { url = "", headers } = request;
     if (headers.origin !== undefined) return undefined;
-    return [...this.#contests.all].find(
+    return this.#reachedBy(request).open.find(
       ({ desk, link, replaced }) =>
         link !== undefined &&
         [nodesPath(desk.contest), ...Array.from(replaced.keys(), successorPath)].some((end) => url.endsWith(end)),
@@ -352,48 +402,49 @@ export class GuestServer {
       .catch(logFailure("accept a node through the link"));
   }
 
-  async #read(
-    { base, pathname, path, served }: Target,
-    request: IncomingMessage,
-    response: ServerResponse,
-  ): Promise<void> {
+  async #read(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed("GET, HEAD");
-    // A page that was opened at the bare address belongs to the contest that was there first.
-    const [oldest] = base === "" ? this.#contests.all : [];
-    const desk = (served ?? oldest)?.desk;
+    const { base, pathname, served, contests } = target;
+    // A page that was opened at the bare address belongs to the contest that is current, or was there first.
+    const owner = served ?? (base === "" ? (contests.current() ?? contests.open[0]) : undefined);
+    const desk = owner?.desk;
     this.#lines.assign(response, desk, laneOfPath(pathname));
-    if (pathname.startsWith("/sealed/")) {
-      const sealed = desk?.sealedFile?.(pathname.slice(8));
-      if (sealed === undefined) throw notFound();
-      return send(response, 200, SEALED_TYPE, sealed, SEALED_HEADERS);
-    }
-    if (pathname.startsWith("/install/"))
-      return await this.#downloads.answer(pathname.slice(9), this.#clientOf(request), response);
-    if (pathname.startsWith("/toolchains/")) {
-      checkRead(request);
-      return await this.#toolchains.answer(served?.desk, pathname.slice(12), response);
-    }
-    if (pathname === SERVICE_WORKER_PATH) return send(response, 200, typeOf(pathname), SERVICE_WORKER, pageHeaders());
-    const isAsset = pathname.startsWith("/assets/");
-    if (isAsset || pathname.startsWith("/files/")) {
-      checkRead(request);
-      if (!isAsset && desk === undefined) throw notFound();
-      if (!isAsset && desk !== undefined) {
-        const file: Desk["file"] = async (folder, name) => await desk.file(folder, name, this.#addressOf(request));
-        return await sendFile({ file }, pathname.slice(7), response);
+
+    const route = readRouteOf(pathname);
+    const name = pathname.slice(route?.length);
+    switch (route) {
+      case "page":
+        return await this.#sendPage(target, response);
+      case "service worker":
+        return send(response, 200, typeOf(pathname), SERVICE_WORKER, pageHeaders());
+      case "/assets/":
+        checkRead(request);
+        return await this.#assets.send(name, response, acceptsGzip(response) && !/\.(woff2|webp|png)$/.test(name));
+      case "/install/":
+        return await this.#downloads.answer(name, this.#clientOf(request), response);
+      case "/toolchains/":
+        checkRead(request);
+        return await this.#toolchains.answer(served?.desk, name, response);
+      case "/sealed/": {
+        const sealed = desk?.sealedFile?.(name);
+        if (sealed === undefined) throw notFound();
+        return send(response, 200, SEALED_TYPE, sealed, SEALED_HEADERS);
       }
-      const gzip = acceptsGzip(response) && !/\.(woff2|webp|png)$/.test(pathname);
-      return await this.#assets.send(pathname.slice(8), response, gzip);
+      case "/files/": {
+        checkRead(request);
+        const file: Desk["file"] = async (folder, path) => await desk?.file(folder, path, this.#addressOf(request));
+        return await sendFile({ file }, name, response);
+      }
+      case undefined:
+        throw notFound();
     }
-    if (/\.\w+$/.test(pathname) || /^\/(guest|node|downloads)\//.test(pathname)) throw notFound();
+  }
+
+  async #sendPage({ base, pathname, path, served, contests }: Target, response: ServerResponse): Promise<void> {
     const prefix = this.#url?.base ?? "";
-    const successor = served === undefined ? this.#contests.successorOf(path)?.served : undefined;
+    const successor = served === undefined ? contests.successorOf(path)?.served : undefined;
     const isLink = base.length > path.length && served !== undefined;
-    if (
-      isLink ||
-      successor !== undefined ||
-      (base === "" && (served === undefined || served !== this.#contests.front()))
-    ) {
+    if (isLink || successor !== undefined || (base === "" && (served === undefined || served !== contests.front()))) {
       // Browsers carry the fragment, with its token or login, over to the new address.
       const place = successor ? contestPath(successor.desk.contest) : served === undefined ? HOME_PATH : path;
       const location = prefix + place + pathname;
@@ -412,7 +463,7 @@ export class GuestServer {
   #teamOf({ headers }: IncomingMessage): string | undefined {
     const session = headers[OWN_HEADER];
     if (typeof session !== "string") return undefined;
-    return [...this.#contests.all].map(({ desk }) => desk.teamOf?.(session)).find((team) => team !== undefined);
+    return [...this.#contests].map(({ desk }) => desk.teamOf?.(session)).find((team) => team !== undefined);
   }
 
   #clientOf(request: IncomingMessage): string {
@@ -462,11 +513,11 @@ export class GuestServer {
   }
 
   #publicOrigins(): readonly string[] {
-    return [...this.#contests.all].flatMap(({ publicOrigin }) => publicOrigin() ?? []);
+    return [...this.#contests].flatMap(({ publicOrigin }) => publicOrigin() ?? []);
   }
 
   #learnOrigins(): void {
-    for (const { desk, origins } of this.#contests.all)
+    for (const { desk, origins } of this.#contests)
       for (const address of desk.others().flatMap(({ addresses }) => addresses))
         if (origins.size < ORIGINS_MAX) origins.add(URL.parse(address)?.origin ?? "");
   }
@@ -479,6 +530,15 @@ export class GuestServer {
     this.#bodyBytes += bytes;
     response.on("close", () => (this.#bodyBytes -= bytes));
   }
+}
+
+/** The row of the access table for a path that browsers read. Undefined if it has none. */
+function readRouteOf(pathname: string): ReadRoute | undefined {
+  const folder = /^\/[a-z]+\//.exec(pathname)?.[0] ?? "";
+  if (Object.hasOwn(ROUTE_ACCESS, folder)) return folder as ReadRoute;
+  if (pathname === SERVICE_WORKER_PATH) return "service worker";
+  const isView = !/\.\w+$/.test(pathname) && !["/guest/", "/node/", "/downloads/"].includes(folder);
+  return isView ? "page" : undefined;
 }
 
 /** The path of the contest that a request names. A link's own path has more of the id's digits. */

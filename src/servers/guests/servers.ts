@@ -1,6 +1,6 @@
 /** The guests' servers of a process. Contests share one, unless a contest needs another port. */
 import Mutex from "p-mutex";
-import type { ClosedContests, Desk, ServedContest } from "./contests.ts";
+import type { ClosedContest, ClosedContests, Desk, ServedContest } from "./contests.ts";
 import { loadGuests } from "./saved.ts";
 import { GuestServer, type GuestServerOptions } from "./server.ts";
 
@@ -20,6 +20,7 @@ export interface Guested {
   readonly token: string | null;
   readonly publicOrigin: () => string | undefined;
   readonly link?: ServedContest["link"];
+  readonly reach?: ServedContest["reach"];
 }
 
 export interface Attachment {
@@ -44,7 +45,7 @@ export class GuestServers {
   async attach(contest: Guested, listening: Listening, ports: readonly (number | "shared")[]): Promise<Attachment> {
     return await this.#lock.withLock(async () => {
       const server = await this.#serverFor(listening, ports);
-      const remove = server.add(contest.desk, contest.token, contest.publicOrigin, contest.link);
+      const remove = server.add(contest.desk, contest.token, contest.publicOrigin, contest.link, contest.reach);
       const detach = async (): Promise<void> => {
         remove();
         if (server.isUnused && this.#servers.delete(server)) await server.close();
@@ -63,7 +64,8 @@ export class GuestServers {
       if (port === "shared") continue;
       try {
         // Requests arrive before `listen` resolves, so the server must have its name by then.
-        const server: GuestServer = new GuestServer({ ...listening, port, closed: this.#closedAt(() => server.port) });
+        const closed = this.#closedAt(() => server.port, listening.url !== undefined);
+        const server: GuestServer = new GuestServer({ ...listening, port, closed });
         await server.listen();
         this.#servers.set(server, kind);
         return server;
@@ -74,16 +76,22 @@ export class GuestServers {
     throw failure;
   }
 
-  #closedAt(port: () => number): ClosedContests | undefined {
+  #closedAt(port: () => number, hasUrl: boolean): ClosedContests | undefined {
     const stored = this.#stored;
     if (stored === undefined) return undefined;
     // Anyone can ask for the list, so the disk is read at most once in a while.
     let listed: ReturnType<ClosedContests["list"]> = Promise.resolve([]);
     let listedAt = 0;
-    const read = async (): Promise<ReturnType<StoredContests["list"]>> => {
+    const read = async (): Promise<readonly ClosedContest[]> => {
       const all = stored.list();
       const saved = await Promise.all(all.map(async ({ directory }) => await loadGuests(directory)));
-      return all.filter((_, index) => saved[index]?.port === port() && !saved[index].isRefused);
+      return all.flatMap(({ contest, name }, index) => {
+        const guests = saved[index];
+        if (guests?.port !== port() || guests.isRefused) return [];
+        // 0.10.0 did not store what the command line asked for, but a server with a URL has only such contests.
+        const isPublic = guests.isPublic ?? (hasUrl || guests.isElsewhere || guests.publicAddress !== null);
+        return [{ contest, name, isPublic }];
+      });
     };
     return {
       list: async () => {

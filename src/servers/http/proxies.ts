@@ -62,12 +62,12 @@ export function isTunnelled({ socket, headers }: ProxiedRequest): boolean {
   return hasProxyHeader(headers) && OWN_MACHINE.has(plainAddress(socket.remoteAddress ?? ""));
 }
 
-function hasProxyHeader(headers: IncomingHttpHeaders): boolean {
+export function hasProxyHeader(headers: IncomingHttpHeaders): boolean {
   return PROXY_HEADERS.some((name) => name in headers);
 }
 
 /** Removes the port that some load balancers add, the prefix of an IPv4 address on an IPv6 socket, and the zone. */
-function plainAddress(text: string): string {
+export function plainAddress(text: string): string {
   const withoutPort = /^\[(.*)\](?::\d+)?$/.exec(text)?.[1] ?? /^([\d.]+):\d+$/.exec(text)?.[1] ?? text;
   return withoutPort.replaceAll(/^::ffff:(?=.*\.)|%.*/g, "");
 }

@@ -21,7 +21,8 @@ export async function sendFile(
   const etag = etags.get(file.bytes) ?? `"${hash("sha256", file.bytes, "base64url").slice(0, 22)}"`;
   etags.set(file.bytes, etag);
   // A folder with a secret in its name is not for everyone, so the next person at this browser must not find its files.
-  const caching = { etag, "cache-control": problem.includes("~") ? "no-store" : "private, no-cache" };
+  const isPersonal = problem.includes("~") && file.isForAllMembers !== true;
+  const caching = { etag, "cache-control": isPersonal ? "no-store" : "private, no-cache" };
   if (response.req.headers["if-none-match"]?.includes(etag) === true) response.writeHead(304, caching).end();
   else send(response, 200, type, file.bytes, { ...fileHeaders(type), ...caching });
 }

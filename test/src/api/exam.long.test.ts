@@ -33,6 +33,8 @@ const PROBLEMS = [
   ...names("network proof disputes verdict-proof log events"),
 ];
 const EVERYTHING = [...OVERVIEW, ...PROBLEMS];
+const FOR_ANY_KEY = names("invitation enter login register deliver save-drafts compare-copies give-back");
+const FOR_MEMBERS = [...ENTRANCE, ...EVERYTHING].filter((name) => !FOR_ANY_KEY.includes(name));
 
 /** Rights are checked before the request, so an invalid one tells whether it got through, and changes nothing. */
 async function assertRefused(host, expected, reason) {
@@ -132,7 +134,7 @@ test("an exam: every route against every restriction", async (t) => {
       const request = { method: "POST", body: "{}", headers: { "content-type": "application/json" } };
       assert.match(await (await fetch(`${address}/guest/${name}`, request)).text(), /DIKAST_GUEST_UNKNOWN/, name);
     }
-    await assertRefused(stranger, PROBLEMS, /sign in to see/);
+    await assertRefused(stranger, FOR_MEMBERS, /sign in to see/);
     for (const name of ["a", "A", folder.replace(ada.id, ill.id)]) assert.equal(await fileIn(name), 404);
     await assert.rejects((await browserAt(address)).guest.register("Ada again", null), /only for the class list/);
   });
@@ -184,7 +186,7 @@ test("an exam: every route against every restriction", async (t) => {
       await runHiddenTests(ada);
       await assertOpen(await ada.enter(address, "phone"));
       await assertOpen(adaAtHome.host);
-      await assertRefused(stranger, PROBLEMS, /sign in to see/);
+      await assertRefused(stranger, FOR_MEMBERS, /sign in to see/);
       await assertRefused(ill.host, PROBLEMS, /later sitting/);
       assert.equal(await fileIn("a"), 404);
       assert.equal(exam.network.node("p1").state.problemKeys, null);

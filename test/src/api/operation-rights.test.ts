@@ -111,11 +111,14 @@ const IN_AN_EXAM = {
   // These sign in.
   anyone: "invitation enter login",
   // These show nothing of the problems, or apply the limits to the author of the work that they bring.
-  "any session": "register hosts carriers open-channel deliver save-drafts",
+  "any session": "register deliver save-drafts",
+  // These bring back what a restored host has lost.
+  "any session in the room": "compare-copies give-back",
+  // These lead to other hosts.
+  "a pupil anywhere": "hosts carriers open-channel",
   // These show times and the caller's own results.
-  "any session in the room": `board board-filters board-part classroom compare-copies disputable give-back life node
-    own-drafts peers practice problems result-notes rules sealed-grades sealed-source standings status submissions
-    result-check`,
+  "a pupil in the room, even if absent": `board board-filters board-part classroom disputable life node own-drafts peers
+    practice problems result-notes rules sealed-grades sealed-source standings status submissions result-check`,
   // These give the problems away, or work on them.
   "a pupil in the room": `clarifications disputes failed-test file log network present problem-page proof run-kit
     sealed-try statement submission test-detail verdict-proof`,
@@ -134,17 +137,17 @@ test("rights: an exam: every operation of guests, for every kind of guest", asyn
     for (const [name, group] of rows)
       assert.equal(await call(name, null).catch(isLetThrough), groups.includes(group), `${who}: ${name}`);
   }
-  const [anyone, session, inRoom, pupil] = Object.keys(IN_AN_EXAM);
+  const [anyone, session, inRoom, anywhere, overview] = Object.keys(IN_AN_EXAM);
   await expectAccess("a visitor", visitor, [anyone]);
   await expectAccess("a key that is not on the list", await enter(STRANGER), [anyone, session, inRoom]);
-  await expectAccess("a pupil", await enter(ADA), [anyone, session, inRoom, pupil]);
-  await expectAccess("her second device", await enter(ADA, "phone"), [anyone, session]);
-  await expectAccess("a pupil at home", await enter(BEN, "desk", "198.51.100.1"), [anyone, session]);
+  await expectAccess("a pupil", await enter(ADA), Object.keys(IN_AN_EXAM));
+  await expectAccess("her second device", await enter(ADA, "phone"), [anyone, session, anywhere]);
+  await expectAccess("a pupil at home", await enter(BEN, "desk", "198.51.100.1"), [anyone, session, anywhere]);
 
   await passTo(60_000);
   await expectAccess("afterwards, the key", await enter(STRANGER), [anyone, session, inRoom]);
   await expectAccess("afterwards, the pupil", await enter(ADA, "phone", "198.51.100.1"), Object.keys(IN_AN_EXAM));
-  await expectAccess("afterwards, the absent pupil", await enter(BEN), [anyone, session, inRoom]);
+  await expectAccess("afterwards, the absent pupil", await enter(BEN), [anyone, session, inRoom, anywhere, overview]);
 });
 
 /** The operations of guests that read the contest's state, each with a request that asks for as much as it can. */

@@ -64,6 +64,26 @@ test("link: the last round's tunnel is gone: its address is not offered, and can
   assert.partialDeepStrictEqual(await tested(), { state: "ready", route: "network" });
 });
 
+test("link: a new round takes over the last one's address and says so, unless it is for this network", async (t) => {
+  const port = await freePort();
+  const { address } = await tunnel(t, port);
+  const last = await host(t, port);
+  await last.paste(address);
+  await last.guests.close();
+  const earlier = [await loadGuests(last.directory)];
+  const statusInTunnel = async () =>
+    (await fetch(`${address}/guest/invitation?contest=${CONTEST}`, { method: "POST", body: "{}" })).status;
+
+  const lesson = await host(t, port, { earlier, staysInRoom: true });
+  assert.deepEqual([lesson.guests.link.inheritedAddress, await statusInTunnel()], [undefined, 503]);
+  await lesson.guests.close();
+  const round = await host(t, port, { earlier });
+  assert.deepEqual([round.guests.link.inheritedAddress, await statusInTunnel()], [address, 200]);
+  await round.guests.call("serve-guests", { isOn: true, isElsewhere: false }, {});
+  assert.equal(await statusInTunnel(), 503);
+  assert.deepEqual([earlier[0].isPublic, (await loadGuests(round.directory)).isPublic], [true, false]);
+});
+
 test("link: an address is pasted, and another is given at a restart: the later one counts", async (t) => {
   const port = await freePort();
   const [first, second, third] = await Promise.all([1, 2, 3].map(async () => (await tunnel(t, port)).address));

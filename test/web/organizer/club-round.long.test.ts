@@ -1,10 +1,13 @@
 /** A club's round in Chromium, with the changes that its organizer makes. `SCREENSHOTS=FOLDER` keeps pictures. */
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { cp, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { contestLink, contestPath } from "../../../protocol/model/contest-path.ts";
+import { entryCodeOf } from "../../../protocol/model/entry-code.ts";
 import { contestsIn } from "../../../src/node/config/index.ts";
+import { tunnelTo } from "../../internet/tunnel.ts";
 import { command, contestFolder, freePort, Machine, until, WAIT_MS } from "../../src/host/machine.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
@@ -94,4 +97,49 @@ test("a club round: a forgotten problem, a wrong test, and the published program
   await friend.getByRole("dialog").getByText("the winning trick").waitFor();
   await look(friend, "program");
   assert.deepEqual(faults, []);
+});
+
+test("a tunnel: its bare address opens a contest only with a code or a login", { skip: NO_BROWSER }, async (t) => {
+  const browser = await startBrowser();
+  t.after(async () => await Promise.all([browser.close(), host.kill()]));
+  const directory = await temporaryDirectory(t);
+  const [host, port] = [new Machine(path.join(directory, "host")), await freePort()];
+  const tunnel = tunnelTo({ port });
+  await once(tunnel.listen(0, "127.0.0.1"), "listening");
+  t.after(() => tunnel.close().closeAllConnections());
+  const address = `http://127.0.0.1:${tunnel.address().port}`;
+  const sage = async (name, rules, files) => {
+    const folder = await contestFolder(path.join(directory, name), name, `registration: token\n${rules}`, files);
+    return await host.start(["sage", folder, "--guests", `127.0.0.1:${port}`]);
+  };
+  const page = await browser.newPage();
+  page.setDefaultTimeout(WAIT_MS);
+
+  const [, token] = (await sage("Club", "")).guests[0].split("#token=");
+  const { stdout } = await host.command(["invite", "--guests-url", address]);
+  assert.match(stdout, /^On the internet, only people with its link, entry code or a login can read[^]*Send everyone/);
+  const roster = { "roster.csv": "Name,Username,Password\nAda,ada,pear-lamp-7\n" };
+  const round = await sage("Round", "", roster);
+  const lesson = await sage("Lesson", "exam: true\n", roster);
+  assert.deepEqual([round.guests[0].startsWith(address), lesson.guests[0].startsWith(address)], [true, false]);
+
+  await page.goto(address);
+  await page.getByLabel("Entry code").fill("BBBB-BBBB");
+  await press(page, "Join");
+  await page.getByText("The entry code is wrong.").waitFor();
+  await look(page, "outside");
+  assert.doesNotMatch(await page.content(), /Club|Round|Lesson/);
+  await page.getByLabel("Entry code").fill(entryCodeOf(token));
+  await press(page, "Join");
+  await page.getByLabel("Your name").fill("Bob");
+  await press(page, "Join");
+  await page.getByRole("button", { name: /Signed in as Bob/ }).waitFor();
+
+  const phone = await browser.newPage();
+  phone.setDefaultTimeout(WAIT_MS);
+  await phone.goto(`${address}/#token=${token}`);
+  await phone.getByRole("heading", { name: "Club" }).waitFor();
+  await phone.goto(`${address}/#login=ada:pear-lamp-7`);
+  await phone.getByRole("button", { name: /Signed in as Ada/ }).waitFor();
+  assert.ok(phone.url().includes(contestPath(round.contest)));
 });

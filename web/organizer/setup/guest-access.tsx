@@ -1,6 +1,8 @@
 /** Sets the guests' public address and their certificate. */
 import { useRef, useState } from "preact/hooks";
+import { audienceText } from "../../../src/api/views/index.ts";
 import { call } from "../../node.ts";
+import { linkTexts } from "../../texts/en/organizer/link.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { type Field, FormDialog } from "../jury/form-dialog.tsx";
 import { guests } from "./guest-address.tsx";
@@ -36,6 +38,7 @@ export function GuestAccess() {
             <input class="input" name="address" spellcheck={false} defaultValue={reply.publicAddress ?? ""} />
             <small class="muted">{text.addressMore(reply.port)}</small>
           </label>
+          {link.value !== null && <p class="muted small">{audienceText(link.value, linkTexts().status)}</p>}
           {(["cert", "key"] as const).map((name) => (
             <label key={name} class="field">
               {text[name]}

@@ -1,7 +1,7 @@
 /** Asks whether the contestants are here or elsewhere, and shows a link that reaches them. */
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { linkWarnings, obstacleText, proofText, type ReadyLink } from "../../../src/api/views/index.ts";
+import { audienceText, linkWarnings, obstacleText, proofText, type ReadyLink } from "../../../src/api/views/index.ts";
 import { call, type RequestOf } from "../../node.ts";
 import { linkTexts } from "../../texts/en/organizer/link.ts";
 import { Choice } from "./choice.tsx";
@@ -56,7 +56,7 @@ export function Where(): JSX.Element | null {
         <Choice
           group="where"
           isChosen={isElsewhere}
-          text={{ name: text.elsewhere }}
+          text={{ name: text.elsewhere, more: audienceText(view, text.status) ?? "" }}
           onChoose={() => void choose({ isElsewhere: true })}
         />
       </fieldset>

@@ -1,0 +1,38 @@
+/** The request and the reply of `POST /guest/contests`, which the guests' server answers for all its contests. */
+import * as v from "valibot";
+import { KNOWN_CONTESTS_MAX } from "../../../protocol/model/contest-path.ts";
+import { LOGIN_BYTES_MAX } from "../../../protocol/model/login.ts";
+import { base64, text } from "./schemas.ts";
+
+/** An entry code as it was typed, or a link's token. */
+export const typedCode = text(100);
+
+export const listRequest = v.object({
+  /** The ids of the contests that this browser has been in. */
+  known: v.optional(v.pipe(v.array(text(64)), v.maxLength(KNOWN_CONTESTS_MAX)), []),
+  code: v.optional(typedCode),
+  /** A `loginRequest`, encrypted for the `readers` of an earlier reply. */
+  login: v.optional(v.pipe(base64, v.maxLength(LOGIN_BYTES_MAX))),
+});
+
+export type ListRequest = v.InferOutput<typeof listRequest>;
+
+/** A row of the guests' home page. */
+export interface ListedContest {
+  readonly contest: string;
+  readonly name: string;
+  readonly stage: "upcoming" | "running" | "finished";
+  /** Null while the contest is closed on this machine. */
+  readonly hasLogins: boolean | null;
+  /** The contests that this one has replaced before their start. */
+  readonly replaces?: readonly string[];
+}
+
+export interface ContestList {
+  readonly type: "contests";
+  readonly contests: readonly ListedContest[];
+  /** Only from outside, where the list may be incomplete: the nodes for which to encrypt a login. */
+  readonly readers?: readonly string[];
+  /** Only from outside: the contests in which the request's code or login works. */
+  readonly found?: readonly string[];
+}

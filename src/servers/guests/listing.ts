@@ -1,0 +1,96 @@
+/**
+ * `POST /guest/contests`: the list for the guests' home page. In the room it has every contest at this address. From
+ * outside, a contest for members is in it only if the request has its id, its entry code or one of its logins.
+ */
+import type { ContestList, ListedContest, ListRequest } from "../../api/operations/contest-list.ts";
+import { contestPath, splitPath } from "../../../protocol/model/contest-path.ts";
+import type { ReachedContests, ServedContest } from "./contests.ts";
+
+/** A closed contest must be opened to check a login, so only the latest few are tried. */
+const CLOSED_TRIED_MAX = 3;
+
+/** A page knows its own contest. Pages of 0.10.0 do not say so, but their browser sends their address. */
+export function withOwnContest(request: ListRequest, referrer = ""): ListRequest {
+  const path = URL.parse(referrer)?.pathname ?? "";
+  const [place] = splitPath(path.slice(Math.max(0, path.indexOf("/c/"))));
+  return place.startsWith("/c/") ? { ...request, known: [...request.known, place.slice(3)] } : request;
+}
+
+/** `address` is the client's. @throws ApiError if it has sent too many wrong codes */
+export async function listContests(
+  contests: ReachedContests,
+  { known, code, login }: ListRequest,
+  address: string,
+): Promise<ContestList> {
+  if (!contests.isFromOutside) return { type: "contests", contests: await rowsOf(contests, () => true) };
+
+  const paths = new Set(known.map(contestPath));
+  const isKnown = (contest: string): boolean => paths.has(contestPath(contest));
+  const found = [
+    ...(code === undefined ? [] : findByCode(contests.open, code, address)),
+    ...(login === undefined ? [] : await findByLogin(contests, login, isKnown)),
+  ].map(({ desk }) => desk.contest);
+
+  const rows = await rowsOf(contests, (contest, served) => {
+    if (isKnown(contest) || found.includes(contest)) return true;
+    return served !== undefined && (contests.isShown(served) || [...served.replaced.keys()].some(isKnown));
+  });
+  return { type: "contests", contests: rows, readers: contests.loginReaders, found };
+}
+
+function findByCode(open: readonly ServedContest[], code: string, address: string): readonly ServedContest[] {
+  // A token cannot be guessed, so it works past the limits on wrong codes too.
+  const linked = open.filter(({ desk }) => desk.acceptsToken?.(code));
+  if (linked.length > 0) return linked;
+
+  // A code that is right for one contest is no guess at the others.
+  const nowMs = Date.now();
+  const found = open.filter(({ codes }) => codes.accepts(code, address, nowMs));
+  if (found.length === 0) for (const { codes } of open) codes.noteWrong(address, nowMs);
+  return found;
+}
+
+/** The caller can try the login itself in the contests that it knows, and a second try would be a second guess. */
+async function findByLogin(
+  contests: ReachedContests,
+  login: Uint8Array,
+  isKnown: (contest: string) => boolean,
+): Promise<readonly ServedContest[]> {
+  const found: ServedContest[] = [];
+  const tryAt = async (served: ServedContest | undefined): Promise<void> => {
+    if (served === undefined || isKnown(served.desk.contest)) return;
+    if ((await served.desk.acceptsLogin?.(login)) === true) found.push(served);
+  };
+  for (const served of contests.open) await tryAt(served);
+  if (found.length > 0) return found;
+
+  // Those that were opened earlier count too, or each wrong login would open the next few.
+  const finished = contests.open.filter(({ desk }) => desk.describe?.().stage === "finished");
+  const latest = (await contests.closed()).slice(0, Math.max(0, CLOSED_TRIED_MAX - finished.length));
+  for (const { contest } of latest) if (!isKnown(contest)) await tryAt(await contests.at(contestPath(contest)));
+  return found;
+}
+
+/** The open contests come first, and the latest first among both. */
+async function rowsOf(
+  contests: ReachedContests,
+  isListed: (contest: string, served?: ServedContest) => boolean,
+): Promise<readonly ListedContest[]> {
+  const open = contests.open.filter((served) => isListed(served.desk.contest, served));
+  const closed = (await contests.closed()).filter(({ contest }) => isListed(contest));
+  return [
+    ...(await Promise.all(open.toReversed().map(rowOf))),
+    ...closed.map(({ contest, name }): ListedContest => ({ contest, name, stage: "finished", hasLogins: null })),
+  ];
+}
+
+async function rowOf({ desk, replaced }: ServedContest): Promise<ListedContest> {
+  const { name = "", stage = "running", hasLogins } = desk.describe?.() ?? {};
+  return {
+    contest: desk.contest,
+    name,
+    stage,
+    hasLogins: (await hasLogins?.()) ?? false,
+    ...(replaced.size > 0 && { replaces: [...replaced.keys()] }),
+  };
+}

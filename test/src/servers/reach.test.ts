@@ -1,0 +1,190 @@
+/** Which contests on a shared port a request can reach, and which of them it can learn of. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { contestPath, nodesPath } from "../../../protocol/model/contest-path.ts";
+import { entryCodeOf } from "../../../protocol/model/entry-code.ts";
+import { findContests, openGuest } from "../../../src/guest-client/index.ts";
+import { Arrival } from "../../../src/servers/guests/reach.ts";
+import { memoryNode } from "../../support/memory-node.ts";
+import { LAPTOP, overHttp, TUNNEL, unboundServer, WAYS } from "../../support/visitors.ts";
+
+const ROOM = `http://${LAPTOP}:8080`;
+const [PUPIL, VISITOR, SERVER] = ["192.168.1.50", "203.0.113.50", "198.51.100.7"];
+const [NAME, OWN_HOST] = ["round.example.org", `${LAPTOP}:8080`];
+
+function arrival({ peer, own = LAPTOP, host = OWN_HOST, given = [TUNNEL], hasNoProxy, ...headers }) {
+  const socket = { remoteAddress: peer, localAddress: own, localPort: 8080 };
+  return new Arrival({ socket, headers: { host, ...headers } }, given, hasNoProxy);
+}
+
+const onLoopback = { peer: "::ffff:127.0.0.1", own: "::ffff:127.0.0.1", host: "127.0.0.1:8080" };
+
+test("reach: who is in the room", () => {
+  for (const [situation, request, expected] of [
+    ["a pupil", { peer: PUPIL }, true],
+    ["the teacher's own browser", onLoopback, true],
+    ["a pupil with IPv6", { peer: "2001:db8:1:2::5", own: "2001:db8:1:2::7", host: "laptop.local:8080" }, true],
+    ["a browser on a server", { peer: SERVER, own: SERVER, host: `${SERVER}:8080` }, true],
+    ["a pupil behind the school's web proxy", { peer: "10.0.0.1", "x-forwarded-for": `${VISITOR}, ${PUPIL}` }, true],
+    ["a proxy that hides her", { peer: "10.0.0.1", "x-forwarded-for": "unknown" }, false],
+    ["that proxy, declared as hers", { peer: "10.0.0.1", "x-forwarded-for": "unknown", hasNoProxy: true }, true],
+    ["a name for the laptop", { peer: PUPIL, host: "laptop.lan:8080", given: ["http://laptop.lan:8080"] }, true],
+    ["a proxy in the school", { peer: "10.0.0.1", host: "proxy.lan", given: ["http://proxy.lan"] }, false],
+    ["another IPv6 network", { peer: "2001:db8:1:3::5", own: "2001:db8:1:2::7" }, false],
+    ["a forwarded port, with a forged Host", { peer: VISITOR }, false],
+    ["a router that hides the client", { peer: "192.168.1.1", host: `${SERVER}:8080` }, false],
+    ["a tunnel that no one has named", { ...onLoopback, "x-forwarded-for": VISITOR, given: [] }, false],
+    ["a tunnel, with a forged client", { ...onLoopback, "x-forwarded-for": PUPIL, hasNoProxy: true }, false],
+    ["a tunnel without headers", { ...onLoopback, host: `${NAME}:443` }, false],
+    ["a relay on another port", { ...onLoopback, host: "127.0.0.1:9000", given: ["http://127.0.0.1:9000"] }, false],
+    ["the port beside that relay", { ...onLoopback, given: ["http://127.0.0.1:9000"] }, true],
+    ["a proxy on another machine", { peer: "10.0.0.1", "x-forwarded-for": `${PUPIL}, ${VISITOR}` }, false],
+    ["one that names no client", { peer: "10.0.0.1", "x-forwarded-proto": "https" }, false],
+  ])
+    assert.equal(arrival(request).isFromRoom, expected, situation);
+});
+
+test("reach: each contest decides for itself", () => {
+  const contests = {
+    lesson: { isPublic: false, addresses: [ROOM] },
+    "with the tunnel": { isPublic: true, addresses: [TUNNEL, ROOM] },
+    "with the router": { isPublic: true, addresses: [`http://${SERVER}:8080`, ROOM] },
+    "on a server": { isPublic: false, addresses: [`http://${SERVER}:8080`, ROOM] },
+    "with a certificate": { isPublic: false, addresses: [`https://${NAME}:8080`] },
+  };
+  const opened = ["with the tunnel", "with the router"];
+  for (const [situation, request, expected] of [
+    ["the room", { peer: PUPIL }, Object.keys(contests)],
+    ["the tunnel", { ...onLoopback, host: NAME, "x-forwarded-for": VISITOR }, ["with the tunnel"]],
+    ["a tunnel without headers", { ...onLoopback, host: NAME }, ["with the tunnel"]],
+    ["a tunnel that replaces the Host", { ...onLoopback, "x-forwarded-for": VISITOR }, opened],
+    ["a forwarded port", { peer: VISITOR, host: `${SERVER}:8080` }, opened],
+    ["a forwarded port, with a forged Host", { peer: VISITOR }, opened],
+    ["the server's own address", { peer: VISITOR, own: SERVER, host: "vm:8080" }, [...opened, "on a server"]],
+    ["a proxy before it", { peer: VISITOR, own: SERVER, "x-forwarded-for": VISITOR }, opened],
+    ["its other address", { peer: "2001:db8:1:3::5", own: "2001:db8:1:2::7", host: "vm:8080" }, opened],
+    ["its name", { peer: VISITOR, own: "198.51.100.8", host: NAME, given: [] }, [...opened, "with a certificate"]],
+    ["that name in the room", { peer: PUPIL, host: `${NAME}:8080` }, ["with the tunnel", "with a certificate"]],
+  ]) {
+    const reached = Object.keys(contests).filter((name) => arrival(request).reaches(contests[name]));
+    assert.deepEqual(reached, expected, situation);
+  }
+});
+
+const LINK = {
+  card: () => ({}),
+  noteVisitor() {},
+  accept: async ({ socket }) => socket.end("HTTP/1.1 200 OK\r\n\r\n"),
+};
+const UPGRADE = { headers: { connection: "upgrade", upgrade: "websocket" } };
+const CLOSED = [
+  { contest: "a".repeat(64), name: "Last lesson", isPublic: false },
+  { contest: "b".repeat(64), name: "Last homework", isPublic: true },
+];
+
+test("reach: a lesson for the room, beside contests with a tunnel", async (outer) => {
+  const contestOf = async (name, policy) => await memoryNode(outer, `name: ${name}\nregistration: ${policy}\n`);
+  const [lesson, club] = [await contestOf("Lesson", "open"), await contestOf("Club", "token")];
+  const [homework, open] = [await contestOf("Homework", "token"), await contestOf("Open", "open")];
+  await lesson.enroll("Ann");
+  await homework.enroll("Ann");
+  const { settle } = club;
+  const opened = [];
+  const closed = { list: async () => CLOSED, open: async (contest) => void opened.push(contest) };
+  const wrongCodesOfAddress = { burst: 2, perSecond: 0.001 };
+  const server = unboundServer(outer, { closed, limits: { wrongCodesOfAddress } });
+  const serve = ({ guests, node }, isPublic) => {
+    const reach = () => ({ isPublic, addresses: isPublic ? [TUNNEL, ROOM] : [ROOM] });
+    return server.add(guests, node.organized.token, () => (isPublic ? TUNNEL : undefined), LINK, reach);
+  };
+  const send = async (way, ...request) => await settle(overHttp(server, WAYS[way])(...request));
+  const listed = async (way, body = {}, headers = {}) =>
+    (await send(way, "/guest/contests", { body, headers })).json.contests.map(({ name }) => name);
+  const warnings = outer.mock.method(lesson.guests, "noteTurnedAway").mock;
+  outer.mock.method(globalThis, "fetch", async (url, { body, headers }) => {
+    const request = { body: JSON.parse(body), session: headers["x-dikast"] };
+    const { text, status } = await overHttp(server, WAYS.tunnel)(url.slice(TUNNEL.length), request);
+    return new Response(text, { status });
+  });
+  const found = async (credentials) => (await settle(findContests(TUNNEL, credentials))).found;
+  serve(lesson, false);
+
+  await outer.test("alone, it is at the bare address only in the room, and its teacher is told of others", async () => {
+    assert.match((await send("room", "/")).text, new RegExp(lesson.node.contest));
+    assert.equal(warnings.callCount(), 0);
+    assert.equal((await send("forwarded port", "/")).headers.location, "/home/");
+    assert.match(warnings.calls[0].arguments[0], /another network.*Elsewhere/);
+  });
+
+  serve(club, true);
+
+  for (const way of ["tunnel", "forwarded port"]) {
+    await outer.test(`${way}: the lesson looks like a contest that does not exist`, async () => {
+      const repliesFor = async (contest) => {
+        const requests = [
+          [`${contestPath(contest)}/`],
+          [`/c/${contest.slice(0, 32)}/guest/host-card`, { body: {} }],
+          [`/guest/invitation?contest=${contest}`, { body: {} }],
+          [`${contestPath(contest)}/files/sum/a.png`],
+          [nodesPath(contest), UPGRADE],
+          ["/guest/contests", { body: { known: [contest] } }],
+        ];
+        const replies = [];
+        for (const request of requests) replies.push(await send(way, ...request));
+        return replies.map(({ status, text }) => [status, text]);
+      };
+      const unknown = await repliesFor("f".repeat(64));
+      assert.deepEqual(await repliesFor(lesson.node.contest), unknown);
+      assert.deepEqual(await repliesFor(CLOSED[0].contest), unknown);
+      assert.deepEqual(opened, []);
+      assert.equal((await send(way, nodesPath(club.node.contest), UPGRADE)).status, 200);
+    });
+
+    await outer.test(`${way}: the bare address names no contest`, async () => {
+      assert.deepEqual(await listed(way), []);
+      assert.equal((await send(way, "/")).headers.location, "/home/");
+      assert.doesNotMatch((await send(way, "/home/")).text, /data-contest/);
+      assert.equal((await send(way, "/guest/invitation", { body: {} })).status, 503);
+    });
+  }
+
+  await outer.test("a script with the bare address and the token joins the club", async () => {
+    const stored = new Map();
+    const storage = { getItem: (name) => stored.get(name) ?? null, setItem: stored.set.bind(stored), removeItem() {} };
+    const guest = await openGuest({ address: TUNNEL, storage, checks: false });
+    await settle(guest.register("Bob", club.node.organized.token));
+    assert.deepEqual([guest.contest.value, guest.name.value], ["Club", "Bob"]);
+  });
+
+  serve(homework, true);
+  serve(open, true);
+
+  await outer.test("the room is shown all contests, and the internet those that anyone may join", async () => {
+    assert.deepEqual(await listed("room"), ["Open", "Homework", "Club", "Lesson", "Last lesson", "Last homework"]);
+    assert.deepEqual(await listed("tunnel"), ["Open"]);
+  });
+
+  await outer.test("a browser is shown those that it has been in, and a page of 0.10.0 its own", async () => {
+    const known = [club.node.contest, ...CLOSED.map(({ contest }) => contest)];
+    assert.deepEqual(await listed("tunnel", { known }), ["Open", "Club", "Last homework"]);
+    assert.deepEqual(await listed("tunnel", { known: [club.node.contest.slice(0, 11)] }), ["Open"]);
+    const referer = `${TUNNEL}/round1${contestPath(club.node.contest)}/board`;
+    assert.deepEqual(await listed("tunnel", {}, { referer }), ["Open", "Club"]);
+  });
+
+  await outer.test("a login finds its contests, except the one that is for the room", async () => {
+    const login = { username: "ann", password: "Ann's password" };
+    assert.deepEqual([await found({ login }), opened], [[homework.node.contest], []]);
+    assert.deepEqual(await found({ login: { ...login, password: "guess" } }), []);
+    assert.deepEqual(opened, [CLOSED[1].contest]);
+  });
+
+  await outer.test("an entry code finds its contest, and only wrong ones count as guesses", async () => {
+    const { token } = club.node.organized;
+    for (const code of [entryCodeOf(token), entryCodeOf(token).toLowerCase(), entryCodeOf(token)])
+      assert.deepEqual(await found({ code }), [club.node.contest]);
+    for (const code of ["BBBB-BBBB", "0".repeat(24)]) assert.deepEqual(await found({ code }), []);
+    await assert.rejects(found({ code: entryCodeOf(token) }), { code: "DIKAST_GUEST_PACE" });
+    assert.deepEqual(await found({ code: token }), [club.node.contest]);
+  });
+});
