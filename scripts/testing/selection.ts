@@ -5,14 +5,15 @@ import { parseArgs } from "node:util";
 import { BEFORE_RELEASE, FOUNDATIONS, REPETITIONS } from "../../.ci/tiers.ts";
 import { type Costs, ROOT } from "./costs.ts";
 import { nearestTestsOf, promisedTests, testsNear, uncommittedFiles } from "./priorities.ts";
+import { nearestTestsLoading } from "./reach.ts";
 import { isLong, slowestFirst } from "./schedule.ts";
 
 export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
 
 Runs the quick tests of the promises, of the foundations and of your uncommitted changes.
 A PART chooses among all quick files those whose path contains it.
-The path of a test file runs that file, whatever its tier. Any other path runs the nearest quick tests,
-or the integration tests if it has only those.
+The path of a test file runs that file, whatever its tier. A source file runs the nearest quick tests that load it,
+or the integration tests if it has only those. If no test loads it, none is run.
 
   --name=TEXT       run only the tests whose name contains TEXT
   --watch           run again whenever a source or a test is saved
@@ -32,6 +33,7 @@ or the integration tests if it has only those.
   --verbose         print a line for every file and every slow test, and the output of tests that pass`;
 
 const STARTED_IN = process.cwd();
+const CODE = /\.(?:tsx?|css)$/;
 
 const FLAGS = [
   "quick",
@@ -77,11 +79,11 @@ export function parseOptions(args: readonly string[]): Options {
     if (!/^[1-9]\d*$/.test(value)) throw new RangeError(`--${name} must be a positive whole number, not "${value}".`);
     numbers[name] = Number(value);
   }
-  return { ...values, ...numbers, parts: positionals.map(partOf), not: (values.not ?? []).map(partOf) };
+  return { ...values, ...numbers, parts: positionals.flatMap(partsOf), not: (values.not ?? []).flatMap(partsOf) };
 }
 
 /** A path may be absolute, or relative to the folder in which npm was started. */
-function partOf(argument: string): string {
+function partsOf(argument: string): string | readonly string[] {
   const paths = [process.env["INIT_CWD"] ?? STARTED_IN, ROOT].map((folder) => path.resolve(folder, argument));
   for (const each of paths.filter((candidate) => existsSync(candidate))) {
     const inCheckout = path.relative(ROOT, realpathSync(each)).replaceAll(path.sep, "/");
@@ -90,9 +92,24 @@ function partOf(argument: string): string {
     // A bare word such as `sim` stays a part of a path, although a folder has that name.
     const isPath = !isFolder || path.basename(argument) !== argument;
     const nearest = isPath && !inCheckout.startsWith("..") ? nearestTestsOf(inCheckout, allTests()) : undefined;
+    const isCode = !isFolder && !inCheckout.startsWith("..") && CODE.test(inCheckout);
+    if (isCode) return testsOfSource(inCheckout, nearest);
     if (nearest !== undefined) return nearest;
   }
   return path.posix.normalize(argument.replaceAll(path.sep, "/"));
+}
+
+/** Passing tests that never load the file would be false comfort. @throws RangeError if there are no others */
+function testsOfSource(source: string, nearest: string | undefined): readonly string[] {
+  const all = allTests();
+  // Integration tests start processes and browsers, so their imports do not show what they run.
+  if (nearest !== undefined && onlyLongTestsAt(nearest, all).length > 0) return [nearest];
+
+  const quick = all.filter((file) => !isLong(file));
+  const tests = nearestTestsLoading(source, quick);
+  if (tests.length > 0) return tests;
+  const hint = nearest === undefined ? "" : ` Integration tests may run it: \`npm run test:long -- ${nearest}\`.`;
+  throw new RangeError(`No quick test loads ${source}.${hint}`);
 }
 
 /** Helpers and data stand beside or below the tests that use them. */

@@ -254,10 +254,11 @@ test("test runner: the parts of a CI run: each is strict, no file runs twice, an
 test("test runner: any form of a path runs its nearest tests", async (t) => {
   const { cwd, run: runner } = await project(t, {
     "test/x/heavy.test.ts": PASSES,
-    "test/xy/light.test.ts": PASSES,
+    "test/xy/light.test.ts": `import "./deep/helper.ts"; ${PASSES}`,
     "test/z.long.test.ts": PASSES,
     "test/slow/only.long.test.ts": PASSES,
-    "test/xy/deep/helper.ts": "",
+    "test/xy/deep/helper.ts": 'import "../../../xy/deep/source.ts";',
+    "xy/deep/untested.ts": "",
     "slow/source.ts": "",
     "xy/deep/source.ts": "",
   });
@@ -266,6 +267,9 @@ test("test runner: any form of a path runs its nearest tests", async (t) => {
   assert.equal(listed("./test/x"), "test/x/heavy.test.ts\n");
   for (const each of ["xy/deep/source.ts", "test/xy/deep/helper.ts", path.join(cwd, "xy")])
     assert.equal(listed(each), "test/xy/light.test.ts\n", each);
+  const untested = runner("xy/deep/untested.ts");
+  assert.equal(untested.status, 2);
+  assert.match(untested.stderr, /^No quick test loads xy\/deep\/untested\.ts\./);
   assert.equal(listed(path.join(cwd, "test/z.long.test.ts")), "test/z.long.test.ts\n");
   for (const each of ["test/slow", "slow/source.ts"]) assert.equal(listed(each), "test/slow/only.long.test.ts\n", each);
 });
