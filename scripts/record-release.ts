@@ -1,6 +1,6 @@
 /**
  * `node scripts/record-release.ts COMMIT`, run in a checkout of that release, records its operations and REST routes in
- * `test/fixtures/released/`, and its module paths in `compat/paths/`. `test/released/` holds later versions to them.
+ * `test/fixtures/released/`. `test/released/` holds later versions to them.
  */
 import { writeFileSync } from "node:fs";
 import path from "node:path";
@@ -11,7 +11,6 @@ import type { Contract } from "../src/api/operations/operation.ts";
 import { nothing } from "../src/api/operations/schemas.ts";
 import { OPERATIONS } from "../src/api/operations/table.ts";
 import { ROUTES } from "../src/servers/integrations/rest/index.ts";
-import { checkoutModules } from "../compat/paths/forwarders.mjs";
 import { shippedSources } from "./sources.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "..");
@@ -68,6 +67,4 @@ if (import.meta.main) {
   const prefix = path.join(ROOT, "test", "fixtures", "released", commit);
   const lines = Object.entries(endpoints()).map(([name, endpoint]) => JSON.stringify({ name, ...endpoint }));
   writeFileSync(`${prefix}.endpoints.jsonl`, `${lines.join("\n")}\n`);
-  const modules = [...new Set([...checkoutModules(), ...modulePaths()])].sort();
-  writeFileSync(path.join(ROOT, "compat", "paths", "released.txt"), `${modules.join("\n")}\n`);
 }
