@@ -63,7 +63,7 @@ export async function startDemo(): Promise<Demo> {
 }
 
 /** Submits one solution at a time, so that a loaded machine keeps up. */
-export async function fillContest({ directories, sage }: Demo): Promise<void> {
+export async function fillContest({ directories, sage }: Pick<Demo, "directories" | "sage">): Promise<void> {
   const nodes = await Promise.all(directories.map(async (directory) => await connectApi(directory)));
   const organizer = await connectApi(sage);
   for (const [place, problem] of PROBLEMS.entries()) {

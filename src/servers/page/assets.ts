@@ -52,7 +52,9 @@ export class Assets {
     return recent !== undefined && performance.now() - recent.atMs < RECENT_MS ? recent.files : await this.files();
   }
 
-  async send(name: string, response: ServerResponse, isCompressed = false): Promise<void> {
+  async send(name: string, response: ServerResponse, mayCompress = false): Promise<void> {
+    // A compressed file is kept, but `npm run dev` rewrites its list of scripts under one name.
+    const isCompressed = mayCompress && !name.endsWith(".txt");
     // A page that was opened before this server started also asks for its files.
     if (!this.#directories.has(name)) await this.files();
     const directory = this.#directories.get(name);

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { BuildOptions, Metafile, Plugin } from "esbuild";
 import { browserHost, loadBundler } from "../../../sandbox/browser/bundling/index.ts";
@@ -54,7 +54,38 @@ const LOADERS = { ".svg": "file", ".png": "file", ".woff2": "file", ".ico": "fil
 export async function buildClient(root: string, directory: string, kind: ClientKind = "node"): Promise<string[]> {
   // The published package does not have esbuild, and never gets here.
   const { build } = await loadBundler();
-  const options = {
+  const options = clientBuildOptions(root, directory, kind);
+  // A website's service worker fetches and keeps its files.
+  if (kind === "node") {
+    const trial = await build({ ...options, write: false, minify: false });
+    options.plugins.push(groupedChunks(root, trial.metafile));
+  }
+  const { metafile } = await build(options);
+  if (kind === "node") useScriptLoader(root, metafile);
+  const built = describeBuild(root, directory, metafile, kind);
+  const files = [...built.files, ...copyPdfAssets(root, directory)];
+
+  // A service worker keeps its name, and cannot be a module in every browser.
+  const worker =
+    kind === "site" &&
+    (await build({
+      absWorkingDir: root,
+      entryPoints: ["web/site/service-worker.ts"],
+      outdir: directory,
+      bundle: true,
+      minify: true,
+      metafile: true,
+      logLevel: "silent",
+    }));
+  writeClientManifest(directory, { ...built, files });
+  return [...Object.keys({ ...metafile.inputs, ...(worker && worker.metafile.inputs) }), ...RECIPE];
+}
+
+type ClientBuildOptions = BuildOptions & { metafile: true; plugins: Plugin[] };
+type ClientManifest = Omit<ClientFiles, "directory">;
+
+export function clientBuildOptions(root: string, directory: string, kind: ClientKind): ClientBuildOptions {
+  return {
     absWorkingDir: root,
     entryPoints: [ENTRIES[kind]],
     define: { "import.meta.site": String(kind === "site") },
@@ -75,16 +106,12 @@ export async function buildClient(root: string, directory: string, kind: ClientK
     legalComments: "none",
     metafile: true,
     logLevel: "silent",
-  } satisfies BuildOptions;
-  // A website's service worker fetches and keeps its files.
-  if (kind === "node") {
-    const trial = await build({ ...options, write: false, minify: false });
-    options.plugins.push(groupedChunks(root, trial.metafile));
-  }
-  const { metafile } = await build(options);
-  if (kind === "node") useScriptLoader(root, metafile);
+  };
+}
+
+/** The roles of the files that esbuild has written. */
+export function describeBuild(root: string, directory: string, metafile: Metafile, kind: ClientKind): ClientManifest {
   const files = Object.keys(metafile.outputs).map((file) => path.relative(directory, path.resolve(root, file)));
-  files.push(...copyPdfAssets(root, directory));
   const [entry] = Object.entries(metafile.outputs).filter(([, { entryPoint }]) => entryPoint === ENTRIES[kind]);
   const name = (file: string): string => path.relative(directory, path.resolve(root, file));
   const script = name(entry?.[0] ?? "");
@@ -100,20 +127,14 @@ export async function buildClient(root: string, directory: string, kind: ClientK
   );
   const offline =
     kind === "site" ? [...styles, ...[...offlineFiles(metafile.outputs, entry?.[0] ?? "")].map(name)] : undefined;
-  // A service worker keeps its name, and cannot be a module in every browser.
-  const worker =
-    kind === "site" &&
-    (await build({
-      absWorkingDir: root,
-      entryPoints: ["web/site/service-worker.ts"],
-      outdir: directory,
-      bundle: true,
-      minify: true,
-      metafile: true,
-      logLevel: "silent",
-    }));
-  writeFileSync(path.join(directory, MANIFEST), JSON.stringify({ script, imports, styles, views, files, offline }));
-  return [...Object.keys({ ...metafile.inputs, ...(worker && worker.metafile.inputs) }), ...RECIPE];
+  return { script, imports, styles, views, files, ...(offline && { offline }) };
+}
+
+export function writeClientManifest(directory: string, manifest: ClientManifest): void {
+  // `npm run dev` writes it while servers read it.
+  const file = path.join(directory, MANIFEST);
+  writeFileSync(`${file}.partial`, JSON.stringify(manifest));
+  renameSync(`${file}.partial`, file);
 }
 
 function offlineFiles(outputs: Metafile["outputs"], file: string, known = new Set<string>()): ReadonlySet<string> {
@@ -142,6 +163,9 @@ export class Client {
   async files(): Promise<ClientFiles> {
     const [root, isSite] = [this.#root, this.#kind === "site"];
     if (!this.#isCheckout) return readClient(path.join(root, "web", isSite ? "static" : ""));
+    // `npm run dev` keeps a build of its own current.
+    const watched = isSite ? undefined : process.env["DIKAST_DEV_PAGE"];
+    if (watched !== undefined) return readClient(watched);
     this.#building ??= cachedBuild(root, isSite ? "site" : "page", (into) => buildClient(root, into, this.#kind));
     return readClient(await this.#building.finally(() => (this.#building = undefined)));
   }
@@ -149,5 +173,5 @@ export class Client {
 
 function readClient(directory: string): ClientFiles {
   const text = readFileSync(path.join(directory, MANIFEST), "utf8");
-  return { directory, ...(JSON.parse(text) as Omit<ClientFiles, "directory">) };
+  return { directory, ...(JSON.parse(text) as ClientManifest) };
 }
