@@ -76,6 +76,8 @@ async function runTests(): Promise<void> {
   report.expect(files);
   const hideProgress = showProgress(() => report.progress);
   const stopServices = await startServices(jobs);
+  // The shared evaluator has started by now. It alone compiles enough to earn back the optimization of clang.
+  if (files.every(isLong) && !options.full) process.env["DIKAST_TEST_FEW_COMPILATIONS"] = "1";
   const readServices = stopServices && meterServices();
   // Emulators and soak tests fill the machine. Beside other files, both would miss their deadlines.
   const { heavy = [], usual = [] } = Object.groupBy(files, (file) =>

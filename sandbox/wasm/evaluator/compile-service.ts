@@ -49,6 +49,8 @@ export interface CompileServiceOptions {
   readonly execArgv: readonly string[];
   /** Warms up with one sample only. */
   readonly shortLived?: boolean | undefined;
+  /** Warming only loads a compiler, and leaves out the steps that get it optimized. Default: `shortLived`. */
+  readonly warmsBriefly?: boolean;
   readonly lowPriority: boolean;
   /** A compilation that fails with this stack is repeated with the full one. */
   readonly stackMibMax?: number | undefined;
@@ -117,7 +119,7 @@ export class CompileService {
     const warm = async (): Promise<void> => {
       for (let step = 0, more = true; more && !this.#closed; step += 1) {
         const answer = await this.#ask({ type: "warm", languages, packs, step }, WALL_EXTRA_MS);
-        more = answer.type === "warmed" && answer.more && !this.#options.shortLived;
+        more = answer.type === "warmed" && answer.more && !(this.#options.warmsBriefly ?? this.#options.shortLived);
       }
     };
     // One process builds the machine's cached files, and the others then find them.

@@ -117,11 +117,14 @@ export class Evaluator {
   constructor(options: EvaluatorOptions) {
     this.#options = options;
     this.#workers = options.workers;
+    // Most evaluators of a test run compile a few programs and end. Their results and their scheduling stay the same.
+    const compilesLittle = options.shortLived === true || process.env["DIKAST_TEST_FEW_COMPILATIONS"] === "1";
     this.#compiler = new CompileService({
       processes: options.compileWorkers,
       cacheDirectory: options.cacheDirectory,
-      execArgv: options.shortLived ? SHORT_LIVED_COMPILE_PROCESS_FLAGS : COMPILE_PROCESS_FLAGS,
+      execArgv: compilesLittle ? SHORT_LIVED_COMPILE_PROCESS_FLAGS : COMPILE_PROCESS_FLAGS,
       shortLived: options.shortLived,
+      warmsBriefly: compilesLittle,
       lowPriority: options.lowPriority,
       stackMibMax: options.stackMibMax,
       onWorking: () => {
