@@ -1,6 +1,6 @@
 /** Checks imports between our folders. The linter cannot, because it matches a relative path without resolving it. */
 import path from "node:path/posix";
-import { ERRORS, type FolderRule, RULES } from "./folder-rules.ts";
+import { CLOCK, ERRORS, type FolderRule, RULES } from "./folder-rules.ts";
 import { LAYERS } from "./sources.ts";
 
 const IMPORT =
@@ -132,7 +132,7 @@ export function arrowProblems(file: string, text: string): readonly string[] {
 function relativeProblem(file: string, folder: string, rule: FolderRule, specifier: string): string | undefined {
   const target = path.normalize(path.join(path.dirname(file), specifier));
   if (target === RELEASED_FIELDS) return undefined;
-  if (target === `${ERRORS}/index.ts` && !rule.pure) return undefined;
+  if ([ERRORS, CLOCK].some((shared) => target === `${shared}/index.ts`) && !rule.pure) return undefined;
   if (within(file, "bin/launch") && FOR_LAUNCHER.has(target)) return undefined;
   if (within(target, `${COMPAT}/paths`)) return `${folder} may not import ${target}`;
   if (within(target, COMPAT)) return isFace(file) ? undefined : `only an index.ts may export from ${COMPAT}`;

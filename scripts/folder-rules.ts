@@ -14,6 +14,8 @@ export interface FolderRule {
 
 /** The handlers for `catch`, which all code that may have promises can import. */
 export const ERRORS = "system/errors";
+/** The time and the timers, which the same code can import. */
+export const CLOCK = "system/clock";
 
 const NODE_FOLDERS: readonly string[] = [
   "src/classroom/rules",
@@ -36,6 +38,7 @@ const NODE_FOLDERS: readonly string[] = [
 /** The layers of docs/ARCHITECTURE.md, lowest first. A folder may name only earlier ones. The longest prefix wins. */
 export const RULES: Readonly<Record<string, FolderRule>> = {
   [ERRORS]: { folders: [], packages: [], pure: false },
+  [CLOCK]: { folders: [], packages: [], pure: false },
   // What differs between operating systems.
   "system/platform": { folders: [], packages: ["node:*"], pure: false },
   "system/files": { folders: [], packages: ["node:*"], pure: false },

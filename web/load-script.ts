@@ -1,4 +1,5 @@
 /** Loads a script, however many attempts that takes. The build turns every `import()` into a call of `loadScript`. */
+import { working } from "../system/clock/index.ts";
 import { inQueue } from "../src/guest-client/connections.ts";
 import { retryWaitMs } from "../src/guest-client/retrying.ts";
 import { logFailure } from "../system/errors/index.ts";
@@ -21,9 +22,9 @@ const addressOf = (name: string): string => new URL(name, import.meta.url).href;
  * cache, which can be repeated.
  */
 async function loadScript(name: string, ...imports: readonly string[]): Promise<unknown> {
-  await Promise.all([name, ...imports].map(addressOf).map(downloadOnce));
+  await working(name, Promise.all([name, ...imports].map(addressOf).map(downloadOnce)));
   try {
-    return await import(addressOf(name));
+    return await working(name, import(addressOf(name)));
   } catch (error) {
     // Preloading has failed, or this browser has no cache.
     if (error instanceof TypeError) await reloadFor(addressOf(name));

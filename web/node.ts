@@ -1,6 +1,7 @@
 /**
  * Typed calls to the node that serves this page. A guest's page uses another {@link Transport} (`src/guest-client/`).
  */
+import { working } from "../system/clock/index.ts";
 import type { PageEvent } from "../src/api/operations/index.ts";
 import { answerIn, NodeError, reading } from "../src/guest-client/transport.ts";
 import { errorText } from "./error-text.ts";
@@ -36,7 +37,7 @@ export async function stream<N extends Name>(
   signal?: AbortSignal,
 ): Promise<ReplyOf<N>> {
   try {
-    return await transport.ask(name, request, onProgress, signal);
+    return await working(name, transport.ask(name, request, onProgress, signal));
   } catch (error) {
     throw error instanceof NodeError ? new NodeError(error.code, errorText(error), error.details) : error;
   }
@@ -44,7 +45,11 @@ export async function stream<N extends Name>(
 
 /** Calls an operation of the home page from a contest's page. @throws NodeError */
 export async function callHome<N extends Name>(name: N, request: RequestOf<N>): Promise<ReplyOf<N>> {
-  return await answerIn(await post(urlAt(undefined, `/node/${name}`), request, pageKey(), undefined), () => {});
+  const response = await working(name, post(urlAt(undefined, `/node/${name}`), request, pageKey(), undefined));
+  return await working(
+    name,
+    answerIn<ReplyOf<N>>(response, () => {}),
+  );
 }
 
 async function askNode<N extends Name>(

@@ -1,4 +1,5 @@
 /** Prints the contestants' link for people on other networks, or the ways to get one. */
+import { poll } from "../../system/clock/index.ts";
 import {
   linkWarnings,
   type LinkView,
@@ -41,7 +42,7 @@ export function linkLines({ link, target }: LinkView, knownUrl?: string): readon
 /** Prints each change of a link that needs a test, until the contest stops. */
 export function followLink(view: () => LinkView, stopped: AbortSignal, isJson: boolean): void {
   let [shown, knownUrl]: [string, string | undefined] = ["", undefined];
-  const timer = setInterval(() => {
+  const stopPolling = poll(() => {
     const current = view();
     const { link } = current;
     // The reason of a failure may differ from test to test.
@@ -50,8 +51,8 @@ export function followLink(view: () => LinkView, stopped: AbortSignal, isJson: b
     if (isJson) printJson({ at: Date.now(), type: "link", ...current });
     else printChange(current, knownUrl);
     [shown, knownUrl] = [state, link.state === "ready" ? link.url : undefined];
-  }, POLL_INTERVAL_MS).unref();
-  stopped.addEventListener("abort", () => clearInterval(timer));
+  }, POLL_INTERVAL_MS);
+  stopped.addEventListener("abort", stopPolling);
 }
 
 function printChange(view: LinkView, knownUrl: string | undefined): void {

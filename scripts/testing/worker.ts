@@ -19,6 +19,8 @@ input.on("line", (file) => {
   for (const name of Object.keys(process.env)) if (!(name in environment)) delete process.env[name];
   Object.assign(process.env, environment);
   process.chdir(directory);
+  // Work that waited for a test's clock never ends, and the next file must not wait for it (system/clock/work.ts).
+  Reflect.deleteProperty(globalThis, Symbol.for("dikast.work"));
   // When a mock of a built-in function ends, named imports keep it.
   syncBuiltinESMExports();
   void describe(FILE_SUITE, async () => {

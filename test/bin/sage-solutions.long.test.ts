@@ -6,6 +6,7 @@ import { contestFolder, Machine, until, WAIT_MS } from "../src/host/machine.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { dikast } from "../support/in-process.ts";
 import { writeTree } from "../support/trees.ts";
+import { settled } from "../support/settled.ts";
 import { NO_BROWSER, startBrowser } from "../web/browser.ts";
 import { look, press } from "../web/organizer/school.ts";
 
@@ -42,8 +43,8 @@ test("the jury's solution: a wrong hidden answer is on the dashboard before the 
 
   await press(page, "Keep as it is");
   await press(page.getByRole("dialog"), "Keep as it is");
-  // The dialog repeats the sentence.
-  await item.first().waitFor({ state: "detached" });
+  await settled(sage, page);
+  assert.equal(await item.count(), 0);
   assert.deepEqual(await items(), []);
 });
 

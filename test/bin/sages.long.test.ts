@@ -14,6 +14,7 @@ import { eventually } from "../support/eventually.ts";
 import { changedInvite } from "../support/invites.ts";
 import { PACKAGE, writeTree } from "../support/trees.ts";
 import { repeats } from "../support/forms.ts";
+import { settled } from "../support/settled.ts";
 
 const FAKE = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0" };
 const START_MS = 60_000;
@@ -199,18 +200,13 @@ test("sages: the only sage hands over during the contest and leaves: the new hol
   await rm(at("sage"), { recursive: true });
 
   assert.equal(await namesAt(at("Ada")), "Ada,Bob,Cid,Late");
-  let asked = "";
-  await eventually(
-    "the question can be read by the heir",
-    async () => {
-      asked = await ok("Ada", "clarify", "list", "--unanswered", "--json");
-      return asked.includes("May it be empty?");
-    },
-    START_MS,
-  );
+  await settled(...nodes);
+  const asked = await ok("Ada", "clarify", "list", "--unanswered", "--json");
+  assert.match(asked, /May it be empty\?/);
   const id = /"id":"([0-9a-f]+)"/.exec(asked)?.[1] ?? "";
   await ok("Ada", "clarify", "answer", id, "No.");
-  await eventually("Bob has the answer", async () => (await ok("Bob", "clarify", "list")).includes("No."), START_MS);
+  await settled(...nodes);
+  assert.match(await ok("Bob", "clarify", "list"), /No\./);
   await ok("Ada", "contest", "end");
   await eventually("the contest is over", async () => /over/.test(await ok("Ada", "contest", "state")), 90_000);
   await ok("Ada", "contest", "finalize");

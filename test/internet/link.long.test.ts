@@ -9,6 +9,7 @@ import { tunnelsTo } from "../../src/api/views/index.ts";
 import { lineOf } from "../support/command.ts";
 import { IS_FULL, sized } from "../support/forms.ts";
 import { PACKAGE, writeTree } from "../support/trees.ts";
+import { settled } from "../support/settled.ts";
 import { NO_BROWSER, startBrowserThrough } from "../web/browser.ts";
 import { enter, submit, write } from "../web/guests/actions.ts";
 import { Contest, missing, until } from "./contest.ts";
@@ -86,11 +87,6 @@ class Round {
     return { bob };
   }
 
-  /** The console looks at the link twice a second, so it may say this after a guest has registered. */
-  async hearsOfArrival() {
-    await until("the console reports an arrival", () => this.sage.notices("link").at(-1).link.proof === "arrival");
-  }
-
   /** Ada opens the link, Bob gives it to `dikast join`, and both get a verdict. */
   async play(link, beforeStart = async () => {}) {
     const bob = this.contest.launch(this.homes[1], ["join", link, "--name", "Bob"], this.environment);
@@ -123,7 +119,8 @@ test("link: a router that forwards on request: --internet is all it takes", { sk
   // This router does not loop connections back.
   assert.partialDeepStrictEqual(link, { address: `http://${home.ip}:8080`, route: "router", proof: "inconclusive" });
   const { bob } = await round.follow(link.url);
-  await round.hearsOfArrival();
+  await settled(round.sage.running);
+  assert.equal(round.sage.notices("link").at(-1).link.proof, "arrival");
   assert.ok((await bob.pathsTo([{ id: round.sage.notices("ready")[0].node }]))[0].address.startsWith(home.ip));
 });
 
@@ -187,7 +184,8 @@ test("link: a tunnel of OpenSSH and Caddy: HTTPS for both", {
   const { stdout } = await round.sage.command("invite", "--guests-url", `https://${NAME}`);
   assert.match(stdout, /Send everyone this link[^]*The link works from this machine/);
   await round.play(/https:\S+/.exec(stdout)[0]);
-  await round.hearsOfArrival();
+  await settled(round.sage.running);
+  assert.equal(round.sage.notices("link").at(-1).link.proof, "arrival");
 });
 
 test("link: a tunnel with Cloudflare's limits: a crowd gets in, and people follow to a new address", {

@@ -1,11 +1,21 @@
 /** Runs `dikast` commands as processes. */
 import { type ChildProcess, spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { rmSync } from "node:fs";
+import { connect } from "node:net";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { json } from "node:stream/consumers";
 import { atDeadline } from "./deadline.ts";
 import { eventually } from "./eventually.ts";
 import { MAIN } from "./main.ts";
 
 /** A command that hangs fails its test instead of the whole run. */
 const RUN_MS_MAX = 120_000;
+
+/** The commands that run nodes, and that `settled` can therefore wait for. */
+const PROBED = new Set(["sage", "join", "host", "web"]);
+const PROBE = `--require=${path.join(import.meta.dirname, "probe.cjs")}`;
 
 /** The environment of a node that judges for real with the run's warm compilers. A file that runs alone has none. */
 export const SHARED_EVALUATOR = { DIKAST_EVALUATOR: process.env["DIKAST_TEST_EVALUATOR"] ?? "" };
@@ -24,6 +34,10 @@ export interface Running {
   readonly ended: Promise<Ran>;
   stdout(): string;
   stderr(): string;
+  /** For messages, such as `dikast join (ada)`. */
+  readonly name: string;
+  /** Asks `probe.cjs` in the process. Undefined if it does not answer. */
+  probe(request: object): Promise<unknown>;
 }
 
 export function start(
@@ -35,7 +49,14 @@ export function start(
   /** The published package's, where a test or a bench is about that. */
   main: string = MAIN,
 ): Running {
-  const [program = "", ...rest] = [...through, process.execPath, main, ...args];
+  const probe = main === MAIN && PROBED.has(args[0] ?? "") ? newProbeAddress() : undefined;
+  const [program = "", ...rest] = [
+    ...through,
+    process.execPath,
+    ...(probe === undefined ? [] : [PROBE]),
+    main,
+    ...args,
+  ];
   const child = spawn(program, rest, {
     stdio: ["pipe", "pipe", "pipe"],
     // Tests must not advertise on this machine's networks, even when a file runs alone.
@@ -47,6 +68,7 @@ export function start(
       DIKAST_PRIORITY: "normal",
       DIKAST_KEEP_AWAKE: "off",
       DIKAST_WARM_UP: "off",
+      DIKAST_TEST_PROBE: probe,
       ...environment,
     },
   });
@@ -58,9 +80,35 @@ export function start(
   const { promise, resolve } = Promise.withResolvers<Ran>();
   child.on("close", (code, signal) => {
     cancel();
+    if (probe !== undefined && process.platform !== "win32") rmSync(probe, { force: true });
     resolve({ code, signal, stdout, stderr, lines: jsonLines(stdout) });
   });
-  return { process: child, ended: promise, stdout: () => stdout, stderr: () => stderr };
+  const directory = args.includes("--data-dir")
+    ? ` (${path.basename(args[args.indexOf("--data-dir") + 1] ?? "")})`
+    : "";
+  return {
+    process: child,
+    ended: promise,
+    stdout: () => stdout,
+    stderr: () => stderr,
+    name: `dikast ${args[0]}${directory}`,
+    probe: async (request) => await askProbe(probe, request),
+  };
+}
+
+/** A socket in the file system can be reached from another network namespace. */
+function newProbeAddress(): string {
+  return path.join(
+    process.platform === "win32" ? "\\\\.\\pipe" : tmpdir(),
+    `dikast-probe-${randomUUID().slice(0, 13)}`,
+  );
+}
+
+async function askProbe(address: string | undefined, request: object): Promise<unknown> {
+  if (address === undefined) throw new Error(`only these commands can be asked: ${[...PROBED].join(", ")}`);
+  const socket = connect(address);
+  socket.write(JSON.stringify(request));
+  return await json(socket).catch(() => undefined);
 }
 
 export async function run(...args: readonly string[]): Promise<Ran> {

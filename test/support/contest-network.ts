@@ -75,6 +75,11 @@ export class ContestNetwork {
     return network;
   }
 
+  /** The running processes, for `settled`. */
+  get parts(): readonly Running[] {
+    return [...this.#running.values()];
+  }
+
   at(name: string): string {
     return path.join(this.#root, name);
   }

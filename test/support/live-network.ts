@@ -89,6 +89,11 @@ export class LiveNetwork {
     return Array.from({ length: this.#options.participants }, (_, index) => `p${index + 1}`);
   }
 
+  /** The running nodes, for `settled`. */
+  get parts(): readonly RunningNode[] {
+    return Array.from(this.#members.values(), ({ node }) => node);
+  }
+
   node(name: string): RunningNode {
     const member = this.#members.get(name);
     if (member === undefined) throw new RangeError(`no node ${name}`);

@@ -1,6 +1,7 @@
 /** This machine's contests and drafts, which several parts of the home page show. */
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { poll } from "../../system/clock/index.ts";
 import { logFailure } from "../../system/errors/index.ts";
 import type { ClassView } from "../../src/api/operations/index.ts";
 import { call, isUnreachable, type ReplyOf } from "../node.ts";
@@ -38,9 +39,8 @@ export async function loadListing(): Promise<void> {
 
 export function useListing(): void {
   useEffect(() => {
-    const timer = setInterval(() => void (document.hidden || loadListing()), POLL_INTERVAL_MS);
     void loadListing();
-    return () => clearInterval(timer);
+    return poll(() => void (document.hidden || loadListing()), POLL_INTERVAL_MS);
   }, []);
 }
 

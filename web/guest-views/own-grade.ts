@@ -1,5 +1,6 @@
 /** Keeps a pupil's grade current. Only the teacher's machine knows it. */
 import { computed, effect } from "@preact/signals";
+import { poll } from "../../system/clock/index.ts";
 import { logFailure } from "../../system/errors/index.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { GUEST_CONTEST } from "../base.ts";
@@ -21,7 +22,6 @@ export function followGrade(guest: Guest): void {
   effect(() => {
     if (gradeViews.value === 0 || !isClass.value || results.value === undefined) return;
     void reload();
-    const timer = setInterval(() => void reload(), POLL_MS);
-    return () => clearInterval(timer);
+    return poll(() => void reload(), POLL_MS);
   });
 }

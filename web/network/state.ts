@@ -1,6 +1,7 @@
 /** The network's overview, and the names of its machines and clusters. */
 import { computed } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { poll } from "../../system/clock/index.ts";
 import { DISPUTE_PANEL, PANEL, TRUSTED } from "../../protocol/model/messages/evaluation.ts";
 import { resource } from "../resource.ts";
 import { hello } from "../state/contest.ts";
@@ -28,14 +29,13 @@ const peerNames = computed(
 export function usePolledOverview(): void {
   const viewer = isDemo.value ? "demo" : guest.value === null ? "owner" : "guest";
   useEffect(() => {
-    const poll = (): void => {
+    const reload = (): void => {
       if (document.hidden) return;
       void overviewReply.reload();
       if (viewer === "demo") void demoReply.reload();
     };
-    if (overviewReply.isKnown) poll();
-    const timer = setInterval(poll, POLL_MS[viewer]);
-    return () => clearInterval(timer);
+    if (overviewReply.isKnown) reload();
+    return poll(reload, POLL_MS[viewer]);
   }, [viewer]);
 }
 

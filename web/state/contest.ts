@@ -1,10 +1,11 @@
 /** State that all views share: the user, the contest's status, its problems and the user's submissions. */
 import { computed, signal } from "@preact/signals";
+import { poll, trackWork } from "../../system/clock/index.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import { urlAt, withoutBase } from "../base.ts";
 import { errorText } from "../error-text.ts";
-import { onEvent } from "../events.ts";
+import { connection, onEvent } from "../events.ts";
 import { resource } from "../resource.ts";
 import { guest } from "./guest.ts";
 import { isFull } from "../../protocol/contest/scoring/index.ts";
@@ -83,6 +84,14 @@ onEvent((event) => {
   if (event.type === "status") statusReply.update((reply) => ({ ...reply, status: event.status }));
 });
 
+trackWork(() => {
+  const busy = connection.peek() === "open" && hello.peek() !== null ? [] : ["connecting"];
+  // A guest's status is not sent again for a new head alone.
+  const shown = guest.peek() === null && statusReply.isKnown ? status.peek() : null;
+  if (shown === null) return { busy };
+  return { busy, owner: { id: shown.node, contest: shown.contest }, shared: { head: shown.head } };
+});
+
 /** The current time, corrected by the node's clock offset. */
 export function contestNow(): number {
   return Date.now() + (status.peek()?.clock.offsetMs ?? 0);
@@ -115,7 +124,7 @@ function isDelayed(view: SubmissionView): boolean {
   return view.phase === "queued" || contestNow() - timeOf(view) > SLOW_MS;
 }
 
-setInterval(() => {
+poll(() => {
   if (!document.hidden && submissionsReply.isKnown && submissions.peek()?.some(isDelayed)) void reloadSubmissions();
 }, POLL_INTERVAL_MS);
 

@@ -1,6 +1,7 @@
 /** The console output of a running node: event lines and, on a terminal, the time left below them. */
 import { stripVTControlCharacters } from "node:util";
 import Mutex from "p-mutex";
+import { poll, trackWork } from "../../../system/clock/index.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
 import type { ForumChanged, NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
 import { forumText } from "../forum-text.ts";
@@ -62,11 +63,13 @@ export class NodeConsole {
     this.#team = served && this.#inScope(() => new TeamConsole(served, this.#names, now, (text) => this.say(text)));
     const checkClock = (): void => this.#inScope(() => this.#checkClock());
     checkClock();
-    const timer = setInterval(checkClock, POLL_INTERVAL_MS).unref();
+    const stopPolling = poll(checkClock, POLL_INTERVAL_MS);
+    const untrack = trackWork(() => ({ busy: this.#printLock.isLocked ? ["printing a notice"] : [] }));
     // The process may live on for its other contests.
     served?.stopped.addEventListener("abort", () => {
       inOwnTerminal.delete(this);
-      clearInterval(timer);
+      stopPolling();
+      untrack();
       clearTimeout(this.#troubleTimer);
       this.progress.clear();
     });

@@ -2,6 +2,7 @@
  * The event hub: turns a node's notices into the events of open pages. Listeners are keyed by viewer. An event for all
  * viewers is computed once and is one object, so that servers can also encode it once.
  */
+import { defer, poll } from "../../../system/clock/index.ts";
 import { isClosed, type Notice, standingsChange, type Status, submissionOf } from "../../../sessions/index.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
@@ -102,12 +103,12 @@ export class EventHub {
     const stopLocal = this.#node.practice.submissions.subscribe((submission) =>
       this.#emit(submission.submitter, { type: "submission", submission }),
     );
-    const poll = setInterval(() => {
+    const stopPolling = poll(() => {
       this.#emitStatus();
       this.#emitPlaces();
-    }, POLL_INTERVAL_MS).unref();
+    }, POLL_INTERVAL_MS);
     return () => {
-      clearInterval(poll);
+      stopPolling();
       this.#places.clear();
       unsubscribe();
       stopLocal();
@@ -165,10 +166,11 @@ export class EventHub {
     if (pending !== undefined) return what.forEach((name) => pending.add(name));
     const stale = new Set(what);
     this.#stale.set(delayMs, stale);
-    setTimeout(() => {
+    const announce = (): void => {
       this.#stale.delete(delayMs);
       this.#emit(ANYONE, { type: "changed", what: [...stale] });
-    }, delayMs).unref();
+    };
+    defer(this.#node, "telling its pages what has changed", announce, delayMs);
   }
 
   #flush(): void {

@@ -139,6 +139,11 @@ export class Driver implements NetworkHandlers {
     return () => this.#commands.delete(request);
   }
 
+  /** True while messages or effects are waiting. */
+  get isBusy(): boolean {
+    return this.#inbox.size > 0 || this.#effects.isBusy;
+  }
+
   counters(): DriverCounters {
     return { ...this.#counters };
   }

@@ -33,6 +33,10 @@ export class EffectQueue {
     return this.#waiting.length >= EFFECTS_WAITING_MAX;
   }
 
+  get isBusy(): boolean {
+    return this.#running;
+  }
+
   push(effects: readonly Effect[]): void {
     if (effects.length === 0 || this.#failed) return;
     this.#waiting.push(...effects);

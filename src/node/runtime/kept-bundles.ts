@@ -49,6 +49,14 @@ export class KeptBundles {
     for (const bundle of bundles) await this.#keeping.get(bundle);
   }
 
+  /** Fetches now what it has put off. Returns false if nothing is left to fetch. */
+  hurry(): boolean {
+    const postponed = [...this.#keepFromMs].filter(([, fromMs]) => fromMs > performance.now());
+    for (const [bundle] of postponed) this.#keepFromMs.set(bundle, 0);
+    if (postponed.length > 0) this.#pauses.endAll();
+    return this.#keepFromMs.size > 0;
+  }
+
   async #fetchToKeep(bundle: Hash, onProgress: FetchOptions["onProgress"] = () => undefined): Promise<void> {
     const { files, host, peers, swarm, find } = this.#sources;
     const signal = this.#signal;

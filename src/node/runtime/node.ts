@@ -1,4 +1,5 @@
 /** A running node, assembled from its network, store, machines, sandbox and problems. */
+import { trackWork } from "../../../system/clock/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
 import type { SageConfig } from "../../../sage/index.ts";
 import type { ParticipantState } from "../../../sessions/index.ts";
@@ -43,6 +44,7 @@ import { Preparation } from "./preparation.ts";
 import { type LimitChanges, type Limits, ResourceLimits } from "./resource-limits.ts";
 import { budgetOf } from "../network/direct-messages.ts";
 import { LoadWatch } from "./load-watch.ts";
+import { unfinishedWork } from "./unfinished-work.ts";
 import { createDriver } from "./driving.ts";
 import { ProblemServices } from "./problem-services.ts";
 import { type NodeParts, startParts, stopParts, updateParts } from "./lifecycle.ts";
@@ -76,6 +78,7 @@ export class RunningNode {
   readonly #notices: NoticeHub;
   readonly #limits: ResourceLimits;
   #rejection: string | null = null;
+  #untrackWork: (() => void) | undefined;
 
   /** Use `startNode`. */
   constructor(
@@ -178,6 +181,7 @@ export class RunningNode {
 
   async start(sages: NodeOptions["sages"]): Promise<void> {
     await startParts(this, this.#parts, sages);
+    this.#untrackWork = trackWork((isRefresh) => unfinishedWork(this, this.#parts.driver, isRefresh));
   }
 
   get isWarmingUp(): boolean {
@@ -392,6 +396,7 @@ export class RunningNode {
   }
 
   async stop(): Promise<void> {
+    this.#untrackWork?.();
     await stopParts(this, this.#parts);
   }
 

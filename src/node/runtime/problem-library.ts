@@ -243,6 +243,11 @@ export class ProblemLibrary {
     }
   }
 
+  /** See {@link KeptBundles.hurry}. A problem that is being downloaded counts too. */
+  hurry(): boolean {
+    return this.#kept.hurry() || [...this.#entries.values()].some(({ state }) => state === "fetching");
+  }
+
   /** See {@link KeptBundles.keep}. */
   async keep(bundles: readonly Hash[], inMs: number, onProgress?: FetchOptions["onProgress"]): Promise<void> {
     await this.#kept.keep(bundles, inMs, onProgress);

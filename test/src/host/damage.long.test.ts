@@ -23,6 +23,7 @@ import { temporaryDirectory } from "../../support/directories.ts";
 import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
 import { newPage } from "../../web/guests/actions.ts";
 import { repeats, sized } from "../../support/forms.ts";
+import { settled } from "../../support/settled.ts";
 import { command, contestFolder, freePort, Machine, programOf, until } from "./machine.ts";
 
 const SEED = BigInt(process.env["SEED"] ?? 1);
@@ -33,8 +34,6 @@ function filesIn(folder) {
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   return entries.map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name))).sort();
 }
-
-const bundlesAt = ({ root }) => globSync("bundles/*.bundle", { cwd: root }).length;
 
 function flipBit(file, at = statSync(file).size >> 1, bit = 0) {
   const bytes = readFileSync(file);
@@ -117,8 +116,7 @@ test("damage: a sage that has judged twelve submissions", async (t) => {
   await sage.start(["sage", ...QUIET]);
   for (let count = 6; count < 12; count += 1) await judge(count === 11 ? "AC" : "WA", count);
   await sage.call(contest, "store-for-page", { key: "dikast/theme", text: '"dark"', at: 1 });
-  // A contestant's node is in no hurry to fetch the bundles that it only stores.
-  await until("Ada has every bundle", async () => bundlesAt(ada) === bundlesAt(sage));
+  await settled(sage, ada);
   await Promise.all([sage.kill("SIGTERM"), ada.kill("SIGTERM")]);
   for (const machine of [sage, ada]) {
     // Otherwise each start would first make sure that its copy is not an old one.

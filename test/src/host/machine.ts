@@ -92,6 +92,11 @@ export class Machine {
     this.root = root;
   }
 
+  /** For `settled`. */
+  get parts() {
+    return this.processes.filter(({ process: child }) => (child.exitCode ?? child.signalCode) === null);
+  }
+
   /** Starts a command that keeps running, and returns its first line of that type. */
   async start(args, type = "ready", environment = {}) {
     const running = start(

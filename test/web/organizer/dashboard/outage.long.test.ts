@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventually } from "../../../support/eventually.ts";
+import { settled } from "../../../support/settled.ts";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
 import { checkView } from "../../pictures.ts";
 import { go } from "../tabs.ts";
@@ -9,18 +10,6 @@ import { User } from "../user.ts";
 import { Hall, RIGHT } from "./hall.ts";
 
 const LONG_MS = 90_000;
-
-/** Returns false if the answer is refused, or if its dialog closes because the item has changed. */
-async function accept(page, item) {
-  const quickly = { timeout: 10_000 };
-  await page.keyboard.press("Escape");
-  await item.locator("> .setup-buttons > button").first().click();
-  const [reply] = await Promise.allSettled([
-    page.waitForResponse(/answer-items/, quickly),
-    page.getByRole("dialog").locator("button.primary").click(quickly),
-  ]);
-  return reply.value?.ok() === true;
-}
 
 test("a fork updates the pages, and the organizer accepts a delayed submission", { skip: NO_BROWSER }, async (t) => {
   const hall = await Hall.open(4, { hasSecondSage: false, timing: { recoveryMs: 6000 } });
@@ -30,7 +19,7 @@ test("a fork updates the pages, and the organizer accepts a delayed submission",
   await sage().ask("open-contest", { inMs: null });
   await network.elected();
   await network.verdict("p2", await network.submit("p2", "sum", "python3", RIGHT));
-  await eventually("the sage has the verdict", () => network.node("sage").status().judged === 1, LONG_MS);
+  await settled(network);
 
   // The teams continue without the sage, and then p1 is all alone.
   await network.stop("sage");
@@ -68,20 +57,19 @@ test("a fork updates the pages, and the organizer accepts a delayed submission",
     hall.service("p1").listen((event) => event.type === "changed" && event.what.forEach((name) => stale.add(name))),
   );
   await team.goto(await hall.page("p1"));
-  await eventually("the fork is known", () => network.node("p1").status().forks !== undefined && stale.has("board"));
+  await settled(network, organizer, team);
   for (const name of ["standings", "submissions", "life", "board"]) assert.ok(stale.has(name), name);
 
   await team.goto(new URL(`/submissions/${late}`, team.url()).href);
   await team.getByText("no one could confirm that time").waitFor();
-  const item = organizer.locator("li[data-kind=outage], li[data-kind=claimed-times]").first();
-  await item.waitFor();
+  await organizer.getByText(/An outage of .* affected .*p1/).waitFor();
   await checkView(organizer, "delayed");
-  // The item changes while the fork is being repaired, and an answer to an older form of it is refused.
-  await eventually("the answer is taken", async () => await accept(organizer, item), LONG_MS);
-  const solved = async () =>
-    (await sage().ask("board", { full: true })).board.rows.find((row) => row.displayName === "p1").solved;
-  await eventually("both submissions count", async () => (await solved()) === 2, LONG_MS);
-  await team.getByText("no one could confirm that time").waitFor({ state: "detached" });
+  await organizer.getByRole("button", { name: "Count the work from when it was sent" }).click();
+  await organizer.getByRole("dialog").getByRole("button", { name: "Count the work from when it was sent" }).click();
+  await settled(network, organizer, team);
+  const { rows } = (await sage().ask("board", { full: true })).board;
+  assert.equal(rows.find((row) => row.displayName === "p1").solved, 2);
+  assert.equal(await team.getByText("no one could confirm that time").count(), 0);
   assert.equal((await network.verdict("p1", dropped.submission)).receivedAt, dropped.receivedAt);
 
   await go(new User(organizer), "Machines");

@@ -1,0 +1,35 @@
+/** What a node has still to do before it is at rest. Heartbeats never end, and do not count. */
+import type { Status } from "../../../sessions/index.ts";
+import type { WorkReport } from "../../../system/clock/index.ts";
+import type { Driver } from "../driver/index.ts";
+import type { Organizing } from "./organizing.ts";
+import type { ProblemLibrary } from "./problem-library.ts";
+
+interface WorkingNode {
+  readonly library: ProblemLibrary;
+  readonly organizing: Organizing;
+  status(): Status;
+}
+
+export function unfinishedWork(node: WorkingNode, driver: Driver, isRefresh: boolean): WorkReport {
+  const { library, organizing } = node;
+  // Beginning to watch compares the desk with the other organizers' at once.
+  if (isRefresh && organizing.isOrganizer) organizing.watch()();
+
+  const status = node.status();
+  const work = {
+    "handling messages": driver.isBusy,
+    "joining the contest": status.name === null,
+    "electing a leader": status.phase === "running" && status.central === null,
+    "repairing its log": status.repair !== undefined,
+    "waiting for verdicts on its own submissions": status.outbox > 0,
+    "waiting for the log's verdicts": status.pending > 0,
+    judging: status.evaluating + status.queued > 0,
+    "fetching bundles": library.hurry(),
+  };
+  return {
+    owner: { id: status.node, contest: status.contest },
+    busy: Object.entries(work).flatMap(([what, isBusy]) => (isBusy ? [what] : [])),
+    shared: { head: status.head, ...(organizing.isOrganizer && { desk: organizing.desk.digest() }) },
+  };
+}

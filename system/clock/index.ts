@@ -1,0 +1,10 @@
+/**
+ * The running program's time and timers, and the work that it has not finished yet. It runs in browsers too.
+ *
+ * ```ts
+ * const stop = poll(() => print(currentTime()), 500);
+ * await working("reading the list", read());
+ * ```
+ */
+export { currentTime, monotonicTime, setInterval, setTimeout } from "./clock.ts";
+export { defer, poll, trackWork, working, type WorkOwner, type WorkReport } from "./work.ts";
