@@ -6,5 +6,5 @@
  * await working("reading the list", read());
  * ```
  */
-export { currentTime, monotonicTime, setInterval, setTimeout } from "./clock.ts";
+export { currentTime, delay, monotonicTime, replaceClock, setInterval, setTimeout, timeoutSignal } from "./clock.ts";
 export { defer, poll, trackWork, working, type WorkOwner, type WorkReport } from "./work.ts";

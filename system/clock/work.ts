@@ -2,7 +2,7 @@
  * What a process or a page has still to do. Only tests ask (`settled` in `test/support/settled.ts`), so that they need
  * not guess when to look.
  */
-import { setInterval, setTimeout } from "./clock.ts";
+import { setInterval, setTimeout, unreferenced } from "./clock.ts";
 
 /** One process can run several nodes. */
 export interface WorkOwner {
@@ -66,9 +66,4 @@ export function defer({ id, contest }: WorkOwner, what: string, work: () => void
     run();
     return { owner: { id, contest }, busy: [what] };
   });
-}
-
-/** The timer then keeps no process alive. In a browser it is a number, and there is no process. */
-function unreferenced(timer: NodeJS.Timeout): NodeJS.Timeout {
-  return typeof timer === "object" ? timer.unref() : timer;
 }

@@ -27,6 +27,9 @@ export async function hosted(name: "sage" | "join", dataDir: string, given = {})
   return {
     ...JSON.parse(/^\{"type":"ready".*/m.exec(output.stdout)[0]),
     output,
+    stdout: () => output.stdout,
+    /** For `settled`. */
+    parts: [run.node],
     async [Symbol.asyncDispose]() {
       run.end("tested");
       await run.ended;

@@ -2,12 +2,13 @@
 import assert from "node:assert/strict";
 import { syncBuiltinESMExports } from "node:module";
 import timers from "node:timers/promises";
+import { replaceClock } from "../../system/clock/index.ts";
 
 const WAITS_MAX = 5000;
 
 /**
- * Until the test ends, `Date.now` and `performance.now` move only with the waits of `node:timers/promises`, and those
- * end at once. `clock.ms` is the time that has passed, and `clock.onWait` is called after each wait.
+ * Until the test ends, `Date.now` and `performance.now` move only with the waits of `delay` and `node:timers/promises`,
+ * and those end at once. `clock.ms` is the time that has passed, and `clock.onWait` is called after each wait.
  */
 export function instantWaits(t) {
   const clock = { ms: 0, onWait() {} };
@@ -24,6 +25,7 @@ export function instantWaits(t) {
     clock.onWait();
   };
   syncBuiltinESMExports();
+  t.after(replaceClock({ delay: timers.setTimeout }));
   t.after(() => {
     timers.setTimeout = setTimeout;
     syncBuiltinESMExports();
