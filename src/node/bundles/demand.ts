@@ -5,6 +5,7 @@
  * copy it waits for a fifth of that time, and then serves those that still ask. Slow peers thus cost the four at most
  * 8 s, and thirty equal nodes have finished long before their minute is over.
  */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { Hash } from "../../../protocol/model/index.ts";
 
 /** So many peers can share a sage's uplink, and still get more from it than from most contestants. */
@@ -30,7 +31,7 @@ export class Demand {
 
   /** A peer asks for chunks of a bundle that this node has. Call the returned function once it has its answer. */
   begin(peer: string, bundle: { readonly id: Hash; readonly length: number }): () => void {
-    const nowMs = Date.now();
+    const nowMs = currentTime();
     for (const [other, { openRequests, answeredMs }] of this.#downloaders)
       if (openRequests === 0 && nowMs - answeredMs >= ASKING_MS) this.#downloaders.delete(other);
     const downloader = this.#downloaders.get(peer) ?? {
@@ -46,7 +47,7 @@ export class Demand {
     downloader.bundleBytes.set(bundle.id, bundle.length);
     return () => {
       downloader.openRequests -= 1;
-      downloader.answeredMs = Date.now();
+      downloader.answeredMs = currentTime();
     };
   }
 
@@ -57,6 +58,6 @@ export class Demand {
     if (this.#downloaders.size <= SERVED_PEERS_MAX) return true;
     const { sinceMs, crowd, bundleBytes } = downloader;
     const copyMs = [...bundleBytes.values()].reduce((sum, bytes) => sum + bytes, 0) / bytesPerMs;
-    return Date.now() - sinceMs >= copyMs + crowd * Math.max(WAITING_SHARE * copyMs, SPREADING_MS_PER_PEER);
+    return currentTime() - sinceMs >= copyMs + crowd * Math.max(WAITING_SHARE * copyMs, SPREADING_MS_PER_PEER);
   }
 }

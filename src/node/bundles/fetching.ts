@@ -6,7 +6,7 @@
  * If a peer takes much longer for a chunk than another would, that one is asked as well, and the first copy counts.
  */
 import type { Stream } from "@libp2p/interface";
-import { setTimeout as delay } from "node:timers/promises";
+import { currentTime, delay, setTimeout, timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import type { PeerTiming } from "../../../protocol/model/machine.ts";
@@ -133,9 +133,9 @@ class Fetch {
   /** How long each peer took for its last chunk. */
   readonly #chunkMs = new Map<NodeId, number>();
   readonly #open = new Set<Source>();
-  #progressMs = Date.now();
+  #progressMs = currentTime();
   /** The last progress for which no sage had to repeat itself. */
-  #sharedMs = Date.now();
+  #sharedMs = currentTime();
   readonly #fraction = Math.random();
   #failure: Error | undefined;
   /** The peer to ask first. */
@@ -151,7 +151,7 @@ class Fetch {
   async run(): Promise<void> {
     const working = new Set<Promise<void>>();
     while (!this.#isOver()) {
-      const nowMs = Date.now();
+      const nowMs = currentTime();
       const free = shuffled(this.#sources()).filter(
         (peer) => !this.#active.has(peer) && (this.#restUntilMs.get(peer) ?? 0) <= nowMs,
       );
@@ -189,7 +189,7 @@ class Fetch {
   /** The others keep their random order, or everyone would ask the same peer. Sages are spared, and set no standard. */
   #slowLast(peers: readonly NodeId[]): readonly NodeId[] {
     // Only slow peers may have what is missing.
-    if (Date.now() - this.#progressMs > INSIST_MS) return peers;
+    if (currentTime() - this.#progressMs > INSIST_MS) return peers;
     const delays = peers.filter((peer) => !this.#isSage(peer)).map((peer) => this.#delayOf(peer));
     // A peer that has not been timed must get its chance.
     const limitMs = Math.max(UNMEASURED_CHUNK_MS, slowAfterMs(Math.min(...delays)));
@@ -226,25 +226,25 @@ class Fetch {
 
   /** There are peers that could be asked instead. */
   #othersWait(): boolean {
-    const nowMs = Date.now();
+    const nowMs = currentTime();
     return this.#sources().some((peer) => !this.#active.has(peer) && (this.#restUntilMs.get(peer) ?? 0) <= nowMs);
   }
 
   /** True if every peer has recently failed or disconnected. */
   #nobodyIsLeft(): boolean {
-    const soonMs = Date.now() + FAILED_MS / 2;
+    const soonMs = currentTime() + FAILED_MS / 2;
     const hasFailed = (peer: NodeId): boolean =>
       this.#lastHave.get(peer) === NOTHING && (this.#restUntilMs.get(peer) ?? 0) > soonMs;
     return this.#options.sources().every(hasFailed);
   }
 
   #isOver(): boolean {
-    if (this.#options.isSpare?.() === true && Date.now() - this.#progressMs > INSIST_MS) return true;
+    if (this.#options.isSpare?.() === true && currentTime() - this.#progressMs > INSIST_MS) return true;
     return (
       this.#partial.missing.size === 0 ||
       this.#options.signal.aborted ||
       this.#failure !== undefined ||
-      (Date.now() - this.#progressMs > STALLED_MS && this.#sparingLeftMs() < -FAILED_MS)
+      (currentTime() - this.#progressMs > STALLED_MS && this.#sparingLeftMs() < -FAILED_MS)
     );
   }
 
@@ -256,13 +256,13 @@ class Fetch {
     const { host, swarm, sources } = this.#options;
     const hasNeighbour = sources().some((peer) => !this.#isSage(peer) && relayTo(host, peer) === undefined);
     const waitMs = sparingMs(this.#partial.index.length, swarm?.knownContestants ?? 0, hasNeighbour, this.#fraction);
-    return this.#sharedMs + waitMs - Date.now();
+    return this.#sharedMs + waitMs - currentTime();
   }
 
   #insistsAt(peer: NodeId): boolean {
     if (this.#options.isSpare?.() === true) return false;
     if (this.#isSage(peer)) return this.#sparingLeftMs() <= 0;
-    return Date.now() - this.#progressMs > INSIST_MS || this.#sources().length === 1;
+    return currentTime() - this.#progressMs > INSIST_MS || this.#sources().length === 1;
   }
 
   #restMsOf(peer: NodeId): number {
@@ -288,11 +288,11 @@ class Fetch {
           if (this.#givesTooLittle(peer, emptyReplies) && this.#othersWait()) break;
         }
       }
-      this.#restUntilMs.set(peer, Date.now() + this.#restMsOf(peer));
+      this.#restUntilMs.set(peer, currentTime() + this.#restMsOf(peer));
     } catch (error) {
       if (isDiskError(error)) this.#failure = error;
       this.#lastHave.set(peer, NOTHING);
-      this.#restUntilMs.set(peer, Date.now() + FAILED_MS);
+      this.#restUntilMs.set(peer, currentTime() + FAILED_MS);
     } finally {
       if (source !== undefined) this.#open.delete(source);
       source?.close();
@@ -316,10 +316,10 @@ class Fetch {
       if (marked.delete(chunk)) requested.delete(chunk);
     };
     try {
-      this.#awaited.set(peer, { chunks: reserved, sinceMs: Date.now() });
+      this.#awaited.set(peer, { chunks: reserved, sinceMs: currentTime() });
       const insist = !isHedge && this.#insistsAt(peer);
       const noteProgress = (): void => {
-        this.#progressMs = Date.now();
+        this.#progressMs = currentTime();
         if (!insist || !this.#isSage(peer)) this.#sharedMs = this.#progressMs;
       };
       const found = await source.ask(this.#partial.index.id, wanted, { index: false, insist });
@@ -330,10 +330,10 @@ class Fetch {
       if (found.chunks.some((chunk) => !wanted.includes(chunk))) return this.#rest(peer);
       for (const chunk of wanted) if (!coming.has(chunk)) release(chunk);
       for (const chunk of found.chunks) {
-        const sinceMs = Date.now();
+        const sinceMs = currentTime();
         const bytes = await source.chunk(noteProgress);
-        this.#chunkMs.set(peer, Date.now() - sinceMs);
-        this.#awaited.set(peer, { chunks: reserved, sinceMs: Date.now() });
+        this.#chunkMs.set(peer, currentTime() - sinceMs);
+        this.#awaited.set(peer, { chunks: reserved, sinceMs: currentTime() });
         const good = await this.#partial.put(chunk, bytes);
         release(chunk);
         if (!good) return this.#rest(peer);
@@ -354,7 +354,7 @@ class Fetch {
     // The second peer may be as slow as the first, so a sage can still be the third.
     const mayAsk = (chunk: number): boolean => this.#isSage(peer) || !this.#hedged.has(chunk);
     const overdue = [...this.#awaited]
-      .filter(([other, { sinceMs }]) => Math.max(Date.now() - sinceMs, this.#delayOf(other, 0)) > limitMs)
+      .filter(([other, { sinceMs }]) => Math.max(currentTime() - sinceMs, this.#delayOf(other, 0)) > limitMs)
       .flatMap(([, { chunks }]) => [...chunks])
       .filter((chunk) => this.#partial.missing.has(chunk) && mayAsk(chunk));
     return [...new Set(overdue)];
@@ -369,7 +369,7 @@ class Fetch {
   /** The peer lies or has a broken disk, so others are used for a while. */
   #rest(peer: NodeId): "bad" {
     this.#lastHave.set(peer, NOTHING);
-    this.#restUntilMs.set(peer, Date.now() + STALLED_MS);
+    this.#restUntilMs.set(peer, currentTime() + STALLED_MS);
     return "bad";
   }
 
@@ -387,7 +387,7 @@ class Fetch {
     );
     // A sage decides for itself whether it has capacity to spare.
     const isSpared = this.#isWhole(have) && !this.#isSage(peer);
-    if (isSpared && Date.now() - this.#progressMs < AGAIN_MS * 4 && this.#othersCanGive()) return [];
+    if (isSpared && currentTime() - this.#progressMs < AGAIN_MS * 4 && this.#othersCanGive()) return [];
     return shuffled(free).slice(0, this.#isSage(peer) ? CHUNKS_WANTED_MAX : WANTED_PER_QUESTION);
   }
 
@@ -430,7 +430,7 @@ class Source {
   static async open(peer: NodeId, { host, signal }: FetchOptions): Promise<Source> {
     const connection = bestConnection(host, peer);
     if (connection === undefined) throw new PeerError("not connected");
-    const limited = AbortSignal.any([signal, AbortSignal.timeout(BUNDLE_READ_TIMEOUT_MS)]);
+    const limited = AbortSignal.any([signal, timeoutSignal(BUNDLE_READ_TIMEOUT_MS)]);
     const stream = await connection.newStream(BUNDLE_PROTOCOL, { signal: limited, runOnLimitedConnection: true });
     return new Source(stream, signal);
   }
@@ -474,7 +474,7 @@ class Source {
   }
 
   #limited(): AbortSignal {
-    return AbortSignal.any([this.#signal, AbortSignal.timeout(BUNDLE_READ_TIMEOUT_MS)]);
+    return AbortSignal.any([this.#signal, timeoutSignal(BUNDLE_READ_TIMEOUT_MS)]);
   }
 }
 

@@ -1,5 +1,6 @@
 /** Asks how much of some bundles a peer has, without fetching them. */
 import type { Stream } from "@libp2p/interface";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "../network/frames.ts";
@@ -20,7 +21,7 @@ export async function askForHolding(
   if (connection === undefined) return undefined;
   let stream: Stream | undefined;
   try {
-    const signal = AbortSignal.timeout(BUNDLE_READ_TIMEOUT_MS);
+    const signal = timeoutSignal(BUNDLE_READ_TIMEOUT_MS);
     stream = await connection.newStream(BUNDLE_PROTOCOL, { signal, runOnLimitedConnection: true });
     const frames = framesOf(stream, { maxDataLength: ANSWER_BYTES_MAX });
     const counts: number[] = [];

@@ -4,6 +4,7 @@
  * it, unless a peer insists. A sage gives a crowd each chunk once, unless that takes too long (`demand.ts`).
  */
 import type { Connection, Stream } from "@libp2p/interface";
+import { currentTime, monotonicTime, timeoutSignal } from "../../../system/clock/index.ts";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { budgetOf, writeInTurn } from "../network/direct-messages.ts";
 import { framePrefix, type Frames, framesOf } from "../network/frames.ts";
@@ -90,7 +91,7 @@ class Serving {
     };
     try {
       for (;;) {
-        const frame = await frames.read({ signal: AbortSignal.timeout(IDLE_MS_MAX) });
+        const frame = await frames.read({ signal: timeoutSignal(IDLE_MS_MAX) });
         const asked = codec.decode(question, frame.subarray(), QUESTION_BYTES_MAX);
         if (asked === undefined) throw new PeerError("malformed question");
         const holding = await this.#files.holding(asked.bundle);
@@ -116,7 +117,7 @@ class Serving {
     if (holding === undefined || !this.#isLocked(bundle)) return asked;
     const pacer = budgetOf(this.#host)?.pacer;
     if (pacer === undefined || isLocal(connection)) return { ...asked, insist: true };
-    const nowMs = performance.now();
+    const nowMs = monotonicTime();
     const refused = { ...asked, wanted: [] };
     if (!this.#isSage()) return pacer.isSaturated(nowMs) ? refused : asked;
     const bytes = Math.min(holding.index.length, Math.min(wanted.length, CHUNKS_PER_ANSWER) * BUNDLE_CHUNK_BYTES);
@@ -142,7 +143,7 @@ class Serving {
       // Chosen only when it is this peer's turn, to take account of what others have received meanwhile.
       const chunks = release === undefined ? [] : this.#choose(asked, holding, given, connection);
       for (const chunk of chunks) if (given.times[chunk] === 1) firstCopies.add(chunk);
-      for (const chunk of firstCopies) given.spreadingUntilMs[chunk] = Date.now() + FIRST_COPY_MS_MAX;
+      for (const chunk of firstCopies) given.spreadingUntilMs[chunk] = currentTime() + FIRST_COPY_MS_MAX;
       const index = asked.index ? holding.encodedIndex : new Uint8Array();
       const have = bitsOf(holding.index.chunkHashes.length, (chunk) => holding.has(chunk));
       await frames.write(codec.encode(answer, { index, have, chunks }), limited());
@@ -150,7 +151,7 @@ class Serving {
         const bytes = await holding.read(chunk);
         await upload(bytes);
         if (firstCopies.delete(chunk))
-          given.spreadingUntilMs[chunk] = Date.now() + bytes.length / SPREADING_BYTES_PER_MS;
+          given.spreadingUntilMs[chunk] = currentTime() + bytes.length / SPREADING_BYTES_PER_MS;
         this.counters.uploadedBytes += bytes.length;
         this.counters.uploadedChunks += 1;
       }
@@ -167,7 +168,7 @@ class Serving {
     given: Given,
     connection: Connection,
   ): readonly number[] {
-    const nowMs = Date.now();
+    const nowMs = currentTime();
     const lately = (chunk: number): number => {
       const known = given.lately.get(chunk);
       return known === undefined || nowMs - known.sinceMs > GIVEN_WINDOW_MS ? 0 : known.count;
@@ -199,7 +200,7 @@ class Serving {
 
   #givenOf(bundle: Hash, chunks: number): Given {
     const known = this.#given.get(bundle);
-    const askedAtMs = Date.now();
+    const askedAtMs = currentTime();
     // Those who come after a pause are a new crowd, which must not depend on the links of the earlier one.
     const isCurrent = known?.times.length === chunks && askedAtMs - known.askedAtMs <= GIVEN_WINDOW_MS;
     if (isCurrent) return Object.assign(known, { askedAtMs });
@@ -221,5 +222,5 @@ class Serving {
 }
 
 function limited(): { readonly signal: AbortSignal } {
-  return { signal: AbortSignal.timeout(BUNDLE_READ_TIMEOUT_MS) };
+  return { signal: timeoutSignal(BUNDLE_READ_TIMEOUT_MS) };
 }

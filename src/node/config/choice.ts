@@ -1,4 +1,5 @@
 /** Which of a data directory's contests a command means if it names none. */
+import { currentTime } from "../../../system/clock/index.ts";
 import { contestsIn, hasLeft, isOpenForGuests, type KnownContest } from "./contests.ts";
 import { type Schedule, scheduleIn, stageOf } from "./schedule.ts";
 
@@ -29,7 +30,7 @@ interface Candidate extends Schedule {
 }
 
 /** The contests that can be meant. If there are several, the user has to choose. */
-export function likelyContests(root: string, purpose = OPEN_CHANGE, nowMs = Date.now()): readonly KnownContest[] {
+export function likelyContests(root: string, purpose = OPEN_CHANGE, nowMs = currentTime()): readonly KnownContest[] {
   const all = contestsIn(root);
   const joined = all.filter(({ directory }) => !hasLeft(directory));
   if (joined.length <= 1) return joined.length === 0 ? all : joined;

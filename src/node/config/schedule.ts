@@ -1,5 +1,6 @@
 /** When a contest runs, kept beside its store so that contests can be listed without opening them. */
 import * as v from "valibot";
+import { currentTime } from "../../../system/clock/index.ts";
 import { stateFile } from "../../../system/files/index.ts";
 
 const time = v.nullable(v.number());
@@ -42,5 +43,5 @@ export function scheduleIn(directory: string): Schedule | undefined {
 /** False if the schedule is unknown. */
 export function isFinished(directory: string): boolean {
   const schedule = scheduleIn(directory);
-  return schedule !== undefined && stageOf(schedule, Date.now()) === "finished";
+  return schedule !== undefined && stageOf(schedule, currentTime()) === "finished";
 }

@@ -1,5 +1,6 @@
 /** Reads a directory from a disk or a web server, and posts to a forum, within limits of size and time. */
 import { createReadStream } from "node:fs";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { reasonOf, request } from "../../../system/http-client/index.ts";
 import { type AnnouncementEntry, isAnnouncement } from "./announcement.ts";
 import type { DirectoryEntry } from "./entry.ts";
@@ -77,7 +78,7 @@ async function download(
   timeoutMs: number,
   onRedirect = (_moved: string): void => {},
 ): Promise<Uint8Array> {
-  const signal = AbortSignal.timeout(timeoutMs);
+  const signal = timeoutSignal(timeoutMs);
   try {
     const response = await request(address, { signal, onRedirect });
     if (response.statusCode === 200) return await readBounded(response, address);

@@ -3,6 +3,7 @@
  * nothing that follows a `store` happens before that is durable. Timers and gossip validation take effect at once;
  * everything else goes through the effect queue.
  */
+import { monotonicTime } from "../../../system/clock/index.ts";
 import {
   type Effect,
   type Event,
@@ -184,8 +185,8 @@ export class Driver implements NetworkHandlers {
       for (let left = this.#inbox.shift(); left !== undefined; left = this.#inbox.shift()) left.answer?.("ignore");
       return;
     }
-    const endMs = performance.now() + SLICE_MS;
-    while (!this.#stopped && performance.now() < endMs) {
+    const endMs = monotonicTime() + SLICE_MS;
+    while (!this.#stopped && monotonicTime() < endMs) {
       if (this.#effects.isFull) {
         // The disk is the bottleneck: let it catch up before more work is taken in.
         void this.#effects.idle().then(() => this.#scheduleDrain());

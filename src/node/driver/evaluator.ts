@@ -1,4 +1,5 @@
 /** Runs this node's evaluations with bounded concurrency, cancellation and throttled progress. */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { EvaluationOutcome, EvaluationRequest, TaskId } from "../../../protocol/model/index.ts";
 import type { JudgingPause } from "../../../protocol/model/judging-turn.ts";
 
@@ -78,7 +79,7 @@ export class Evaluator {
     const isCurrent = (): boolean => !this.#closed && this.#running.get(request.task) === controller;
     let lastMs = 0;
     const onProgress = (done: number, total: number): void => {
-      const nowMs = Date.now();
+      const nowMs = currentTime();
       if (!isCurrent() || nowMs - lastMs < PROGRESS_EVERY_MS) return;
       lastMs = nowMs;
       this.#events.onProgress(request.task, done, total);

@@ -1,4 +1,5 @@
 /** The machine's timers in real time. Setting a timer again reschedules it. */
+import { setTimeout } from "../../../system/clock/index.ts";
 import type { Instant, TimerKey } from "../../../protocol/model/index.ts";
 
 /** The longest delay that `setTimeout` supports. Longer ones are split. */

@@ -3,6 +3,7 @@
  * manifest, and the manifest names the sages. A false address leads nowhere, because a sage proves its key.
  */
 import * as v from "valibot";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { reasonOf } from "../../../system/http-client/index.ts";
 import { nodesPath } from "../../../protocol/model/contest-path.ts";
 import {
@@ -90,7 +91,7 @@ function messageIn(base64: string): SignedMessage | undefined {
 
 async function ask<T>(address: string, named: string, operation: string, shape: v.GenericSchema<T>): Promise<T> {
   const url = `${address}/c/${named}/guest/${operation}`;
-  const { status, body, code } = await askWebServer(url, AbortSignal.timeout(TIMEOUT_MS)).catch((error: unknown) => {
+  const { status, body, code } = await askWebServer(url, timeoutSignal(TIMEOUT_MS)).catch((error: unknown) => {
     const advice = "check the link, and that the organizer's machine is running";
     throw new LinkError("DIKAST_UNREACHABLE", `cannot reach ${address} (${reasonOf(error)}); ${advice}`);
   });

@@ -1,5 +1,6 @@
 /** Tries a link's address as a contestant would, before the organizer hands it out. */
 import * as v from "valibot";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { reasonOf } from "../../../system/http-client/index.ts";
 import { contestPath, nodesPath } from "../../../protocol/model/contest-path.ts";
 import { type Answer, askWebServer } from "./asking.ts";
@@ -27,7 +28,7 @@ export async function testLink(address: string, contest: string, node: string): 
   let answer: Answer;
   try {
     const url = `${address}${contestPath(contest)}/guest/host-card`;
-    answer = await askWebServer(url, AbortSignal.timeout(TIMEOUT_MS), { "x-forwarded-for": FORGED_ADDRESS });
+    answer = await askWebServer(url, timeoutSignal(TIMEOUT_MS), { "x-forwarded-for": FORGED_ADDRESS });
   } catch (error) {
     return { outcome: "no-answer", detail: reasonOf(error) };
   }
@@ -40,7 +41,7 @@ export async function testLink(address: string, contest: string, node: string): 
     return { outcome: "other-server", detail };
   const { opensWebSocket } = await import("../network/websocket.ts");
   const url = new URL(address.replace(/^http/, "ws") + nodesPath(contest));
-  const takesNodes = await opensWebSocket(url, AbortSignal.timeout(TIMEOUT_MS));
+  const takesNodes = await opensWebSocket(url, timeoutSignal(TIMEOUT_MS));
   const seenAs = body.forwardedFor === FORGED_ADDRESS ? null : body.forwardedFor;
   return { outcome: "passed", takesNodes, seenAs, hasArrival: body.hasArrival };
 }

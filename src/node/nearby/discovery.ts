@@ -2,7 +2,7 @@
 import { randomInt } from "node:crypto";
 import { createSocket, type Socket } from "node:dgram";
 import { networkInterfaces } from "node:os";
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../../system/clock/index.ts";
 import { type MdnsEndpoint, placesOf } from "./endpoints.ts";
 import { contestsIn, MDNS_PORT, type NearbyContest, questionFor } from "./records.ts";
 import { MDNS_GROUP, MDNS_HOPS } from "./responder.ts";

@@ -1,6 +1,7 @@
 /** A sage answers queries for contests on its local networks. It never sends unasked. */
 import { createSocket, type RemoteInfo, type Socket } from "node:dgram";
 import { networkInterfaces } from "node:os";
+import { monotonicTime, setInterval } from "../../../system/clock/index.ts";
 import { type ListeningEndpoint, listeningPlaces } from "./endpoints.ts";
 import { answerTo, MDNS_PORT, type AdvertisedContest } from "./records.ts";
 
@@ -75,7 +76,7 @@ export class MdnsResponder {
     socket.on("message", (message, from) => {
       // The operating system delivers packets from every interface to every socket.
       if (!place.isNear(from.address)) return;
-      const now = Math.floor(performance.now() / 1_000);
+      const now = Math.floor(monotonicTime() / 1_000);
       count = now === second ? count + 1 : 1;
       second = now;
       if (count <= MESSAGES_PER_SECOND_MAX) this.#answer(socket, message, from, place);

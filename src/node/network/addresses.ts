@@ -1,6 +1,7 @@
 /** Parses and classifies the multiaddrs that nodes announce. Small commands load this file, so it avoids libp2p. */
 import { BlockList, isIP } from "node:net";
 import { networkInterfaces } from "node:os";
+import { monotonicTime } from "../../../system/clock/index.ts";
 import { type NodeId, parseNodeId } from "../../../protocol/model/index.ts";
 import { isVirtualAdapter, temporaryAddresses } from "../../../system/platform/index.ts";
 
@@ -131,7 +132,7 @@ let cached:
 
 /** The addresses of this machine, without link-local IPv6 addresses, which cannot be dialled without a zone. */
 export function ownInterfaces(): readonly Interface[] {
-  const nowMs = performance.now();
+  const nowMs = monotonicTime();
   if (cached !== undefined && nowMs - cached.atMs < INTERFACES_CACHED_MS) return cached.interfaces;
   const interfaces = Object.entries(networkInterfaces())
     .flatMap(([name, entries = []]) =>

@@ -4,6 +4,7 @@
  */
 import { isIP } from "node:net";
 import type { DataChannel, PeerConnection } from "node-datachannel";
+import { setTimeout } from "../../../system/clock/index.ts";
 import { PeerError } from "../../../system/errors/index.ts";
 import { NativeCodeError } from "../../../system/platform/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
@@ -150,6 +151,6 @@ export class Channel<End extends ChannelEnd = ChannelEnd> {
 
 async function within<T>(ms: number, work: Promise<T>): Promise<T | undefined> {
   const { promise, resolve } = Promise.withResolvers<undefined>();
-  const timer = setTimeout(resolve, ms, undefined);
+  const timer = setTimeout(() => resolve(undefined), ms);
   return await Promise.race([work, promise]).finally(() => clearTimeout(timer));
 }

@@ -7,6 +7,7 @@ import type { KadDHT } from "@libp2p/kad-dht";
 import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
 import { CID } from "multiformats/cid";
 import { create as digestOf } from "multiformats/hashes/digest";
+import { currentTime, timeoutSignal } from "../../../system/clock/index.ts";
 import { handledElsewhere, logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import { fromHex, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { type AddressBook, positionOfKey } from "./address-book.ts";
@@ -95,9 +96,9 @@ export class Dht {
 
   /** Any search passes a holder of a common bundle. Only a rare one needs a record at the nodes closest to its name. */
   async announceNext(): Promise<void> {
-    const [bundle, held] = [...this.#held].find(([, { announceMs }]) => announceMs <= Date.now()) ?? [];
+    const [bundle, held] = [...this.#held].find(([, { announceMs }]) => announceMs <= currentTime()) ?? [];
     if (bundle === undefined || held === undefined) return;
-    held.announceMs = Date.now() + ANNOUNCE_AGAIN_MS;
+    held.announceMs = currentTime() + ANNOUNCE_AGAIN_MS;
     let isFindable = await held.isCommon();
     if (isFindable) return;
     for await (const event of this.#query((table, signal) => table.provide(cidOf(bundle), { signal })))
@@ -119,7 +120,7 @@ export class Dht {
 
   async *#query<Event>(run: (table: Table, signal: AbortSignal) => AsyncIterable<Event>): AsyncGenerator<Event> {
     try {
-      yield* run(await this.#open(), AbortSignal.timeout(QUERY_TIMEOUT_MS));
+      yield* run(await this.#open(), timeoutSignal(QUERY_TIMEOUT_MS));
     } catch (error) {
       // Nothing more was found in time.
       logRoutine(NETWORK_ERRORS, "finish a DHT query")(error);
@@ -155,7 +156,7 @@ export class Dht {
     const filter = new RequestFilter();
     const handle = table.rpc.handleMessage.bind(table.rpc);
     table.rpc.handleMessage = async (peer, request) => {
-      if (!filter.tryAdmit(request, Date.now())) throw new PeerError("the request is refused");
+      if (!filter.tryAdmit(request, currentTime())) throw new PeerError("the request is refused");
       return await handle(peer, request);
     };
     table.network.addEventListener("peer", (event) => this.#learn((event as CustomEvent<PeerInfo>).detail));

@@ -2,9 +2,9 @@
  * Dials a peer's addresses in a staggered race, as in Happy Eyeballs (RFC 8305). libp2p tries them one after the
  * other, and most addresses of a machine behind a router never answer.
  */
-import { setTimeout as delay } from "node:timers/promises";
 import type { Connection, Upgrader } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
+import { delay, setTimeout } from "../../../system/clock/index.ts";
 import { handledElsewhere, ifError, logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { endpointOf, isOnOwnSubnet, scopeOf, withoutPeer } from "./addresses.ts";

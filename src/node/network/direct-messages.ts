@@ -1,5 +1,6 @@
 /** Drives the node's uplink (docs/internals/sending.md) with libp2p's streams and a real clock. */
 import type { Stream } from "@libp2p/interface";
+import { monotonicTime, setTimeout } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import { decodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
 import type { LineReport, PeerTiming } from "../../../protocol/model/machine.ts";
@@ -116,15 +117,15 @@ export class DirectMessages {
   }
 
   send(to: NodeId, message: SignedMessage, via: Via = "direct"): void {
-    if (!this.#stopped) this.#use().send(to, message, via, performance.now());
+    if (!this.#stopped) this.#use().send(to, message, via, monotonicTime());
   }
 
   publish(to: NodeId, message: SignedMessage): void {
-    if (!this.#stopped) this.#use().publish(to, message, performance.now());
+    if (!this.#stopped) this.#use().publish(to, message, monotonicTime());
   }
 
   offer(to: NodeId, message: SignedMessage, isLastResort: boolean): void {
-    if (!this.#stopped) this.#use().offer(to, message, performance.now(), isLastResort);
+    if (!this.#stopped) this.#use().offer(to, message, monotonicTime(), isLastResort);
   }
 
   /** See {@link writeInTurn}. */
@@ -143,7 +144,7 @@ export class DirectMessages {
     };
     const stall = setTimeout(fail, WRITE_STALL_MS_MAX).unref();
     stream.addEventListener("close", fail);
-    this.#use().pass(to, { bytes, write, end: resolve }, place, performance.now());
+    this.#use().pass(to, { bytes, write, end: resolve }, place, monotonicTime());
     const isComplete = await promise;
     clearTimeout(stall);
     stream.removeEventListener("close", fail);
@@ -176,11 +177,11 @@ export class DirectMessages {
   }
 
   timingOf(peer: NodeId): PeerTiming | undefined {
-    return this.#uplink.timingOf(peer, performance.now());
+    return this.#uplink.timingOf(peer, monotonicTime());
   }
 
   isUnderWay(peer: NodeId): boolean {
-    return this.#uplink.isUnderWay(peer, performance.now());
+    return this.#uplink.isUnderWay(peer, monotonicTime());
   }
 
   /** The disconnected peers that have messages waiting. */
@@ -198,7 +199,7 @@ export class DirectMessages {
   #flush(): void {
     this.#isFlushDue = false;
     if (this.#stopped) return;
-    const nowMs = performance.now();
+    const nowMs = monotonicTime();
     const atMs = this.#uplink.flush(nowMs);
     if (atMs >= (this.#alarm?.atMs ?? Number.POSITIVE_INFINITY)) return;
     clearTimeout(this.#alarm?.timer);
@@ -217,7 +218,7 @@ export class DirectMessages {
 
   #plainStreams(peer: NodeId, outgoing: Outgoing): PlainStreams {
     const confirm = (serial: number): void => {
-      const nowMs = performance.now();
+      const nowMs = monotonicTime();
       this.#use().receive(peer, [{ type: "confirm", serial, at: nowMs, rate: 0 }], nowMs);
     };
     return {
@@ -273,7 +274,7 @@ export class DirectMessages {
   #onPacket(from: NodeId, bytes: Uint8Array): void {
     const packet = decodePacket(bytes);
     if (packet === undefined) this.#fault(from);
-    else this.#use().receive(from, packet, performance.now());
+    else this.#use().receive(from, packet, monotonicTime());
   }
 
   #fault(from: NodeId): void {

@@ -1,5 +1,6 @@
 /** Keeps looking for a direct path to every relayed peer, and closes the relayed connection once there is one. */
 import type { Connection } from "@libp2p/interface";
+import { currentTime, setTimeout } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { isPublic, isRelayed } from "./addresses.ts";
 import { backoffMs } from "./backoff.ts";
@@ -77,7 +78,7 @@ export class DirectPaths {
     const hasRoom = this.#attempts.size < ATTEMPTS_MAX && !this.#attempts.has(peer);
     // Until the peer says whether it can be dialled, a hole might be punched where TCP works, which is better.
     const isReachabilityKnown = this.#view.addressesOf(peer).some((address) => isPublic(address) || isRelayed(address));
-    if (!isReachabilityKnown && Date.now() - connection.timeline.open < REACH_KNOWN_MS) return false;
+    if (!isReachabilityKnown && currentTime() - connection.timeline.open < REACH_KNOWN_MS) return false;
     return hasRoom && !isSilent(connection) && bestConnection(this.#host, peer) === connection;
   }
 
@@ -105,7 +106,7 @@ export class DirectPaths {
     )
       setTimeout(() => this.#closeCircuitsBesideBest(peer), HANDOVER_MS).unref();
     this.#attempts.delete(peer);
-    relayed.nextAttemptMs = Date.now() + backoffMs(failures, RETRY_FIRST_MS, RETRY_MAX_MS, Math.random());
+    relayed.nextAttemptMs = currentTime() + backoffMs(failures, RETRY_FIRST_MS, RETRY_MAX_MS, Math.random());
     relayed.failures += 1;
   }
 }

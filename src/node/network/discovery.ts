@@ -1,5 +1,5 @@
 /** Fills the address book: from short peer lists, and by looking up the peers that messages wait for. */
-import { setTimeout as delay } from "node:timers/promises";
+import { currentTime, delay } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { FULL_MESH_PEERS_MAX, PEER_LIST, PEER_LIST_EVERY_MS, REDIAL_MAX_MS } from "../../../sessions/peering/index.ts";
 import { type AddressBook, positionOf } from "./address-book.ts";
@@ -40,7 +40,7 @@ export class Discovery {
   #batches = 0;
   #isSeekDue = false;
   #hasList = false;
-  #nextListMs = Date.now() + PEER_LIST_EVERY_MS.small;
+  #nextListMs = currentTime() + PEER_LIST_EVERY_MS.small;
 
   constructor(host: Host, book: AddressBook, peers: PeerManager, view: DiscoveryView) {
     this.#host = host;
@@ -77,9 +77,9 @@ export class Discovery {
 
   /** The peers that are wanted in one turn of the event loop share a request. */
   want(id: NodeId): void {
-    if (this.#isSeekDue || !this.#isDue(id, Date.now())) return;
+    if (this.#isSeekDue || !this.#isDue(id, currentTime())) return;
     this.#isSeekDue = true;
-    setImmediate(() => this.#seek(Date.now()));
+    setImmediate(() => this.#seek(currentTime()));
   }
 
   #isDue(id: NodeId, nowMs: number): boolean {
@@ -108,7 +108,7 @@ export class Discovery {
     this.#batches += 1;
     void this.#lookUp(batch, answering).then(() => {
       this.#batches -= 1;
-      this.#seek(Date.now());
+      this.#seek(currentTime());
     });
   }
 

@@ -1,5 +1,6 @@
 /** Waits for a stream's write buffer. */
 import type { Stream } from "@libp2p/interface";
+import { setTimeout } from "../../../system/clock/index.ts";
 import { WRITE_STALL_MS_MAX } from "./limits.ts";
 import { PeerError } from "../../../system/errors/index.ts";
 

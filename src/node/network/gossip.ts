@@ -4,6 +4,7 @@
  */
 import { TopicValidatorResult } from "@libp2p/gossipsub";
 import type { Connection, PeerId } from "@libp2p/interface";
+import { setTimeout } from "../../../system/clock/index.ts";
 import { logFailure, logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
 import { receiversWanted } from "../../../sessions/peering/index.ts";

@@ -1,6 +1,7 @@
 /** The real network: puts the libp2p host, the peer manager, direct messages, gossip and discovery together. */
 import type { PeerId } from "@libp2p/interface";
 import { peerIdFromPrivateKey } from "@libp2p/peer-id";
+import { currentTime } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { ContestId, Hash, NodeId, SignedMessage } from "../../../protocol/model/index.ts";
 import { invariant, parseNodeId } from "../../../protocol/model/index.ts";
@@ -259,7 +260,7 @@ export class Libp2pNetwork implements Network {
   /** Lets others find this node when they search for the bundle. `isCommon` says whether its neighbours have it too. */
   announceBundle(bundle: Hash, isCommon = (): Promise<boolean> => Promise.resolve(false)): void {
     this.#dht.hold(bundle, isCommon);
-    this.#postponeAnnouncing(Date.now());
+    this.#postponeAnnouncing(currentTime());
   }
 
   /** The pause varies, because everyone in a lecture hall starts at once. */
@@ -354,7 +355,7 @@ export class Libp2pNetwork implements Network {
   #onConnect(peer: PeerId): void {
     const id = nodeIdOf(peer);
     // It is entered before it says where it listens, so that it shows among the peers.
-    if (id !== undefined) this.#book.remember(id, [], Date.now(), Date.now());
+    if (id !== undefined) this.#book.remember(id, [], currentTime(), currentTime());
     if (id === undefined || !this.#peers.onConnected(id)) {
       void this.host.hangUp(peer).catch(logRoutine(NETWORK_ERRORS, "close a connection"));
       return;
@@ -374,12 +375,12 @@ export class Libp2pNetwork implements Network {
   }
 
   #wanted(): readonly NodeId[] {
-    return this.#direct.wanted().filter((id) => (this.#callers.get(id) ?? 0) <= Date.now());
+    return this.#direct.wanted().filter((id) => (this.#callers.get(id) ?? 0) <= currentTime());
   }
 
   #awaitsCall(peer: NodeId): boolean {
     if (!this.#book.isCrowd || peer > this.id) return false;
-    const nowMs = Date.now();
+    const nowMs = currentTime();
     const callers = this.#options.role?.().callers ?? [];
     this.#callers = new Map(callers.map((id) => [id, this.#callers.get(id) ?? nowMs + CALLER_WAIT_MS]));
     return (this.#callers.get(peer) ?? 0) > nowMs;

@@ -4,6 +4,7 @@
  * again, and the silent connection is closed when another one works.
  */
 import type { Connection } from "@libp2p/interface";
+import { currentTime } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import { PEER_CHECK_MS, PING_DEADLINES, PING_EVERY_MS } from "../../../sessions/peering/index.ts";
 import type { Host } from "./host.ts";
@@ -41,7 +42,7 @@ export class Liveness {
   /** A peer that connects again may have lost its earlier connection, so that one is checked. */
   watch(connection: Connection): void {
     for (const earlier of this.#host.getConnections(connection.remotePeer)) this.#doubt(earlier);
-    const nextPingMs = Date.now() + 1_000 + Math.random() * PING_DEADLINES.local.quietMs;
+    const nextPingMs = currentTime() + 1_000 + Math.random() * PING_DEADLINES.local.quietMs;
     this.#watched.set(connection, {
       nextPingMs,
       askedMs: undefined,

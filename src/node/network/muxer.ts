@@ -6,6 +6,7 @@
 import type { Connection, MessageStream, StreamMuxerFactory } from "@libp2p/interface";
 import type { Ping } from "@libp2p/ping";
 import { yamux } from "@libp2p/yamux";
+import { currentTime, setTimeout, timeoutSignal } from "../../../system/clock/index.ts";
 import type { Pieces } from "./encryption.ts";
 import { STREAM_READ_BUFFER_BYTES_MAX, STREAM_WRITE_BUFFER_BYTES_MAX } from "./limits.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
@@ -41,15 +42,15 @@ export function thriftyYamux(): () => StreamMuxerFactory {
 const heard = new WeakMap<object, { atMs: number }>();
 
 function trackLastReceive(muxer: Muxer, connection: MessageStream): Muxer {
-  const last = { atMs: Date.now() };
+  const last = { atMs: currentTime() };
   heard.set(muxer, last);
-  connection.addEventListener("message", () => (last.atMs = Date.now()));
+  connection.addEventListener("message", () => (last.atMs = currentTime()));
   return muxer;
 }
 
 /** When the last bytes arrived on the connection. */
 export function lastHeardMs(connection: Connection): number {
-  return heard.get(muxerOf(connection) ?? connection)?.atMs ?? Date.now();
+  return heard.get(muxerOf(connection) ?? connection)?.atMs ?? currentTime();
 }
 
 /** libp2p does not expose it; `test/src/node/network/muxer.test.ts` fails if it moves. */
@@ -154,7 +155,7 @@ function isEstablished({ state }: { readonly state: number }): boolean {
 export async function pingOver(connection: Connection, timeoutMs: number, byStream: Ping): Promise<number> {
   const muxer = muxerOf(connection);
   if (muxer?.ping === undefined)
-    return await byStream.ping(connection.remotePeer, { signal: AbortSignal.timeout(timeoutMs) });
+    return await byStream.ping(connection.remotePeer, { signal: timeoutSignal(timeoutMs) });
   const late = Promise.withResolvers<never>();
   const timer = setTimeout(() => late.reject(new PeerError("no answer")), timeoutMs).unref();
   try {

@@ -1,5 +1,6 @@
 /** The streams on which this node writes to its peers. Each is opened for the first message, and then reused. */
 import type { Connection, Stream } from "@libp2p/interface";
+import { setTimeout, timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { Host } from "./host.ts";
@@ -91,7 +92,7 @@ export class OutgoingStreams {
     if (this.#open.get(peer) !== outgoing) return;
     this.#open.delete(peer);
     for (const stream of outgoing.streams) {
-      const signal = AbortSignal.timeout(OPEN_TIMEOUT_MS);
+      const signal = timeoutSignal(OPEN_TIMEOUT_MS);
       stream.close({ signal }).catch((error: unknown) => stream.abort(error as Error));
     }
     this.#events.onClosed(peer);
@@ -99,7 +100,7 @@ export class OutgoingStreams {
 }
 
 async function openStreams(connection: Connection): Promise<readonly Stream[]> {
-  const options = { signal: AbortSignal.timeout(OPEN_TIMEOUT_MS), runOnLimitedConnection: true };
+  const options = { signal: timeoutSignal(OPEN_TIMEOUT_MS), runOnLimitedConnection: true };
   let first: Stream | undefined;
   try {
     first = await connection.newStream([PACKET_PROTOCOL, MESSAGE_PROTOCOL], options);

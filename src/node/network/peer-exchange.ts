@@ -4,6 +4,7 @@
  * dialled node proves its identity.
  */
 import type { Stream } from "@libp2p/interface";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "./frames.ts";
 import type { Host } from "./host.ts";
@@ -60,7 +61,7 @@ export async function answerPeerRequests(
 export async function askForPeers(host: Host, peer: NodeId, asked: PeerQuestion): Promise<PeerAnswer | undefined> {
   const connection = bestConnection(host, peer);
   if (connection === undefined) return undefined;
-  const signal = AbortSignal.timeout(BOUNDS.timeoutMs);
+  const signal = timeoutSignal(BOUNDS.timeoutMs);
   const own = usable(asked.own);
   let stream: Stream | undefined;
   try {

@@ -4,6 +4,7 @@
  * a bounded back-off for as long as it takes, and keeps each peer's gossip stream on the best connection.
  */
 import type { Connection } from "@libp2p/interface";
+import { currentTime, setInterval } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import {
@@ -85,8 +86,8 @@ export class PeerManager {
   }
 
   start(): void {
-    this.#timer = setInterval(() => this.#tick(Date.now()), PEER_CHECK_MS);
-    this.#tick(Date.now());
+    this.#timer = setInterval(() => this.#tick(currentTime()), PEER_CHECK_MS);
+    this.#tick(currentTime());
   }
 
   stop(): void {
@@ -95,7 +96,7 @@ export class PeerManager {
   }
 
   remember(id: NodeId, addresses: readonly string[], keep: boolean): void {
-    const nowMs = Date.now();
+    const nowMs = currentTime();
     const courtesyMs = keep || this.#self < id ? 0 : DIAL_COURTESY_MS;
     const known = this.#book.remember(id, addresses, nowMs, nowMs + courtesyMs, keep);
     if (known !== undefined) this.#dialSoon();
@@ -107,7 +108,7 @@ export class PeerManager {
     this.#isDialDue = true;
     queueMicrotask(() => {
       this.#isDialDue = false;
-      if (this.#timer !== undefined) this.#dialWhatIsDue(Date.now());
+      if (this.#timer !== undefined) this.#dialWhatIsDue(currentTime());
     });
   }
 
@@ -123,7 +124,7 @@ export class PeerManager {
   /** A direct message has passed, in either direction. */
   noteUse(id: NodeId): void {
     const peer = this.#connected.get(id);
-    if (peer !== undefined) peer.usedMs = Date.now();
+    if (peer !== undefined) peer.usedMs = currentTime();
   }
 
   /** Whether a further node that depends on this one would be turned away. */
@@ -141,7 +142,7 @@ export class PeerManager {
   want(id: NodeId): void {
     const peer = this.#book.get(id);
     if (peer === undefined || this.#timer === undefined || this.#dialling.size >= DIALS_MAX) return;
-    if (this.#isDue(peer, Date.now(), true)) this.#dial(peer);
+    if (this.#isDue(peer, currentTime(), true)) this.#dial(peer);
   }
 
   isConnected(id: NodeId): boolean {
@@ -159,15 +160,15 @@ export class PeerManager {
     if (peer.best !== undefined) this.#view.gossip.moveTo(best);
     this.#view.onBestPath(id);
     peer.best = best;
-    peer.gossipSeenMs = Date.now();
-    peer.nextRepairMs = Date.now() + GOSSIP_STREAM_REPAIR_MS;
+    peer.gossipSeenMs = currentTime();
+    peer.nextRepairMs = currentTime() + GOSSIP_STREAM_REPAIR_MS;
     const route = routeOf(best);
     if (known !== undefined) known.lastRelay = route.type === "relayed" ? route.relay : null;
   }
 
   /** False for a peer that is banned: the caller closes the connection. */
   onConnected(id: NodeId): boolean {
-    const nowMs = Date.now();
+    const nowMs = currentTime();
     if ((this.#bannedUntilMs.get(id) ?? 0) > nowMs) return false;
     this.#book.connected(id, nowMs);
     const wasDialled = bestConnection(this.#host, id)?.direction === "outbound";
@@ -184,7 +185,7 @@ export class PeerManager {
   }
 
   onDisconnected(id: NodeId): void {
-    const nowMs = Date.now();
+    const nowMs = currentTime();
     const lastedMs = nowMs - (this.#connected.get(id)?.sinceMs ?? nowMs);
     this.#connected.delete(id);
     if (lastedMs >= CONNECTION_STAY_MS) this.#book.broke(id, nowMs, Math.random());
@@ -199,7 +200,7 @@ export class PeerManager {
 
   ban(id: NodeId): void {
     if (this.#bannedUntilMs.size >= 1_000) this.#bannedUntilMs.clear();
-    this.#bannedUntilMs.set(id, Date.now() + PEER_BAN_MS);
+    this.#bannedUntilMs.set(id, currentTime() + PEER_BAN_MS);
     this.hangUp(id);
   }
 
@@ -304,7 +305,7 @@ export class PeerManager {
   #dial(peer: KnownPeer): void {
     const finish = (): void => {
       this.#dialling.delete(peer.id);
-      if (!this.#answers(peer.id)) this.#book.failed(peer.id, Date.now(), Math.random());
+      if (!this.#answers(peer.id)) this.#book.failed(peer.id, currentTime(), Math.random());
       this.#dialSoon();
     };
     // The dial begins after it is entered, because it may dial a relay that names this peer in turn.

@@ -1,4 +1,5 @@
 /** Finds out whether others can dial this node, chooses relays if they cannot, and keeps the addresses to announce. */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { chooseRelays, type RelayKind, RELAYS_WANTED } from "../../../sessions/peering/index.ts";
 import type { AddressBook } from "./address-book.ts";
@@ -66,7 +67,7 @@ export class Reach {
   #relays: readonly Neighbour[] = [];
   #addresses: readonly string[] = [];
   #interfaces = "";
-  #nextCheckMs = Date.now() + FIRST_CHECK_MS;
+  #nextCheckMs = currentTime() + FIRST_CHECK_MS;
   #nextRefreshMs = 0;
   #nextSeekMs = 0;
   #seeks = 0;
@@ -99,7 +100,7 @@ export class Reach {
 
   /** A sage on the internet has connected again, perhaps because this node's router has a new address. */
   checkSoon(): void {
-    if (this.#direct !== null) this.#nextCheckMs = Math.min(this.#nextCheckMs, Date.now() + REFRESH_MS);
+    if (this.#direct !== null) this.#nextCheckMs = Math.min(this.#nextCheckMs, currentTime() + REFRESH_MS);
   }
 
   /** Sages first, then reachable peers on the internet, then the rest. */
@@ -220,7 +221,7 @@ export class Reach {
   async #check(): Promise<void> {
     const neighbours = this.neighbours();
     const checker = this.#checkerAmong(neighbours);
-    this.#nextCheckMs = Date.now() + (this.#isSage ? CHECK_AGAIN_MS.unknown : REFRESH_MS);
+    this.#nextCheckMs = currentTime() + (this.#isSage ? CHECK_AGAIN_MS.unknown : REFRESH_MS);
     if (checker === undefined) {
       // A node that gets out only by WebSocket or through punched holes cannot be dialled.
       if (!this.#isSage && neighbours.length > 0) this.#direct ??= false;
@@ -232,7 +233,7 @@ export class Reach {
     const found = await askReachability(host, checker.id, ports);
     this.#isChecking = false;
     const result = found === undefined ? "unknown" : found.open.length > 0 ? "reachable" : "unreachable";
-    this.#nextCheckMs = Date.now() + CHECK_AGAIN_MS[result];
+    this.#nextCheckMs = currentTime() + CHECK_AGAIN_MS[result];
     if (found !== undefined) this.#record(found.observed, found.open, checker.route.scope === "public");
   }
 

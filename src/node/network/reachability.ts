@@ -4,6 +4,7 @@
  * the question came from, so it cannot be aimed at anyone else.
  */
 import type { Connection, Stream } from "@libp2p/interface";
+import { currentTime, setTimeout, timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { endpointOf, hostAddress } from "./addresses.ts";
@@ -37,15 +38,15 @@ export async function answerReachability(host: Host): Promise<void> {
   const lastMs = new Map<string, number>();
   const reply = async (stream: Stream, connection: Connection): Promise<void> => {
     try {
-      const signal = AbortSignal.timeout(TIMEOUT_MS);
+      const signal = timeoutSignal(TIMEOUT_MS);
       const frames = framesOf(stream, { maxDataLength: BYTES_MAX });
       const ports = codec.decode(question, (await frames.read({ signal })).subarray(), BYTES_MAX);
       const client = nodeIdOf(connection.remotePeer);
       const ip = ipOf(connection.remoteAddr.toString());
       if (ports === undefined || ip === undefined || client === undefined) throw new PeerError("malformed question");
-      if (Date.now() - (lastMs.get(client) ?? 0) < ASK_EVERY_MS) throw new PeerError("asked too often");
+      if (currentTime() - (lastMs.get(client) ?? 0) < ASK_EVERY_MS) throw new PeerError("asked too often");
       if (lastMs.size >= CLIENTS_MAX) lastMs.clear();
-      lastMs.set(client, Date.now());
+      lastMs.set(client, currentTime());
       const reached = await Promise.all(ports.map(async (port) => await canDial(host, client, `${ip}/tcp/${port}`)));
       const open = ports.filter((_, at) => reached[at]);
       await frames.write(codec.encode(answer, { observed: ip, open }), { signal });
@@ -81,7 +82,7 @@ async function canDial(host: Host, peer: NodeId, address: string): Promise<boole
   );
   const connection = await race(host, steps, DIAL_TIMEOUT_MS);
   clearTimeout(timer);
-  await connection?.close({ signal: AbortSignal.timeout(DIAL_TIMEOUT_MS) }).catch((error) => connection.abort(error));
+  await connection?.close({ signal: timeoutSignal(DIAL_TIMEOUT_MS) }).catch((error) => connection.abort(error));
   return connection !== undefined;
 }
 
@@ -95,7 +96,7 @@ export async function askReachability(
   if (connection === undefined) return undefined;
   let stream: Stream | undefined;
   try {
-    const signal = AbortSignal.timeout(TIMEOUT_MS);
+    const signal = timeoutSignal(TIMEOUT_MS);
     stream = await connection.newStream(REACH_PROTOCOL, { signal });
     const frames = framesOf(stream, { maxDataLength: BYTES_MAX });
     await frames.write(codec.encode(question, [...new Set(ports)].slice(0, PORTS_MAX)), { signal });

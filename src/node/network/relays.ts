@@ -6,6 +6,7 @@
  * `/dikast/relay/1` asks a relay for a peer by id; `/dikast/relayed/1` tells that peer the id of the caller.
  */
 import type { Connection, Stream } from "@libp2p/interface";
+import { currentTime, timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import { type NodeId, parseNodeId } from "../../../protocol/model/index.ts";
 import { CIRCUITS_MAX } from "../../../sessions/peering/index.ts";
@@ -80,7 +81,7 @@ export class Relays {
 
   #count(circuit: readonly NodeId[], change: 1 | -1): void {
     for (const id of circuit) {
-      const end = this.#ends.get(id) ?? { circuits: 0, sinceMs: Date.now() };
+      const end = this.#ends.get(id) ?? { circuits: 0, sinceMs: currentTime() };
       end.circuits += change;
       if (end.circuits === 0) this.#ends.delete(id);
       else this.#ends.set(id, end);
@@ -105,7 +106,7 @@ export class Relays {
   async #open(to: NodeId, protocol: string, id: NodeId, cancel?: AbortSignal): Promise<Stream> {
     const connection = directConnection(this.#host, to);
     if (connection === undefined) throw new PeerError("no direct connection");
-    const timeout = AbortSignal.timeout(OPEN_TIMEOUT_MS);
+    const timeout = timeoutSignal(OPEN_TIMEOUT_MS);
     const signal = cancel === undefined ? timeout : AbortSignal.any([cancel, timeout]);
     const stream = await connection.newStream(protocol, { signal });
     try {
@@ -193,7 +194,7 @@ async function readHeader(
   connection: Connection,
 ): Promise<{ readonly frames: ReturnType<typeof framesOf>; readonly id: NodeId; readonly from: NodeId }> {
   const frames = framesOf(stream, HEADER);
-  const header = await frames.read({ signal: AbortSignal.timeout(OPEN_TIMEOUT_MS) });
+  const header = await frames.read({ signal: timeoutSignal(OPEN_TIMEOUT_MS) });
   const [id, from] = [parseNodeId(new TextDecoder().decode(header.subarray())), nodeIdOf(connection.remotePeer)];
   if (id === undefined || from === undefined || id === from) throw new PeerError("malformed request");
   return { frames, id, from };

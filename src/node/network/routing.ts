@@ -1,6 +1,6 @@
 /** Connects to a peer: at its own addresses if they work, and otherwise through a relay. */
-import { setTimeout as delay } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
+import { delay } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { DIAL_TIMEOUT_MS, RELAY_AFTER_MS } from "../../../sessions/peering/index.ts";

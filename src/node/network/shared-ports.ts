@@ -1,5 +1,6 @@
 /** The listening ports of a process. Each serves all contests that ask for it, and closes when the last one leaves. */
 import Mutex from "p-mutex";
+import { setTimeout } from "../../../system/clock/index.ts";
 import { DIAL_TIMEOUT_MS } from "../../../sessions/peering/index.ts";
 import type { Endpoint } from "./addresses.ts";
 import { readOpening } from "./connection-name.ts";

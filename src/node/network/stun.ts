@@ -6,6 +6,7 @@ import { randomBytes } from "node:crypto";
 import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
+import { monotonicTime, setInterval } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { type Endpoint, ownIpv4Addresses } from "./addresses.ts";
 
@@ -40,7 +41,7 @@ export async function serveStun({ host, port }: StunServer): Promise<StunListene
     const socket = createSocket({ type: "udp4", reuseAddr: host === ANY_ADDRESS });
     socket.on("message", (request, from) => {
       if (!isMessage(request, BINDING_REQUEST) || from.port === 0) return;
-      const now = Math.floor(performance.now() / 1_000);
+      const now = Math.floor(monotonicTime() / 1_000);
       [second, answers] = [now, now === second ? answers + 1 : 1];
       if (answers <= ANSWERS_PER_SECOND_MAX) socket.send(answerTo(request, from), from.port, from.address, ignore);
     });

@@ -3,6 +3,7 @@
  * milliseconds since 1970.
  */
 import type { Stream } from "@libp2p/interface";
+import { currentTime, monotonicTime, timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "./frames.ts";
@@ -14,10 +15,10 @@ const TIMEOUT_MS = 3_000;
 const QUESTION = new Uint8Array([1]);
 const ANSWER_BYTES = 8;
 
-export async function serveTime(host: Host, now: () => number = Date.now): Promise<void> {
+export async function serveTime(host: Host, now: () => number = currentTime): Promise<void> {
   const answer = async (stream: Stream): Promise<void> => {
     try {
-      const signal = AbortSignal.timeout(TIMEOUT_MS);
+      const signal = timeoutSignal(TIMEOUT_MS);
       const frames = framesOf(stream, { maxDataLength: QUESTION.length });
       await frames.read({ signal });
       const bytes = new Uint8Array(ANSWER_BYTES);
@@ -48,16 +49,16 @@ export async function readClockOf(host: Host, peer: NodeId): Promise<ClockReadin
   if (connection === undefined) return undefined;
   let stream: Stream | undefined;
   try {
-    const signal = AbortSignal.timeout(TIMEOUT_MS);
+    const signal = timeoutSignal(TIMEOUT_MS);
     stream = await connection.newStream(TIME_PROTOCOL, { signal, runOnLimitedConnection: true });
     const frames = framesOf(stream, { maxDataLength: ANSWER_BYTES });
-    const askedMs = performance.now();
+    const askedMs = monotonicTime();
     await frames.write(QUESTION, { signal });
     const frame = (await frames.read({ signal })).subarray();
-    const roundTripMs = performance.now() - askedMs;
+    const roundTripMs = monotonicTime() - askedMs;
     if (frame.length !== ANSWER_BYTES) return undefined;
     const told = Number(new DataView(frame.buffer, frame.byteOffset, ANSWER_BYTES).getBigUint64(0));
-    return { offsetMs: Math.round(told + roundTripMs / 2 - Date.now()), errorMs: Math.ceil(roundTripMs / 2) };
+    return { offsetMs: Math.round(told + roundTripMs / 2 - currentTime()), errorMs: Math.ceil(roundTripMs / 2) };
   } catch (error) {
     logRoutine(NETWORK_ERRORS, "read a peer's clock")(error);
     return undefined;

@@ -8,6 +8,7 @@ import type { AddressInfo } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Connection, Upgrader } from "@libp2p/interface";
 import { WebSocket, WebSocketServer } from "ws";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { DIAL_TIMEOUT_MS } from "../../../sessions/peering/index.ts";
 import { type Endpoint, hostAddress, websocketUrl } from "./addresses.ts";
@@ -56,7 +57,7 @@ export function acceptWebSocket(host: Host, { request, socket: raw, head, from =
     const remoteAddress = `${hostAddress(from)}/tcp/${request.socket.remotePort ?? 0}/ws`;
     const log = host.logger.forComponent("dikast:websocket");
     const connection = wrap(socket, { remoteAddress, direction: "inbound", log });
-    const signal = AbortSignal.timeout(DIAL_TIMEOUT_MS);
+    const signal = timeoutSignal(DIAL_TIMEOUT_MS);
     host.services
       .components()
       .upgrader.upgradeInbound(connection, { signal })

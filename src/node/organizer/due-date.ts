@@ -1,5 +1,6 @@
 /** `due_date:` of contest.yaml. A manifest has only a duration, so a contest that starts by hand moves its end once. */
 import * as v from "valibot";
+import { currentTime } from "../../../system/clock/index.ts";
 import { CONTEST_DURATION_MAX_MS } from "../../../protocol/contest/settings/index.ts";
 import { stateFile } from "../../../system/files/index.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
@@ -17,7 +18,7 @@ export async function keepDueDate(
 ): Promise<{ readonly durationMs?: number }> {
   FILE.remove(dataDirectory);
   if (dueAt === undefined) return {};
-  const now = Date.now();
+  const now = currentTime();
   const startsAt = start.type === "absolute" ? start.epochMs : now + (start.type === "relative" ? start.inMs : 0);
   const durationMs = dueAt - Math.max(now, startsAt);
   if (durationMs < DURATION_MIN_MS || durationMs > CONTEST_DURATION_MAX_MS)

@@ -5,6 +5,7 @@
 import { mkdtemp, realpath, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import { folderIdIn, readContest } from "../../../problems/packages/index.ts";
 import { CONTEST_SETTINGS } from "../../../protocol/contest/settings/index.ts";
 import { codec, manifest, MANIFEST_BYTES_MAX } from "../../../protocol/model/index.ts";
@@ -55,7 +56,11 @@ const ifInvalid = ifError(["ContestError", "PackageError", "OrganizerError", "Zi
 export async function stampOf(root: string, source: string, before?: SourceStamp): Promise<SourceStamp> {
   const folderId = folderIdIn(source) ?? before?.folderId ?? null;
   if (before !== undefined) return { ...before, folderId };
-  return { folderId, since: Date.now(), supersedes: (await contestsFrom(root, source)).map(({ contest }) => contest) };
+  return {
+    folderId,
+    since: currentTime(),
+    supersedes: (await contestsFrom(root, source)).map(({ contest }) => contest),
+  };
 }
 
 /** The contests of a data directory that were created from this folder or file, the newest first. */
@@ -142,7 +147,7 @@ async function isAtPathOf(known: KnownContest, source: Source): Promise<boolean>
 /** The round has started and is not over, but its sage is not running. */
 function isInterrupted({ directory, isRunning }: KnownContest): boolean {
   const schedule = scheduleIn(directory);
-  return !isRunning && schedule !== undefined && stageOf(schedule, Date.now()) === "running";
+  return !isRunning && schedule !== undefined && stageOf(schedule, currentTime()) === "running";
 }
 
 /**

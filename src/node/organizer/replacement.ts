@@ -1,6 +1,7 @@
 /** Replaces a problem by sealing a corrected package, or a different one. */
 import { randomBytes } from "node:crypto";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { isFolder } from "../../../system/files/index.ts";
 import { codec, fromHex, type Hash, manifest, MANIFEST_BYTES_MAX, toHex } from "../../../protocol/model/index.ts";
@@ -166,7 +167,7 @@ export async function replacementOf(
     if (dataDirectory === undefined) return;
     await REPLACED_FILE.write(dataDirectory, {
       ...REPLACED_FILE.read(dataDirectory),
-      [id]: { name, fingerprint, shortName, directory: found.package.directory, at: Date.now(), parts },
+      [id]: { name, fingerprint, shortName, directory: found.package.directory, at: currentTime(), parts },
     });
   };
   return {

@@ -1,5 +1,6 @@
 /** Checks the free disk space periodically, so that the owner is warned before the node has to stop. */
 import { statfs } from "node:fs/promises";
+import { setInterval } from "../../../system/clock/index.ts";
 import { logRoutine, SYSTEM_ERRORS } from "../../../system/errors/index.ts";
 import { formatBytes } from "../../../protocol/model/format.ts";
 import { DISK_FREE_BYTES_MIN, DISK_WARN_BYTES } from "./checks.ts";

@@ -3,6 +3,7 @@
  * only while an organizer is watching, over protocols that every version speaks (`/dikast/time/1`, `/dikast/bundle/2`).
  * A machine reports the rest itself (`/dikast/sage/1`).
  */
+import { monotonicTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
 import { askForHolding } from "../bundles/index.ts";
@@ -57,7 +58,7 @@ export class OtherMachines {
     const bundles = await this.#options.bundles().catch(logFailure("list the contest's bundles", []));
     const peers = this.#options.peers();
     for (const id of this.#known.keys()) if (!peers.includes(id)) this.#known.delete(id);
-    const due = peers.filter((id) => (this.#known.get(id)?.untilMs ?? 0) <= performance.now());
+    const due = peers.filter((id) => (this.#known.get(id)?.untilMs ?? 0) <= monotonicTime());
     const askNext = async (): Promise<void> => {
       for (let id = due.shift(); id !== undefined; id = due.shift()) await this.#ask(id, bundles);
     };
@@ -73,7 +74,7 @@ export class OtherMachines {
     const machine = { clockOffMs: reading === undefined ? before.clockOffMs : offBeyond(reading), problems, condition };
     // Earlier versions never report a condition.
     const isSettled = machine.clockOffMs !== null && problems === 1 && (condition === null || isReached(condition));
-    this.#known.set(id, { machine, untilMs: performance.now() + (isSettled ? SETTLED_MS : AGAIN_MS) });
+    this.#known.set(id, { machine, untilMs: monotonicTime() + (isSettled ? SETTLED_MS : AGAIN_MS) });
   }
 }
 

@@ -1,4 +1,5 @@
 /** The sandbox's self-test: whether it matches the contest's judge profile, and whether it works. */
+import { monotonicTime, timeoutSignal } from "../../../system/clock/index.ts";
 import { LANGUAGES, type Language } from "../../../protocol/model/index.ts";
 import { upgradedFrom } from "../../../protocol/model/judge-profile.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
@@ -30,7 +31,7 @@ export async function sandboxCheck(
   { profile, languages, slots }: SandboxExpectation,
 ): Promise<Check> {
   if (slots === 0) return result("ok", "this node does not judge (--slots 0)");
-  const signal = AbortSignal.timeout(TEST_MS_MAX);
+  const signal = timeoutSignal(TEST_MS_MAX);
   try {
     const sandbox = await open();
     const name = `${sandbox.profile.sandbox} ${sandbox.profile.hash.slice(0, 8)}`;
@@ -65,10 +66,10 @@ export async function sandboxCheck(
       memoryLimitMiB: 256,
       outputLimitMiB: 1,
     };
-    const began = performance.now();
+    const began = monotonicTime();
     const first = await sandbox.run(task, { signal });
     const second = await sandbox.run(task, { signal });
-    const tookMs = Math.round(performance.now() - began);
+    const tookMs = Math.round(monotonicTime() - began);
     const undecided = [first, second].find(({ verdict }) => verdict === "JE");
     if (undecided !== undefined) throw new Error(undecided.compileLog);
     const { sandbox: kind } = sandbox.profile;

@@ -4,6 +4,7 @@
  */
 import { timingSafeEqual } from "node:crypto";
 import type { Connection, Stream } from "@libp2p/interface";
+import { monotonicTime, timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import {
   codec,
@@ -83,7 +84,7 @@ export class Logins {
   async serve(): Promise<void> {
     const answer = async (stream: Stream, _connection: Connection): Promise<void> => {
       try {
-        const signal = AbortSignal.timeout(TIMEOUT_MS);
+        const signal = timeoutSignal(TIMEOUT_MS);
         const frames = framesOf(stream, { maxDataLength: FRAME_BYTES_MAX });
         const asked = codec.decode(question, (await frames.read({ signal })).subarray(), FRAME_BYTES_MAX);
         if (asked?.contest !== this.#options.contest || !this.#isOrganizer) throw new PeerError("not for this node");
@@ -122,7 +123,7 @@ export class Logins {
   /** Whether the sign-in form should ask for a login first. */
   async areOffered(): Promise<boolean> {
     if (this.#hasLogins) return true;
-    const atMs = performance.now();
+    const atMs = monotonicTime();
     if (this.#offer === undefined || this.#isOrganizer || atMs - this.#offer.atMs > NO_LOGINS_MS) {
       const asked = this.#ask(null, OFFER_TIMEOUT_MS);
       this.#offer = { atMs, hasLogins: asked.then((answer) => answer?.type === "offer" && answer.hasLogins) };
@@ -143,7 +144,7 @@ export class Logins {
       if (box === null && isConnected(organizer) === 0) break;
       let stream: Stream | undefined;
       try {
-        const signal = AbortSignal.timeout(timeoutMs);
+        const signal = timeoutSignal(timeoutMs);
         stream = await host.dialProtocol(peerIdOf(organizer), LOGIN_PROTOCOL, { signal, runOnLimitedConnection: true });
         const frames = framesOf(stream, { maxDataLength: FRAME_BYTES_MAX });
         await frames.write(codec.encode(question, { contest, box }), { signal });
@@ -199,7 +200,7 @@ export class Logins {
   }
 
   #signInFromRoster(request: LoginRequest): LoginAnswer {
-    const { store, now = () => performance.now() } = this.#options;
+    const { store, now = () => monotonicTime() } = this.#options;
     // Someone who has come from another class may have a namesake's username.
     const named = store.withUsername(request.username).filter(({ login }) => login?.issue !== RETIRED);
     const team = named.find(({ login }) => login !== null && isPasswordOf(login, request.password)) ?? named[0];

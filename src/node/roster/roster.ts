@@ -1,6 +1,6 @@
 /** The operations on a roster. They run one at a time, and each is durable before it is published. */
-import { setTimeout as delay } from "node:timers/promises";
 import Mutex from "p-mutex";
+import { delay, setTimeout } from "../../../system/clock/index.ts";
 import { type Team, teamDetailsOf } from "../../../protocol/contest/index.ts";
 import {
   droppedOfficialNotes,

@@ -2,6 +2,7 @@
  * Watches a laptop's battery. A contestant stops judging while it is low, and needs the rest of the charge. A host must
  * keep working, so its owner is asked to plug it in.
  */
+import { currentTime } from "../../../system/clock/index.ts";
 import { CHILD_ERRORS, logRoutine } from "../../../system/errors/index.ts";
 import { type Battery, readBattery } from "../../../system/platform/index.ts";
 
@@ -48,7 +49,7 @@ export class BatteryWatch {
   }
 
   /** Call it regularly. @throws if the slots cannot be changed now, and then a later call tries again */
-  async check(nowMs: number = Date.now(), duty: BatteryDuty = "contestant"): Promise<void> {
+  async check(nowMs: number = currentTime(), duty: BatteryDuty = "contestant"): Promise<void> {
     const { lowPercent, onChange, read = readBattery } = this.#options;
     if (this.#hasNoBattery || Math.abs(nowMs - this.#readAtMs) < READ_INTERVAL_MS) return;
     this.#readAtMs = nowMs;

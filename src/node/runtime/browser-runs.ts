@@ -1,5 +1,6 @@
 /** What a guest's browser needs in order to run programs itself. */
 import Mutex from "p-mutex";
+import { setTimeout } from "../../../system/clock/index.ts";
 import { ifError, whenRejected } from "../../../system/errors/index.ts";
 import { type JudgeProfile, type ToolchainFiles, toolchainFiles } from "../../../sandbox/index.ts";
 import { readPackageFile } from "../../../sandbox/judging/index.ts";

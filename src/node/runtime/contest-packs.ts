@@ -1,5 +1,6 @@
 /** The contest's language packs at one node. They arrive from peers as bundles, and the sandbox reads them in place. */
 import { createReadStream } from "node:fs";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { earlierPricesOf } from "../../../protocol/model/earlier-prices.ts";
 import type { JudgeOptions, JudgeProfile, PackReference, Sandbox } from "../../../sandbox/index.ts";
@@ -130,7 +131,7 @@ export class ContestPacks {
       (id) => this.#arrivals.get(id) ?? [],
     )) {
       if (progress.state === "fetching") void this.#options.library.keep([entry.bundle], 0);
-      const timeout = AbortSignal.timeout(PACK_WAIT_MS);
+      const timeout = timeoutSignal(PACK_WAIT_MS);
       try {
         references.push(await withSignal(reference, AbortSignal.any([timeout, ...(signal ? [signal] : [])])));
       } catch (error) {

@@ -1,4 +1,5 @@
 /** Applies the manifest's and the organizers' decisions about problems to this node's library. */
+import { setTimeout } from "../../../system/clock/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { earlyBundlesOf, lockedBundlesOf, type Notice, unloggedRevisionsOf } from "../../../sessions/index.ts";
 import { fromHex } from "../../../protocol/model/index.ts";

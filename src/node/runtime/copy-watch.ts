@@ -3,8 +3,8 @@
  * other, and every message reaches only one of them. A node that is connected to both tells them.
  */
 import { randomBytes } from "node:crypto";
-import { setTimeout as delay } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
+import { delay, monotonicTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { codec, type NodeId, toHex } from "../../../protocol/model/index.ts";
 import type { Host } from "../network/host.ts";
@@ -38,7 +38,7 @@ export class CopyWatch {
 
   async start(): Promise<void> {
     await serveRequests(this.#host, PROTOCOL, ({ hasCopy }, by) => {
-      if (hasCopy) this.#report = { by: this.#reporter() ?? by, atMs: performance.now() };
+      if (hasCopy) this.#report = { by: this.#reporter() ?? by, atMs: monotonicTime() };
       return codec.encode(REPLY.shape, this.#instance);
     });
     // It ends only when it is aborted.
@@ -58,7 +58,7 @@ export class CopyWatch {
 
   #reporter(): NodeId | undefined {
     const report = this.#report;
-    return report !== undefined && performance.now() - report.atMs < WARNING_MS ? report.by : undefined;
+    return report !== undefined && monotonicTime() - report.atMs < WARNING_MS ? report.by : undefined;
   }
 
   async #run(): Promise<void> {

@@ -1,5 +1,5 @@
 /** Collects the checks that say whether a running node can take part. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../../system/errors/index.ts";
 import type { ParticipantState } from "../../../sessions/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";

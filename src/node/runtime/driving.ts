@@ -1,4 +1,5 @@
 /** Connects a node's state machine to its store, its sandbox and its network. */
+import { currentTime } from "../../../system/clock/index.ts";
 import { instant } from "../../../protocol/model/index.ts";
 import { Driver } from "../driver/index.ts";
 import type { Libp2pNetwork, NetworkHandlers } from "../network/index.ts";
@@ -30,7 +31,7 @@ export function createDriver(options: NodeOptions, { results, network, judge, on
     // The machine keeps to the slots, which can change. The quick lane is one more.
     slots: SLOTS_MAX + 1,
     isReadOnly: options.isReadOnly === true,
-    now: () => instant(Date.now()),
+    now: () => instant(currentTime()),
     laneOf,
     onNotice,
     onRefused: (from, kind, outcome, code) => {

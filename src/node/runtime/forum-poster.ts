@@ -3,6 +3,7 @@
  * keeps posting after a transfer or a recovery.
  */
 import Mutex from "p-mutex";
+import { currentTime, setInterval, timeoutSignal } from "../../../system/clock/index.ts";
 import { type Board, formatPenalty, sectionsOf } from "../../../protocol/contest/index.ts";
 import { formatPoints } from "../../../protocol/model/format.ts";
 import { type ContestId, type Hash, protocolOf, type Signer } from "../../../protocol/model/index.ts";
@@ -156,7 +157,7 @@ export class ForumPoster {
   entry(): DirectoryEntry | string {
     const source = this.#source();
     if (source === undefined) return "it is not in charge of the contest";
-    this.#signedAt = Math.max(this.#signedAt + 1, Date.now());
+    this.#signedAt = Math.max(this.#signedAt + 1, currentTime());
     const details = { ...source.details, at: this.#signedAt };
     return signEntry(this.#options.signer, fastVerifier, { ...source, details });
   }
@@ -164,7 +165,7 @@ export class ForumPoster {
   #isDue(isLast = false): boolean {
     if (this.status().url === "") return false;
     const source = this.#source();
-    const nowMs = Date.now();
+    const nowMs = currentTime();
     if (source === undefined || (!isLast && nowMs < (this.#failed?.retryAtMs ?? 0))) return false;
     if (this.#posted?.content !== this.#contentOf(source)) return true;
     if (this.#posted.registered === source.details.registered) return nowMs - this.#posted.atMs >= REFRESH_MS;
@@ -186,14 +187,14 @@ export class ForumPoster {
         const entry = this.entry();
         if (typeof entry === "string") throw new Error(`this machine cannot sign the entry: ${entry}`);
         const { postEntry } = await import("../directory/source.ts");
-        await postEntry(url, entry, AbortSignal.any([stopping, AbortSignal.timeout(timeoutMs)]));
-        this.#posted = { content, registered: source.details.registered, atMs: Date.now() };
+        await postEntry(url, entry, AbortSignal.any([stopping, timeoutSignal(timeoutMs)]));
+        this.#posted = { content, registered: source.details.registered, atMs: currentTime() };
         this.#failed = undefined;
         if (failures > FAILURES_UNREPORTED) this.#options.emit({ type: "forum-changed", url, fault: null });
       } catch (error) {
         if (stopping.aborted) return;
         const reason = (error as Error).message;
-        const retryAtMs = Date.now() + Math.min(RETRY_MS_MAX, CHECK_MS * 2 ** failures);
+        const retryAtMs = currentTime() + Math.min(RETRY_MS_MAX, CHECK_MS * 2 ** failures);
         this.#failed = { reason, count: failures + 1, retryAtMs };
         if (failures === FAILURES_UNREPORTED) this.#options.emit({ type: "forum-changed", url, fault: reason });
       }

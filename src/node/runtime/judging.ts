@@ -1,4 +1,5 @@
 /** Between the machine's evaluation requests and a sandbox. */
+import { monotonicTime } from "../../../system/clock/index.ts";
 import {
   type EvaluationOutcome,
   type EvaluationRequest,
@@ -38,10 +39,10 @@ const SELF_TEST_VALID_MS = 60_000;
 function selfTestOf(sandbox: () => Promise<Sandbox>): () => Promise<string | undefined> {
   let passedAt = Number.NEGATIVE_INFINITY;
   return async () => {
-    if (performance.now() - passedAt < SELF_TEST_VALID_MS) return undefined;
+    if (monotonicTime() - passedAt < SELF_TEST_VALID_MS) return undefined;
     const { state, text } = await sandboxCheck(sandbox, { profile: null, languages: LANGUAGES, slots: 1 });
     if (state === "fail" || state === "wait") return text;
-    passedAt = performance.now();
+    passedAt = monotonicTime();
     return undefined;
   };
 }

@@ -1,4 +1,5 @@
 /** Fetches the bundles that a node stores without opening them as problems. */
+import { monotonicTime } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import { type BundleFiles, fetchBundle, type FetchOptions } from "../bundles/index.ts";
@@ -32,7 +33,7 @@ export class KeptBundles {
    * complete, or when the node stops.
    */
   async keep(bundles: readonly Hash[], inMs: number, onProgress?: FetchOptions["onProgress"]): Promise<void> {
-    const fromMs = performance.now() + inMs;
+    const fromMs = monotonicTime() + inMs;
     for (const bundle of bundles) {
       const known = this.#keepFromMs.get(bundle);
       this.#keepFromMs.set(bundle, Math.min(known ?? fromMs, fromMs));
@@ -51,7 +52,7 @@ export class KeptBundles {
 
   /** Fetches now what it has put off. Returns false if nothing is left to fetch. */
   hurry(): boolean {
-    const postponed = [...this.#keepFromMs].filter(([, fromMs]) => fromMs > performance.now());
+    const postponed = [...this.#keepFromMs].filter(([, fromMs]) => fromMs > monotonicTime());
     for (const [bundle] of postponed) this.#keepFromMs.set(bundle, 0);
     if (postponed.length > 0) this.#pauses.endAll();
     return this.#keepFromMs.size > 0;
@@ -60,7 +61,7 @@ export class KeptBundles {
   async #fetchToKeep(bundle: Hash, onProgress: FetchOptions["onProgress"] = () => undefined): Promise<void> {
     const { files, host, peers, swarm, find } = this.#sources;
     const signal = this.#signal;
-    const leftMs = (): number => (this.#keepFromMs.get(bundle) ?? 0) - performance.now();
+    const leftMs = (): number => (this.#keepFromMs.get(bundle) ?? 0) - monotonicTime();
     for (let failures = 0; !(await files.isComplete(bundle)); signal.throwIfAborted()) {
       if (leftMs() > 0) {
         await this.#pauses.wait(leftMs());

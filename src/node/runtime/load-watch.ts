@@ -1,4 +1,5 @@
 /** Tells the organizer or a trusted judge when the line or the judges fall behind, and what would help. */
+import { monotonicTime, setInterval } from "../../../system/clock/index.ts";
 import { judgingDelayMs, type ParticipantState } from "../../../sessions/index.ts";
 
 const POLL_INTERVAL_MS = 5_000;
@@ -54,8 +55,8 @@ export class LoadWatch {
       const { isOrganizer } = node.organizing;
       const delayMs = this.warnings.includes(WARNINGS.judges) ? DELAY_MS.caughtUp : DELAY_MS.behind;
       const warnings: string[] = [];
-      if (performance.now() - this.#slowPagesMs < STAYS_SLOW_MS) warnings.push(WARNINGS.pages);
-      if (performance.now() - this.#turnedAway.atMs < STAYS_SLOW_MS) warnings.push(this.#turnedAway.warning);
+      if (monotonicTime() - this.#slowPagesMs < STAYS_SLOW_MS) warnings.push(WARNINGS.pages);
+      if (monotonicTime() - this.#turnedAway.atMs < STAYS_SLOW_MS) warnings.push(this.#turnedAway.warning);
       if (isOrganizer && state.line.isSlow) warnings.push(WARNINGS.peers);
       if (judgingDelayMs(state) >= delayMs || (isOrganizer && hasQueue(state, delayMs))) warnings.push(WARNINGS.judges);
       if (warnings.join() === this.warnings.join()) return;
@@ -71,12 +72,12 @@ export class LoadWatch {
 
   /** A warning stays for a minute, so that a flood of refusals does not become a flood of warnings. */
   noteTurnedAway(warning: string): void {
-    const atMs = performance.now();
+    const atMs = monotonicTime();
     if (atMs - this.#turnedAway.atMs >= STAYS_SLOW_MS) this.#turnedAway = { warning, atMs };
   }
 
   /** Call this while guests' pages or scoreboards wait long for the line. */
   noteSlowPages(): void {
-    this.#slowPagesMs = performance.now();
+    this.#slowPagesMs = monotonicTime();
   }
 }

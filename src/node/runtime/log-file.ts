@@ -3,6 +3,7 @@
  * uncaught error, and its flush would block the process forever.
  */
 import { closeSync, existsSync, fstatSync, openSync, write, writeSync } from "node:fs";
+import { setTimeout } from "../../../system/clock/index.ts";
 import { attempt, ifUnreadable, replaceFileNow } from "../../../system/files/index.ts";
 import { expectSystemError } from "../../../system/errors/index.ts";
 

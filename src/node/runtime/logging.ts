@@ -4,6 +4,7 @@
 import { mkdirSync } from "node:fs";
 import path from "node:path";
 import { type Logger, pino } from "pino";
+import { currentTime } from "../../../system/clock/index.ts";
 import { LOG_FILE, type LogLevel } from "../config/index.ts";
 import { LogFile } from "./log-file.ts";
 
@@ -21,7 +22,7 @@ let stamped = { atMs: 0, text: "" };
 
 /** A block causes hundreds of lines at once, and formatting the time costs as much as the rest of a line. */
 function timestamp(): string {
-  const atMs = Date.now();
+  const atMs = currentTime();
   if (atMs !== stamped.atMs) stamped = { atMs, text: pino.stdTimeFunctions.isoTime() };
   return stamped.text;
 }

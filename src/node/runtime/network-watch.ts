@@ -1,4 +1,5 @@
 /** Reports changes in how the node is connected, and puts the network's own cause into "too few machines". */
+import { setInterval } from "../../../system/clock/index.ts";
 import type { Connectivity } from "../network/index.ts";
 
 const POLL_INTERVAL_MS = 2_000;

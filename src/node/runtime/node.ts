@@ -1,5 +1,5 @@
 /** A running node, assembled from its network, store, machines, sandbox and problems. */
-import { trackWork } from "../../../system/clock/index.ts";
+import { currentTime, trackWork } from "../../../system/clock/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
 import type { SageConfig } from "../../../sage/index.ts";
 import type { ParticipantState } from "../../../sessions/index.ts";
@@ -251,7 +251,7 @@ export class RunningNode {
   /** The state's clock advances only with events. This is a view of it at the current time. */
   stateNow(): ParticipantState {
     const { state } = this;
-    const now = instant(Math.max(state.now, Math.floor(Date.now() + state.clock.offsetMs)));
+    const now = instant(Math.max(state.now, Math.floor(currentTime() + state.clock.offsetMs)));
     return Object.create(state, { now: { value: now } }) as ParticipantState;
   }
 

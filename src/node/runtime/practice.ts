@@ -1,5 +1,6 @@
 /** Upsolving on a live node: once the tests are released, it judges its owner's submissions alone. */
 import path from "node:path";
+import { currentTime, timeoutSignal } from "../../../system/clock/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { testsAt } from "../../../protocol/ledger/secrecy/tests.ts";
@@ -28,7 +29,7 @@ export function practiceOn({ id, dataDirectory, machine, library, sandbox }: Pra
       const revision = ledger?.administration.revisions.get(problem)?.length ?? 0;
       const locked = ledger && testsAt(ledger, problem, revision).secretTests;
       const name = locked === undefined ? revisionName(problem, revision) : lockedName(locked.bundle);
-      return await library.use(name, AbortSignal.any([signal, AbortSignal.timeout(TESTS_WAIT_MS)]));
+      return await library.use(name, AbortSignal.any([signal, timeoutSignal(TESTS_WAIT_MS)]));
     },
   };
   const areTestsReleased = (): boolean => {
@@ -38,7 +39,7 @@ export function practiceOn({ id, dataDirectory, machine, library, sandbox }: Pra
   const judgesAlone = (): boolean => {
     const { live, now, peers, self } = machine.participant;
     const { endsAt, secrecy, clock } = machine.status();
-    const isOver = live !== null && endsAt !== null && endsAt <= Math.max(now, Date.now() + clock.offsetMs);
+    const isOver = live !== null && endsAt !== null && endsAt <= Math.max(now, currentTime() + clock.offsetMs);
     const hasTests = !isSecretLevel(machine.manifest() ?? {}) || secrecy?.keys === "published";
     const isAlone = ![...peers].some(([id, { connected }]) => connected && id !== self);
     return areTestsReleased() || (isOver && hasTests && isAlone);

@@ -1,4 +1,5 @@
 /** Keeps a node ready to judge while work is expected: its warm-up, its loaded languages and its battery. */
+import { currentTime, setInterval } from "../../../system/clock/index.ts";
 import type { JudgeProfile, Sandbox } from "../../../sandbox/index.ts";
 import type { Logger } from "./logging.ts";
 import { type NodeMachine } from "../../../sessions/core/index.ts";
@@ -78,7 +79,7 @@ export class Preparation {
     const { battery } = this;
     // Whatever may keep the machine awake has to notice a critical charge.
     const mayKeepAwake = isExpected || (isHost && !status.final);
-    if (mayKeepAwake || battery.warning !== undefined) battery.check(Date.now(), duty).catch(onFailed);
+    if (mayKeepAwake || battery.warning !== undefined) battery.check(currentTime(), duty).catch(onFailed);
   }
 
   get isWarmingUp(): boolean {

@@ -1,4 +1,5 @@
 /** Reads a contest's open problems, and runs programs on them outside the judging queue. */
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import type { Sandbox, ToolchainFiles } from "../../../sandbox/index.ts";
 import type { TestRunResult } from "../../api/views/index.ts";
 import { type EarlierPrices, earlierPricesOf } from "../../../protocol/model/earlier-prices.ts";
@@ -66,7 +67,7 @@ export class ProblemAccess {
   /** Counts the latest tests. `secretTests` names their bundle if they are secret. @throws if they are not here */
   async testCount(problem: string, secretTests: Hash | undefined): Promise<number> {
     const name = secretTests === undefined ? this.#library.latest(problem) : lockedName(secretTests);
-    const inUse = await this.#library.use(name, AbortSignal.timeout(COUNT_MS_MAX));
+    const inUse = await this.#library.use(name, timeoutSignal(COUNT_MS_MAX));
     inUse.release();
     return testsOf(inUse.problem.root).length;
   }

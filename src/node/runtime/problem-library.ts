@@ -6,6 +6,7 @@
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import path from "node:path";
+import { currentTime, monotonicTime, timeoutSignal } from "../../../system/clock/index.ts";
 import { AbortError, FILE_ERRORS, handledElsewhere, logFailure, logRoutine } from "../../../system/errors/index.ts";
 import type { Checksums } from "../../../sandbox/index.ts";
 import type { ProblemState } from "../../api/views/index.ts";
@@ -107,7 +108,7 @@ export class ProblemLibrary {
   readonly #pauses = new Pauses();
   readonly #kept: KeptBundles;
   readonly #abort = new AbortController();
-  #fetchFromMs = performance.now() + FIRST_FETCH_MS;
+  #fetchFromMs = monotonicTime() + FIRST_FETCH_MS;
   #clock = 0;
 
   constructor(options: ProblemLibraryOptions) {
@@ -158,7 +159,7 @@ export class ProblemLibrary {
 
   /** Called once there is a leader, when the work that is more urgent than fetching is nearly over. */
   settled(): void {
-    this.#fetchFromMs = Math.min(this.#fetchFromMs, performance.now() + SETTLED_MS);
+    this.#fetchFromMs = Math.min(this.#fetchFromMs, monotonicTime() + SETTLED_MS);
     this.#pauses.endAll();
   }
 
@@ -211,7 +212,7 @@ export class ProblemLibrary {
     try {
       // A timeout is costly to set up, and the problem is nearly always open.
       const needsTimeout = entry.unpacked === null && waitMs !== undefined;
-      const waiting = needsTimeout ? AbortSignal.any([signal, AbortSignal.timeout(waitMs)]) : signal;
+      const waiting = needsTimeout ? AbortSignal.any([signal, timeoutSignal(waitMs)]) : signal;
       while (entry.unpacked === null) await withSignal(this.#open(entry), waiting);
     } catch (error) {
       entry.users -= 1;
@@ -236,7 +237,7 @@ export class ProblemLibrary {
       const hasBundle = await this.#verifyBundle(entry);
       if (entry.unpacked === null || (await this.#verify(entry, entry.unpacked))) continue;
       // A full disk must not block the report. The repair continues in the background.
-      const deadline = AbortSignal.timeout(hasBundle ? REPAIR_WAIT_MS : 0);
+      const deadline = timeoutSignal(hasBundle ? REPAIR_WAIT_MS : 0);
       await withSignal(this.#open(entry), deadline).catch(
         logRoutine([FILE_ERRORS, "TimeoutError"], "repair a problem in time"),
       );
@@ -370,8 +371,8 @@ export class ProblemLibrary {
   }
 
   async #restWhile(isSpare: () => boolean): Promise<void> {
-    const untilMs = performance.now() + spareRetryMs(this.#options.swarm?.knownContestants ?? 0, Math.random());
-    for (let nowMs = performance.now(); isSpare() && nowMs < untilMs; nowMs = performance.now()) {
+    const untilMs = monotonicTime() + spareRetryMs(this.#options.swarm?.knownContestants ?? 0, Math.random());
+    for (let nowMs = monotonicTime(); isSpare() && nowMs < untilMs; nowMs = monotonicTime()) {
       await this.#pauses.wait(Math.min(SPARE_CHECK_MS, untilMs - nowMs));
       this.#abort.signal.throwIfAborted();
     }
@@ -381,7 +382,7 @@ export class ProblemLibrary {
   async #untilFirstFetch(entry: Entry): Promise<void> {
     if (await this.#options.files.isComplete(entry.bundle)) return;
     for (;;) {
-      const leftMs = this.#fetchFromMs - performance.now();
+      const leftMs = this.#fetchFromMs - monotonicTime();
       if (leftMs <= 0 || entry.users > 0) return;
       await this.#pauses.wait(leftMs);
       this.#abort.signal.throwIfAborted();
@@ -409,7 +410,7 @@ export class ProblemLibrary {
   #change(entry: Entry, change: Partial<Pick<Entry, "state" | "chunksDone" | "chunksTotal" | "fault">>): void {
     const hasChanged = change.state !== entry.state || change.fault !== entry.fault;
     Object.assign(entry, change);
-    const nowMs = Date.now();
+    const nowMs = currentTime();
     if (!hasChanged && nowMs - entry.notifiedMs < PROGRESS_EVERY_MS && entry.chunksDone < entry.chunksTotal) return;
     entry.notifiedMs = nowMs;
     this.#options.onChanged?.(statusOf(entry));

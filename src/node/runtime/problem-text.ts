@@ -1,4 +1,5 @@
 /** What a contestant reads of an open problem: statements, limits, samples, attachments. */
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import type { Problem } from "../../../protocol/model/index.ts";
 import type { ProblemView, ProblemFacts } from "../../api/views/index.ts";
 import { shownFilesOfBundle } from "../../../problems/packages/shown/index.ts";
@@ -23,7 +24,7 @@ export async function readProblemText(
   wanted: string,
 ): Promise<ProblemText> {
   const view = openProblem(problems, wanted);
-  const { problem, directory, release } = await library.use(view.id, AbortSignal.timeout(READ_MS_MAX));
+  const { problem, directory, release } = await library.use(view.id, timeoutSignal(READ_MS_MAX));
   try {
     return await problemTextOf(view, problem, directory);
   } finally {

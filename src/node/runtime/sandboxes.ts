@@ -1,7 +1,7 @@
 /** Which sandbox a node uses: its own, or one that several nodes of a machine share over a socket. */
+import { delay, monotonicTime } from "../../../system/clock/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { withInstalledPacks } from "../../../sandbox/packs/using/index.ts";
-import { setTimeout } from "node:timers/promises";
 import type { Settings } from "../config/index.ts";
 
 /** A sandbox that cannot start at all fails sooner. On a slow machine, the node takes part while it waits. */
@@ -41,13 +41,13 @@ const EVALUATOR_WAIT_MS_MAX = 60_000;
 const EVALUATOR_RETRY_MS = 50;
 
 async function patiently(connect: () => Promise<Sandbox>): Promise<Sandbox> {
-  const endMs = performance.now() + EVALUATOR_WAIT_MS_MAX;
+  const endMs = monotonicTime() + EVALUATOR_WAIT_MS_MAX;
   for (;;) {
     try {
       return await connect();
     } catch (error) {
-      if ((error as { code?: string }).code !== "DIKAST_SANDBOX_UNREACHABLE" || performance.now() > endMs) throw error;
-      await setTimeout(EVALUATOR_RETRY_MS);
+      if ((error as { code?: string }).code !== "DIKAST_SANDBOX_UNREACHABLE" || monotonicTime() > endMs) throw error;
+      await delay(EVALUATOR_RETRY_MS);
     }
   }
 }

@@ -2,7 +2,7 @@
  * Looks for the machine that has replaced a lost sage. That machine has a new key and may know no node, so a node that
  * reaches no sage connects to any node at the sages' addresses, or at an address that its owner gives it.
  */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, monotonicTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { directSteps, race } from "../network/dialer.ts";
@@ -40,7 +40,7 @@ export class SuccessorSearch {
 
   /** Returns whether a node answered there. */
   async connect(addresses: readonly string[]): Promise<boolean> {
-    this.#given = { addresses, untilMs: performance.now() + GIVEN_MS };
+    this.#given = { addresses, untilMs: monotonicTime() + GIVEN_MS };
     const connection = await this.#dial(addresses);
     const peer = connection && nodeIdOf(connection.remotePeer);
     // A standby that cannot dial this machine restarts its listener once it has the contest, and must be dialled again.
@@ -61,7 +61,7 @@ export class SuccessorSearch {
       if (seats === null || seats.isHolder(this.#network.id)) continue;
       const sages = this.#network.peers().filter(({ id }) => seats.isHolder(id));
       if (sages.some(({ connected }) => connected)) continue;
-      const nowMs = performance.now();
+      const nowMs = monotonicTime();
       const given = this.#given !== undefined && nowMs < this.#given.untilMs ? this.#given.addresses : [];
       const addresses = [...given, ...(nowMs < pausedUntilMs ? [] : sages.flatMap((sage) => sage.addresses))];
       const connection = addresses.length === 0 ? undefined : await this.#dial(addresses);
@@ -70,7 +70,7 @@ export class SuccessorSearch {
       await delay(PROOF_MS, undefined, waiting);
       if (seats.wasSage(peer) || connection.status !== "open") continue;
       connection.abort(new Error("this is not a sage of the contest"));
-      pausedUntilMs = performance.now() + STRANGER_PAUSE_MS;
+      pausedUntilMs = monotonicTime() + STRANGER_PAUSE_MS;
     }
   }
 }

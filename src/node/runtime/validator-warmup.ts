@@ -1,5 +1,5 @@
 /** Compiles a problem's validator before anyone submits, because one that uses testlib takes ten seconds or more. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, monotonicTime } from "../../../system/clock/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 import { AbortError } from "../../../system/errors/index.ts";
@@ -69,9 +69,9 @@ export class ValidatorWarmup {
   /** @throws when the node stops. */
   async #quiet(): Promise<void> {
     const { isBusy, quietMs } = this.#options;
-    for (let quietFrom = performance.now(); performance.now() - quietFrom < quietMs; ) {
+    for (let quietFrom = monotonicTime(); monotonicTime() - quietFrom < quietMs; ) {
       await delay(POLL_INTERVAL_MS, undefined, { signal: this.#abort.signal });
-      if (isBusy()) quietFrom = performance.now();
+      if (isBusy()) quietFrom = monotonicTime();
     }
   }
 }

@@ -1,4 +1,5 @@
 /** Waits that can end early. */
+import { setTimeout } from "../../../system/clock/index.ts";
 import { scheduledWaitMs } from "../../../protocol/model/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 

@@ -1,5 +1,5 @@
 /** Keeps submissions away from a machine until it can judge them at full speed (the setting `warm-up`). */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, timeoutSignal } from "../../../system/clock/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import type { Manifest } from "../../../protocol/model/index.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
@@ -20,7 +20,7 @@ export interface WarmingNode {
 export async function warmUp(node: WarmingNode, open: () => Promise<Sandbox>, stopped: AbortSignal): Promise<void> {
   const { slots } = node;
   if (slots === 0) return;
-  const signal = AbortSignal.any([stopped, AbortSignal.timeout(WARM_UP_MS_MAX)]);
+  const signal = AbortSignal.any([stopped, timeoutSignal(WARM_UP_MS_MAX)]);
   const isDownloading = (): boolean =>
     node.library.status().some(({ state }) => state === "wanted" || state === "fetching");
   await node.setSlots(0);

@@ -1,4 +1,5 @@
 /** Predicts whether a node will have work soon. Only then does it keep its compilers loaded and its machine awake. */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { Status } from "../../../sessions/index.ts";
 
 const MINUTE_MS = 60_000;
@@ -28,7 +29,7 @@ export class WorkForecast {
   #activity = "";
   #activeAtMs = 0;
 
-  isWorkExpected(status: Status, machineNowMs: number = Date.now()): boolean {
+  isWorkExpected(status: Status, machineNowMs: number = currentTime()): boolean {
     const { phase, paused, registered, guests, pending, judged, outbox, clock } = status;
     const activity = [phase, paused, registered, guests, pending, judged, outbox].join();
     if (activity !== this.#activity) this.#activeAtMs = machineNowMs;

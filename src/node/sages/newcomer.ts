@@ -1,6 +1,6 @@
 /** The first start of an additional sage, which has only its key and some addresses, and requests the rest. */
-import { setTimeout as delay } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
+import { delay, setTimeout } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import { directSteps, race } from "../network/dialer.ts";

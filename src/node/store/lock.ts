@@ -8,7 +8,7 @@ import { link, open, readFile, unlink, writeFile } from "node:fs/promises";
 import { connect, createServer, type Server } from "node:net";
 import { uptime } from "node:os";
 import path from "node:path";
-import { setTimeout } from "node:timers/promises";
+import { currentTime, delay } from "../../../system/clock/index.ts";
 import { expectSystemError, logRoutine, SYSTEM_ERRORS } from "../../../system/errors/index.ts";
 import { ifMissing, statOf } from "../../../system/files/index.ts";
 import { isPipe, socketIn } from "../../../system/platform/index.ts";
@@ -62,7 +62,7 @@ export async function lockDirectory(directory: string, system: LockSystem = SYST
   const file = path.join(directory, LOCK_FILE);
   const holder: Holder = {
     pid: process.pid,
-    since: new Date().toISOString(),
+    since: new Date(currentTime()).toISOString(),
     started: startOf(process.pid, system) ?? "",
     boot: bootId(system),
   };
@@ -84,7 +84,7 @@ export async function lockDirectory(directory: string, system: LockSystem = SYST
       if (other !== undefined && (await isAlive(other, directory, system)))
         throw new LockError(directory, other.pid, other.since);
       if (other === undefined && (await isBeingWritten(file))) {
-        await setTimeout(20);
+        await delay(20);
         continue;
       }
       await removeDead(file, text);
@@ -98,11 +98,11 @@ export async function lockDirectory(directory: string, system: LockSystem = SYST
 
 /** Waits for the holder to release the lock. @throws LockError if it has not done so after `waitMs` */
 export async function lockSoon(directory: string, waitMs: number): Promise<Lock> {
-  for (const untilMs = Date.now() + waitMs; ; await setTimeout(100)) {
+  for (const untilMs = currentTime() + waitMs; ; await delay(100)) {
     try {
       return await lockDirectory(directory);
     } catch (error) {
-      if (!(error instanceof LockError) || Date.now() > untilMs) throw error;
+      if (!(error instanceof LockError) || currentTime() > untilMs) throw error;
     }
   }
 }
@@ -151,7 +151,7 @@ const WRITING_MS_MAX = 1_000;
 
 async function isBeingWritten(file: string): Promise<boolean> {
   const found = await statOf(file);
-  return found !== undefined && Date.now() - found.mtimeMs < WRITING_MS_MAX;
+  return found !== undefined && currentTime() - found.mtimeMs < WRITING_MS_MAX;
 }
 
 /** A process that dies while removing a stale lock blocks others for this long. */
@@ -168,9 +168,9 @@ async function removeDead(file: string, deadText: string): Promise<void> {
   } catch (error) {
     logRoutine(SYSTEM_ERRORS, "take over a stale lock")(error);
     const since = await statOf(guard);
-    if (since !== undefined && Date.now() - since.mtimeMs > STALE_REMOVAL_TIMEOUT_MS)
+    if (since !== undefined && currentTime() - since.mtimeMs > STALE_REMOVAL_TIMEOUT_MS)
       await unlink(guard).catch(logRoutine(SYSTEM_ERRORS, "remove a stale lock"));
-    await setTimeout(20);
+    await delay(20);
     return;
   }
   try {
@@ -218,7 +218,7 @@ async function isAlive(holder: Holder, directory: string, system: LockSystem): P
   }
   const started = startOf(holder.pid, system);
   if (started !== undefined && holder.started !== "") return started === holder.started;
-  const ageMs = Date.now() - Date.parse(holder.since);
+  const ageMs = currentTime() - Date.parse(holder.since);
   // A lock from before this system booted is stale, whichever process has its id now.
   if (ageMs > uptime() * 1_000 + CLOCK_STEP_MS) return false;
   return holder.answers === undefined || (await isAnswered(socketOf(directory, holder.answers)));

@@ -6,7 +6,7 @@
  * await tracing.stepsAt(evaluator, submission); // [{ what: "began", attempt: 1, at: … }, { what: "ended", … }]
  * ```
  */
-import { setTimeout as delay } from "node:timers/promises";
+import { currentTime, delay } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { type Notice, submissionOf } from "../../../sessions/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
@@ -40,7 +40,7 @@ export class Tracing {
   record(notice: { readonly type: string }): void {
     const { participant } = this.#options.machine;
     const sentAt = (id: Hash): number | null => submissionOf(participant, id)?.sentAt ?? null;
-    this.#book.record(notice as Notice, Date.now(), sentAt);
+    this.#book.record(notice as Notice, currentTime(), sentAt);
   }
 
   async serve(): Promise<void> {

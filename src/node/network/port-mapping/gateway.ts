@@ -1,6 +1,7 @@
 /** What NAT-PMP and UPnP have in common. */
 import { createSocket, type RemoteInfo } from "node:dgram";
 import { once } from "node:events";
+import { setInterval } from "../../../../system/clock/index.ts";
 import { handledElsewhere, PeerError } from "../../../../system/errors/index.ts";
 
 export type Protocol = "TCP" | "UDP";

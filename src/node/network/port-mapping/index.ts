@@ -1,5 +1,6 @@
 /** Asks the home router to forward ports, by NAT-PMP or UPnP, and renews the mappings while the node runs. */
 import Mutex from "p-mutex";
+import { setInterval, timeoutSignal } from "../../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../../system/errors/index.ts";
 import { scopeOf } from "../addresses.ts";
 import type { Gateway, Ports, Protocol } from "./gateway.ts";
@@ -71,7 +72,7 @@ export class PortMapper {
     clearInterval(this.#timer);
     this.#stopped.abort();
     await this.#renewal;
-    const signal = AbortSignal.timeout(REMOVE_TIMEOUT_MS);
+    const signal = timeoutSignal(REMOVE_TIMEOUT_MS);
     for (const each of this.#forwarded.values()) await close(each, signal);
     this.#forwarded.clear();
   }
@@ -80,7 +81,7 @@ export class PortMapper {
     let best: PortMapping = this.#gateway === undefined ? { state: "no-router" } : await this.#mapAt(this.#gateway);
     if (best.state !== "open") {
       const found = new AbortController();
-      const signal = AbortSignal.any([found.signal, this.#stopped.signal, AbortSignal.timeout(TIMEOUT_MS)]);
+      const signal = AbortSignal.any([found.signal, this.#stopped.signal, timeoutSignal(TIMEOUT_MS)]);
       // Whatever answers first is tried first. A router may speak both protocols and allow only one.
       const lock = new Mutex();
       const attempts: Promise<void>[] = [];
@@ -101,7 +102,7 @@ export class PortMapper {
 
   async #mapAt(gateway: Gateway): Promise<PortMapping> {
     try {
-      const host = await gateway.externalAddress(AbortSignal.timeout(TIMEOUT_MS));
+      const host = await gateway.externalAddress(timeoutSignal(TIMEOUT_MS));
       if (host === "" || scopeOf(host) !== "public") return { state: "double-nat", host };
       const port = await this.#forward(gateway, "TCP", this.#port);
       this.#gateway = gateway;
@@ -125,11 +126,11 @@ export class PortMapper {
     const key = `${protocol} ${internal}`;
     const before = this.#forwarded.get(key);
     const ports = { internal, external: wanted ?? before?.external ?? internal };
-    const external = await gateway.map(protocol, ports, LEASE_SECONDS, AbortSignal.timeout(TIMEOUT_MS));
+    const external = await gateway.map(protocol, ports, LEASE_SECONDS, timeoutSignal(TIMEOUT_MS));
     this.#forwarded.set(key, { gateway, protocol, internal, external });
     // NAT-PMP knows a mapping by its internal port, so it has already replaced the old one.
     if (before?.gateway.name === "UPnP" && before.external !== external)
-      await close(before, AbortSignal.timeout(REMOVE_TIMEOUT_MS));
+      await close(before, timeoutSignal(REMOVE_TIMEOUT_MS));
     return external;
   }
 }

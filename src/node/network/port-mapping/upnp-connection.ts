@@ -1,5 +1,6 @@
 /** Forwards ports through one `WANIPConnection` or `WANPPPConnection` of a router, despite its known faults. */
 import { isIP } from "node:net";
+import { currentTime } from "../../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../../system/errors/index.ts";
 import { request } from "../../../../system/http-client/index.ts";
 import type { Gateway, Ports, Protocol } from "./gateway.ts";
@@ -81,11 +82,11 @@ export class UpnpConnection implements Gateway {
       const addedAtMs = this.#addedAtMs.get(key);
       const isKnownConflict = error.code === PORT_TAKEN && addedAtMs !== undefined;
       if (!((await this.#isOwn(protocol, ports, signal)) ?? isKnownConflict)) throw error;
-      if (addedAtMs !== undefined && Date.now() - addedAtMs < (1_000 * seconds) / 2) return;
+      if (addedAtMs !== undefined && currentTime() - addedAtMs < (1_000 * seconds) / 2) return;
       await this.#call("DeletePortMapping", keyOf(protocol, ports), signal);
       await this.#add(protocol, ports, seconds, signal);
     }
-    this.#addedAtMs.set(key, Date.now());
+    this.#addedAtMs.set(key, currentTime());
   }
 
   /** A router that has only permanent leases should answer 725, but 402 and 501 occur too. */

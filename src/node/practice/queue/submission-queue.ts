@@ -1,5 +1,6 @@
 /** Submissions that this machine judges alone, one at a time. Each is stored as JSON, so they survive a restart. */
 import Mutex from "p-mutex";
+import { currentTime } from "../../../../system/clock/index.ts";
 import { logFailure } from "../../../../system/errors/index.ts";
 import type { Sandbox } from "../../../../sandbox/index.ts";
 import type { SubmissionView } from "../../../../sessions/index.ts";
@@ -164,14 +165,14 @@ export class SubmissionQueue {
   async #settle(id: Hash): Promise<void> {
     try {
       const result = await this.#run(id);
-      await this.#write({ ...(await this.#read(id)), result: { ...result, at: Date.now() as Instant } });
+      await this.#write({ ...(await this.#read(id)), result: { ...result, at: currentTime() as Instant } });
     } catch (error) {
       const known = this.#known.get(id);
       if (this.#stopping.signal.aborted || known === undefined) return;
       const compileLog = error instanceof Error ? error.message : String(error);
       // The error is not stored, so the submission is judged again after a restart.
       const result = { verdict: "JE", scoreMicros: 0, tests: [], compileLog, digest: "" } as const;
-      this.#changed({ ...known, result: { ...result, at: Date.now() as Instant } });
+      this.#changed({ ...known, result: { ...result, at: currentTime() as Instant } });
     }
   }
 
