@@ -2,6 +2,7 @@
  * Delivers everything that waits in a browser, in every contest, no matter who is signed in. It is all signed, so
  * the courier enters each host with a key of its own and learns nothing about the results.
  */
+import { timeoutSignal } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, ifError, logRoutine } from "../../system/errors/index.ts";
 import type { GuestHost } from "../api/operations/guests.ts";
 import { fromBase64 } from "../../protocol/model/base64.ts";
@@ -63,12 +64,7 @@ export async function queueLost(
   if (held.length === 0) return;
   const host = await HostConnection.enter(address, newKey, contest, memory.device());
   const copies = held.map(({ submission, at }) => ({ submission, at }));
-  const { missing, sources } = await host.ask(
-    "compare-copies",
-    { copies },
-    undefined,
-    AbortSignal.timeout(ENTER_MS_MAX),
-  );
+  const { missing, sources } = await host.ask("compare-copies", { copies }, undefined, timeoutSignal(ENTER_MS_MAX));
   for (const { owner, submission } of held) {
     if (submission === null || !missing.includes(submission)) continue;
     const name = nameIn(contest, `unlogged/${submission}`);
@@ -122,7 +118,7 @@ async function deliver(host: HostConnection, memory: GuestMemory, unlogged: Unlo
   if (startedAt != null) return;
   const request = { sealed: host.sealed(fromBase64(message)), receipt };
   try {
-    if (!(await host.ask("deliver", request, undefined, AbortSignal.timeout(ENTER_MS_MAX))).isLogged) return;
+    if (!(await host.ask("deliver", request, undefined, timeoutSignal(ENTER_MS_MAX))).isLogged) return;
     memory.dropUnlogged(contest, id);
     if (view !== null) copies.add(id, JSON.stringify(unlogged));
   } catch (error) {

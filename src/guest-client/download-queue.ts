@@ -3,6 +3,7 @@
  * use at most three, and reads make way for a submission. Tabs tell each other what they want, and each works out the
  * same order from that.
  */
+import { currentTime, setTimeout } from "../../system/clock/index.ts";
 
 /**
  * - `submission` never waits, and is never interrupted.
@@ -70,7 +71,7 @@ export class DownloadQueue {
     left?.throwIfAborted();
     // Ids sort in the order of their wishes.
     const id = `${this.#tab} ${String((this.#count += 1)).padStart(9)}`;
-    const entry: Entry = { id, priority, sinceMs: Date.now(), attempt: undefined, start: undefined };
+    const entry: Entry = { id, priority, sinceMs: currentTime(), attempt: undefined, start: undefined };
     const cancel = (): void => {
       entry.start?.();
       entry.attempt?.abort(left?.reason);
@@ -119,7 +120,8 @@ export class DownloadQueue {
   }
 
   #update(mustAnnounce: boolean): void {
-    for (const [tab, { atMs }] of this.#others) if (Math.abs(Date.now() - atMs) > SILENT_MS) this.#others.delete(tab);
+    for (const [tab, { atMs }] of this.#others)
+      if (Math.abs(currentTime() - atMs) > SILENT_MS) this.#others.delete(tab);
     const all = [...this.#wishes(), ...[...this.#others.values()].flatMap(({ wishes }) => wishes)];
     const allowed = allowedAmong(all);
     let hasStarted = false;
@@ -145,7 +147,7 @@ export class DownloadQueue {
   }
 
   #announce(isQuestion: boolean): void {
-    this.#tell?.({ tab: this.#tab, atMs: Date.now(), wishes: this.#wishes(), isQuestion });
+    this.#tell?.({ tab: this.#tab, atMs: currentTime(), wishes: this.#wishes(), isQuestion });
   }
 
   #wishes(): readonly Wish[] {

@@ -1,4 +1,5 @@
 /** Downloads a large file from a busy host, and resumes after a break. */
+import { setTimeout } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, logRoutine, PeerError } from "../../system/errors/index.ts";
 
 /** For a server that does not say when to ask again. */

@@ -2,6 +2,7 @@
  * One guest's drafts in one contest. The browser stores them as the host does, encrypted and signed, so they are
  * unreadable once the key has left the browser, and can still be delivered.
  */
+import { currentTime } from "../../system/clock/index.ts";
 import { toBase64 } from "../../protocol/model/base64.ts";
 import { toHex } from "../../protocol/model/bytes.ts";
 import {
@@ -93,7 +94,7 @@ export class Drafts {
   }
 
   /** Returns false if the storage is full. This tab then has the draft, and can still send it. */
-  write(name: string, text: string, at = Date.now()): boolean {
+  write(name: string, text: string, at = currentTime()): boolean {
     const own = this.#own(name);
     if (own?.text !== text) this.#writeOver(own === undefined ? [] : [own], { name, text, at });
     return !this.#memory.isUnsaved(this.prefix + name);

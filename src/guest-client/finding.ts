@@ -1,4 +1,5 @@
 /** Asks an address for its contests. From outside, a host names only those that the caller knows or may join. */
+import { timeoutSignal } from "../../system/clock/index.ts";
 import { toBase64 } from "../../protocol/model/base64.ts";
 import { encode } from "../../protocol/model/codec.ts";
 import { KNOWN_CONTESTS_MAX } from "../../protocol/model/contest-path.ts";
@@ -30,7 +31,7 @@ export async function findContests(address: string, { known = [], code, login }:
 }
 
 async function ask(address: string, request: object): Promise<ContestList> {
-  const signal = AbortSignal.timeout(LIST_MS_MAX);
+  const signal = timeoutSignal(LIST_MS_MAX);
   const headers = { "content-type": "application/json" };
   const sent = fetch(`${address}/guest/contests`, { method: "POST", headers, body: JSON.stringify(request), signal });
   return await answerIn<ContestList>(await reading(sent, undefined), () => {}, undefined);

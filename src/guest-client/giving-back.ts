@@ -1,4 +1,5 @@
 /** Fetches the vouchers for a browser's copies, and gives back what the host's log has lost. */
+import { setTimeout } from "../../system/clock/index.ts";
 import { fromBase64 } from "../../protocol/model/base64.ts";
 import type { Copies } from "./copies.ts";
 import type { HostConnection } from "./host.ts";

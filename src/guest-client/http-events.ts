@@ -2,6 +2,7 @@
  * Reads a host's events. They come as a stream where possible. Behind a proxy that holds streams back or cuts them off
  * when they are idle, they come in the replies to polls.
  */
+import { currentTime, setTimeout } from "../../system/clock/index.ts";
 import type { StreamEvent } from "../api/operations/index.ts";
 import { type Endpoint, pause, sendPatiently, urlOf } from "./http.ts";
 import { answerIn, isUnreachable, linesOf } from "./transport.ts";
@@ -91,13 +92,13 @@ async function readStream({ endpoint, session, flags, signal }: EventRequest, on
   let hasKeepalive = false;
   try {
     for await (const line of linesOf(response, signal)) {
-      heardAt = Date.now();
+      heardAt = currentTime();
       const isEvent = line.startsWith("data: ");
       hasKeepalive ||= !isEvent;
       onEvent(isEvent ? (JSON.parse(line.slice(6)) as StreamEvent) : undefined);
     }
   } finally {
-    const idleMs = Date.now() - (heardAt ?? Date.now());
+    const idleMs = currentTime() - (heardAt ?? currentTime());
     const count = (cutStreams.get(endpoint.address)?.count ?? 0) + 1;
     if (hasKeepalive) cutStreams.delete(endpoint.address);
     else if (!signal.aborted && idleMs >= IDLE_MS_MIN) cutStreams.set(endpoint.address, { count, idleMs });
@@ -108,14 +109,14 @@ async function readPolls(request: EventRequest, onEvent: OnEvent, longestHoldMs:
   const stream = Math.random().toString(36).slice(2);
   let holdMs = Math.min(longestHoldMs, HOLD_MS_MAX);
   for (let after = 0, failures = 0; ; ) {
-    const askedAt = Date.now();
+    const askedAt = currentTime();
     let reply: Polled;
     try {
       reply = await poll(request, { stream, after, holdMs: Math.round(holdMs) });
     } catch (error) {
       failures += 1;
       if (!isUnreachable(error) || failures === POLL_FAILURES_MAX) throw error;
-      const tookMs = Date.now() - askedAt;
+      const tookMs = currentTime() - askedAt;
       if (tookMs >= IDLE_MS_MIN) holdMs = Math.min(holdMs, tookMs / 2);
       else await pause(POLL_RETRY_MS);
       continue;

@@ -1,4 +1,5 @@
 /** A guest's requests to one host, through whatever proxy is in between. */
+import { setTimeout } from "../../system/clock/index.ts";
 import type { RetrySchedule } from "../../protocol/model/retry-schedule.ts";
 import { retryWaitMs } from "./retrying.ts";
 import { NodeError, reading } from "./transport.ts";

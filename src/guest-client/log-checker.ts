@@ -4,6 +4,7 @@
  * on the guest's own verdicts.
  */
 import Mutex from "p-mutex";
+import { monotonicTime, setTimeout } from "../../system/clock/index.ts";
 import type { GuestReplyOf } from "../api/operations/guests.ts";
 import { auditCommitted, beginLogAudit, type LogAudit } from "../../protocol/ledger/audit.ts";
 import { judgesOf } from "../../protocol/ledger/clusters/history.ts";
@@ -139,7 +140,7 @@ export class LogChecker {
 
   async #fold(groups: readonly (Committed | undefined)[]): Promise<void> {
     const audit = this.#audit as LogAudit;
-    let since = performance.now();
+    let since = monotonicTime();
     for (const [index, body] of groups.entries()) {
       // The acknowledgements of the last group cover all earlier ones.
       const isConcerned = body !== undefined && this.#concerns(body);
@@ -156,9 +157,9 @@ export class LogChecker {
         this.#fault = `the log is invalid: ${fault.reason}`;
         return;
       }
-      if (performance.now() - since < AT_ONCE_MS) continue;
+      if (monotonicTime() - since < AT_ONCE_MS) continue;
       await new Promise((resolve) => setTimeout(resolve, 0));
-      since = performance.now();
+      since = monotonicTime();
     }
   }
 

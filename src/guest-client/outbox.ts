@@ -1,4 +1,5 @@
 /** Stores a guest's signed messages until the log has them, and sends them to every host that the guest enters. */
+import { currentTime } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { QuestionView, SubmissionView } from "../../sessions/index.ts";
 import type { PageEvent } from "../api/operations/index.ts";
@@ -197,7 +198,7 @@ export class GuestOutbox {
   }
 
   contextAt({ contest, offsetMs }: HostConnection): SigningContext {
-    const at = Math.round(Date.now() + offsetMs);
+    const at = Math.round(currentTime() + offsetMs);
     return {
       key: this.#store.key(),
       contest: contest.id,
@@ -356,7 +357,7 @@ export class GuestOutbox {
   #retryLater({ offsetMs }: HostConnection): void {
     if (this.#isRetryDue) return;
     this.#isRetryDue = true;
-    const leftMs = (this.#endsAt ?? 0) - (Date.now() + offsetMs);
+    const leftMs = (this.#endsAt ?? 0) - (currentTime() + offsetMs);
     const beforeEndMs = leftMs > 0 ? Math.max(BUSY_RETRY_MS_MIN, 0.4 * leftMs) : Infinity;
     const limitMs = Math.min(BUSY_RETRIES.limitMs, beforeEndMs);
     inBackground(retryWaitMs(this.#busyRetries, { ...BUSY_RETRIES, limitMs }), () => {

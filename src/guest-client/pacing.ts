@@ -1,4 +1,5 @@
 /** Spreads over some seconds what every page of a crowd would otherwise ask for at the same moment. */
+import { setTimeout } from "../../system/clock/index.ts";
 import type { Hosts } from "./hosts.ts";
 
 /** No one waits for these, so a crowd spreads them over a multiple of the usual time. */

@@ -1,4 +1,5 @@
 /** Repeats a request that is harmless to repeat, while its host is unreachable or busy. */
+import { currentTime, setTimeout } from "../../system/clock/index.ts";
 import { RETRY_SCHEDULE, type RetrySchedule, scheduledWaitMs } from "../../protocol/model/retry-schedule.ts";
 import { isUnreachable, NodeError, UNREACHABLE } from "./transport.ts";
 
@@ -30,8 +31,8 @@ export async function retrying<T>(work: () => Promise<T>, limitMs = FORM_MS_MAX)
       if (code === "DIKAST_GUEST_PENDING") continue;
       // A loaded sage answers late.
       if (!isUnreachable(error) && code !== "DIKAST_NO_SAGE") throw error;
-      until ??= Date.now() + limitMs;
-      if (Date.now() > until) throw new NodeError(UNREACHABLE, "the contest does not answer");
+      until ??= currentTime() + limitMs;
+      if (currentTime() > until) throw new NodeError(UNREACHABLE, "the contest does not answer");
       await new Promise((resolve) => setTimeout(resolve, retryWaitMs(retries, FORM_RETRIES)));
     }
   }

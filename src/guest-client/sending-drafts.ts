@@ -1,4 +1,5 @@
 /** Sends a browser's drafts to the organizer's host. They are signed already, so this needs no key. */
+import { timeoutSignal } from "../../system/clock/index.ts";
 import { ifError } from "../../system/errors/index.ts";
 import type { GuestHost } from "../api/operations/guests.ts";
 import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../protocol/model/guest-draft.ts";
@@ -46,7 +47,7 @@ export async function sendDrafts(host: HostConnection, memory: GuestMemory, pref
   const send = async (): Promise<void> => {
     let state: DraftRecord["state"] = "saved";
     try {
-      await host.ask("save-drafts", { drafts: [...batch.values()] }, undefined, AbortSignal.timeout(ENTER_MS_MAX));
+      await host.ask("save-drafts", { drafts: [...batch.values()] }, undefined, timeoutSignal(ENTER_MS_MAX));
     } catch (error) {
       if (!isFinal(error)) throw error;
       state = "refused";

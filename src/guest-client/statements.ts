@@ -1,4 +1,5 @@
 /** Downloads the encrypted statements in the lobby, and opens them when the host sends their keys. */
+import { setTimeout, timeoutSignal } from "../../system/clock/index.ts";
 import { PAGE_PARTS, sealedFileName } from "../../protocol/model/sealed-page.ts";
 import { FETCH_ERRORS, logRoutine, PeerError } from "../../system/errors/index.ts";
 import type { PageEvent, ProblemPage, ReplyOf } from "../api/operations/index.ts";
@@ -113,7 +114,7 @@ export class Statements {
   async #openText(key: string): Promise<ProblemPage | undefined> {
     const name = sealedFileName(key, "text");
     const download = async (stop: AbortSignal): Promise<Uint8Array> => await this.#fetch(name, { signal: stop });
-    const file = this.#files.get(name) ?? (await this.#queue.run("shown", download, AbortSignal.timeout(TEXT_MS_MAX)));
+    const file = this.#files.get(name) ?? (await this.#queue.run("shown", download, timeoutSignal(TEXT_MS_MAX)));
     return (await readSealedFile(key, "text", file)) as ProblemPage | undefined;
   }
 

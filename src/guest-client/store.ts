@@ -1,5 +1,6 @@
 /** A guest's storage for one contest: the key, the hosts, the unlogged messages and copies of logged ones. */
 import { signal } from "@preact/signals-core";
+import { currentTime } from "../../system/clock/index.ts";
 import type { GuestHost } from "../api/operations/guests.ts";
 import type { Hash } from "../../protocol/model/ids.ts";
 import { Copies } from "./copies.ts";
@@ -103,7 +104,7 @@ export class GuestStore {
 
   /** True the first time for each login, and again after a while, because its owner may have been added since. */
   isFirstTry(username: string): boolean {
-    const attempt = `${username} ${Math.floor(Date.now() / TRY_AGAIN_MS)}`;
+    const attempt = `${username} ${Math.floor(currentTime() / TRY_AGAIN_MS)}`;
     const isFirst = this.memory.read(this.#name("tried")) !== attempt;
     this.memory.write(this.#name("tried"), attempt);
     return isFirst;

@@ -1,6 +1,7 @@
 /** Verifies each of the guest's verdicts from a checkpoint and a proof or, if there is none, against the log. */
 import Mutex from "p-mutex";
 import { signal } from "@preact/signals-core";
+import { setTimeout } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import type { Hash, NodeId, Statement } from "../../protocol/model/index.ts";

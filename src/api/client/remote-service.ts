@@ -1,4 +1,5 @@
 /** The service of a node in another process, over its socket: the demo's page uses it. */
+import { currentTime, setTimeout } from "../../../system/clock/index.ts";
 import { AbortError, handledElsewhere, logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { type ApiClient, connectApi } from "./client.ts";
 import type { OperationName, PageEvent } from "../operations/types.ts";
@@ -55,7 +56,7 @@ export class RemoteService {
 
   /** Reports that the node is not running. */
   #reportDown(listener: (event: PageEvent) => void): void {
-    listener({ type: "hello", state: "starting", node: null, version: this.#options.version, at: Date.now() });
+    listener({ type: "hello", state: "starting", node: null, version: this.#options.version, at: currentTime() });
   }
 
   async #follow(listener: (event: PageEvent) => void, signal: AbortSignal): Promise<void> {

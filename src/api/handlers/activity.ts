@@ -1,14 +1,16 @@
+import { monotonicTime } from "../../../system/clock/index.ts";
+
 /** Knows how long no page, guest or command has used a contest. */
 export class Activity {
   #users = 0;
-  #usedAtMs = performance.now();
+  #usedAtMs = monotonicTime();
 
   get idleMs(): number {
-    return this.#users > 0 ? 0 : performance.now() - this.#usedAtMs;
+    return this.#users > 0 ? 0 : monotonicTime() - this.#usedAtMs;
   }
 
   touch(): void {
-    this.#usedAtMs = performance.now();
+    this.#usedAtMs = monotonicTime();
   }
 
   /** The contest is in use until the returned function is called. */

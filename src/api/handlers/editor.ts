@@ -1,5 +1,6 @@
 /** Sends a problem to editors on this machine, in the format of the Competitive Companion browser extension. */
 import { randomUUID } from "node:crypto";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ProblemPage } from "../views/index.ts";
 
@@ -57,7 +58,7 @@ export async function sendToEditors(request: EditorRequest, ports: readonly numb
   const deliver = async (port: number): Promise<boolean> =>
     await new Promise((resolve) => {
       let isSent = false;
-      post({ host: "localhost", port, method: "POST", headers, agent: false, signal: AbortSignal.timeout(TIMEOUT_MS) })
+      post({ host: "localhost", port, method: "POST", headers, agent: false, signal: timeoutSignal(TIMEOUT_MS) })
         .on("response", (response) => response.destroy())
         // Some editors close the connection without a reply, so only a failure to send counts.
         .on("error", () => undefined)

@@ -1,5 +1,5 @@
 /** Removes what some contestants wrote from this machine. The log has only hashes of programs, so it still verifies. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, monotonicTime } from "../../../system/clock/index.ts";
 import { forgetDetail } from "../../../sessions/index.ts";
 import { type Hash, type NodeId, STORED } from "../../../protocol/model/index.ts";
 import { resultRecordsOf } from "../../node/runtime/index.ts";
@@ -20,9 +20,8 @@ export async function eraseWork(
   teams: readonly NodeId[],
 ): Promise<void> {
   for (const team of teams) await eraseDrafts(dataDirectory, team);
-  const untilMs = performance.now() + (node.isReadOnly ? 0 : JUDGING_WAIT_MS);
-  while (submissionsOf(node, teams).some((id) => isInUse(node, id)) && performance.now() < untilMs)
-    await delay(POLL_MS);
+  const untilMs = monotonicTime() + (node.isReadOnly ? 0 : JUDGING_WAIT_MS);
+  while (submissionsOf(node, teams).some((id) => isInUse(node, id)) && monotonicTime() < untilMs) await delay(POLL_MS);
   const all = submissionsOf(node, teams);
   const erased = all.filter((id) => !isInUse(node, id));
   for (const id of erased) {

@@ -1,5 +1,5 @@
 /** The machine refuses to finalize while verdicts are being confirmed. Callers of the API get a wait instead. */
-import { setTimeout as sleep } from "node:timers/promises";
+import { delay } from "../../../system/clock/index.ts";
 import { type AdminCommand, isConfirming, leftOnOldTests } from "../../../sessions/index.ts";
 import { confirmationCounts } from "../../../protocol/ledger/confirmation/status.ts";
 import { counted } from "../../../protocol/model/index.ts";
@@ -66,7 +66,7 @@ export async function afterConfirmations<Reply>(
       if (!(error instanceof ApiError) || error.code !== "DIKAST_CONFIRMING") throw error;
     }
     for (let polls = 0; polls < POLLS_MAX; polls += 1) {
-      await sleep(POLL_MS);
+      await delay(POLL_MS);
       signal.throwIfAborted();
       if (!isConfirming(node.state, startedContest(node.state))) break;
     }
@@ -83,7 +83,7 @@ export async function waitForWarmUp(
 ): Promise<void> {
   if (command.type !== "finalize" || command.skipConfirmations === true) return;
   while (node.isWarmingUp) {
-    await sleep(POLL_MS);
+    await delay(POLL_MS);
     signal.throwIfAborted();
   }
 }

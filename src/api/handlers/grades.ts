@@ -1,5 +1,5 @@
 /** The grades of a live contest. */
-import { setTimeout as delay } from "node:timers/promises";
+import { currentTime, delay } from "../../../system/clock/index.ts";
 import { logOf } from "../../../sessions/index.ts";
 import { addExternalIds } from "../../../protocol/contest/export/index.ts";
 import {
@@ -175,7 +175,7 @@ export function pointsIn({ teams, problems, weight = 1 }: SavedGrades, team: Nod
     ...(adjusted.length > 0 && { adjusted }),
     ...(weight !== 1 && { weight }),
     ...(open === "pending" && { isPending: true }),
-    ...(!isDue(grade, Date.now()) && { isNotDue: true }),
+    ...(!isDue(grade, currentTime()) && { isNotDue: true }),
   };
 }
 

@@ -1,4 +1,5 @@
 /** What a host does for its guests: it opens their messages, relays registrations, and serves the log. */
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { hostsOf } from "../../../sessions/index.ts";
 import { isOver } from "../../../protocol/contest/index.ts";
 import { encodeCertificate } from "../../../protocol/ledger/certificates/member-list.ts";
@@ -36,7 +37,7 @@ const ATTEMPTS_MAX = 12;
 /** Returns the name that the sage admitted. @throws ApiError with the sage's reason; the signal's reason */
 export async function register(node: ServiceNode, message: SignedMessage, signal: AbortSignal): Promise<string> {
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-    const timeout = AbortSignal.timeout(ATTEMPT_MS);
+    const timeout = timeoutSignal(ATTEMPT_MS);
     try {
       const caller = { node, signal: AbortSignal.any([signal, timeout]) };
       const reply = await askMachine<"guest-registered" | "guest-rejected">(caller, {

@@ -1,4 +1,5 @@
 /** Sends commands to the node's state machines and waits for their replies. */
+import { setTimeout } from "../../../system/clock/index.ts";
 import type { SageCommand, SageReply } from "../../../sage/index.ts";
 import {
   notStartedMessage,

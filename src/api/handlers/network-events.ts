@@ -1,5 +1,5 @@
 /** Reads the Network page's timeline from the end of the log, so that it survives a restart and follows a fork. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../../system/clock/index.ts";
 import type { ParticipantState } from "../../../sessions/index.ts";
 import { hiddenFrom } from "../../../protocol/ledger/administration/hidden-from.ts";
 import { openChallenge } from "../../../protocol/ledger/disputes/challenges.ts";

@@ -1,4 +1,5 @@
 /** A guest's points for the home page: in this contest, and in the closed contests of their classes. */
+import { monotonicTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import {
   type ClassRecord,
@@ -59,9 +60,9 @@ function termOf(record: ClassRecord | undefined, hasPoints: boolean): Pick<OwnGr
 }
 
 function closedIn(root: string): Closed {
-  if (latest?.root === root && performance.now() - latest.readMs < READ_EVERY_MS) return latest;
+  if (latest?.root === root && monotonicTime() - latest.readMs < READ_EVERY_MS) return latest;
   const saved = contestsIn(root).flatMap(({ directory }) => GRADES_FILE.read(directory) ?? []);
   const contests = saved.flatMap(({ isCurrent, grades }) => (isCurrent && grades.startsAt !== null ? [grades] : []));
-  latest = { root, readMs: performance.now(), registry: readRegistry(root), contests };
+  latest = { root, readMs: monotonicTime(), registry: readRegistry(root), contests };
   return latest;
 }

@@ -1,5 +1,5 @@
 /** The steps around a rejudging that the organizer need not take: waiting before it, and applying it. */
-import { setTimeout as sleep } from "node:timers/promises";
+import { delay } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { isJudgingOnOldTests } from "../../../protocol/ledger/administration/rejudging.ts";
 import type { Rejudging } from "../../../protocol/ledger/administration/state.ts";
@@ -20,7 +20,7 @@ export async function waitForOldTests(node: ServiceNode, selection: Selection): 
   for (let polls = 0; polls < POLLS_MAX; polls += 1) {
     const { live, now } = node.state;
     if (live === null || !isJudgingOnOldTests(live.ledger, selection, now)) return;
-    await sleep(POLL_MS, undefined, { ref: false });
+    await delay(POLL_MS, undefined, { ref: false });
   }
 }
 
@@ -60,7 +60,7 @@ export async function rejudgeEach(node: ServiceNode, submissions: readonly Hash[
     const status = (): Rejudging["status"] =>
       node.state.live?.ledger.administration.rejudgings.get(rejudging)?.status ?? "judging";
     for (; status() === "judging" && polls < RESULT_POLLS_MAX; polls += 1)
-      await sleep(POLL_MS, undefined, { ref: false });
+      await delay(POLL_MS, undefined, { ref: false });
     if (status() === "judging") await sendToLog(node, orderOf({ type: "rejudge-cancel", rejudging }));
     else if (status() === "judged") {
       polls = 0;

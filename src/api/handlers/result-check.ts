@@ -1,5 +1,6 @@
 /** A node's own check of the final results. It is made once for all readers, in short slices. */
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { monotonicTime } from "../../../system/clock/index.ts";
 import {
   boardOf,
   type Difference,
@@ -51,7 +52,7 @@ function isCurrent(ledger: Ledger, inputs: readonly unknown[]): boolean {
 async function compareInSlices(ledger: Ledger, inputs: readonly unknown[]): Attempt["outcome"] {
   const steps = comparisonSteps(ledger);
   for (await nextTurn(); isCurrent(ledger, inputs); await nextTurn()) {
-    for (const endMs = performance.now() + SLICE_MS; performance.now() < endMs; ) {
+    for (const endMs = monotonicTime() + SLICE_MS; monotonicTime() < endMs; ) {
       const step = steps.next();
       if (step.done === true) return step.value;
     }

@@ -1,5 +1,5 @@
 /** The warning that follows a finalization, and the scoreboard's notes. */
-import { setTimeout as sleep } from "node:timers/promises";
+import { delay } from "../../../system/clock/index.ts";
 import { isCallingRoll, isClosed, type ParticipantState } from "../../../sessions/index.ts";
 import { endOf, type ResultNotes, withOvertime } from "../../../protocol/contest/index.ts";
 import { claimsSinceFinalizing } from "../../../protocol/ledger/administration/caveats.ts";
@@ -46,7 +46,7 @@ export async function assertRevisable({ state: { live } }: ServiceNode): Promise
 
 /** What the results that were just finalized may lack. Each sentence is a line of its own. */
 export async function finalizationWarnings(node: ServiceNode): Promise<readonly string[]> {
-  for (let waitedMs = 0; waitedMs < rollCallMs(node) && isCalling(node); waitedMs += POLL_MS) await sleep(POLL_MS);
+  for (let waitedMs = 0; waitedMs < rollCallMs(node) && isCalling(node); waitedMs += POLL_MS) await delay(POLL_MS);
   const open = await openItemsAt(node, { joinsOutages: true });
   if (open.length === 0) return [];
   const mayArrive = open.some(({ kind }) => kind === "unheard" || kind === "machines");

@@ -1,5 +1,5 @@
 /** Reads the files of a submission. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, monotonicTime } from "../../../system/clock/index.ts";
 import {
   type Hash,
   type NodeId,
@@ -67,8 +67,8 @@ const SOURCE_POLL_MS = 100;
 export async function waitForSource(node: ServiceNode, id: Hash): Promise<void> {
   const receivedAt = node.state.live?.ledger.submissions.get(id)?.at;
   if (receivedAt === undefined || node.state.now - receivedAt > NEW_SOURCE_MS) return;
-  const endMs = performance.now() + SOURCE_WAIT_MS;
-  while (performance.now() < endMs && (await submissionIn(node, id)) === undefined) await delay(SOURCE_POLL_MS);
+  const endMs = monotonicTime() + SOURCE_WAIT_MS;
+  while (monotonicTime() < endMs && (await submissionIn(node, id)) === undefined) await delay(SOURCE_POLL_MS);
 }
 
 /** As it was signed, so at a secret level its files are encrypted. */

@@ -1,5 +1,5 @@
 /** Gives a guest's browser what it needs to verify one verdict: the certificate, and its path to a checkpoint. */
-import { setTimeout as sleep } from "node:timers/promises";
+import { delay } from "../../../system/clock/index.ts";
 import { CHECKPOINT_INTERVAL_MS, inclusionOf } from "../../../sessions/index.ts";
 import { codec, type Hash, type NodeId, supports } from "../../../protocol/model/index.ts";
 import { verdictProof } from "../../../protocol/model/messages/checkpoint.ts";
@@ -34,7 +34,7 @@ export async function verdictProofOf(node: ServiceNode, guest: NodeId, id: Hash)
   let inclusion = inclusionOf(node.state, verdict);
   for (let requests = 0; inclusion === undefined && requests < REQUESTS_MAX; requests += 1) {
     await askMachine({ node }, { type: "request-checkpoint" });
-    await sleep(CHECKPOINT_INTERVAL_MS);
+    await delay(CHECKPOINT_INTERVAL_MS);
     inclusion = inclusionOf(node.state, verdict);
   }
   if (inclusion === undefined) return reply;

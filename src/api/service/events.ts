@@ -2,7 +2,7 @@
  * The event hub: turns a node's notices into the events of open pages. Listeners are keyed by viewer. An event for all
  * viewers is computed once and is one object, so that servers can also encode it once.
  */
-import { defer, poll } from "../../../system/clock/index.ts";
+import { currentTime, defer, monotonicTime, poll, setInterval } from "../../../system/clock/index.ts";
 import { isClosed, type Notice, standingsChange, type Status, submissionOf } from "../../../sessions/index.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
@@ -130,7 +130,7 @@ export class EventHub {
     const viewers =
       recipient === ANYONE && isAboutProblem ? this.#viewers().filter((each) => this.#isOpenTo(each)) : [recipient];
     for (const viewer of viewers)
-      if (viewer !== undefined) this.#emit(viewer, { type: "notice", at: Date.now(), notice });
+      if (viewer !== undefined) this.#emit(viewer, { type: "notice", at: currentTime(), notice });
     // Only the owner's role can change, and only a guest can be removed.
     const { id } = this.#node;
     if (notice.type === "authority-passed" && this.#listeners.has(id)) this.#emit(id, this.#hello(id));
@@ -214,14 +214,14 @@ export class EventHub {
     this.#emit(submitter, { type: "submission", submission });
     if (submission.place !== undefined) this.#places.set(id, submission.place);
     if (submission.phase !== "settled" || submission.compileLog !== null || this.#awaited.has(id)) return;
-    this.#awaited.set(id, performance.now() + DETAILS_TIMEOUT_MS);
+    this.#awaited.set(id, monotonicTime() + DETAILS_TIMEOUT_MS);
     if (this.#awaited.size === 1) this.#pollDetails();
   }
 
   /** A place changes with other people's verdicts, so no notice names the submission. */
   #emitPlaces(): void {
     const { outbox, live } = this.#node.state;
-    const now = performance.now();
+    const now = monotonicTime();
     if (now - this.#placesAt < PLACE_MS * Math.min(outbox.size, live?.ledger.pending.size ?? 0)) return;
     this.#placesAt = now;
     for (const [id, { message }] of outbox) {
@@ -237,7 +237,7 @@ export class EventHub {
         const hasArrived = typeof this.#node.state.details.get(id)?.compileLog === "string";
         // The entry is removed afterwards, so that emitting does not start to wait for it again.
         if (hasArrived) this.#emitSubmission(id);
-        if (hasArrived || performance.now() >= deadline) this.#awaited.delete(id);
+        if (hasArrived || monotonicTime() >= deadline) this.#awaited.delete(id);
       }
       if (this.#awaited.size === 0) clearInterval(timer);
     }, DETAILS_POLL_INTERVAL_MS).unref();

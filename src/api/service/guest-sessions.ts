@@ -1,5 +1,6 @@
 /** Sessions of browsers that have proved that they hold a guest's key. */
 import { randomBytes } from "node:crypto";
+import { monotonicTime } from "../../../system/clock/index.ts";
 import {
   codec,
   type ContestId,
@@ -60,7 +61,7 @@ export class GuestSessions {
       guest: message.signer,
       login: body.login?.key,
       device: deviceIdOf(this.#contest, device),
-      usedMs: performance.now(),
+      usedMs: monotonicTime(),
     });
     const [oldest] = this.#sessions.keys();
     if (this.#sessions.size > SESSIONS_MAX && oldest !== undefined) this.#sessions.delete(oldest);
@@ -80,7 +81,7 @@ export class GuestSessions {
     const known = session === null ? undefined : this.#sessions.get(session);
     if (known === undefined || session === null)
       throw new ApiError("DIKAST_GUEST_UNKNOWN", "this browser has no session with this host");
-    known.usedMs = performance.now();
+    known.usedMs = monotonicTime();
     // Keeps the map in order of last use.
     this.#sessions.delete(session);
     this.#sessions.set(session, known);
@@ -108,7 +109,7 @@ export class GuestSessions {
 
   /** The keys that have made a request recently. */
   get present(): readonly NodeId[] {
-    const since = performance.now() - PRESENT_MS;
+    const since = monotonicTime() - PRESENT_MS;
     return [...new Set([...this.#sessions.values()].flatMap(({ guest, usedMs }) => (usedMs >= since ? [guest] : [])))];
   }
 

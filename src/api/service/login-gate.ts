@@ -1,4 +1,5 @@
 /** Decides whom a contest admits: its members, within its limits on logins. */
+import { setInterval } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { isClosed, seenBy } from "../../../sessions/index.ts";
 import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";

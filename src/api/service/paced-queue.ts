@@ -1,4 +1,5 @@
 /** Visits the items that are due in order, at a bounded rate. An item that is added while it waits keeps its place. */
+import { monotonicTime, setTimeout } from "../../../system/clock/index.ts";
 
 export interface QueueRate {
   /** The cost that is allowed in a second, and at once. */
@@ -39,11 +40,11 @@ export class PacedQueue<Item> {
 
   async #takeTurn(): Promise<void> {
     const { perSecond, burst } = this.#rate;
-    const nowMs = performance.now();
+    const nowMs = monotonicTime();
     this.#tokens = Math.min(burst, this.#tokens + (perSecond * (nowMs - this.#refilledMs)) / 1000);
     this.#refilledMs = nowMs;
     for (const item of this.#due) {
-      if (this.#tokens <= 0 || performance.now() - nowMs > WORK_MS_MAX) break;
+      if (this.#tokens <= 0 || monotonicTime() - nowMs > WORK_MS_MAX) break;
       this.#due.delete(item);
       this.#tokens -= await this.#visit(item);
     }

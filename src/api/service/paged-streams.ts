@@ -3,6 +3,7 @@
  * only if what it has read has changed, and only once until it reads again, so a closed view or a hidden tab costs
  * nothing. Pages are told in turn, so no moment makes them all ask at once.
  */
+import { monotonicTime, setTimeout } from "../../../system/clock/index.ts";
 import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { DIKAST_ERRORS, logRoutine } from "../../../system/errors/index.ts";
@@ -134,7 +135,7 @@ export class PagedStreams {
   #markStale(page: Page, names: readonly Name[]): void {
     for (const name of names) {
       const toldMs = page.toldMs.get(name);
-      const waitMs = toldMs === undefined ? 0 : toldMs + REMINDER_MS - performance.now();
+      const waitMs = toldMs === undefined ? 0 : toldMs + REMINDER_MS - monotonicTime();
       if (waitMs > 0) {
         this.#remindIn(waitMs, page, name);
         continue;
@@ -163,7 +164,7 @@ export class PagedStreams {
       what.push(name);
       // A page that has never read it will not read it now.
       if (page.held.delete(name) || !WATCHED.has(name)) cost = 1;
-      if (WATCHED.has(name)) page.toldMs.set(name, performance.now());
+      if (WATCHED.has(name)) page.toldMs.set(name, monotonicTime());
       if (isScoreboard) page.showsRows = false;
     }
     if (what.length > 0) page.listener({ type: "changed", what });

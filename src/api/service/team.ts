@@ -2,7 +2,7 @@
  * A node whose owner has signed in with a login of the roster. The node keeps its own key for the network, and is one
  * more of the team's devices: whatever concerns the team goes through the guests' client, as in a browser.
  */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, setTimeout } from "../../../system/clock/index.ts";
 import type { Status, SubmissionView } from "../../../sessions/index.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import type { ServiceNode, TeamClient, TeamLogin } from "../handlers/node-info.ts";

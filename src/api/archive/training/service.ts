@@ -1,4 +1,5 @@
 /** Serves an archived contest's page: its operations and events. */
+import { setInterval } from "../../../../system/clock/index.ts";
 import type { JudgedSubmission } from "../../../../protocol/contest/index.ts";
 import { ApiError } from "../../client/errors.ts";
 import type { OperationHooks } from "../../client/wire.ts";

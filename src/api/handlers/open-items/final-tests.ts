@@ -1,5 +1,5 @@
 /** Holds the final tests for the open items that may lead to an extension, and releases them for scripts. */
-import { setTimeout as sleep } from "node:timers/promises";
+import { delay } from "../../../../system/clock/index.ts";
 import type { AdminCommand } from "../../../../sessions/index.ts";
 import { isOverForAll } from "../../../../protocol/contest/index.ts";
 import { problemsWithPretests } from "../../../../protocol/ledger/secrecy/final-tests.ts";
@@ -40,7 +40,7 @@ export async function releaseFinalTests(
   await node.organizing.desk.write(RELEASED_KEY, String(node.stateNow().now), "");
   if (command.type !== "finalize") return;
   for (let waitedMs = 0; waitedMs < FINAL_TESTS_MS_MAX && awaitsFinalTests(node); waitedMs += POLL_MS) {
-    await sleep(POLL_MS);
+    await delay(POLL_MS);
     signal.throwIfAborted();
   }
 }
