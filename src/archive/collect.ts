@@ -1,4 +1,5 @@
 /** Turns a node's store and bundles into the records of an archive. */
+import { currentTime } from "../../system/clock/index.ts";
 import type { ExternalIdOf } from "../../protocol/contest/export/index.ts";
 import { resultsAgeOf } from "../../protocol/ledger/results-age.ts";
 import type { ResultsAge } from "../../protocol/model/results-age.ts";
@@ -124,7 +125,7 @@ function auditOf(manifestBytes: Uint8Array, seatsBytes: Uint8Array | undefined, 
 }
 
 /** @throws ArchiveError if a participant's node must not export this yet. */
-function assertMayExport(audit: LogAudit, { reader, at = Date.now() }: ArchiveSource, sources: boolean): void {
+function assertMayExport(audit: LogAudit, { reader, at = currentTime() }: ArchiveSource, sources: boolean): void {
   const fault = reader === undefined ? undefined : validateReadAccess(audit, reader, at);
   const where = "export from the organizer's node or a sage's (--data-dir)";
   if (fault === "frozen")

@@ -7,6 +7,7 @@ import { createWriteStream } from "node:fs";
 import { mkdir, readdir, rm, rmdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
+import { currentTime } from "../../system/clock/index.ts";
 import {
   type ApiVersion,
   endpointsOf,
@@ -48,7 +49,7 @@ export async function exportContestPackage(
   const there = await readdir(directory).catch(ifMissing([]));
   if (there.length > 0)
     throw new ArchiveError("DIKAST_ARCHIVE_REFUSED", `${directory} is not empty; choose a new folder`, 0);
-  const { store, reader, at = Date.now(), appearance } = source;
+  const { store, reader, at = currentTime(), appearance } = source;
   const { audit, open } = await readableLogIn(source);
   const { ledger } = audit;
   const role = reader === undefined || mayOrder(ledger, reader) ? "admin" : "public";

@@ -1,4 +1,5 @@
 /** The contest as an event feed of the CLICS Contest API, in one file, for the ICPC resolver and other tools. */
+import { currentTime } from "../../system/clock/index.ts";
 import {
   type ApiVersion,
   type FeedEvent,
@@ -33,7 +34,7 @@ export async function exportFeed(
   version: ApiVersion,
   divisionName?: string,
 ): Promise<ExportedFeed> {
-  const { reader, at = Date.now(), appearance } = source;
+  const { reader, at = currentTime(), appearance } = source;
   const { ledger } = (await readableLogIn(source)).audit;
   const role = reader === undefined || mayOrder(ledger, reader) ? "admin" : "public";
   const externalIdOf = await source.externalIds?.();

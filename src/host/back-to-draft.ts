@@ -3,6 +3,7 @@
  * opened as a draft again. The contest keeps running until the draft replaces it, as with `dikast sage --replace`.
  */
 import { realpath } from "node:fs/promises";
+import { currentTime } from "../../system/clock/index.ts";
 import { Devices } from "../api/classes/index.ts";
 import { ApiError } from "../api/client/index.ts";
 import { formatDurationText } from "../../protocol/model/duration-text.ts";
@@ -70,7 +71,7 @@ export async function replaceByDraft<T>({ opener }: DraftHost, old: KnownContest
 }
 
 export function isStartNear(startsAt: number | null): boolean {
-  return startsAt !== null && startsAt <= Date.now() + MARGIN_MS;
+  return startsAt !== null && startsAt <= currentTime() + MARGIN_MS;
 }
 
 function assertNotStarted(node: RunningNode): void {

@@ -1,5 +1,6 @@
 /** Takes channels from guests' browsers: as a full host on the organizer's machines, and as a carrier elsewhere. */
 import * as v from "valibot";
+import { setInterval } from "../../system/clock/index.ts";
 import { NETWORK_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import { stateFile } from "../../system/files/index.ts";
 import { carriersOf, carriesGuests, hostsOf } from "../../sessions/index.ts";

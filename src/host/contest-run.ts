@@ -1,7 +1,7 @@
 /** One contest in a process: locks its folder, starts its node and servers, and cleans up however it ends. */
 import { flushCompileCache } from "node:module";
 import process from "node:process";
-import { setTimeout as delay } from "node:timers/promises";
+import { currentTime, delay } from "../../system/clock/index.ts";
 import { handledElsewhere, logFailure } from "../../system/errors/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { undeliveredWarning } from "../../protocol/model/undelivered.ts";
@@ -432,7 +432,7 @@ async function keepMembership(
     const name = node.manifest()?.name ?? null;
     parts.isKept ||= name !== null;
     const displayName = settings.name === "" ? null : settings.name;
-    await saveMembership(settings.dataDirectory, { ...prepared, name, displayName, usedAt: Date.now() });
+    await saveMembership(settings.dataDirectory, { ...prepared, name, displayName, usedAt: currentTime() });
   };
   await save();
   follow((notice) => {

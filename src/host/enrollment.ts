@@ -1,5 +1,6 @@
 /** Both ends of an enrollment: a sage that hands out invites, and a machine that waits for one. */
 import { createHash, randomBytes } from "node:crypto";
+import { timeoutSignal } from "../../system/clock/index.ts";
 import { ApiError } from "../api/client/index.ts";
 import type { NodeService } from "../api/service/index.ts";
 import type { NodeId } from "../../protocol/model/index.ts";
@@ -93,7 +94,7 @@ export async function fetchInvite({
   const secretKey = new Uint8Array(randomBytes(32));
   const peers = addresses.map((address) => ({ addresses: [address] }));
   const refusals = new Set<string>();
-  const found = await askAround({ secretKey, peers, signal: AbortSignal.timeout(waitMs) }, async (connection, sage) => {
+  const found = await askAround({ secretKey, peers, signal: timeoutSignal(waitMs) }, async (connection, sage) => {
     const answer = await requestInvite(connection, secret, { client: publicIdOf(secretKey), sage });
     if (typeof answer === "object")
       return { invite: withAddress(answer.invite, sage, connection.remoteAddr.toString()) };

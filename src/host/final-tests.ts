@@ -1,4 +1,5 @@
 /** Lets a contest's final tests start automatically, unless an open item waits for the organizer's answer. */
+import { setInterval } from "../../system/clock/index.ts";
 import { areFinalTestsFree } from "../api/classes/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 

@@ -1,4 +1,5 @@
 /** Lets a node hand over its duties before it is closed (liveness.md, "Clean stops"). */
+import { setTimeout } from "../../system/clock/index.ts";
 import { HAND_OVER_MS_MAX, type HandOverOutcome } from "../../sessions/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 

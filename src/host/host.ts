@@ -3,6 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { mkdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
+import { setTimeout } from "../../system/clock/index.ts";
 import {
   handledElsewhere,
   logFailure,

@@ -1,4 +1,5 @@
 /** Closes the finished contests that no one uses. A page, a guest or a command opens them again. */
+import { currentTime, setInterval } from "../../system/clock/index.ts";
 import { hasLeft, isFinished } from "../node/config/index.ts";
 import type { ContestRun } from "./contest-run.ts";
 import { isStillOn, type Opener, type OpeningHost } from "./opener.ts";
@@ -46,7 +47,7 @@ async function reopenUnreachable(host: Host, ports: Map<string, number>): Promis
 function isNeeded({ runs, opener }: Host, run: ContestRun): boolean {
   const { node, directory, guestsPort } = run;
   if (node === undefined || run.backend === undefined || !isFinished(directory)) return true;
-  if (opener.contests().some((known) => known.directory === directory && isStillOn(known, Date.now()))) return true;
+  if (opener.contests().some((known) => known.directory === directory && isStillOn(known, currentTime()))) return true;
   if (node.isReadOnly) return false;
   if (node.status().pending > 0 || node.state.outbox.size > 0 || node.state.requests.size > 0) return true;
   // Other nodes, tools and the jury's links have no way to open it again.

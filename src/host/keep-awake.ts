@@ -1,5 +1,6 @@
 /** Keeps the machine awake while work is expected. Otherwise, idle judging machines all suspend at the same time. */
 import process from "node:process";
+import { currentTime, setInterval } from "../../system/clock/index.ts";
 import type { Status } from "../../sessions/index.ts";
 import {
   type ForecastStatus,
@@ -25,12 +26,16 @@ export interface Duties {
 
 export function mustStayAwake(
   status: ForecastStatus,
-  duties: Duties = { isWorkExpected: isWorkExpected(status, Date.now(), 0), servesOthers: false, isBatteryLow: false },
+  duties: Duties = {
+    isWorkExpected: isWorkExpected(status, currentTime(), 0),
+    servesOthers: false,
+    isBatteryLow: false,
+  },
 ): boolean {
   // The lock would also block the hibernation that saves the owner's open work.
   if (duties.isBatteryCritical === true) return false;
   if (!duties.servesOthers) return duties.isWorkExpected && !duties.isBatteryLow;
-  if (!status.final && status.phase === "ended" && Date.now() < (status.endsAt ?? 0) + AFTER_END_MS) return true;
+  if (!status.final && status.phase === "ended" && currentTime() < (status.endsAt ?? 0) + AFTER_END_MS) return true;
   // However quiet the contest is, a registration, the start or a submission could not wake this machine up.
   return duties.isWorkExpected || status.phase === "running" || status.phase === "waiting";
 }

@@ -1,4 +1,5 @@
 /** A contest's row on the home page and in `dikast contest list`. */
+import { currentTime } from "../../system/clock/index.ts";
 import type { EarlierContest } from "../api/operations/home.ts";
 import { hasLeft, type KnownContest, scheduleIn, stageOf } from "../node/config/index.ts";
 import { isRestored } from "./restored.ts";
@@ -20,7 +21,7 @@ export function listed({
     organizes: role === "sage",
     displayName: displayName ?? null,
     lastUsedAt: usedAt ?? null,
-    stage: schedule === undefined ? null : stageOf(schedule, Date.now()),
+    stage: schedule === undefined ? null : stageOf(schedule, currentTime()),
     startsAt: schedule?.startsAt ?? null,
     endsAt: schedule?.endsAt ?? null,
     isOnline: isRunning && !hasLeft(directory),

@@ -1,5 +1,5 @@
 /** What a host does about open items without being asked: it starts final tests, tests drafts and tells the forum. */
-import { setTimeout as sleep } from "node:timers/promises";
+import { delay } from "../../system/clock/index.ts";
 import { logFailure } from "../../system/errors/index.ts";
 import { openItemsAt, scoreDrafts } from "../api/classes/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
@@ -15,7 +15,7 @@ export function superviseOpenItems(node: RunningNode): () => Promise<void> {
   const repeat = async (everyMs: number, work: () => Promise<void>): Promise<void> => {
     // What fails, for instance on a full disk, stays in the list and is tried again.
     while (!signal.aborted)
-      await sleep(everyMs, undefined, { signal, ref: false }).then(work).catch(logFailure("update the open decisions"));
+      await delay(everyMs, undefined, { signal, ref: false }).then(work).catch(logFailure("update the open decisions"));
   };
   const stopFinalTests = superviseFinalTests(node);
   void repeat(DRAFTS_MS, async () => await scoreDrafts(node, signal));

@@ -1,4 +1,5 @@
 /** Opens a data directory's stored contests when the process starts, or when a page or a guest asks for one. */
+import { currentTime } from "../../system/clock/index.ts";
 import { FILE_ERRORS, handledElsewhere, logFailure, logRoutine } from "../../system/errors/index.ts";
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import {
@@ -146,7 +147,7 @@ export class Opener {
       if (known.isRunning && !this.#summarizing.has(known.directory) && !this.#reading.has(known.directory)) continue;
       try {
         await this.#summarize(known);
-        if (isStillOn(known, Date.now())) await this.open(known);
+        if (isStillOn(known, currentTime())) await this.open(known);
       } catch (error) {
         this.#host.options.onFailure(error);
       }
@@ -162,7 +163,7 @@ export class Opener {
     for (const known of this.contests()) {
       const { directory, isRunning } = known;
       const { port, isRefused } = await loadGuests(directory);
-      const isRecent = isFinished(directory) && Date.now() - (scheduleIn(directory)?.endsAt ?? 0) < ABANDONED_MS;
+      const isRecent = isFinished(directory) && currentTime() - (scheduleIn(directory)?.endsAt ?? 0) < ABANDONED_MS;
       if (served.has(port) || isRefused || staysOffline(directory) || !(isRunning || isRecent)) continue;
       served.add(port);
       await this.open(known, true);
@@ -209,7 +210,9 @@ export class Opener {
     if (running?.isEnding === false) return await running.ready.then(() => running);
     await running?.ended.catch(handledElsewhere);
     const { isKept, resume } = this.#host.options;
-    const hasRivals = this.contests().some((other) => other.contest !== known.contest && isStillOn(other, Date.now()));
+    const hasRivals = this.contests().some(
+      (other) => other.contest !== known.contest && isStillOn(other, currentTime()),
+    );
     const given = hasRivals ? this.#besideOthers() : this.settings();
     // The options of `dikast web` are meant for every contest, but those of `dikast sage` only for its own.
     const saved = await (isKept ? keptSettings(known.directory, given) : savedSettings(known.directory));

@@ -4,6 +4,7 @@ import { lstat, readdir } from "node:fs/promises";
 import type { Socket } from "node:net";
 import { availableParallelism } from "node:os";
 import path from "node:path";
+import { monotonicTime, setInterval } from "../../system/clock/index.ts";
 import type { ResourceUse } from "../api/views/index.ts";
 import { ifUnreadable } from "../../system/files/index.ts";
 import { type ProcessTree, processTree } from "../../system/platform/index.ts";
@@ -62,7 +63,7 @@ export class ResourceMeter {
   }
 
   async #read(): Promise<Reading> {
-    const reading = { ...(await processTree()), ...this.#ofClosedSockets, atMs: performance.now() };
+    const reading = { ...(await processTree()), ...this.#ofClosedSockets, atMs: monotonicTime() };
     for (const socket of this.#sockets) addTraffic(reading, socket);
     if (reading.atMs - this.#latest.atMs >= INTERVAL_MS_MIN) [this.#earlier, this.#latest] = [this.#latest, reading];
     return reading;
@@ -93,7 +94,7 @@ function sum(numbers: readonly number[]): number {
 
 /** Files come and go while it counts, so one that cannot be read counts as empty. */
 async function diskUseOf(root: string): Promise<Pick<ResourceUse, "diskBytes" | "isDiskCounted">> {
-  const endMs = performance.now() + DISK_MS_MAX;
+  const endMs = monotonicTime() + DISK_MS_MAX;
   const left: string[] = [];
   const list = async (folder: string): Promise<void> => {
     for (const name of await readdir(folder).catch(ifUnreadable([]))) left.push(path.join(folder, name));
@@ -106,6 +107,6 @@ async function diskUseOf(root: string): Promise<Pick<ResourceUse, "diskBytes" | 
   };
   await list(root);
   do await Promise.all(left.splice(-FILES_AT_ONCE).map(count));
-  while (left.length > 0 && performance.now() < endMs);
+  while (left.length > 0 && monotonicTime() < endMs);
   return { diskBytes, isDiskCounted: left.length === 0 };
 }

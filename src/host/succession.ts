@@ -1,6 +1,6 @@
 /** Moves a node that waits for the start to the contest that has replaced its own. */
 import { mkdir } from "node:fs/promises";
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../system/clock/index.ts";
 import { nodesPath } from "../../protocol/model/contest-path.ts";
 import type { ContestId } from "../../protocol/model/index.ts";
 import { isJudgeToken } from "../../protocol/model/secrecy.ts";

@@ -1,7 +1,7 @@
 /** Keeps a contest's schedule, grades and own submissions in small files, for the home page and the grade book. */
-import { setTimeout as delay } from "node:timers/promises";
 import Mutex from "p-mutex";
 import * as v from "valibot";
+import { currentTime, delay, setTimeout, timeoutSignal } from "../../system/clock/index.ts";
 import { logFailure } from "../../system/errors/index.ts";
 import { gradesRevision } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
@@ -45,7 +45,7 @@ export class SummaryKeeper {
   constructor(node: RunningNode, service: NodeService) {
     this.#node = node;
     this.#service = service;
-    this.#addedAt = (scheduleIn(node.settings.dataDirectory) ?? { addedAt: Date.now() }).addedAt;
+    this.#addedAt = (scheduleIn(node.settings.dataDirectory) ?? { addedAt: currentTime() }).addedAt;
     const soon = (): void => {
       const waitMs = Math.max(GATHER_MS, GATHER_MS_PER_GUEST * (node.state.live?.ledger.maps.guests.size ?? 0));
       this.#timer ??= setTimeout(() => void this.save(), waitMs).unref();
@@ -96,7 +96,7 @@ export class SummaryKeeper {
     if (node.state.config.role === "sage") return;
     // After a login, the submissions are the team's.
     const { node: of, points } = await this.#service.ask("node", {});
-    const signal = AbortSignal.timeout(GATHER_MS);
+    const signal = timeoutSignal(GATHER_MS);
     const reply = this.#service.ask("submissions", { of, countMax: SUBMISSIONS_MAX }, { signal });
     const timeout = new Promise<undefined>((resolve) => signal.addEventListener("abort", () => resolve(undefined)));
     const history = (await Promise.race([reply, timeout]))?.submissions.map((each) =>

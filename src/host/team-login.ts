@@ -3,8 +3,8 @@
  * directory, for the next start.
  */
 import { getDefaultAutoSelectFamilyAttemptTimeout, setDefaultAutoSelectFamilyAttemptTimeout } from "node:net";
-import { setTimeout as delay } from "node:timers/promises";
 import * as v from "valibot";
+import { currentTime, delay, setInterval } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, handledElsewhere, logFailure, logRoutine } from "../../system/errors/index.ts";
 import { hostsOf } from "../../sessions/index.ts";
 import { ApiError } from "../api/client/index.ts";
@@ -111,7 +111,7 @@ class StoredLogin implements TeamLogin {
 
   /** An organizer's machine is preferred. Null if no machine serves guests. */
   async #findHost(): Promise<string | null> {
-    for (const untilMs = Date.now() + FIND_HOST_MS; Date.now() < untilMs; await delay(200)) {
+    for (const untilMs = currentTime() + FIND_HOST_MS; currentTime() < untilMs; await delay(200)) {
       const { state } = this.#node;
       const address = state.guests.pages[0] ?? this.#organizerAddress() ?? hostsOf(state)[0]?.pages[0];
       if (address !== undefined) return address;

@@ -3,6 +3,7 @@ import { createWriteStream } from "node:fs";
 import { readFile, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import { pipeline } from "node:stream/promises";
+import { currentTime } from "../../system/clock/index.ts";
 import { installedPacks } from "../../sandbox/packs/using/index.ts";
 import { implement, type Routes } from "../api/operations/router.ts";
 import type { ReplyOf } from "../api/operations/types.ts";
@@ -61,7 +62,7 @@ async function withPlan<T>(
       keys: keys && new Map(keys.map(({ problem, key }) => [problem, key])),
       names: teams.flatMap(({ name, members }) => [name, ...members]),
       countOpenItems: async () => ((await node.call("open-items", {}, hooks)) as ReplyOf<"open-items">).items.length,
-      now: Date.now(),
+      now: currentTime(),
     });
     const plan = await planSite([{ ...publication, language: language ?? publication.language }], installedPacks());
     return await use(plan, directory, path.dirname(archive));

@@ -2,6 +2,7 @@
 import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import Mutex from "p-mutex";
+import { setTimeout } from "../../system/clock/index.ts";
 import type { SavedChange } from "../api/operations/editor.ts";
 import type { ProblemBasics, ProblemChange, ProblemPage, Setup, Taken, TestChanges } from "../api/operations/types.ts";
 import { keepingReplaced, keepOriginal } from "../../system/files/replaced/index.ts";

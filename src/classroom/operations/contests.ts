@@ -1,4 +1,5 @@
 /** How operations on classes reach a data directory's contests, whether or not those are open. */
+import { currentTime } from "../../../system/clock/index.ts";
 import { ifError, logFailure } from "../../../system/errors/index.ts";
 import { writeIn } from "../../../system/files/index.ts";
 import { gradesAt, nextEndOf } from "../../api/classes/index.ts";
@@ -30,7 +31,7 @@ export async function gradedContests(
     try {
       const saved = known.isRunning ? undefined : GRADES_FILE.read(known.directory);
       const isUsable =
-        saved?.isCurrent === true && !isOlderFormat(saved.grades) && Date.now() < (saved.expiresAt ?? Infinity);
+        saved?.isCurrent === true && !isOlderFormat(saved.grades) && currentTime() < (saved.expiresAt ?? Infinity);
       contests.push({
         known,
         grades: isUsable ? saved.grades : await opener.withNode(known, gradesAt),

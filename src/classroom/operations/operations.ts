@@ -1,4 +1,5 @@
 /** The handlers for classes. The home page and the process's socket offer them, and commands run them directly. */
+import { currentTime } from "../../../system/clock/index.ts";
 import { withoutOfficial } from "../rules/roster/index.ts";
 import { combinedAge } from "../../../protocol/model/results-age.ts";
 import { CLASS_OPERATIONS } from "../../api/operations/classes.ts";
@@ -253,7 +254,7 @@ async function openBook(
   const book = bookOf(registry, classes, all, best === undefined ? usual : best);
   const shown = all.filter(({ contest }) => book.contests.some((each) => each.contest === contest));
   const open = shown.flatMap(({ name, endsAt, warnings }) =>
-    [...(endsAt === null || endsAt > Date.now() ? ["it has not ended yet"] : []), ...warnings].map(
+    [...(endsAt === null || endsAt > currentTime() ? ["it has not ended yet"] : []), ...warnings].map(
       (each) => `${name}: ${each}`,
     ),
   );

@@ -1,5 +1,6 @@
 /** A class's grade book, from the summaries that its contests keep beside their stores. */
 import * as v from "valibot";
+import { currentTime } from "../../../system/clock/index.ts";
 import {
   type BookPerson,
   type ContestGrades,
@@ -71,7 +72,7 @@ export function bookOf(
   classes: readonly ClassRecord[],
   contests: readonly ContestGrades[],
   best: number | null,
-  now = Date.now(),
+  now = currentTime(),
 ): GradeBook {
   const personOf = ({ team, person }: EntrantGrade): string => personBehind(registry, team, person)?.id ?? team;
   const people = new Map<string, BookPerson>();

@@ -4,6 +4,7 @@
  */
 import Mutex from "p-mutex";
 import * as v from "valibot";
+import { currentTime, setTimeout } from "../../../system/clock/index.ts";
 import { isOver } from "../../../protocol/contest/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { stateFile } from "../../../system/files/index.ts";
@@ -236,7 +237,7 @@ export class ClassLink {
     const isFinal = administration?.finalized != null;
     // After damage, the records of some teams are missing until they are repaired. Their people are no newcomers.
     const isComplete = teams.every(({ id, login }) => login !== null || !administration?.teams.get(id)?.enrolled);
-    const hasEnded = administration !== undefined && isOver(administration.timeline, Math.max(now, Date.now()));
+    const hasEnded = administration !== undefined && isOver(administration.timeline, Math.max(now, currentTime()));
     const wanted = teamsFor(registry, teams, {
       contest,
       classId: link.record.id,

@@ -1,5 +1,6 @@
 /** What a data directory knows about its classes and their people. */
 import { randomBytes } from "node:crypto";
+import { currentTime } from "../../../system/clock/index.ts";
 import type { ListedRows } from "../rules/roster/index.ts";
 import { findNamed } from "../../../protocol/model/find-named.ts";
 import { type Details, type Login, newSecretKey, passwordFields, TeamError } from "../../node/roster/index.ts";
@@ -84,7 +85,7 @@ export function newId(): string {
 export function put<T extends Revised>(records: Map<string, T>, record: T): void {
   const before = records.get(record.id);
   if (JSON.stringify(before) === JSON.stringify(record)) return;
-  records.set(record.id, { ...record, revision: Math.max(Date.now(), (before?.revision ?? 0) + 1) });
+  records.set(record.id, { ...record, revision: Math.max(currentTime(), (before?.revision ?? 0) + 1) });
 }
 
 export function withNewLogin(person: Person, password: string): Person {

@@ -3,6 +3,7 @@ import { hash, randomUUID } from "node:crypto";
 import type { Stats } from "node:fs";
 import { type FileHandle, open, readdir, realpath } from "node:fs/promises";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import { ifMissing, statOf } from "../../../system/files/index.ts";
 import { DATA_BYTES, FRAME, frame } from "./format.ts";
 import { codeOf, type Failures, PartlyReadError, type UnreadableFile } from "./unreadable.ts";
@@ -67,7 +68,7 @@ export function sizesAndTimes(files: readonly FoundFile[]): string {
 export function stampOf(files: readonly FoundFile[]): string {
   const isFresh = ({ stats }: FoundFile): boolean =>
     stats !== undefined &&
-    Math.abs(Date.now() - stats.ctimeMs) < (stats.ctimeMs % 1_000 === 0 ? COARSE_TICK_MS : FINE_TICK_MS);
+    Math.abs(currentTime() - stats.ctimeMs) < (stats.ctimeMs % 1_000 === 0 ? COARSE_TICK_MS : FINE_TICK_MS);
   return files.some(isFresh) ? randomUUID() : hash("sha256", sizesAndTimes(files), "base64");
 }
 

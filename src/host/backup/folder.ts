@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, readdir, realpath, rmdir, stat } from "node:fs/promises";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import { realCause } from "../../../protocol/model/errors.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { ifUnreadable, isFolder } from "../../../system/files/index.ts";
@@ -91,7 +92,7 @@ export async function chooseBackupFolder(
     const before = BACKUP_FOLDER_FILE.read(root);
     const name =
       before === undefined
-        ? `dikast-backup-${new Date().toLocaleDateString("sv")}-${randomBytes(2).toString("hex")}`
+        ? `dikast-backup-${new Date(currentTime()).toLocaleDateString("sv")}-${randomBytes(2).toString("hex")}`
         : path.basename(before.folder);
     const folder = path.basename(parent) === name ? parent : path.join(parent, name);
     try {

@@ -1,6 +1,7 @@
 /** Refreshes the backup in the chosen folder while the process runs, and once more when it has stopped. */
 import { readdir, stat } from "node:fs/promises";
 import path from "node:path";
+import { currentTime, monotonicTime, setTimeout } from "../../../system/clock/index.ts";
 import { ifUnreadable } from "../../../system/files/index.ts";
 import { BACKUP_FOLDER_FILE, type BackupFault, contestsIn, keptBackupIn } from "../../node/config/index.ts";
 import { holderOf } from "../../node/store/index.ts";
@@ -47,9 +48,8 @@ export class BackupKeeper {
 
   #schedule(inMs: number): void {
     this.#timer = setTimeout(() => {
-      const began = performance.now();
-      const restMs = (): number =>
-        Math.min(UNWATCHED_MS, Math.max(CHECK_MS, REST_FACTOR * (performance.now() - began)));
+      const began = monotonicTime();
+      const restMs = (): number => Math.min(UNWATCHED_MS, Math.max(CHECK_MS, REST_FACTOR * (monotonicTime() - began)));
       this.#checking = this.#check().then(() => this.#schedule(restMs()));
     }, inMs).unref();
   }
@@ -67,7 +67,7 @@ export class BackupKeeper {
     const folder = BACKUP_FOLDER_FILE.read(this.#root)?.folder;
     if (folder === undefined) return undefined;
     const { refreshBackup } = await import("./folder.ts");
-    const [fingerprint, at] = [await this.#fingerprint(), Date.now()];
+    const [fingerprint, at] = [await this.#fingerprint(), currentTime()];
     const isThere = keptBackupIn(this.#root)?.fault === null;
     const isSame = fingerprint === this.#saved.fingerprint && Math.abs(at - this.#saved.at) < UNWATCHED_MS;
     if (isThere && isSame && this.#warning === undefined) return undefined;

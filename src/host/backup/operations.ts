@@ -1,6 +1,7 @@
 /** The home page's handlers that write and restore backups. */
 import { appendFile, mkdir, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import { ApiError, malformed } from "../../api/client/index.ts";
 import type { BACKUP_OPERATIONS } from "../../api/operations/home.ts";
 import type { Handlers } from "../../api/operations/router.ts";
@@ -33,7 +34,7 @@ export const BACKUP_HANDLERS: Handlers<typeof BACKUP_OPERATIONS, { readonly host
       throw new ApiError("DIKAST_LOCKED", "to move the contests, stop dikast and start it again with `dikast web`");
     const { writeBackup } = await import("./write.ts");
     // A move cannot be repeated, so no later backup may replace its file.
-    const file = inDownloads(root, request.isMove ? `dikast-move-${Date.now()}.dikast-backup` : BACKUP);
+    const file = inDownloads(root, request.isMove ? `dikast-move-${currentTime()}.dikast-backup` : BACKUP);
     await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
     // The browser has downloaded the last one.
     await rm(file, { force: true });

@@ -1,6 +1,7 @@
 /** Saves one generation of the automatic backup. The drive can be pulled out at any moment. */
 import { readdir, rm, stat, statfs } from "node:fs/promises";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { exists, replaceFile, statOf } from "../../../system/files/index.ts";
 import { BACKUP_STATE_FILE, type BackupFault, backupStateIn, LATEST_BACKUP } from "../../node/config/index.ts";
@@ -51,7 +52,7 @@ async function save(
   options: SaveOptions,
   isShortOfRoom = false,
 ): Promise<BackupFault | null> {
-  const { running = { runs: [] }, nowMs = Date.now() } = options;
+  const { running = { runs: [] }, nowMs = currentTime() } = options;
   const latest = path.join(target.folder, LATEST_BACKUP);
   await using _cleanup = await withoutLeftovers(target.folder);
   const state = backupStateIn(root);

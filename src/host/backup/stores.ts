@@ -1,6 +1,6 @@
 /** Reads a contest's store for a backup. LevelDB never opens it here, because that creates a store that is missing. */
 import path from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../../system/clock/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { readForgotten } from "../../../protocol/model/forgotten.ts";
 import { STORED } from "../../../protocol/model/index.ts";

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { access, constants, rm, stat } from "node:fs/promises";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import { FILE_ERRORS, handledElsewhere, ifError, logRoutine } from "../../../system/errors/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { exists, replaceFile, statOf, writeAtomic } from "../../../system/files/index.ts";
@@ -64,7 +65,7 @@ export async function writeBackup(
       await run.ended.catch(handledElsewhere);
     }
     for (const folder of isMove ? folders : []) await (await lockDirectory(folder)).release();
-    const savedAt = Date.now();
+    const savedAt = currentTime();
     const skipped = [file, partial, ...readOnlyFiles];
     const { groups, names: outside, missing } = await sourcesOf(root, running, skipped, new Map());
     const { intact, damage } = await verified(groups);

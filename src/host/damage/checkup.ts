@@ -1,6 +1,7 @@
 /** What the checks of one contest folder share: the findings, the place for damaged files, and the backup. */
 import { mkdir, rm, rmdir } from "node:fs/promises";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine, SYSTEM_ERRORS } from "../../../system/errors/index.ts";
 import { exists, move } from "../../../system/files/index.ts";
 import { membershipIn } from "../../node/config/index.ts";
@@ -25,7 +26,7 @@ export class Checkup {
   constructor(root: string, directory: string) {
     this.root = root;
     this.directory = directory;
-    this.#kept = path.join(directory, DAMAGED_FOLDER, new Date().toISOString().replaceAll(":", "-"));
+    this.#kept = path.join(directory, DAMAGED_FOLDER, new Date(currentTime()).toISOString().replaceAll(":", "-"));
     this.#unpacked = path.join(directory, DAMAGED_FOLDER, "backup.partial");
   }
 

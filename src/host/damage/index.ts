@@ -1,4 +1,5 @@
 /** Checks everything that a contest has stored before its node starts, and repairs what needs no other node. */
+import { setTimeout } from "../../../system/clock/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { markForErasing } from "../../classroom/store/index.ts";
 import { membershipIn } from "../../node/config/index.ts";

@@ -4,6 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import {
   contestIdOf,
@@ -72,7 +73,7 @@ export async function appoint(directory: string, machine: NewMachine, succession
   const contest = contestIdOf(organized.manifest);
   const key = fastSigner(recoverySecret === undefined ? seatKey : recoveryKeyFor(recoverySecret, "sign"));
   if (recoverySecret !== undefined) assertCurrentKey(seats, recoverySecret);
-  const own: Appointment = { key, contest, seats, seat, to: fastSigner(secretKey).id, addresses, now: Date.now() };
+  const own: Appointment = { key, contest, seats, seat, to: fastSigner(secretKey).id, addresses, now: currentTime() };
   const former = replaces ?? (role === "holder" ? seats.holderOf(seat) : undefined);
   const wasStandby = former !== undefined && seats.nextStandbySerial(former) > 1;
   const messages = [

@@ -1,4 +1,5 @@
 /** Makes a standby the standby of the contest that has replaced its own. The recovery key stands in for an invite. */
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { type ContestId, InvariantError } from "../../../protocol/model/index.ts";
 import {
   type Invite,
@@ -38,7 +39,7 @@ export async function fetchAsStandby(
   if (organized === undefined || secret === undefined || !node.organizing.isOrganizer) return "refused";
 
   const machine = await newMachine({ listen: organized.listen, announce: settings.announce });
-  const search = { contest, secretKey: machine.secretKey, peers: sages, signal: AbortSignal.timeout(ANSWER_WAIT_MS) };
+  const search = { contest, secretKey: machine.secretKey, peers: sages, signal: timeoutSignal(ANSWER_WAIT_MS) };
   const found = await askAround(search, async (connection, peer) => await escrowAt(connection, peer, secret));
   if (found === undefined) return undefined;
   const { contents } = found;

@@ -1,6 +1,7 @@
 /** Lets a contest that was restored from a backup continue on this machine. */
 import { rm } from "node:fs/promises";
 import path from "node:path";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { forgottenRecord } from "../../../protocol/model/forgotten.ts";
 import { type ContestId, decodeBody, hashOf, type SignedMessage, STORED } from "../../../protocol/model/index.ts";
 import { publicIdOf } from "../../../protocol/model/secrecy.ts";
@@ -77,9 +78,7 @@ async function chainAtPeers(
 ): Promise<readonly SignedMessage[]> {
   const peers = (await rememberedPeers(store)).slice(0, ASKED_PEERS_MAX);
   if (peers.length === 0) return [];
-  return (
-    (await askAround({ contest, secretKey, peers, signal: AbortSignal.timeout(ASKING_MS) }, fetchEscrow))?.chain ?? []
-  );
+  return (await askAround({ contest, secretKey, peers, signal: timeoutSignal(ASKING_MS) }, fetchEscrow))?.chain ?? [];
 }
 
 /** The old port is kept if possible, because routers and firewalls know it, and the nodes keep trying it. */

@@ -1,4 +1,5 @@
 /** The home page's handlers that take a contest over from a lost machine. */
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { handledElsewhere } from "../../../system/errors/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import type { HOME_OPERATIONS } from "../../api/operations/home.ts";
@@ -30,7 +31,7 @@ export const TAKEOVER_HANDLERS: Handlers<Contracts, { readonly host: PageHost }>
   },
   recover: async ({ host }, { key, from, force }) => {
     const { findRecoverable, SAGE_ALIVE } = await import("./from-escrow.ts");
-    const request = { key, from: nodeAddresses(from), signal: AbortSignal.timeout(RECOVERY_WAIT_MS) };
+    const request = { key, from: nodeAddresses(from), signal: timeoutSignal(RECOVERY_WAIT_MS) };
     const { contest, isSageAlive, takeOver } = await findRecoverable(request, host.opener.settings());
     if (isSageAlive && !force) throw new ApiError("DIKAST_SAGE_ALIVE", SAGE_ALIVE);
     await takeOver();

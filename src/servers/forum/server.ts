@@ -1,5 +1,6 @@
 /** The forum's HTTP server. */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { currentTime } from "../../../system/clock/index.ts";
 import { FORUM_POSTS } from "../../node/directory/index.ts";
 import { TrustedProxies } from "../http/proxies.ts";
 import { clientOf, RateLimiter } from "../http/rate-limiter.ts";
@@ -37,7 +38,7 @@ export async function serveForum({ store, trustedProxies = "", onPosted, ...plac
   const posts = new RateLimiter(POSTS_OF_ADDRESS);
   let current: { readonly version: string; readonly site: ForumSite } | undefined;
   const siteNow = (): ForumSite => {
-    const [{ version }, nowMs] = [store, Date.now()];
+    const [{ version }, nowMs] = [store, currentTime()];
     if (current?.version !== version || nowMs >= current.site.validUntilMs)
       current = { version, site: new ForumSite(store.rules.title, store.listed(), nowMs, store.announced(nowMs)) };
     return current.site;
@@ -45,9 +46,9 @@ export async function serveForum({ store, trustedProxies = "", onPosted, ...plac
   const take = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     if (request.method !== "POST") throw methodNotAllowed("POST");
     const client = clientOf(proxies.clientOf(request).address);
-    const waitSeconds = posts.take(client, Date.now());
+    const waitSeconds = posts.take(client, currentTime());
     if (waitSeconds > 0) throw tooManyRequests("there were too many posts from this address", waitSeconds);
-    const posted = await store.post(parseJson(await readBody(request, POST_BYTES_MAX)), client, Date.now());
+    const posted = await store.post(parseJson(await readBody(request, POST_BYTES_MAX)), client, currentTime());
     const { id: contest, name } = summaryOf(posted);
     onPosted?.({ contest, name, creator: posted.creator });
     sendJson(response, 200, { type: "posted", contest });

@@ -2,6 +2,7 @@
  * Applies the rate limits. A school or a tunnel puts a whole crowd behind one address, so only strangers are counted by
  * their address. A guest who has signed in is counted as a team.
  */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { ApiError } from "../../api/client/index.ts";
 import { RateLimiter } from "../http/rate-limiter.ts";
 import { tooManyRequests } from "../http/responses.ts";
@@ -46,25 +47,25 @@ export class Admission {
 
   /** Only the reply shows that a new session is a team's. After a restart, a whole crowd enters again at once. */
   refundEntry(address: string, team: string): void {
-    if (this.#limiter("entriesOfTeam").take(team, Date.now()) === 0)
-      this.#limiter("entriesOfAddress").giveBack(address, Date.now());
+    if (this.#limiter("entriesOfTeam").take(team, currentTime()) === 0)
+      this.#limiter("entriesOfAddress").giveBack(address, currentTime());
   }
 
   /** A whole school signs in within the minute before an exam. */
   refundLogin(address: string): void {
-    if (this.#limiter("rightLoginsOfAddress").take(address, Date.now()) === 0)
-      this.#limiter("loginsOfAddress").giveBack(address, Date.now());
+    if (this.#limiter("rightLoginsOfAddress").take(address, currentTime()) === 0)
+      this.#limiter("loginsOfAddress").giveBack(address, currentTime());
   }
 
   /** For a limit that slows down only the one who exceeds it. @throws ApiError */
   limitOwn(name: RateName, key: string): void {
-    const seconds = this.#limiter(name).take(key, Date.now());
+    const seconds = this.#limiter(name).take(key, currentTime());
     if (seconds > 0) throw overLimit(RATE_MESSAGES[name], seconds);
   }
 
   /** @throws ApiError */
   limitAddress(name: RateName, address: string, cost = 1): void {
-    const seconds = this.#limiter(name).take(address, Date.now(), cost);
+    const seconds = this.#limiter(name).take(address, currentTime(), cost);
     const { burst, perSecond } = this.#limits[name];
     if (seconds > 0)
       throw this.turnAway(address, RATE_MESSAGES[name], `${burst} at once and then ${perSecond} a second`, seconds);

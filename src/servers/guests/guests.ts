@@ -1,6 +1,6 @@
 /** Starts and stops the guests' server, as the command line or the stored switch on the organizer's page says. */
-import { setTimeout as delay } from "node:timers/promises";
 import { createSecureContext } from "node:tls";
+import { delay, setInterval } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { implement, type Routes } from "../../api/operations/router.ts";

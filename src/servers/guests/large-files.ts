@@ -1,6 +1,7 @@
 /** Sends a large file, or the range of it that resumes a download (RFC 9110, section 14). */
 import { open } from "node:fs/promises";
 import type { IncomingHttpHeaders, ServerResponse } from "node:http";
+import { monotonicTime } from "../../../system/clock/index.ts";
 import { fileHeaders, type Headers } from "../http/headers.ts";
 import { writeBody } from "../http/responses.ts";
 
@@ -48,10 +49,10 @@ export async function sendLargeFile(response: ServerResponse, path: string, opti
   const chunks = file.createReadStream({ autoClose: false, start, end, highWaterMark: CHUNK_BYTES });
   for await (const chunk of chunks as AsyncIterable<Buffer>) {
     await writeBody(response, chunk);
-    const writtenMs = performance.now();
+    const writtenMs = monotonicTime();
     await drained(response);
     if (response.destroyed) return;
-    options.afterChunk?.(performance.now() - writtenMs);
+    options.afterChunk?.(monotonicTime() - writtenMs);
   }
   response.end();
 }

@@ -3,6 +3,7 @@
  * with the nodes. The queue then forms here, where a receipt can pass it, and not in the router.
  */
 import type { ServerResponse } from "node:http";
+import { monotonicTime, setTimeout } from "../../../system/clock/index.ts";
 import { type Budget, FairQueue, type Sender, type Traffic } from "../../../sessions/sending/index.ts";
 import { Probes } from "./probes.ts";
 
@@ -100,7 +101,7 @@ export class Line {
 
   /** Call this whenever a contest's start may have been set or moved. */
   expectStart(contest: string, inMs: number | undefined): void {
-    const nowMs = performance.now();
+    const nowMs = monotonicTime();
     if (inMs !== undefined) this.#starts.set(contest, nowMs + inMs);
     else this.#starts.delete(contest);
     for (const [each, atMs] of this.#starts) if (atMs + START_PAUSE.msMax < nowMs) this.#starts.delete(each);
@@ -110,7 +111,7 @@ export class Line {
     const { pageCount } = this.probes;
     const beforeMs = Math.min(START_PAUSE.msMax, START_PAUSE.beforeMsPerPage * pageCount);
     const afterMs = Math.min(START_PAUSE.msMax, START_PAUSE.afterMsPerPage * pageCount);
-    const nowMs = performance.now();
+    const nowMs = monotonicTime();
     return [...this.#starts.values()].some((atMs) => nowMs > atMs - beforeMs && nowMs < atMs + afterMs);
   }
 
@@ -145,7 +146,7 @@ export class Line {
       response.off("close", end).off("drain", resume);
       resolve();
     };
-    const sinceMs = performance.now();
+    const sinceMs = monotonicTime();
     const transfer = { response, lane, sinceMs, rest: bytes, wasBlocked: false, onSlow, end };
     response.on("close", end).on("drain", resume);
     queue.add(transfer);
@@ -163,7 +164,7 @@ export class Line {
 
   #takeTurns(): void {
     const { pacer } = this.#budget;
-    const nowMs = performance.now();
+    const nowMs = monotonicTime();
     pacer.refill(nowMs);
     while (this.#shares.some((share) => this.#takeTurn(share, nowMs)));
     if (this.#queues.some(isReady)) {

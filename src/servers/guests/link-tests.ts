@@ -1,4 +1,5 @@
 /** Keeps the latest test of each address that may become the link, and repeats it while someone is interested. */
+import { monotonicTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import type { LinkTest } from "../../node/link/index.ts";
 
@@ -36,7 +37,7 @@ export class LinkTests {
     const entry = this.#entries.get(address) ?? { test: undefined, hasEverPassed: false, failures: 0, dueMs: 0 };
     if (this.#entries.size >= ADDRESSES_MAX && !this.#entries.has(address)) this.#entries.clear();
     this.#entries.set(address, entry);
-    if (performance.now() < entry.dueMs) return;
+    if (monotonicTime() < entry.dueMs) return;
     entry.dueMs = Number.POSITIVE_INFINITY;
     // Node's HTTP client takes 11 MB, and most nodes never test a link.
     import("../../node/link/index.ts")
@@ -57,7 +58,7 @@ export class LinkTests {
 function record(entry: Entry, test: LinkTest): void {
   const hasPassed = test.outcome === "passed";
   entry.failures = hasPassed ? 0 : entry.failures + 1;
-  entry.dueMs = performance.now() + REPEAT_MS[hasPassed ? "passed" : "failed"];
+  entry.dueMs = monotonicTime() + REPEAT_MS[hasPassed ? "passed" : "failed"];
   if (hasPassed || !entry.hasEverPassed || entry.failures > FAILURES_FORGIVEN) entry.test = test;
   entry.hasEverPassed ||= hasPassed;
 }

@@ -2,6 +2,7 @@
  * `POST /guest/contests`: the list for the guests' home page. In the room it has every contest at this address. From
  * outside, a contest for members is in it only if the request has its id, its entry code or one of its logins.
  */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { ContestList, ListedContest, ListRequest } from "../../api/operations/contest-list.ts";
 import { contestPath, splitPath } from "../../../protocol/model/contest-path.ts";
 import type { ReachedContests, ServedContest } from "./contests.ts";
@@ -44,7 +45,7 @@ function findByCode(open: readonly ServedContest[], code: string, address: strin
   if (linked.length > 0) return linked;
 
   // A code that is right for one contest is no guess at the others.
-  const nowMs = Date.now();
+  const nowMs = currentTime();
   const found = open.filter(({ codes }) => codes.accepts(code, address, nowMs));
   if (found.length === 0) for (const { codes } of open) codes.noteWrong(address, nowMs);
   return found;

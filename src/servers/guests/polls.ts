@@ -4,6 +4,7 @@
  */
 import type { ServerResponse } from "node:http";
 import * as v from "valibot";
+import { setTimeout } from "../../../system/clock/index.ts";
 import { jsonable } from "../../../system/platform/index.ts";
 import { integer, parseRequest, text } from "../../api/operations/schemas.ts";
 import { send } from "../http/responses.ts";

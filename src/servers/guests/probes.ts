@@ -6,6 +6,7 @@
  * the line is empty. Otherwise each new member would allow a longer queue than the last, until the router's overflows.
  */
 import { randomBytes, randomInt } from "node:crypto";
+import { monotonicTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { Pacer } from "../../../sessions/sending/index.ts";
 
@@ -92,7 +93,7 @@ export class Probes {
 
   get areOverdue(): boolean {
     if (!this.canMeasure || this.#awaitedMs === undefined) return false;
-    const lateMs = performance.now() - this.#awaitedMs - this.roundTripMs;
+    const lateMs = monotonicTime() - this.#awaitedMs - this.roundTripMs;
     return lateMs > PAUSE.fromMs && lateMs < PAUSE.untilMs;
   }
 
@@ -111,7 +112,7 @@ export class Probes {
   add(send: Page["send"], address = ""): () => void {
     const page: Page = { name: randomName() as NodeId, address, send, fastest: undefined };
     this.#pages.push(page);
-    this.#probe(page, false, performance.now());
+    this.#probe(page, false, monotonicTime());
     return () => {
       this.#pages.splice(this.#pages.indexOf(page), 1);
       this.#panel.delete(page);
@@ -120,7 +121,7 @@ export class Probes {
 
   /** Call this after writing. `wasBusy` says that a delay would be this host's own doing. */
   probeIfDue(wasBusy: boolean): void {
-    const now = { ms: performance.now(), bytes: this.#pacer.lineBytes };
+    const now = { ms: monotonicTime(), bytes: this.#pacer.lineBytes };
     if (!this.canMeasure) return;
     if (now.ms - this.#lastRound.ms < ROUND.ms) return;
     // During a pause, another page may answer for one that is asleep.
@@ -141,7 +142,7 @@ export class Probes {
     if (probe === undefined) return;
     this.#open.delete(id);
     const { page, sentMs, lineBytes, wasBusy } = probe;
-    const nowMs = performance.now();
+    const nowMs = monotonicTime();
     if (sentMs >= (this.#awaitedMs ?? Number.POSITIVE_INFINITY))
       this.#awaitedMs = [...this.#open.values()].find((each) => each.sentMs > sentMs)?.sentMs;
     const took = { roundTripMs: nowMs - sentMs, oneWayMs: arrivedMs - sentMs };

@@ -17,6 +17,7 @@
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
+import { currentTime, setInterval } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { encodeMessage } from "../../../protocol/model/index.ts";
@@ -339,7 +340,7 @@ export class GuestServer {
     await answerOperation(
       async (body, hooks) => {
         if (!isUrgent) await this.#turns.wait(isMessage);
-        if (operation === "entry-code") return codes.redeem(body, address, Date.now());
+        if (operation === "entry-code") return codes.redeem(body, address, currentTime());
         const reply = await desk.call(operation, body, { session, address: subscriber.from, ...hooks });
         if (operation === "enter") this.#onEntered(desk, address, reply);
         if (operation === "login") this.#admission.refundLogin(address);

@@ -1,5 +1,6 @@
 /** The guests' servers of a process. Contests share one, unless a contest needs another port. */
 import Mutex from "p-mutex";
+import { currentTime } from "../../../system/clock/index.ts";
 import type { ClosedContest, ClosedContests, Desk, ServedContest } from "./contests.ts";
 import { loadGuests } from "./saved.ts";
 import { GuestServer, type GuestServerOptions } from "./server.ts";
@@ -95,7 +96,7 @@ export class GuestServers {
     };
     return {
       list: async () => {
-        if (Math.abs(Date.now() - listedAt) > LIST_TTL_MS) [listed, listedAt] = [read(), Date.now()];
+        if (Math.abs(currentTime() - listedAt) > LIST_TTL_MS) [listed, listedAt] = [read(), currentTime()];
         return await listed;
       },
       open: async (contest) => await stored.open(contest),

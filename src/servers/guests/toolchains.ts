@@ -6,7 +6,7 @@
  * - `GET /toolchains/NAME` sends one, or a range of it.
  */
 import type { ServerResponse } from "node:http";
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, monotonicTime } from "../../../system/clock/index.ts";
 import { LANGUAGES } from "../../../protocol/model/index.ts";
 import { notFound, sendJson, tooManyRequests } from "../http/responses.ts";
 import type { Desk } from "./contests.ts";
@@ -80,7 +80,7 @@ export class Toolchains {
 
   /** Returns the seconds until the next free turn to ask. */
   #bookRetry(): number {
-    const nowMs = performance.now();
+    const nowMs = monotonicTime();
     this.#retryAtMs = Math.min(nowMs + RETRY_MS_MAX, Math.max(nowMs, this.#retryAtMs) + RETRY_SPACING_MS);
     return Math.max(RETRY_SECONDS, (this.#retryAtMs - nowMs) / 1000);
   }

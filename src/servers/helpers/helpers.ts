@@ -5,6 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import * as v from "valibot";
+import { setInterval } from "../../../system/clock/index.ts";
 import { ApiError, malformed } from "../../api/client/index.ts";
 import type { TypesOf } from "../../api/operations/operation.ts";
 import { implement, type Routes } from "../../api/operations/router.ts";

@@ -3,6 +3,7 @@
  * reply is JSON too or, if there is progress to report, JSON Lines with the reply or the error as the last line.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { setInterval } from "../../../system/clock/index.ts";
 import { errorBody, type OperationHooks } from "../../api/client/index.ts";
 import { parseJson, readBody } from "./request-body.ts";
 import { sendJson } from "./responses.ts";
@@ -38,7 +39,7 @@ export async function answerOperation(
   try {
     const hooks = { signal: closed.signal, onProgress: writeLine, onNews: writeLine };
     const body = parseJson(await readBody(request, bytesMax));
-    const keepalive = keepaliveMs === undefined ? undefined : setInterval(writeText, keepaliveMs, "\n");
+    const keepalive = keepaliveMs === undefined ? undefined : setInterval(() => writeText("\n"), keepaliveMs);
     const reply = await run(body, hooks).finally(() => clearInterval(keepalive));
     if (write === undefined) return await sendReply(reply);
     writeLine(reply);

@@ -1,6 +1,7 @@
 /** Reads a request's body, up to a limit. */
 import type { IncomingMessage } from "node:http";
 import { finished } from "node:stream/promises";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { httpError } from "./responses.ts";
 
@@ -30,7 +31,7 @@ export async function bodyBytes(request: IncomingMessage, bytesMax: number): Pro
   request.resume();
   // For such a client, the server closes the connection as soon as it has responded.
   if (request.headers.connection?.toLowerCase() === "close")
-    await finished(request, { signal: AbortSignal.timeout(DISCARD_MS_MAX) }).catch(
+    await finished(request, { signal: timeoutSignal(DISCARD_MS_MAX) }).catch(
       logRoutine(NETWORK_ERRORS, "discard a request's body"),
     );
   return undefined;

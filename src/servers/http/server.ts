@@ -3,6 +3,7 @@ import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Server as Listener } from "node:net";
 import process from "node:process";
 import type { Duplex } from "node:stream";
+import { setTimeout } from "../../../system/clock/index.ts";
 import { Connections } from "./connections.ts";
 import { checkLoopbackIsFree, holdLoopback } from "./loopback.ts";
 import { createServer } from "./node-http.ts";

@@ -1,5 +1,6 @@
 /** The one writer of streaming responses: server-sent events and JSON Lines. */
 import type { ServerResponse } from "node:http";
+import { setInterval } from "../../../system/clock/index.ts";
 import { jsonable } from "../../../system/platform/index.ts";
 import { type Headers, pageHeaders } from "./headers.ts";
 

@@ -1,5 +1,6 @@
 /** A running node as the integrations server sees it. */
 import { statfs } from "node:fs/promises";
+import { currentTime, monotonicTime } from "../../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine, SYSTEM_ERRORS } from "../../../system/errors/index.ts";
 import { isCollected, logOf, plannedContestOf, testsOf } from "../../../sessions/index.ts";
 import type { NodeService } from "../../api/service/index.ts";
@@ -78,7 +79,7 @@ export class NodeBackend implements ToolsBackend {
     const log = logOf(this.#node.state);
     const ledger = log?.ledger ?? this.#plan();
     if (ledger === null) return null;
-    const at = Math.max(Date.now() + clock.offsetMs, ledger.blockAt);
+    const at = Math.max(currentTime() + clock.offsetMs, ledger.blockAt);
     return { ledger, at, blocks: (log?.head.index ?? -1) + 1, head: log?.head.hash ?? this.#node.contest };
   }
 
@@ -175,7 +176,7 @@ export class NodeBackend implements ToolsBackend {
 
   /** A restarted sage reads the contest's folder again shortly after it starts. */
   #readAppearance(): void {
-    const nowMs = performance.now();
+    const nowMs = monotonicTime();
     if (nowMs - this.#appearanceAtMs < APPEARANCE_MS) return;
     this.#appearanceAtMs = nowMs;
     void this.#node.archived.appearance().then((found) => (this.#appearance = found));

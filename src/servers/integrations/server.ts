@@ -4,6 +4,7 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { isIP } from "node:net";
+import { currentTime } from "../../../system/clock/index.ts";
 import { API_VERSIONS } from "../../clics/index.ts";
 import { splitPath } from "../../../protocol/model/contest-path.ts";
 import { checkHost } from "../http/guard.ts";
@@ -160,7 +161,7 @@ export class ToolsServer {
   /** Each token has its own rate limit. Requests without a valid token count against their address. */
   async #authenticate(request: IncomingMessage): Promise<Client> {
     const address = `address ${clientOf(request.socket.remoteAddress)}`;
-    const client = await authenticate(request, this.#options.tokens, Date.now()).catch((error: unknown) => {
+    const client = await authenticate(request, this.#options.tokens, currentTime()).catch((error: unknown) => {
       this.#limit(address);
       throw error;
     });
@@ -169,7 +170,7 @@ export class ToolsServer {
   }
 
   #limit(key: string): void {
-    const seconds = this.#limiter.take(key, Date.now());
+    const seconds = this.#limiter.take(key, currentTime());
     const { perSecond } = this.#options.pace ?? RATE;
     if (seconds > 0) throw tooManyRequests(`the limit is ${perSecond} requests a second`, seconds);
   }

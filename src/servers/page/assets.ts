@@ -4,6 +4,7 @@ import type { ServerResponse } from "node:http";
 import path from "node:path";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
+import { monotonicTime } from "../../../system/clock/index.ts";
 import { whenRejected } from "../../../system/errors/index.ts";
 import { notFound, send } from "../http/responses.ts";
 import type { Client, ClientFiles } from "./client-build.ts";
@@ -42,14 +43,14 @@ export class Assets {
   async files(): Promise<ClientFiles> {
     const files = await this.#client.files();
     for (const file of files.files) this.#directories.set(file, files.directory);
-    this.#recent = { files, atMs: performance.now() };
+    this.#recent = { files, atMs: monotonicTime() };
     return files;
   }
 
   /** In a checkout, {@link files} looks at a thousand sources, which is too much for each guest of a crowd. */
   async recentFiles(): Promise<ClientFiles> {
     const recent = this.#recent;
-    return recent !== undefined && performance.now() - recent.atMs < RECENT_MS ? recent.files : await this.files();
+    return recent !== undefined && monotonicTime() - recent.atMs < RECENT_MS ? recent.files : await this.files();
   }
 
   async send(name: string, response: ServerResponse, mayCompress = false): Promise<void> {

@@ -1,4 +1,5 @@
 /** The home page's backend: it lists the contests, and joins or creates another. */
+import { currentTime } from "../../../system/clock/index.ts";
 import { ApiError, malformed } from "../../api/client/index.ts";
 import {
   type EarlierContest,
@@ -117,7 +118,7 @@ export class FirstPage implements PageBackend {
   }
 
   listen(listener: (event: PageEvent) => void): () => void {
-    listener({ type: "hello", state: "first-page", node: null, version: this.#options.version, at: Date.now() });
+    listener({ type: "hello", state: "first-page", node: null, version: this.#options.version, at: currentTime() });
     return this.#options.making?.listen(() => listener({ type: "changed", what: ["making"] })) ?? (() => undefined);
   }
 

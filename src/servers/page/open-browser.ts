@@ -9,6 +9,7 @@ import { homedir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
+import { currentTime, setTimeout } from "../../../system/clock/index.ts";
 import { expectSystemError } from "../../../system/errors/index.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -42,7 +43,7 @@ export async function openBrowser(address: string, directory: string): Promise<b
 function removeOldFiles(folder: string): void {
   try {
     for (const name of readdirSync(folder).filter((each) => /^dikast-page-\d+\.html$/.test(each)))
-      if (statSync(path.join(folder, name)).mtimeMs < Date.now() - FILE_MS) rmSync(path.join(folder, name));
+      if (statSync(path.join(folder, name)).mtimeMs < currentTime() - FILE_MS) rmSync(path.join(folder, name));
   } catch (error) {
     // Another process has removed the file, or the whole folder.
     expectSystemError(error);

@@ -1,4 +1,5 @@
 /** The page's backend while its node, or the demo's network, is starting. It reports progress. */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { PageEvent } from "../../api/operations/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import type { PageBackend } from "./backend.ts";
@@ -31,7 +32,7 @@ export class StartingBackend implements PageBackend {
   }
 
   listen(listener: (event: PageEvent) => void): () => void {
-    listener({ type: "hello", state: "starting", node: null, version: this.#version, at: Date.now() });
+    listener({ type: "hello", state: "starting", node: null, version: this.#version, at: currentTime() });
     for (const step of this.#steps) listener({ type: "starting", ...step });
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

@@ -1,3 +1,4 @@
+import { currentTime } from "../../../system/clock/index.ts";
 import {
   type ApiResponse,
   collectOverview,
@@ -97,7 +98,7 @@ function serve(
     const type = stringOrEmpty(command["type"]);
     switch (type) {
       case "subscribe": {
-        const unsubscribe = options.node.subscribe((notice) => update({ type: "notice", at: Date.now(), notice }));
+        const unsubscribe = options.node.subscribe((notice) => update({ type: "notice", at: currentTime(), notice }));
         begin(id).addEventListener("abort", unsubscribe);
         return update({ type: "subscribed" });
       }

@@ -1,5 +1,6 @@
 /** Takes back the last import, merge or deletion of a class. What was changed since, such as a password, stays. */
 import { isDeepStrictEqual } from "node:util";
+import { currentTime } from "../../../../system/clock/index.ts";
 import {
   type ClassRecord,
   everyoneIn,
@@ -24,7 +25,7 @@ export function undoably<T>(
   const people = [...registry.people.values()].flatMap((after) =>
     before.get(after.id) === after ? [] : { before: (before.get(after.id) as Person | undefined) ?? null, after },
   );
-  if (people.length > 0 || step.deleted !== undefined) registry.lastChange = { ...step, at: Date.now(), people };
+  if (people.length > 0 || step.deleted !== undefined) registry.lastChange = { ...step, at: currentTime(), people };
   return result;
 }
 

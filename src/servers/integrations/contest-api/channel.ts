@@ -1,5 +1,6 @@
 /** Computes the feed's changes once for all clients of one role and one version. */
 import { createHash } from "node:crypto";
+import { monotonicTime, setInterval, setTimeout } from "../../../../system/clock/index.ts";
 import {
   type ApiVersion,
   changesSince,
@@ -84,7 +85,7 @@ export class Channel {
     const { backend, kind, role, version } = this.#options;
     const now = backend.contest();
     if (now === null) return this.#seen;
-    const beganMs = performance.now();
+    const beganMs = monotonicTime();
     const events = eventsIn({ ledger: now.ledger, at: now.at, role, version, knowledge: backend.knowledge() });
     const seen = { events, token: tokenOf(kind, now) };
     const before = this.#seen.token;
@@ -93,7 +94,7 @@ export class Channel {
       const lines = [...linesOf(changesSince(this.#known, events), before, seen.token)].join("");
       if (lines !== "") for (const listener of this.#listeners) listener(lines);
     }
-    const endedMs = performance.now();
+    const endedMs = monotonicTime();
     this.#restsUntilMs = endedMs + (endedMs - beganMs) / SHARE;
     return seen;
   }
@@ -132,7 +133,7 @@ export class Channel {
         this.#timer = undefined;
         this.refresh();
       },
-      Math.max(ms, this.#restsUntilMs - performance.now()),
+      Math.max(ms, this.#restsUntilMs - monotonicTime()),
     );
     this.#timer.unref();
   }

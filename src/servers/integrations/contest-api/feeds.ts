@@ -5,6 +5,7 @@
 import { once } from "node:events";
 import type { ServerResponse } from "node:http";
 import Mutex from "p-mutex";
+import { monotonicTime, setTimeout } from "../../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../../system/errors/index.ts";
 import { type ApiVersion, changesSince, type Known, type Role } from "../../../clics/index.ts";
 import { DATA_HEADERS } from "../../http/headers.ts";
@@ -114,8 +115,8 @@ export class ContestFeeds {
 
   async #pastOf(blocks: number): Promise<ContestNow | undefined> {
     const { backend, catchUpMs = CATCH_UP_MS } = this.#options;
-    for (const endMs = performance.now() + catchUpMs; (backend.contest()?.blocks ?? 0) < blocks; ) {
-      if (performance.now() > endMs) return undefined;
+    for (const endMs = monotonicTime() + catchUpMs; (backend.contest()?.blocks ?? 0) < blocks; ) {
+      if (monotonicTime() > endMs) return undefined;
       await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     }
     if (this.#folds >= FOLDS_MAX) throw tooManyRequests("too many clients are resuming at once", 2);

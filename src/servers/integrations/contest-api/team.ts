@@ -1,7 +1,7 @@
 /** What a team does through the Contest API: submit and print, as the specification or DOMjudge's client sends it. */
 import path from "node:path/posix";
-import { setTimeout as delay } from "node:timers/promises";
 import * as v from "valibot";
+import { currentTime, delay, monotonicTime } from "../../../../system/clock/index.ts";
 import { anyText, base64, parseRequest, problem, text } from "../../../api/operations/schemas.ts";
 import {
   type ApiObject,
@@ -61,7 +61,7 @@ export async function postSubmission(backend: ToolsBackend, view: ContestView, c
   const receipt = await receiptOf(backend, id as Hash, call);
   const object: ApiObject =
     receipt === undefined
-      ? { id: hashIdOf(id as Hash), team_id: team, time: new Date().toISOString() }
+      ? { id: hashIdOf(id as Hash), team_id: team, time: new Date(currentTime()).toISOString() }
       : submissionObjectOf(view, receipt);
   const base = view.version === "2023-06" ? "/api" : `/api/${view.version}`;
   const location = `${baseOf(call.response)}${base}/contests/${hashIdOf(view.ledger.basis.contest)}/submissions/${String(object["id"])}`;
@@ -98,9 +98,9 @@ function mainFirst(files: readonly GivenFile[], entryPoint: string): readonly Gi
 }
 
 async function receiptOf(backend: ToolsBackend, id: Hash, { response }: Call): Promise<LedgerSubmission | undefined> {
-  for (const endMs = performance.now() + RECEIPT_TIMEOUT_MS; ; await delay(POLL_INTERVAL_MS)) {
+  for (const endMs = monotonicTime() + RECEIPT_TIMEOUT_MS; ; await delay(POLL_INTERVAL_MS)) {
     const receipt = backend.contest()?.ledger.submissions.get(id);
-    if (receipt !== undefined || response.destroyed || performance.now() > endMs) return receipt;
+    if (receipt !== undefined || response.destroyed || monotonicTime() > endMs) return receipt;
   }
 }
 

@@ -3,6 +3,7 @@
  * as they happen.
  */
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
+import { monotonicTime } from "../../../../system/clock/index.ts";
 import type { Notice } from "../../../../sessions/index.ts";
 import type { Hash } from "../../../../protocol/model/index.ts";
 import type { ToolsBackend } from "../backend.ts";
@@ -100,11 +101,11 @@ export class Metrics {
       const of = notice.scope === "central" ? "contest" : "cluster";
       this.#elections.inc({ of, outcome: notice.type === "leader-elected" ? "elected" : notice.reason });
     } else if (notice.type === "evaluation-started") {
-      if (this.#begun.size < BEGUN_MAX) this.#begun.set(keyOf(notice), performance.now());
+      if (this.#begun.size < BEGUN_MAX) this.#begun.set(keyOf(notice), monotonicTime());
     } else if (notice.type === "evaluation-finished") {
       const beganMs = this.#begun.get(keyOf(notice));
       this.#begun.delete(keyOf(notice));
-      if (beganMs !== undefined) this.#evaluated(notice, performance.now() - beganMs);
+      if (beganMs !== undefined) this.#evaluated(notice, monotonicTime() - beganMs);
       this.#evaluations.inc({ outcome: notice.verdict === "abstained" ? "abstained" : "judged" });
     } else if (notice.type === "verdict-settled") this.#settled(notice.submission, notice.attempt);
   }

@@ -2,6 +2,7 @@
 import { promisify } from "node:util";
 import { deflateRaw } from "node:zlib";
 import type * as v from "valibot";
+import { monotonicTime, setInterval } from "../../../../system/clock/index.ts";
 import type { SubmissionView } from "../../../../sessions/index.ts";
 import { limitFault } from "../../../../protocol/ledger/scheduling/limits.ts";
 import { ANSWERS_FILENAME } from "../../../../protocol/model/answers.ts";
@@ -130,8 +131,8 @@ export async function streamSubmission({ backend, ask, response }: RouteContext,
       if (line !== last) write(line);
       last = line;
       if (view.phase === "settled" || view.phase === "dead-letter") {
-        endedMs ||= performance.now();
-        if (view.compileLog !== null || performance.now() - endedMs > DETAILS_TIMEOUT_MS) break;
+        endedMs ||= monotonicTime();
+        if (view.compileLog !== null || monotonicTime() - endedMs > DETAILS_TIMEOUT_MS) break;
       }
       await new Promise<void>((resolve) => (wake = resolve));
     }

@@ -3,6 +3,7 @@
  * organizer's node sends all traces, and a participant's node sends its own.
  */
 import Mutex from "p-mutex";
+import { setTimeout, timeoutSignal } from "../../../../system/clock/index.ts";
 import type { Notice } from "../../../../sessions/index.ts";
 import type { NodeService } from "../../../api/service/index.ts";
 import { reasonOf, request } from "../../../../system/http-client/index.ts";
@@ -105,7 +106,7 @@ async function sendOne(
     const response = await request(url, {
       headers: { ...headers, "content-type": "application/json" },
       body: JSON.stringify(otlpOf(trace, { serviceName, version })),
-      signal: AbortSignal.any([stopped, AbortSignal.timeout(TIMEOUT_MS)]),
+      signal: AbortSignal.any([stopped, timeoutSignal(TIMEOUT_MS)]),
     });
     const { statusCode = 0 } = response.destroy();
     return statusCode >= 200 && statusCode < 300 ? undefined : `it answered ${statusCode}`;
