@@ -2,6 +2,7 @@
 import { createReadStream } from "node:fs";
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
+import { monotonicTime } from "../../system/clock/index.ts";
 import { statOf } from "../../system/files/index.ts";
 import { differenceText, isUnexplained } from "../../protocol/contest/index.ts";
 import { type Hash, parseHash } from "../../protocol/model/index.ts";
@@ -75,7 +76,7 @@ async function audit(file: string, options: AuditCommandOptions): Promise<void> 
   const keys = await keysIn(options.keys);
   const { directory, cleanUp } = await auditDirectory();
   const progress = new Progress();
-  const startedMs = performance.now();
+  const startedMs = monotonicTime();
   try {
     const result = await auditArchive(createReadStream(file, { highWaterMark: 1024 * 1024 }), {
       verifier: fastVerifier,
@@ -97,7 +98,7 @@ async function audit(file: string, options: AuditCommandOptions): Promise<void> 
     const checked = await checkDifferences(audited, async () => await sandboxFor(audited, options));
     const fault = faultOf(checked, against);
     if (fault !== undefined) process.exitCode = EXIT_NOT_ACCEPTED;
-    report(audited, { ...checked, against, fault, tookMs: Math.round(performance.now() - startedMs) }, options);
+    report(audited, { ...checked, against, fault, tookMs: Math.round(monotonicTime() - startedMs) }, options);
     // A failure to re-execute must not replace the exit code of false results.
     const isWanted = options.reexecute !== undefined && (fault === undefined || canReexecute(audited));
     if (isWanted) await executeAgain(audited, options);

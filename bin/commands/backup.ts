@@ -1,6 +1,7 @@
 /** `dikast backup` and `dikast restore`: a whole data directory in one file. */
 import path from "node:path";
 import { type Command, InvalidArgumentError } from "commander";
+import { currentTime } from "../../system/clock/index.ts";
 import type { Renamed } from "../../src/host/backup/places.ts";
 import { RENAMED_FILE, restoreBackup } from "../../src/host/backup/restore.ts";
 import { unreadableText } from "../../src/host/backup/unreadable.ts";
@@ -56,7 +57,7 @@ Examples:
     .action(async (given: string | undefined, options: BackupOptions) => {
       const root = rootDirectory(options);
       if (options.keep !== undefined) return await keep(root, given, options);
-      const file = path.resolve(given ?? `dikast-${new Date().toLocaleDateString("sv")}.dikast-backup`);
+      const file = path.resolve(given ?? `dikast-${new Date(currentTime()).toLocaleDateString("sv")}.dikast-backup`);
       const isMove = options.move === true;
       if (isMove && contestsIn(root).some(({ isRunning }) => isRunning))
         throw new CommandError(

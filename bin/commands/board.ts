@@ -1,7 +1,7 @@
 /** `dikast board`: the scoreboard. */
 import process from "node:process";
-import { setTimeout as delay } from "node:timers/promises";
 import { type Command, Option } from "commander";
+import { delay, setInterval } from "../../system/clock/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { withApi, withReading } from "../support/api.ts";
 import { concealmentAt } from "../support/hidden-board.ts";

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import process from "node:process";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { currentTime } from "../../system/clock/index.ts";
 import { checkClusterSize } from "../demo/cluster-size.ts";
 import { makeDirectory, removeDirectory } from "../demo/directory.ts";
 import type { DemoPage } from "../demo/page.ts";
@@ -110,7 +111,7 @@ async function startDemoPage(
   const { DemoPage } = await import("../demo/page.ts");
   const page = await DemoPage.start({ directory, port: web, participants: nodes, onQuit });
   const address = page.server.addressWithToken;
-  if (json === true) printJson({ type: "page", at: Date.now(), address });
+  if (json === true) printJson({ type: "page", at: currentTime(), address });
   else print(`Open the contest in your browser: ${styled("bold", address)}\n`);
   return page;
 }

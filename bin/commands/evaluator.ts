@@ -1,8 +1,8 @@
 /** `dikast evaluator`: lists and stops the background processes that keep compilers warm. */
 import { connect } from "node:net";
 import process from "node:process";
-import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
+import { currentTime, delay } from "../../system/clock/index.ts";
 import { formatTime, socketOf } from "../../system/platform/index.ts";
 import {
   type EvaluatorRecord,
@@ -98,10 +98,10 @@ async function isListening({ socket }: EvaluatorRecord): Promise<boolean> {
 }
 
 async function stop({ file, record }: Running): Promise<void> {
-  const deadline = Date.now() + STOP_TIMEOUT_MS;
+  const deadline = currentTime() + STOP_TIMEOUT_MS;
   signal(record.pid, "SIGTERM");
   while (await isListening(record)) {
-    if (Date.now() > deadline) {
+    if (currentTime() > deadline) {
       signal(record.pid, "SIGKILL");
       break;
     }

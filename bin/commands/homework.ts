@@ -1,5 +1,6 @@
 /** `dikast begin`, `dikast team extra-time` and `restart-window`: individual windows and extra time. */
 import type { Command } from "commander";
+import { currentTime } from "../../system/clock/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import { orderOf } from "../../protocol/model/order-request.ts";
@@ -86,7 +87,7 @@ export function registerRestartWindow(parent: Command): void {
 /** Extra time is added to the team's end, so it gives nothing to a team whose time ended longer ago than that. */
 async function refuseTimeInThePast(api: ApiClient, team: string, extraMs: number): Promise<void> {
   const time = (await api.call("team-times", {})).teams.find((each) => each.team === team);
-  if (time?.endsAt == null || extraMs <= time.extraMs || time.endsAt + extraMs - time.extraMs > Date.now()) return;
+  if (time?.endsAt == null || extraMs <= time.extraMs || time.endsAt + extraMs - time.extraMs > currentTime()) return;
   const message = `this team's time ended at ${formatTime(time.endsAt)}, so it would still be over; add --from-now`;
   throw usageError(message);
 }

@@ -1,6 +1,6 @@
 /** `dikast jury`: all teams' submissions, with their sources and tests. */
-import { setTimeout as delay } from "node:timers/promises";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { delay } from "../../system/clock/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { NodeInfo, ReplyOf, RequestOf } from "../../src/api/operations/index.ts";
 import { formatBytes, formatMs } from "../../protocol/model/format.ts";

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
+import { currentTime, delay, monotonicTime } from "../../system/clock/index.ts";
 import { exists } from "../../system/files/index.ts";
 import { keepingReplaced } from "../../system/files/replaced/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
@@ -158,11 +158,11 @@ async function waitForProblems(api: ApiClient): Promise<void> {
   for (; ; await delay(WAIT_POLL_MS)) {
     const { problems } = checked(await api.request({ type: "problems" }));
     const open = problems.filter(({ state }) => state === "open").length;
-    if (open > 0) firstOpenedAtMs ??= performance.now();
-    const isOverdue = performance.now() - (firstOpenedAtMs ?? Infinity) > OTHER_PROBLEMS_MS;
+    if (open > 0) firstOpenedAtMs ??= monotonicTime();
+    const isOverdue = monotonicTime() - (firstOpenedAtMs ?? Infinity) > OTHER_PROBLEMS_MS;
     if ((open > 0 && open === problems.length) || isOverdue) return progress.clear();
     const { startsAt, clock, window } = (await api.call("status", {})).status;
-    const leftMs = (startsAt ?? 0) - Date.now() - clock.offsetMs;
+    const leftMs = (startsAt ?? 0) - currentTime() - clock.offsetMs;
     if (window?.mayStart === true) progress.show("waiting until you start your time with `dikast begin` …");
     else progress.show(leftMs > 0 ? `the contest starts in ${formatDuration(leftMs)}` : "waiting for the problems …");
   }

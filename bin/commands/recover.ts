@@ -3,6 +3,7 @@ import { createReadStream } from "node:fs";
 import process from "node:process";
 import { buffer } from "node:stream/consumers";
 import type { Command } from "commander";
+import { setTimeout, timeoutSignal } from "../../system/clock/index.ts";
 import { isFile } from "../../system/files/index.ts";
 import { RECOVERY_TEXT_MAX } from "../../protocol/model/recovery-key.ts";
 import { decodeText } from "../../protocol/model/text.ts";
@@ -123,7 +124,7 @@ async function recover(given: string | undefined, options: RecoverOptions): Prom
       : `That address works only on this network. For contestants elsewhere, ${router}\nforward port 9000 to this machine and use --port 9000 --announce PUBLIC_IP:9000.\n`;
     advice = setTimeout(() => printNote(text + hint), from.length === 0 ? 0 : ADVICE_AFTER_MS);
   };
-  const request = { key, from, onListening, isDryRun: options.dryRun === true, signal: AbortSignal.timeout(WAIT_MS) };
+  const request = { key, from, onListening, isDryRun: options.dryRun === true, signal: timeoutSignal(WAIT_MS) };
   const found = await findRecoverable(request, settings).finally(() => clearTimeout(advice));
   const { contest, name, isSageAlive } = found;
   if (options.dryRun === true) {

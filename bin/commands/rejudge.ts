@@ -1,7 +1,7 @@
 /** `dikast rejudge`: judges submissions again, previews the changes, and applies them. */
 import { isDeepStrictEqual } from "node:util";
-import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
+import { delay, monotonicTime, setTimeout } from "../../system/clock/index.ts";
 import { formatPoints } from "../../protocol/model/format.ts";
 import type { RejudgingPreview, RejudgingView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
@@ -126,9 +126,9 @@ async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
     };
   });
   let preview = await previewOf(api, id);
-  let warnAtMs = performance.now() + SOURCES_WAIT_MS;
+  let warnAtMs = monotonicTime() + SOURCES_WAIT_MS;
   while (preview.status === "judging") {
-    if (performance.now() > warnAtMs) {
+    if (monotonicTime() > warnAtMs) {
       warnAtMs = Number.POSITIVE_INFINITY;
       progress.clear();
       await warnOfMissingSources(api, id);

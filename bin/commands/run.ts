@@ -2,6 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import process from "node:process";
 import type { Command } from "commander";
+import { setTimeout } from "../../system/clock/index.ts";
 import { formatBytes, formatMs } from "../../protocol/model/format.ts";
 import type { RunResult, Sandbox } from "../../sandbox/index.ts";
 import { CHECKED_LANGUAGES, explainRun, PROFILED_LANGUAGES, questionOf } from "../../sandbox/judging/index.ts";

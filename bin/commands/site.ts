@@ -3,6 +3,7 @@ import { rmSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { type Command, Option } from "commander";
+import { currentTime } from "../../system/clock/index.ts";
 import { statOf } from "../../system/files/index.ts";
 import { installedPacks } from "../../sandbox/packs/using/index.ts";
 import { auditDirectory } from "../../src/archive/index.ts";
@@ -157,7 +158,7 @@ async function read(inputs: readonly string[], work: string, options: SiteOption
     keys,
     allowsRunning: options.unfinished === true,
     countOpenItems: async (contest: string) => await countOpenItems(rootDirectory(options), contest),
-    now: Date.now(),
+    now: currentTime(),
   };
   const packs: readonly string[] = installedPacks().map(({ language }) => language);
   const languages = LANGUAGES.filter((language) => EMBEDDED_LANGUAGES.includes(language) || packs.includes(language));

@@ -1,5 +1,6 @@
 /** `dikast status`: each contest's stage, what is open, and the next command. */
 import type { Command } from "commander";
+import { currentTime } from "../../system/clock/index.ts";
 import {
   type ApiClient,
   type ApiCommand,
@@ -89,7 +90,7 @@ function closedRows(known: KnownContest): string[][] {
     : `resume it: ${resumeCommand(known)}${dataDirSuffix(known.directory)}`;
   return [
     ["contest", printable(known.name ?? "not known yet")],
-    ["phase", `${schedule === undefined ? "not known" : phaseOf(schedule, Date.now())}, closed on this machine`],
+    ["phase", `${schedule === undefined ? "not known" : phaseOf(schedule, currentTime())}, closed on this machine`],
     ["next", next],
   ];
 }

@@ -1,6 +1,6 @@
 /** `dikast stop`: shuts down the running node. */
-import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
+import { delay, monotonicTime } from "../../system/clock/index.ts";
 import { undeliveredWarning } from "../../protocol/model/undelivered.ts";
 import { askProcess } from "../../src/host/control-client.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
@@ -50,9 +50,9 @@ const POLL_MS = 50;
 
 /** The next command of a script may switch the machine off, or need the data directory. */
 async function untilRunning(root: string, countMax: number): Promise<void> {
-  const deadline = performance.now() + STOP_MS_MAX;
+  const deadline = monotonicTime() + STOP_MS_MAX;
   const count = (): number => contestsIn(root).filter(({ isRunning }) => isRunning).length;
-  while (count() > countMax && performance.now() < deadline) await delay(POLL_MS);
+  while (count() > countMax && monotonicTime() < deadline) await delay(POLL_MS);
 }
 
 /** This is no reason to ask: nothing is lost, and released scripts stop a sage during registration. */

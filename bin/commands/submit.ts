@@ -1,6 +1,7 @@
 /** `dikast submit`: submits a solution. */
 import process from "node:process";
 import type { Command } from "commander";
+import { setInterval } from "../../system/clock/index.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { type GivenFile, type Hash, type Language, LANGUAGES } from "../../protocol/model/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";

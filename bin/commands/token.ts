@@ -1,5 +1,6 @@
 /** `dikast token`: access tokens for the node's HTTP API. */
 import { type Command, InvalidArgumentError } from "commander";
+import { currentTime } from "../../system/clock/index.ts";
 import { newToken, revokeToken, type Scope, SCOPES, tokensIn } from "../../src/servers/integrations/tokens/index.ts";
 import { secondsOrDuration } from "../support/durations.ts";
 import { rootDirectory, type SharedOptions, withDirectoryOptions } from "../support/options.ts";
@@ -40,7 +41,7 @@ Examples:
     )
     .action(async (name: string, options: NewOptions) => {
       const { scope: scopes = USUAL, valid } = options;
-      const nowMs = Date.now();
+      const nowMs = currentTime();
       const expiresAt = valid === undefined ? null : nowMs + valid;
       const made = await newToken(rootDirectory(options), { name, scopes, expiresAt }, nowMs);
       if (options.json === true) printJson({ type: "token", name, scopes, expiresAt, token: made });

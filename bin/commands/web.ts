@@ -1,6 +1,6 @@
 /** `dikast web`: opens the page of the data directory's process, and becomes that process if none is running. */
-import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
+import { delay } from "../../system/clock/index.ts";
 import { askProcess } from "../../src/host/control-client.ts";
 import type { Host } from "../../src/host/host.ts";
 import { contestPath, HOME_PATH } from "../../protocol/model/contest-path.ts";

@@ -5,6 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import process from "node:process";
+import { setInterval } from "../../system/clock/index.ts";
 import { isAlive } from "../../system/platform/index.ts";
 import { expectSystemError } from "../../system/errors/index.ts";
 

@@ -1,8 +1,8 @@
 /** The end of `demo --once`: saves the contest's archive and runs `dikast audit` on it. */
 import { execFile } from "node:child_process";
 import process from "node:process";
-import { setTimeout as delay } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
+import { delay, monotonicTime } from "../../system/clock/index.ts";
 import type { Board } from "../../protocol/contest/index.ts";
 import { checked } from "../support/api.ts";
 import { counted, printable, styled } from "../support/output.ts";
@@ -28,8 +28,8 @@ export type AuditReport =
 
 /** The sage collects the sources in the background, so the last ones may be missing for a moment. */
 export async function saveArchive({ sage }: DemoNetwork, file: string): Promise<void> {
-  const endMs = performance.now() + SOURCES_MS_MAX;
-  while (checked(await sage.request({ type: "life" })).life.uncollected > 0 && performance.now() < endMs)
+  const endMs = monotonicTime() + SOURCES_MS_MAX;
+  while (checked(await sage.request({ type: "life" })).life.uncollected > 0 && monotonicTime() < endMs)
     await delay(POLL_MS);
   checked(await sage.request({ type: "export", file, archive: { sources: true, bundles: true } }));
 }

@@ -1,4 +1,5 @@
 /** Serves the demo's page: the first participant's operations, and the controls. */
+import { monotonicTime } from "../../system/clock/index.ts";
 import { RemoteService } from "../../src/api/client/index.ts";
 import { DEMO_OPERATIONS } from "../../src/api/operations/demo.ts";
 import { implement, route, routeNamed, type Routes } from "../../src/api/operations/router.ts";
@@ -45,7 +46,7 @@ export class DemoBackend implements PageBackend {
 
   /** Whether a page is open, but not on the Network view. */
   get isElsewhere(): boolean {
-    return this.isOpen && performance.now() - this.#watchedMs > ELSEWHERE_AFTER_MS;
+    return this.isOpen && monotonicTime() - this.#watchedMs > ELSEWHERE_AFTER_MS;
   }
 
   async call(operation: string, request: unknown, hooks: CallHooks): Promise<unknown> {
@@ -53,7 +54,7 @@ export class DemoBackend implements PageBackend {
       return await route(this.#routes, operation, request, { ...hooks, roles: ["owner"], target: {} });
     // The visitor's own node may be the killed leader. The picture must continue, and everything else waits.
     if (operation === "network") {
-      this.#watchedMs = performance.now();
+      this.#watchedMs = monotonicTime();
       return await this.#sage.call(operation, request, hooks);
     }
     await this.#visitor.ready();
@@ -63,7 +64,7 @@ export class DemoBackend implements PageBackend {
   listen(listener: (event: PageEvent) => void): () => void {
     let hasGreeted = false;
     this.#pages += 1;
-    this.#watchedMs = performance.now();
+    this.#watchedMs = monotonicTime();
     const stop = this.#own.listen((event) => {
       if (event.type !== "hello") return listener(event);
       if (event.state === "starting" && hasGreeted) return;

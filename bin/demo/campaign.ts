@@ -1,6 +1,7 @@
 /** `demo --once`: submits jury solutions and compares each verdict with the one that its folder expects. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
+import { monotonicTime, setTimeout } from "../../system/clock/index.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { ApiError } from "../../src/api/client/index.ts";
 import { COMPANIONS_MAX, type Hash, type Language, type NodeId, type Verdict } from "../../protocol/model/index.ts";
@@ -110,18 +111,18 @@ export async function runCampaign(
 
 async function judged(attempt: Attempt, node: NodeProcess, onPhase: OnPhase): Promise<AttemptResult> {
   onPhase("queued");
-  const startedMs = performance.now();
+  const startedMs = monotonicTime();
   const endMs = startedMs + VERDICT_MS_MAX;
   let submission: Hash | undefined;
   let restarts = 0;
   let remark = "";
-  while (performance.now() < endMs) {
+  while (monotonicTime() < endMs) {
     try {
       submission ??= await submit(attempt, node);
       const view = await settled(node, submission, endMs, onPhase);
       if (view === undefined) break;
       const asExpected = meets(view, attempt.expectation);
-      const tookMs = restarts === 0 ? performance.now() - startedMs : undefined;
+      const tookMs = restarts === 0 ? monotonicTime() - startedMs : undefined;
       const verdict = view.verdict ?? undefined;
       return {
         attempt,
@@ -186,7 +187,7 @@ async function settled(
   for await (const body of node.stream({ type: "watch", submission })) {
     last = checked(body).submission;
     onPhase(last.phase);
-    if (performance.now() > endMs) return undefined;
+    if (monotonicTime() > endMs) return undefined;
   }
   return last;
 }

@@ -1,5 +1,5 @@
 /** The organizer ends the contest and signs false results, and the participants check them. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../system/clock/index.ts";
 import { isUnexplained } from "../../protocol/contest/index.ts";
 import type { Status } from "../../sessions/index.ts";
 import type { ControlOutcome } from "../../src/api/operations/demo.ts";

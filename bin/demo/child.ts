@@ -5,6 +5,7 @@ import path from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
+import { setTimeout } from "../../system/clock/index.ts";
 import { handledElsewhere } from "../../system/errors/index.ts";
 
 /** How much of a process's standard error is kept for the error message. */

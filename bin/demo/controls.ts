@@ -1,5 +1,5 @@
 /** What the buttons of the demo's page do to the real nodes. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, monotonicTime, setTimeout } from "../../system/clock/index.ts";
 import { DIKAST_ERRORS, FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import {
   type Control,
@@ -72,8 +72,8 @@ export class Controls {
 
   /** Reads the clusters again, on which the obstacles depend. */
   async refresh(isForced = false): Promise<void> {
-    if (!isForced && performance.now() - this.#overviewMs < OVERVIEW_MS) return;
-    this.#overviewMs = performance.now();
+    if (!isForced && monotonicTime() - this.#overviewMs < OVERVIEW_MS) return;
+    this.#overviewMs = monotonicTime();
     this.#overview = await overviewOf(this.#network).catch(
       logRoutine(FILE_ERRORS, "refresh the overview", this.#overview),
     );

@@ -7,6 +7,7 @@
 import path from "node:path";
 import process from "node:process";
 import { createInterface } from "node:readline";
+import { currentTime } from "../../system/clock/index.ts";
 import { handledElsewhere } from "../../system/errors/index.ts";
 import { isConcealed } from "../../protocol/model/sealed-verdict.ts";
 import { serveApi } from "../../src/servers/socket/index.ts";
@@ -69,7 +70,7 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
     onFatal: fail,
   });
   applySplit(node);
-  await saveMembership(dataDirectory, { ...membership, displayName: name, usedAt: Date.now() });
+  await saveMembership(dataDirectory, { ...membership, displayName: name, usedAt: currentTime() });
   const api = await serveApi({ node, dataDirectory, version: version(), pageAddress: () => null, onStop: end });
   const release = async (): Promise<void> => {
     await store.close();
@@ -98,7 +99,7 @@ async function join(name: string, dataDirectory: string, evaluator: string, invi
         settledAt: verdict?.at ?? null,
         verdict: verdict === null || isConcealed(verdict.statement) ? null : verdict.statement.verdict,
       }));
-      const at = Date.now();
+      const at = currentTime();
       killed = Promise.all([node.crash(), api.close()]).then(release).catch(fail);
       return { name, at, term: central.term, pending, submissions };
     },
@@ -157,7 +158,7 @@ async function answer(request: CrowdRequest): Promise<unknown> {
       // A node that is dead or cut off has an old log.
       const ledgers = (await Promise.all(joining)).flatMap(({ node }) => node.state.live?.ledger ?? []);
       const [newest] = ledgers.toSorted((a, b) => b.blockAt - a.blockAt);
-      return newest && request.tasks.map((task) => placeTask(newest, task, Date.now()) ?? null);
+      return newest && request.tasks.map((task) => placeTask(newest, task, currentTime()) ?? null);
     }
   }
 }

@@ -6,6 +6,7 @@
 import { globSync } from "node:fs";
 import process from "node:process";
 import { createInterface } from "node:readline";
+import { monotonicTime, setInterval } from "../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import { serveEvaluator } from "../../sandbox/index.ts";
 import { defaultCacheDirectory } from "../../sandbox/wasm/evaluator/index.ts";
@@ -30,7 +31,7 @@ input.on("close", () => void host.close().finally(() => process.exit(0)));
 printJson({ type: "ready", languages: host.profile.languages });
 
 async function warm(language: Language): Promise<void> {
-  const startedMs = performance.now();
+  const startedMs = monotonicTime();
   const report = (step: string): void => printJson({ type: "warming", language, step });
   if (language === "cpp") {
     report("preparing C++, step 1 of 3: loading clang");
@@ -40,7 +41,7 @@ async function warm(language: Language): Promise<void> {
   // If this fails, the first submission reports the error.
   await host.warm([language]).catch(logRoutine(FILE_ERRORS, "load a compiler"));
   clearInterval(timer);
-  printJson({ type: "warmed", language, tookMs: Math.round(performance.now() - startedMs) });
+  printJson({ type: "warmed", language, tookMs: Math.round(monotonicTime() - startedMs) });
 }
 
 /** The compiler works without a pause in another process, so its cache is what shows how far it is. */

@@ -1,5 +1,5 @@
 /** Kills the central leader during the campaign, times the election, and checks that nothing was lost. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, monotonicTime } from "../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import { formatMs } from "../../protocol/model/format.ts";
 import type { Hash } from "../../protocol/model/index.ts";
@@ -74,7 +74,7 @@ export class FailOver {
   }
 
   async #successorOf(killed: KilledLeader): Promise<DemoNetwork["terms"][number] | undefined> {
-    for (const endMs = performance.now() + ELECTION_MS_MAX; performance.now() < endMs; await delay(POLL_MS)) {
+    for (const endMs = monotonicTime() + ELECTION_MS_MAX; monotonicTime() < endMs; await delay(POLL_MS)) {
       const next = this.#network.terms.find(({ term }) => term > killed.term);
       if (next !== undefined) return next;
     }
@@ -88,7 +88,7 @@ export async function lostOf(
   node: Pick<NodeProcess, "request">,
   waitMs = VERDICT_MS_MAX,
 ): Promise<readonly Hash[]> {
-  const endMs = performance.now() + waitMs;
+  const endMs = monotonicTime() + waitMs;
   const isKept = async (before: LoggedSubmission): Promise<boolean> => {
     for (; ; await delay(POLL_MS)) {
       const reply = await node
@@ -96,7 +96,7 @@ export async function lostOf(
         .catch(logRoutine(FILE_ERRORS, "read a submission"));
       if (reply?.type === "failed") return false;
       if (reply !== undefined && reply.submission.verdict !== null) return isUnchanged(before, reply.submission);
-      if (performance.now() > endMs) return false;
+      if (monotonicTime() > endMs) return false;
     }
   };
   const lost: Hash[] = [];

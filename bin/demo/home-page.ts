@@ -4,7 +4,7 @@ import { once } from "node:events";
 import process from "node:process";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../system/clock/index.ts";
 import { ApiError } from "../../src/api/client/index.ts";
 import { printNote } from "../support/output.ts";
 import { commandName, entry } from "./child.ts";

@@ -1,6 +1,6 @@
 /** The demo without `--once`: a contest in which the other participants submit for as long as someone watches. */
 import { availableParallelism } from "node:os";
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { Status } from "../../sessions/index.ts";
 import { LANGUAGES } from "../../protocol/model/index.ts";

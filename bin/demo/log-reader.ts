@@ -1,5 +1,5 @@
 /** Reads the outcomes of the demo's experiments from the sage's log. The sage is never killed or cut off. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, monotonicTime } from "../../system/clock/index.ts";
 import type { NetworkEvent, NetworkOverview } from "../../src/api/views/index.ts";
 import type { Hash } from "../../protocol/model/index.ts";
 import { checked } from "../support/api.ts";
@@ -14,9 +14,9 @@ export async function waitFor<T>(
   find: () => Promise<T | undefined> | T | undefined,
   waitMs = OUTCOME_MS_MAX,
 ): Promise<T | undefined> {
-  for (const endMs = performance.now() + waitMs; ; await delay(POLL_MS)) {
+  for (const endMs = monotonicTime() + waitMs; ; await delay(POLL_MS)) {
     const found = await find();
-    if (found !== undefined || performance.now() > endMs) return found;
+    if (found !== undefined || monotonicTime() > endMs) return found;
   }
 }
 

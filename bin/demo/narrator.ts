@@ -1,5 +1,6 @@
 /** Prints what happens in the network: each event once, however many nodes report it. */
 import process from "node:process";
+import { currentTime } from "../../system/clock/index.ts";
 import { DISPUTE_PANEL, type NodeId } from "../../protocol/model/index.ts";
 import { noticeLine, type NoticeNames } from "../support/notices.ts";
 import { counted, print, printJson, styled } from "../support/output.ts";
@@ -51,7 +52,7 @@ export class Narrator {
   readonly #json: boolean;
   readonly #options: NarratorOptions;
   readonly #status = new StatusLine(() => this.#time());
-  readonly #startedMs = Date.now();
+  readonly #startedMs = currentTime();
   readonly #seen = new Set<string>();
   readonly #sessions = new Set<number>();
   readonly #elections = new Set<string>();
@@ -111,7 +112,7 @@ export class Narrator {
   }
 
   event(type: string, fields: Readonly<Record<string, unknown>>): void {
-    if (this.#json) printJson({ type, at: Date.now(), ...fields });
+    if (this.#json) printJson({ type, at: currentTime(), ...fields });
   }
 
   onNotice(node: NodeProcess, notice: AnyNotice): void {
@@ -121,7 +122,7 @@ export class Narrator {
     if (this.#seen.size >= SEEN_MAX) this.#seen.clear();
     this.#seen.add(key);
     if (this.#json) {
-      printJson({ at: Date.now(), reporter: node.name, ...notice });
+      printJson({ at: currentTime(), reporter: node.name, ...notice });
       return;
     }
     const { verbose = false, once = false } = this.#options;
@@ -142,7 +143,7 @@ export class Narrator {
   }
 
   #time(): string {
-    return `${((Date.now() - this.#startedMs) / 1000).toFixed(1).padStart(6)}s`;
+    return `${((currentTime() - this.#startedMs) / 1000).toFixed(1).padStart(6)}s`;
   }
 
   #count(notice: AnyNotice): void {
@@ -288,7 +289,7 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
 
 /** Several nodes notice the same death within a moment. */
 function minute(): number {
-  return Math.floor(Date.now() / 30_000);
+  return Math.floor(currentTime() / 30_000);
 }
 
 /** Names of the demo's nodes by id. */

@@ -5,6 +5,7 @@
 import { mkdirSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
+import { currentTime, setTimeout } from "../../system/clock/index.ts";
 import { handledElsewhere } from "../../system/errors/index.ts";
 import type { Placed } from "../../protocol/ledger/scheduling/placement.ts";
 import { LANGUAGES, type NodeId } from "../../protocol/model/index.ts";
@@ -270,7 +271,7 @@ export class DemoNetwork {
           : new Child(name, options.program, [...args(), "--data-dir", dataDirectory, "--name", name]),
       onNotice: (node, notice) => {
         if (node === this.sage && notice.type === "block-committed" && notice.term > (this.terms.at(-1)?.term ?? -1))
-          this.terms.push({ term: notice.term, at: Date.now() });
+          this.terms.push({ term: notice.term, at: currentTime() });
         options.onNotice(node, notice);
         for (const listener of this.#listeners) listener(node, notice);
       },

@@ -1,4 +1,5 @@
 /** The results of `demo --once`: the table, the comparison of all nodes' scoreboards, and the summary line. */
+import { currentTime, setTimeout } from "../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import { formatMs } from "../../protocol/model/format.ts";
 import type { ControlOutcome } from "../../src/api/operations/demo.ts";
@@ -140,7 +141,7 @@ const BOARDS_MS_MAX = 30_000;
 export async function compareBoards(
   nodes: readonly NodeProcess[],
 ): Promise<{ readonly equal: boolean; readonly board: Board | null; readonly different: readonly string[] }> {
-  const endMs = Date.now() + BOARDS_MS_MAX;
+  const endMs = currentTime() + BOARDS_MS_MAX;
   for (;;) {
     const boards = await Promise.all(
       nodes.map(async (node) => {
@@ -152,7 +153,7 @@ export async function compareBoards(
     const common = texts.toSorted((a, b) => countOf(texts, b) - countOf(texts, a))[0];
     const different = boards.filter((_, index) => texts[index] !== common).map(({ name }) => name);
     const board = boards.find((_, index) => texts[index] === common)?.board ?? null;
-    if ((different.length === 0 && board !== null) || Date.now() > endMs) {
+    if ((different.length === 0 && board !== null) || currentTime() > endMs) {
       return { equal: different.length === 0 && board !== null, board, different };
     }
     await new Promise((resolve) => setTimeout(resolve, 200));

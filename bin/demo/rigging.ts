@@ -1,5 +1,6 @@
 /** What a dishonest organizer's modified program would sign. No flag or setting of an ordinary node leads here. */
 import { randomBytes } from "node:crypto";
+import { currentTime } from "../../system/clock/index.ts";
 import { boardOf, signedBoardOf } from "../../protocol/contest/index.ts";
 import { boardHashOf } from "../../protocol/ledger/administration/orders.ts";
 import { nextFindings } from "../../protocol/ledger/facts/finalizing.ts";
@@ -25,7 +26,7 @@ export function riggedResults(ledger: Ledger, head: LogHead, organizer: Signer):
   const { last } = facts.result.decided;
   const order = encodeBody("order", {
     nonce: new Uint8Array(randomBytes(16)),
-    at: Date.now(),
+    at: currentTime(),
     action: {
       type: "finalize",
       board: boardHashOf(signedBoardOf({ ...standings, teams })),

@@ -4,6 +4,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
+import { monotonicTime, setTimeout } from "../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { Status } from "../../sessions/index.ts";
 import { LANGUAGES } from "../../protocol/model/index.ts";
@@ -186,7 +187,7 @@ async function present(
   options: DemoOptions,
   page: DemoPage | undefined,
 ): Promise<"restart" | undefined> {
-  const startedMs = performance.now();
+  const startedMs = monotonicTime();
   const { attempts } = attemptsOf(contest, LANGUAGES);
   const examples = new Examples(attempts);
   const submitted = isShort(options) ? shortStory(attempts) : attempts;
@@ -203,7 +204,7 @@ async function present(
   const { central, clusters } = await leadersElected(network);
   network.warm(later);
   narrator.waitFor(undefined);
-  const readyMs = Math.round(performance.now() - startedMs);
+  const readyMs = Math.round(monotonicTime() - startedMs);
   const leader = central === null ? "a" : `${narrator.names.node(central.leader)} as`;
   const formed = clusters === 0 ? "" : `formed ${counted(clusters, "cluster")} and `;
   narrator.say(`${styled(["bold", "green"], "ready")}: they ${formed}elected ${leader} central leader`);
@@ -239,7 +240,7 @@ async function present(
 /** Waits until every node knows its leaders, and so can take submissions. Returns what the last one saw. */
 async function leadersElected(network: DemoNetwork): Promise<Pick<Status, "central" | "clusters">> {
   let seen: Pick<Status, "central" | "clusters"> = { central: null, clusters: 0 };
-  const endMs = performance.now() + READY_MS_MAX;
+  const endMs = monotonicTime() + READY_MS_MAX;
   const waitFor = async (node: NodeProcess): Promise<void> => {
     for (;;) {
       const reply = await node.request({ type: "status" }).catch(logRoutine(FILE_ERRORS, "read a node's status"));
@@ -248,7 +249,7 @@ async function leadersElected(network: DemoNetwork): Promise<Pick<Status, "centr
       const hasLeaders =
         (status?.central ?? null) !== null && (status?.cluster === null || (status?.cluster?.leader ?? null) !== null);
       if (status?.phase === "running" && hasLeaders) break;
-      if (performance.now() > endMs) {
+      if (monotonicTime() > endMs) {
         throw new CommandError(
           "DIKAST_DEMO_NO_LEADER",
           `no leader was elected within ${READY_MS_MAX / 1000} s (${node.name} is ${status?.phase ?? "down"})`,

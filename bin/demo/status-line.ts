@@ -1,4 +1,5 @@
 /** Says what the demo is waiting for: in one live line on a terminal, and elsewhere when it changes. */
+import { currentTime, setInterval } from "../../system/clock/index.ts";
 import { columns, fitted, isTerminal, printable, printNote, Progress, styled } from "../support/output.ts";
 
 const REDRAW_MS = 200;
@@ -14,7 +15,7 @@ export class StatusLine {
   #timer: NodeJS.Timeout | undefined;
   #activity: Activity | undefined;
   #named: string | undefined;
-  #printedMs = Date.now();
+  #printedMs = currentTime();
 
   constructor(time: () => string) {
     this.#time = time;
@@ -33,18 +34,18 @@ export class StatusLine {
   /** Call this before printing anything else. */
   makeRoom(): void {
     this.#progress.clear();
-    this.#printedMs = Date.now();
+    this.#printedMs = currentTime();
   }
 
   #draw(): void {
     // In `demo | tee`, another process writes to the terminal, and would do so in the middle of a live line.
     const isLive = isTerminal("stdout") && isTerminal("stderr");
     const activity = typeof this.#activity === "function" ? this.#activity() : (this.#activity ?? "");
-    if (!isLive && (activity === this.#named || Date.now() - this.#printedMs < SILENCE_MS)) return;
+    if (!isLive && (activity === this.#named || currentTime() - this.#printedMs < SILENCE_MS)) return;
     const line = styled("dim", fitted(`${this.#time()} ${printable(activity)} …`, (columns() || 80) - 1));
     if (isLive) this.#progress.show(line);
     else printNote(`${line}\n`);
     this.#named = activity;
-    this.#printedMs = Date.now();
+    this.#printedMs = currentTime();
   }
 }

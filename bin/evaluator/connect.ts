@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import path from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
+import { setTimeout } from "../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { connectEvaluator, defaultCacheDirectory } from "../../sandbox/wasm/evaluator/index.ts";

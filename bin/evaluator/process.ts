@@ -9,6 +9,7 @@ import { flushCompileCache } from "node:module";
 import { availableParallelism } from "node:os";
 import path from "node:path";
 import process from "node:process";
+import { currentTime, setTimeout } from "../../system/clock/index.ts";
 import { DIKAST_ERRORS, expectSystemError, logRoutine } from "../../system/errors/index.ts";
 import { serveEvaluator } from "../../sandbox/wasm/evaluator/index.ts";
 import { stampOf } from "../../system/files/build-cache/index.ts";
@@ -39,10 +40,10 @@ const record: EvaluatorRecord = {
   socket: path.join(path.dirname(file), `${randomBytes(8).toString("hex")}.sock`),
   version: version(),
   installation: ROOT,
-  startedAt: Date.now(),
+  startedAt: currentTime(),
 };
 
-let lastUsedMs = Date.now();
+let lastUsedMs = currentTime();
 let warmed: Promise<void> | undefined;
 let isOutdated = false;
 let idleTimer: NodeJS.Timeout | undefined;
@@ -58,7 +59,7 @@ const host = await serveEvaluator(record.socket, {
     return !isOutdated;
   },
   onIdle(hasWorked) {
-    if (hasWorked) lastUsedMs = Date.now();
+    if (hasWorked) lastUsedMs = currentTime();
     // V8 optimizes the compiler on a few samples while the user edits. If that was done before, only one is compiled.
     if (hasWorked) warmed ??= host.warm([language as Language]).catch(logRoutine(DIKAST_ERRORS, "warm up a compiler"));
     exitWhenIdle();
@@ -69,7 +70,7 @@ function exitWhenIdle(): void {
   // Without its record no command can find this process any more.
   const isReplaced = isOutdated || readRecord(file)?.socket !== record.socket;
   clearTimeout(idleTimer);
-  idleTimer = setTimeout(exit, isReplaced ? 0 : Math.max(0, lastUsedMs + Number(idleMs) - Date.now()));
+  idleTimer = setTimeout(exit, isReplaced ? 0 : Math.max(0, lastUsedMs + Number(idleMs) - currentTime()));
 }
 
 function exit(): void {

@@ -1,4 +1,5 @@
 /** The hook's requests to a contest's node. */
+import { timeoutSignal } from "../../system/clock/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { GivenFile } from "../../protocol/model/index.ts";
 import { type KnownContest, rootOf } from "../../src/node/config/index.ts";
@@ -15,7 +16,7 @@ const ANSWER_MS_MAX = 5_000;
 export const RUNNING_NODES: HookNode = {
   outline: async (known) =>
     await withApi(optionsFor(known), async (api) => {
-      const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+      const signal = timeoutSignal(ANSWER_MS_MAX);
       try {
         const { startsAt, clock } = (await api.call("status", {}, { signal })).status;
         const { problems, sourceLimits } = await api.call("outline", {}, { signal });
@@ -35,7 +36,7 @@ export const RUNNING_NODES: HookNode = {
   },
   isCutOff: async (known) =>
     await withApi(optionsFor(known), async (api) => {
-      const { count, reason } = await api.request({ type: "undelivered" }, AbortSignal.timeout(ANSWER_MS_MAX));
+      const { count, reason } = await api.request({ type: "undelivered" }, timeoutSignal(ANSWER_MS_MAX));
       return count > 0 && reason !== null;
     }),
 };
@@ -46,7 +47,7 @@ async function repeatsLatest(
   { problem, language }: Record<"problem" | "language", string>,
   given: readonly GivenFile[],
 ): Promise<boolean> {
-  const signal = AbortSignal.timeout(ANSWER_MS_MAX);
+  const signal = timeoutSignal(ANSWER_MS_MAX);
   const { node } = await api.call("node", {}, { signal });
   const { submissions } = await api.call("submissions", { of: node }, { signal });
   const latest = submissions.find((each) => each.problem === problem);

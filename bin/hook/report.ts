@@ -1,6 +1,7 @@
 /** The hook's outcome as lines, for the terminal and for the log in the .git folder. */
 import { appendFile } from "node:fs/promises";
 import path from "node:path";
+import { currentTime } from "../../system/clock/index.ts";
 import { printable } from "../support/output.ts";
 import type { GitRepository } from "./git.ts";
 import type { HookReport } from "./run.ts";
@@ -22,7 +23,7 @@ export function linesOf({ submitted, skipped, waiting }: HookReport): readonly s
 }
 
 export function stamped(lines: readonly string[], commit: string): readonly string[] {
-  return lines.map((line) => `${new Date().toISOString()} ${commit.slice(0, 10)} ${line}`);
+  return lines.map((line) => `${new Date(currentTime()).toISOString()} ${commit.slice(0, 10)} ${line}`);
 }
 
 export async function appendToLog(repository: GitRepository, lines: readonly string[], commit: string): Promise<void> {

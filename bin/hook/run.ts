@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
+import { currentTime } from "../../system/clock/index.ts";
 import { choose, filesOf, isTemplate } from "../solution/choice.ts";
 import type { Files } from "../solution/files.ts";
 import { helperRoleOf, isSolutionName } from "../solution/names.ts";
@@ -164,7 +165,7 @@ async function enqueue(run: Run, commit: string, target: Target, usual: string |
       continue;
     }
     const { contest, dataDir, problem } = place;
-    const queued = byContest.get(contest) ?? { commit, at: Date.now(), dataDir, contest, files: [] };
+    const queued = byContest.get(contest) ?? { commit, at: currentTime(), dataDir, contest, files: [] };
     byContest.set(contest, queued);
     queued.files.push({ path: file, problem });
   }

@@ -1,5 +1,5 @@
 /** A running node sends the commits that were made while it was off, or while the contest was paused. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../system/clock/index.ts";
 import { contestsIn, rootOf } from "../../src/node/config/index.ts";
 import { printable, printJson, printNote } from "../support/output.ts";
 import { GitRepository } from "./git.ts";

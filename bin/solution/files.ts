@@ -1,6 +1,7 @@
 /** Where a solution's files come from: the disk, or a commit. */
 import { readdirSync, readFileSync, type Stats, statSync } from "node:fs";
 import path from "node:path";
+import { setTimeout } from "../../system/clock/index.ts";
 import { attempt, ifUnreadable } from "../../system/files/index.ts";
 import { CommandError } from "../support/output.ts";
 import { isScratchName } from "./names.ts";

@@ -1,5 +1,6 @@
 /** Sends organizer commands, questions and disputes to the contest log. */
 import process from "node:process";
+import { setTimeout } from "../../system/clock/index.ts";
 import type { ApiClient, ApiCommand } from "../../src/api/client/index.ts";
 import { type Overruling, overruling } from "../../protocol/model/doubts.ts";
 import type { ErrorDetails } from "../../protocol/model/error-details.ts";

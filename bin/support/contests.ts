@@ -1,4 +1,5 @@
 /** Finds a contest in a data directory by what the user typed. */
+import { currentTime } from "../../system/clock/index.ts";
 import {
   ANY_CHANGE,
   contestsIn,
@@ -90,7 +91,7 @@ export function handleOf({ name, contest, directory }: KnownContest): string {
 
 function described(known: KnownContest): string {
   const schedule = scheduleIn(known.directory);
-  const phase = schedule === undefined ? "" : `, ${phaseOf(schedule, Date.now())}`;
+  const phase = schedule === undefined ? "" : `, ${phaseOf(schedule, currentTime())}`;
   const id = (known.contest as string).slice(0, 8);
   return `\n  ${printable(known.name ?? "unnamed")} (${id}${phase}): --contest ${handleOf(known)}`;
 }

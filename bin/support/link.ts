@@ -1,5 +1,5 @@
 /** Prints the contestants' link for people on other networks, or the ways to get one. */
-import { poll } from "../../system/clock/index.ts";
+import { currentTime, poll } from "../../system/clock/index.ts";
 import {
   linkWarnings,
   type LinkView,
@@ -48,7 +48,7 @@ export function followLink(view: () => LinkView, stopped: AbortSignal, isJson: b
     // The reason of a failure may differ from test to test.
     const state = JSON.stringify(link.state === "blocked" ? [link.obstacle, link.failed?.url] : link);
     if (!current.needsTest || link.state === "testing" || state === shown) return;
-    if (isJson) printJson({ at: Date.now(), type: "link", ...current });
+    if (isJson) printJson({ at: currentTime(), type: "link", ...current });
     else printChange(current, knownUrl);
     [shown, knownUrl] = [state, link.state === "ready" ? link.url : undefined];
   }, POLL_INTERVAL_MS);

@@ -1,4 +1,5 @@
 /** A contest of a directory or a forum, for the terminal. */
+import { currentTime } from "../../system/clock/index.ts";
 import { findNamed, type Named } from "../../protocol/model/find-named.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import { type Announcement, type ListedContest, stageOfListed } from "../../src/node/directory/index.ts";
@@ -12,7 +13,7 @@ const ID_DIGITS_MIN = 6;
 export function listedText(contest: ListedContest): string {
   const { name, start, durationMs, rules, details } = contest;
   const when = start === null ? "start time not set" : formatTime(Date.parse(start));
-  const notes = [details?.results == null ? stageOfListed(contest, Date.now()) : "results final"];
+  const notes = [details?.results == null ? stageOfListed(contest, currentTime()) : "results final"];
   if (details !== undefined) notes.push(`${details.registered} registered`);
   if (details?.organizer) notes.push(`by ${oneLine(details.organizer)}`);
   const title = `${styled("bold", oneLine(name))} (${notes.join(", ")})`;

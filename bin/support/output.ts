@@ -2,6 +2,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import process from "node:process";
 import { stripVTControlCharacters, styleText } from "node:util";
+import { currentTime } from "../../system/clock/index.ts";
 import { realCause } from "../../protocol/model/errors.ts";
 import { jsonable } from "../../system/platform/index.ts";
 import { fitted, widthOf, wrapText } from "./text-width.ts";
@@ -70,7 +71,7 @@ export function printNoticeJson(notice: object): void {
     process.on("exit", uncork);
     process.nextTick(uncork);
   }
-  printJson({ at: Date.now(), ...notice });
+  printJson({ at: currentTime(), ...notice });
 }
 
 function uncork(): void {

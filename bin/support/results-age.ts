@@ -1,4 +1,5 @@
 /** The lines that say whether the results are final, how old they are, and what their times rest on. */
+import { currentTime } from "../../system/clock/index.ts";
 import type { Status } from "../../sessions/index.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import { LATE_FACTS_TEXT, resultsAgeText } from "../../protocol/model/results-age.ts";
@@ -15,7 +16,7 @@ const OLD_MS = 60_000;
 /** A node of an earlier release does not report `asOf`. */
 export function ageLine({ final, asOf }: Pick<Status, "final" | "asOf">, isFrozen = false): string {
   if (asOf === undefined) return `these results are ${final && !isFrozen ? "final" : "not final"}`;
-  const ageMs = Math.floor((Date.now() - asOf) / OLD_MS) * OLD_MS;
+  const ageMs = Math.floor((currentTime() - asOf) / OLD_MS) * OLD_MS;
   const ago = final || ageMs < OLD_MS ? "" : ` (${formatDuration(ageMs)} ago)`;
   return `these results are ${resultsAgeText({ final, asOf }, isFrozen)}${ago}`;
 }

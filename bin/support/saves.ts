@@ -1,6 +1,7 @@
 /** Notices when an editor saves a file, however it does that. */
 import { type FSWatcher, watch } from "node:fs";
 import path from "node:path";
+import { currentTime, setInterval, setTimeout } from "../../system/clock/index.ts";
 import { filesIn, statOf } from "../solution/files.ts";
 import { logRoutine, SYSTEM_ERRORS } from "../../system/errors/index.ts";
 
@@ -23,7 +24,7 @@ export function watchSaves(
   { debounceMs = DEBOUNCE_MS, pollMs = POLL_INTERVAL_MS } = {},
 ): () => void {
   let state = stateOf(watched);
-  let checkedAt = Date.now();
+  let checkedAt = currentTime();
   let debounce: NodeJS.Timeout | undefined;
   const check = (): void => {
     debounce = undefined;
@@ -35,7 +36,7 @@ export function watchSaves(
       const wasWatched = (before.has(file) && state.has(file)) || watched.folders.includes(path.dirname(file));
       return wasWatched ? before.get(file) !== state.get(file) : (statOf(file)?.mtimeMs ?? 0) > checkedAt;
     });
-    checkedAt = Date.now();
+    checkedAt = currentTime();
     if (changed.length > 0) onSave(changed);
   };
   // A log file that grows beside the solution must not postpone the check for ever, so the timer is not restarted.

@@ -1,4 +1,5 @@
 /** Tells the user that a command is still waiting. */
+import { setTimeout } from "../../system/clock/index.ts";
 import { printNote } from "./output.ts";
 
 /** People who see nothing for this long press Ctrl-C and run the command again. */

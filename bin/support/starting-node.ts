@@ -1,5 +1,5 @@
 /** Lets a command wait for a node that is still starting, instead of asking its user to try again. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../system/clock/index.ts";
 import { contestsIn } from "../../src/node/config/index.ts";
 import { ifError } from "../../system/errors/index.ts";
 import { withApiAt } from "./api.ts";

@@ -1,4 +1,5 @@
 /** One contest's overview as text. */
+import { currentTime } from "../../system/clock/index.ts";
 import { formatDuration, formatMs } from "../../protocol/model/format.ts";
 import type { Status } from "../../sessions/index.ts";
 import type { Overview } from "../../src/api/client/index.ts";
@@ -129,14 +130,14 @@ function endText({ phase, endsAt, durationMs, paused, clock }: Status): string {
   if (paused) return "postponed by the length of the pause";
   if (endsAt === null) return durationMs === null ? "not set" : `${formatDuration(durationMs)} after the start`;
   return phase === "running"
-    ? `${formatTime(endsAt)} (${formatDuration(endsAt - Date.now() - clock.offsetMs)} left)`
+    ? `${formatTime(endsAt)} (${formatDuration(endsAt - currentTime() - clock.offsetMs)} left)`
     : formatTime(endsAt);
 }
 
 function startText({ startsAt, phase, clock }: Status): string {
   if (startsAt === null) return "when the organizer starts it";
   return phase === "waiting" || phase === "joining"
-    ? `${formatTime(startsAt)} (in ${formatDuration(startsAt - Date.now() - clock.offsetMs)})`
+    ? `${formatTime(startsAt)} (in ${formatDuration(startsAt - currentTime() - clock.offsetMs)})`
     : formatTime(startsAt);
 }
 

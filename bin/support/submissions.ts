@@ -1,5 +1,5 @@
 /** Describes a submission's state and result. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, monotonicTime } from "../../system/clock/index.ts";
 import { formatBytes, formatBytesBound, formatMs, formatMsBound, formatPoints } from "../../protocol/model/format.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
@@ -17,8 +17,8 @@ const DETAIL_POLL_MS = 50;
 export async function withDetail(api: ApiClient, view: SubmissionView): Promise<SubmissionView> {
   let latest = view;
   if (view.phase !== "settled") return view;
-  const until = performance.now() + DETAIL_TIMEOUT_MS;
-  while (latest.compileLog === null && performance.now() < until) {
+  const until = monotonicTime() + DETAIL_TIMEOUT_MS;
+  while (latest.compileLog === null && monotonicTime() < until) {
     await delay(DETAIL_POLL_MS);
     const request = { type: "submission", submission: view.submission } as const;
     latest = checked(await api.request(request)).submission;

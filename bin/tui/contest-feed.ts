@@ -1,5 +1,5 @@
 /** What the screen knows about the contest. It follows the same events as the page, and outlives a restart. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay, monotonicTime } from "../../system/clock/index.ts";
 import { ifAborted } from "../../system/errors/index.ts";
 import type { Board, ResultCheck } from "../../protocol/contest/index.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
@@ -124,7 +124,7 @@ export class ContestFeed {
   async #read(part: Part): Promise<void> {
     this.#reading.add(part);
     while (this.api !== undefined && this.#stale.delete(part)) {
-      const fromMs = performance.now();
+      const fromMs = monotonicTime();
       // Some parts do not exist before the start. An event says when they do.
       const read = await READERS[part](this.api).catch((error: unknown) => {
         if (!isFromNode(error)) throw error;
@@ -134,7 +134,7 @@ export class ContestFeed {
           this.#listener.onFailed(`could not update the ${part}: ${message}`);
         return {};
       });
-      const tookMs = performance.now() - fromMs;
+      const tookMs = monotonicTime() - fromMs;
       this.#update(read);
       if (part === "problems") this.#listener.onProblems(false);
       await delay(Math.min(5_000, PAUSE_FACTOR * tookMs), undefined, { ref: false });

@@ -1,5 +1,5 @@
 /** One run of a problem's solution on its samples and the contestant's own tests. */
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../system/clock/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { explainFailure, runSamples } from "../commands/judging/samples.ts";
 import { readProgramOf } from "../commands/judging/sandbox-choice.ts";

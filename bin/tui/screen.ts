@@ -4,6 +4,7 @@ import { once } from "node:events";
 import path from "node:path";
 import process from "node:process";
 import { isDeepStrictEqual } from "node:util";
+import { currentTime, setInterval } from "../../system/clock/index.ts";
 import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ProblemView } from "../../src/api/views/index.ts";
@@ -116,7 +117,7 @@ export class Screen {
     const { data } = this.#feed;
     const fromJury = messagesOf({ data, works: this.#workspace.works }).filter(({ isFromJury }) => isFromJury).length;
     if (this.#tab === "Messages") this.#readMessages = fromJury;
-    const nowMs = Date.now();
+    const nowMs = currentTime();
     const { frame, pane } = layOut(
       {
         data,
@@ -148,7 +149,7 @@ export class Screen {
   }
 
   #say(text: string, forMs: number = NOTE_MS): void {
-    this.#note = { text, untilMs: Date.now() + forMs };
+    this.#note = { text, untilMs: currentTime() + forMs };
     this.#drawSoon();
   }
 

@@ -1,8 +1,8 @@
 /** The only file that knows Ink. Ink reads the keys, repaints what changed, and restores the terminal at the end. */
 import process from "node:process";
-import { setTimeout as delay } from "node:timers/promises";
 import type { Key } from "ink";
 import type { ReactNode } from "react";
+import { delay } from "../../system/clock/index.ts";
 
 export interface Size {
   readonly columns: number;

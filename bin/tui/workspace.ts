@@ -1,5 +1,6 @@
 /** The problems' folders: it creates them when the problems open, and tests a solution whenever it is saved. */
 import path from "node:path";
+import { currentTime } from "../../system/clock/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { ProblemPage, ProblemView } from "../../src/api/views/index.ts";
 import { keepingReplaced } from "../../system/files/replaced/index.ts";
@@ -91,7 +92,7 @@ export class Workspace {
       // The folder remembers its edition, so a change is also noticed if the screen was closed at the time.
       const saved = isOurs ? marker.edition : undefined;
       const hasChanged = (work.edition ?? saved ?? edition) !== edition;
-      if (hasChanged) work.changedAt = [...(work.changedAt ?? []), Date.now()];
+      if (hasChanged) work.changedAt = [...(work.changedAt ?? []), currentTime()];
       work.edition = edition;
       // Samples that the user has edited are replaced only if the jury has changed the problem.
       if (!isOurs || hasChanged || (saved ?? edition) !== edition) await this.#download(api, problem, work);
@@ -195,7 +196,7 @@ export class Workspace {
     this.#running.get(problem)?.abort();
     const running = new AbortController();
     this.#running.set(problem, running);
-    const run: LocalRun = { file, at: Date.now(), text: "", progress: "starting …" };
+    const run: LocalRun = { file, at: currentTime(), text: "", progress: "starting …" };
     work.run = run;
     const onProgress = (progress: string): void => {
       run.progress = progress;

@@ -1,5 +1,6 @@
 /** The organizer's admin commands, such as `dikast contest pause`, and `dikast contest state`. */
 import type { Command } from "commander";
+import { currentTime } from "../../../system/clock/index.ts";
 import type { AdministrationView } from "../../../sessions/index.ts";
 import { ask, withApi } from "../../support/api.ts";
 import { type Concealment, concealmentAt } from "../../support/hidden-board.ts";
@@ -107,7 +108,7 @@ export function registerAdministration(contest: Command): void {
 async function endNow(options: SharedOptions): Promise<void> {
   const { life } = await ask(options, { type: "life" });
   if (life.paused) throw new CommandError("DIKAST_PAUSED", "the contest is paused; resume it first");
-  const byMs = Math.round(Date.now() + END_DELAY_MS - (life.endsAt ?? 0));
+  const byMs = Math.round(currentTime() + END_DELAY_MS - (life.endsAt ?? 0));
   if (byMs >= 0) throw new CommandError("DIKAST_OVER", "the contest is over, or ends within five seconds");
   const done = "the contest ends in five seconds";
   try {

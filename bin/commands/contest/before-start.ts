@@ -1,6 +1,6 @@
 /** `dikast contest postpone` and `schedule`, and `dikast contest state` before the start. */
-import { setTimeout as delay } from "node:timers/promises";
 import type { Command } from "commander";
+import { currentTime, delay } from "../../../system/clock/index.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
 import type { Status } from "../../../sessions/index.ts";
 import { type ApiClient, ifUnavailable } from "../../../src/api/client/index.ts";
@@ -40,12 +40,12 @@ export function registerSchedule(contest: Command): void {
 }
 
 async function schedule(options: SharedOptions, startsAt: number): Promise<void> {
-  if (startsAt < Date.now()) throw usageError(`${formatTime(startsAt)} is in the past`);
+  if (startsAt < currentTime()) throw usageError(`${formatTime(startsAt)} is in the past`);
   await sendAdminCommand(options, { type: "schedule", startsAt }, scheduledText(startsAt));
 }
 
 export function scheduledText(startsAt: number): string {
-  return `the contest now starts at ${formatTime(startsAt)}, in ${formatDuration(startsAt - Date.now())}`;
+  return `the contest now starts at ${formatTime(startsAt)}, in ${formatDuration(startsAt - currentTime())}`;
 }
 
 export function unmovedText(startsAt: number): string {
@@ -84,9 +84,9 @@ export async function printEarlyState(api: ApiClient, status: Status, { json }: 
 
 /** Undefined unless this is an organizer's machine. */
 async function reportedMachines(api: ApiClient): Promise<readonly MachineView[] | undefined> {
-  for (const endMs = Date.now() + REPORTS_MS_MAX; ; await delay(POLL_MS)) {
+  for (const endMs = currentTime() + REPORTS_MS_MAX; ; await delay(POLL_MS)) {
     const { machines } = (await api.call("machines", {}).catch(warnUnknown("who is ready"))) ?? {};
-    if (Date.now() > endMs || !machines?.some(({ connected, problems }) => connected && problems === null))
+    if (currentTime() > endMs || !machines?.some(({ connected, problems }) => connected && problems === null))
       return machines;
   }
 }

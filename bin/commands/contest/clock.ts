@@ -1,5 +1,6 @@
 /** `dikast contest clock`: shows a dispute about the time, and settles it. */
 import { type Command, Option } from "commander";
+import { currentTime } from "../../../system/clock/index.ts";
 import { clockWarningText } from "../../support/clock-warning.ts";
 import { ask } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
@@ -24,7 +25,7 @@ export function registerClock(contest: Command): void {
       if (options.trust !== undefined) await ask(options, { type: "trust-clock", clock: options.trust });
       const { clock, clockWarning: warning = null } = (await ask(options, { type: "status" })).status;
       if (options.json === true) return printJson({ type: "clock", ...clock, warning });
-      const now = Date.now();
+      const now = currentTime();
       print(
         table([
           ["contest's time", formatTime(now + clock.offsetMs)],

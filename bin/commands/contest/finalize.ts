@@ -1,6 +1,7 @@
 /** `dikast contest finalize`: waits for the confirmations, and declares the results final. */
 import process from "node:process";
 import type { Command } from "commander";
+import { setInterval } from "../../../system/clock/index.ts";
 import type { ConfirmationProgress } from "../../../sessions/index.ts";
 import { confirmationsText } from "../../../protocol/model/confirmation-counts.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";

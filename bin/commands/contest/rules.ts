@@ -1,4 +1,5 @@
 /** What the check of a whole contest needs from the other layers. */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { CheckOptions } from "../../../problems/packages/check/index.ts";
 import { packageRules } from "../../../src/node/packing/index.ts";
 import { medalFindings, rosterFindings } from "./roster-findings.ts";
@@ -10,6 +11,6 @@ export function checkRules(): CheckOptions {
       ...(await medalFindings(directory, contest?.medals)),
       ...(await rosterFindings(directory)),
     ],
-    nowMs: Date.now(),
+    nowMs: currentTime(),
   };
 }

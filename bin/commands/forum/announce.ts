@@ -1,6 +1,7 @@
 /** `dikast forum post --contest FOLDER`, for a round that has not been created yet. */
 import { randomBytes } from "node:crypto";
 import path from "node:path";
+import { currentTime, timeoutSignal } from "../../../system/clock/index.ts";
 import { readContestSettings } from "../../../problems/packages/index.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
 import type { Hash } from "../../../protocol/model/index.ts";
@@ -33,16 +34,16 @@ export async function announce(
   const { name, start, settings, stated } = await readContestSettings(source);
   if (name === undefined) throw usage(`${folder} needs a contest.yaml with the round's name`);
   const startsAt = start.type === "absolute" ? start.epochMs : null;
-  if (startsAt !== null && startsAt < Date.now())
+  if (startsAt !== null && startsAt < currentTime())
     throw usage(`its start_time, ${formatTime(startsAt)}, is in the past`);
   const key = await loadKey(root);
   if (key === undefined) throw usage("this machine has no key yet; `dikast init` creates one, and prints its id");
   const nonce = (before?.nonce ?? randomBytes(32).toString("hex")) as Hash;
   const round = { name, startsAt, durationMs: settings.duration, rules: stated.rules ? RULES[stated.rules] : null };
-  const entry = signAnnouncement(fastSigner(key), { ...round, nonce, at: Date.now(), description, organizer });
+  const entry = signAnnouncement(fastSigner(key), { ...round, nonce, at: currentTime(), description, organizer });
   // If only the reply is lost, the next attempt must change this announcement instead of adding one.
   await ANNOUNCED_FILE.write(root, { ...others, [source]: { ...posting, nonce, url: before?.url ?? "" } });
-  await postEntry(url, entry, AbortSignal.timeout(POST_TIMEOUT_MS));
+  await postEntry(url, entry, timeoutSignal(POST_TIMEOUT_MS));
   await ANNOUNCED_FILE.write(root, { ...ANNOUNCED_FILE.read(root), [source]: { ...posting, nonce } });
   if (options.json === true) return printJson({ type: "announced", ...posting, ...round });
   const when = startsAt === null ? "no start time yet" : formatTime(startsAt);

@@ -2,6 +2,7 @@
 import { mkdir, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import type { Command } from "commander";
+import { currentTime } from "../../../system/clock/index.ts";
 import { parseNodeId } from "../../../protocol/model/index.ts";
 import { changeRules, ForumSite, ForumStore, readRules } from "../../../src/servers/forum/index.ts";
 import { exists, writeAtomic } from "../../../system/files/index.ts";
@@ -102,7 +103,7 @@ async function list(folder: string, { json }: Output): Promise<void> {
   const { isOpen, allowed, denied, removed } = store.rules;
   const contests = store.listed().map(({ listed, creator }) => ({ ...listed, creator }));
   const announced = store
-    .announced(Date.now())
+    .announced(currentTime())
     .map(({ id, name, startsAt, creator }) => ({ id, name, startsAt, creator }));
   if (json) return printJson({ type: "forum-list", ...store.rules, contests, announced });
   const rows = [
@@ -126,7 +127,7 @@ async function remove(
     ? readRules(folder).removed.map((id) => ({ id, name: id.slice(0, 12) }))
     : [
         ...store.listed().map(({ listed }) => ({ id: listed.contest, name: listed.name })),
-        ...store.announced(Date.now()),
+        ...store.announced(currentTime()),
       ];
   const { id, name } = contestAmong(all, wanted, undo ? "removed contest" : "contest");
   await changeRules(folder, ({ removed }) => ({
@@ -138,7 +139,7 @@ async function remove(
 
 async function writeSite(folder: string, out: string, { json }: Output): Promise<void> {
   const store = await loadForum(folder);
-  const site = new ForumSite(store.rules.title, store.listed(), Date.now(), store.announced(Date.now()));
+  const site = new ForumSite(store.rules.title, store.listed(), currentTime(), store.announced(currentTime()));
   await mkdir(out, { recursive: true });
   const before = await readdir(out);
   const foreign = before.includes("forum.js") ? undefined : site.names().find((name) => before.includes(name));

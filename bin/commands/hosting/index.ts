@@ -1,6 +1,6 @@
 /** Runs a command's contest in the data directory's one process: this one, or the one that is already running. */
 import process from "node:process";
-import { setTimeout as delay } from "node:timers/promises";
+import { currentTime, delay, monotonicTime, setTimeout } from "../../../system/clock/index.ts";
 import { DIKAST_ERRORS, logRoutine } from "../../../system/errors/index.ts";
 import { handOverLimitMs } from "../../../system/platform/index.ts";
 import { realCause } from "../../../protocol/model/errors.ts";
@@ -168,7 +168,7 @@ async function attendToOthers({ opener }: Host, command: ContestCommand): Promis
   if (isPlainRestart(command)) return await opener.resumeAll();
   const replaced = command.name === "sage" ? command.options.replaced : undefined;
   for (const known of opener.contests().filter(({ contest }) => contest !== replaced))
-    if (!known.isRunning && isStillOn(known, Date.now())) printNote(`note: ${notRunningText(known)}\n`);
+    if (!known.isRunning && isStillOn(known, currentTime())) printNote(`note: ${notRunningText(known)}\n`);
 }
 
 async function openInBrowser({ dataDirectory }: Settings, contest: string): Promise<void> {
@@ -186,8 +186,8 @@ export async function interruption(withInput: boolean): Promise<string> {
     for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
       process.on(signal, () => {
         asked += 1;
-        firstAt ??= performance.now();
-        if (performance.now() - firstAt > SAME_SIGNAL_MS) secondSignal.resolve();
+        firstAt ??= monotonicTime();
+        if (monotonicTime() - firstAt > SAME_SIGNAL_MS) secondSignal.resolve();
         const limitMs = handOverLimitMs(signal);
         if (limitMs !== undefined) setTimeout(secondSignal.resolve, limitMs).unref();
         // The second signal skips the hand-over, and the third does not even close the store.

@@ -1,6 +1,7 @@
 /** `dikast join FORUM`: offers the contests of a forum or a directory. */
 import process from "node:process";
 import { createInterface } from "node:readline/promises";
+import { currentTime } from "../../../system/clock/index.ts";
 import { ifError } from "../../../system/errors/index.ts";
 import {
   downloadDirectory,
@@ -42,7 +43,7 @@ export async function inviteFromForum(
     running = [],
     upcoming = [],
     past = [],
-  } = Object.groupBy(contests, (each) => stageOfListed(each, Date.now()));
+  } = Object.groupBy(contests, (each) => stageOfListed(each, currentTime()));
   const offered = [...running, ...upcoming.toReversed(), ...past.slice(0, PAST_SHOWN_MAX)];
   if (options.json === true) printJson({ type: "directory", contests, invalid });
   else for (const [index, contest] of offered.entries()) printNote(`${index + 1}. ${listedText(contest)}\n`);

@@ -1,9 +1,9 @@
 /** How `dikast join` chooses its contest, and what it prints. */
 import path from "node:path";
+import { currentTime, delay } from "../../../system/clock/index.ts";
 import { exists } from "../../../system/files/index.ts";
 import { claimedExpiryOf } from "../../../sage/index.ts";
 import type { ProblemStatus, RunningNode } from "../../../src/node/runtime/index.ts";
-import { setTimeout as delay } from "node:timers/promises";
 import { printReadiness } from "../../support/readiness.ts";
 import { contestsIn, freePlace, placeOfContest, rootOf, type Settings } from "../../../src/node/config/index.ts";
 import { contestNamed, contestToResume, labelOf } from "../../support/contests.ts";
@@ -82,7 +82,7 @@ function chosen(root: string, text: string | undefined, named: string | undefine
     throw new CommandError("DIKAST_BAD_INVITE", "give a standby's invite as an argument or in a file", EXIT_USAGE);
   const earlier = all.find(({ contest }) => contest === invite.contest);
   const expiredMs = claimedExpiryOf(invite.token);
-  if (earlier === undefined && expiredMs !== undefined && expiredMs <= Date.now()) {
+  if (earlier === undefined && expiredMs !== undefined && expiredMs <= currentTime()) {
     throw new CommandError(
       "DIKAST_REJECTED_EXPIRED",
       `this invite expired at ${formatTime(expiredMs)}; ask the organizer for a new one`,
@@ -130,7 +130,7 @@ function onReady(
   if (options.json === true) {
     printJson({ type: "ready", node: node.id, contest: node.contest, addresses: node.addresses(), page, api, guests });
     followAsJson(node, served, follow);
-    void reportIfUnanswered(node, (asked) => printJson({ at: Date.now(), type: "unanswered", asked }), sages);
+    void reportIfUnanswered(node, (asked) => printJson({ at: currentTime(), type: "unanswered", asked }), sages);
     return;
   }
   if (isJudgeToken(node.state.config.token))
@@ -236,7 +236,8 @@ const POLL_INTERVAL_MS = 250;
 
 /** Prints the checklist when the node is ready or the timeout passes, and again if it becomes ready later. */
 async function showReadiness(node: RunningNode, progress: Progress): Promise<void> {
-  for (const endMs = Date.now() + READY_MS_MAX; Date.now() < endMs && !isSettled(node); ) await delay(POLL_INTERVAL_MS);
+  for (const endMs = currentTime() + READY_MS_MAX; currentTime() < endMs && !isSettled(node); )
+    await delay(POLL_INTERVAL_MS);
   progress.show("loading the contest's languages …");
   const readiness = await node.readiness();
   progress.clear();

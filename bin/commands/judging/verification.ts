@@ -1,4 +1,5 @@
 /** Judges one package's submissions, and compares the results with the expected ones. */
+import { monotonicTime } from "../../../system/clock/index.ts";
 import { firstError } from "../../support/compile-log.ts";
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
@@ -208,7 +209,7 @@ export async function verifySubmission(
     };
     return { line: { ...base, ...nothing, skipped: skipped ?? "no language" }, note: skipped ?? "" };
   }
-  const startMs = performance.now();
+  const startMs = monotonicTime();
   const isByTest = expectation?.tests !== undefined;
   const earlyStop = runsAllTests ? undefined : earlyStopFor(found.problem, submission, sandbox.profile);
   const task = { ...(await taskOf(isByTest ? runningAllTests(found) : found, submission, language)), earlyStop };
@@ -219,7 +220,7 @@ export async function verifySubmission(
   // A required verdict may be on a test that the usual judging skips.
   if (result === undefined || (isByTest && lacksRequiredVerdict(expectation.tests, result)))
     result = await sandbox.judge({ ...task, verifies: true }, { ...options, onTest });
-  const wallMs = Math.round(performance.now() - startMs);
+  const wallMs = Math.round(monotonicTime() - startMs);
   const complaint = complaintAbout(result, submission, found, messages);
   const note = complaint === undefined ? shortfallOf(result, submission, found) : undefined;
   const detail = detailOf(result, complaint);

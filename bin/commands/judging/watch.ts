@@ -1,5 +1,6 @@
 /** `dikast test --watch`: runs a job again whenever one of its files is saved. */
 import process from "node:process";
+import { currentTime } from "../../../system/clock/index.ts";
 import { print, printJson, reportError, styled } from "../../support/output.ts";
 import { watchSaves } from "../../support/saves.ts";
 import { formatTimeOfDay } from "../../../system/platform/index.ts";
@@ -31,7 +32,7 @@ export async function runOnEverySave(
       });
       if (!cancelled.aborted) {
         if (json) printJson({ type: "watching", files });
-        else print(styled("dim", `\n${formatTimeOfDay(Date.now())}  waiting for the next save; Ctrl-C stops`));
+        else print(styled("dim", `\n${formatTimeOfDay(currentTime())}  waiting for the next save; Ctrl-C stops`));
         await new Promise((resolve) => cancelled.addEventListener("abort", resolve));
       }
       signal.throwIfAborted();

@@ -1,4 +1,5 @@
 /** How `dikast sage` creates or resumes its contest, and what it prints. */
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { inviteOf } from "../../../src/api/service/index.ts";
 import { openManifest } from "../../../protocol/model/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
@@ -134,7 +135,7 @@ async function joinSages(
       "this data directory has no sage card yet; create one with `dikast sage card`, and ask the organizer to add it to contest.yaml",
     );
   }
-  const signal = AbortSignal.timeout(JOIN_MS_MAX);
+  const signal = timeoutSignal(JOIN_MS_MAX);
   printNote("contacting the contest's other sages …\n");
   const found = await askAsNewcomer({ secretKey, contest: invite.contest, sages: invite.sages, signal });
   if (found === "unreachable")

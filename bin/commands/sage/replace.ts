@@ -1,4 +1,5 @@
 /** `dikast sage FOLDER --replace`. The old contest runs until the new one is ready, and is deleted last. */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { ApiClient } from "../../../src/api/client/index.ts";
 import { isStartNear } from "../../../src/host/back-to-draft.ts";
 import { deleteContest } from "../../../src/host/removal.ts";
@@ -31,7 +32,7 @@ export async function asReplacement({ options, settings }: SageCommand): Promise
   const current = contestsIn(rootOf(old.directory)).find(({ contest }) => contest === old.contest) ?? old;
   if (current.isRunning || current.usedAt !== old.usedAt) await requireUnused(current);
   if (current.isRunning) await stopUnused(current);
-  return { ...staged, options: { ...staged.options, unusedAt: Date.now() } };
+  return { ...staged, options: { ...staged.options, unusedAt: currentTime() } };
 }
 
 async function stopUnused(old: KnownContest): Promise<void> {

@@ -2,7 +2,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
+import { delay } from "../../../system/clock/index.ts";
 import { planPackageBundle } from "../../../problems/packages/bundle/index.ts";
 import { checkSolution, type SolutionResult } from "../../../problems/packages/check/index.ts";
 import { type ProblemPackage, readContest, readPackage } from "../../../problems/packages/index.ts";
@@ -56,7 +56,7 @@ export async function watchSolutions(watch: Watch): Promise<void> {
     );
   };
   while (!stopped.aborted)
-    await sleep(LOOK_MS, undefined, { ref: false })
+    await delay(LOOK_MS, undefined, { ref: false })
       .then(async () => (stopped.aborted ? undefined : await look()))
       .catch(logFailure("look for replaced problems"));
   unsubscribe();

@@ -1,6 +1,7 @@
 /** A pool of worker processes, and a progress line. */
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { monotonicTime, setInterval } from "../../../system/clock/index.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
 
 export interface Work<Task, Answer> {
@@ -101,8 +102,8 @@ const PLAIN_LINE_EVERY_MS = 10_000;
 export class CampaignProgress {
   readonly #total: number;
   readonly #isSilent: boolean;
-  readonly #startedMs = performance.now();
-  #printedMs = performance.now();
+  readonly #startedMs = monotonicTime();
+  #printedMs = monotonicTime();
 
   constructor(total: number, isSilent: boolean) {
     this.#total = total;
@@ -111,7 +112,7 @@ export class CampaignProgress {
 
   show(done: number, what: string): void {
     if (this.#isSilent) return;
-    const nowMs = performance.now();
+    const nowMs = monotonicTime();
     const leftMs = ((nowMs - this.#startedMs) / Math.max(1, done)) * (this.#total - done);
     const text = `${done}/${this.#total} ${what}, ${formatDuration(leftMs)} left`;
     if (process.stderr.isTTY) process.stderr.write(`\r\u001B[K${text}`);

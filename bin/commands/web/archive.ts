@@ -1,4 +1,5 @@
 /** `dikast web FILE`: serves an archived contest for training, until the command is interrupted. */
+import { currentTime } from "../../../system/clock/index.ts";
 import { isFile } from "../../../system/files/index.ts";
 import { withPacks } from "../../../sandbox/packs/using/index.ts";
 import { rmSync } from "node:fs";
@@ -33,7 +34,7 @@ export async function serveArchive(
   const dataDirectory = path.join(root, "practice", contest.contest);
   await mkdir(dataDirectory, { recursive: true, mode: 0o700 });
   const sandbox = withPacks(await openSandbox(settings), contest.packs);
-  const training = new Training(contest, dataDirectory, async () => sandbox, Date.now);
+  const training = new Training(contest, dataDirectory, async () => sandbox, currentTime);
   await training.load();
   const key = await loadKey(root);
   const joined = contestsIn(root).find((each) => each.contest === contest.contest);

@@ -1,4 +1,5 @@
 /** Connects the home page to the commands that join, create and resume contests. */
+import { currentTime } from "../../../system/clock/index.ts";
 import { claimedExpiryOf } from "../../../sage/index.ts";
 import { replaceByDraft } from "../../../src/host/back-to-draft.ts";
 import { keptSettings } from "../../../src/host/saved-settings.ts";
@@ -33,7 +34,7 @@ export function homeOf(host: PageHost, output: Pick<SharedOptions, "json">): Hom
     const kept = await keptSettings(old.directory, given);
     const staged = await stageReplacement(old, { options, settings: { ...given, ...kept } });
     return await replaceByDraft(host, old, async () => {
-      return await run({ name: "sage", ...staged, options: { ...staged.options, unusedAt: Date.now() } });
+      return await run({ name: "sage", ...staged, options: { ...staged.options, unusedAt: currentTime() } });
     });
   };
   const redraftedFrom = (folder: string): KnownContest | undefined => {
@@ -67,7 +68,7 @@ function describeInvite(text: string): ReturnType<FirstPageOptions["open"]> {
   if (isLink(text)) return { contest: parseLink(text)?.contest ?? "", sages: [], needsName: true };
   const { contest, sages, token } = openInvite(text);
   const expiredMs = claimedExpiryOf(token);
-  if (expiredMs !== undefined && expiredMs <= Date.now())
+  if (expiredMs !== undefined && expiredMs <= currentTime())
     throw new CommandError("DIKAST_REJECTED_EXPIRED", "this invite has expired; ask the organizer for a new one");
   const addresses = sages.flatMap((sage) => sage.addresses);
   if (standbyProofIn(token) !== undefined) return { contest, sages: addresses, needsName: false, isForStandby: true };

@@ -4,6 +4,7 @@ import process from "node:process";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { finished } from "node:stream/promises";
+import { setTimeout } from "../../../system/clock/index.ts";
 import type { RehearsalHooks, RehearsalEvent } from "../../../src/setup/index.ts";
 import { entry } from "../../demo/child.ts";
 

@@ -1,7 +1,7 @@
 /** The console output of a running node: event lines and, on a terminal, the time left below them. */
 import { stripVTControlCharacters } from "node:util";
 import Mutex from "p-mutex";
-import { poll, trackWork } from "../../../system/clock/index.ts";
+import { currentTime, poll, setTimeout, trackWork } from "../../../system/clock/index.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
 import type { ForumChanged, NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
 import { forumText } from "../forum-text.ts";
@@ -59,7 +59,7 @@ export class NodeConsole {
     this.#names = new NodeNames(options.node);
     const { node, served } = options;
     if (served !== undefined && otherTerminal.getStore() === undefined) inOwnTerminal.add(this);
-    const now = (): number => Date.now() + node.status().clock.offsetMs;
+    const now = (): number => currentTime() + node.status().clock.offsetMs;
     this.#team = served && this.#inScope(() => new TeamConsole(served, this.#names, now, (text) => this.say(text)));
     const checkClock = (): void => this.#inScope(() => this.#checkClock());
     checkClock();
@@ -174,7 +174,7 @@ export class NodeConsole {
 
   #checkClock(): void {
     const status = this.#team?.status ?? this.#options.node.status();
-    const now = Date.now() + status.clock.offsetMs;
+    const now = currentTime() + status.clock.offsetMs;
     const reading = { status, atMs: now, concealment: concealmentOf(this.#options.node.manifest()?.rules) };
     for (const line of milestones(this.#last, reading)) this.say(line);
     this.#last = reading;

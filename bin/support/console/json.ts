@@ -1,4 +1,5 @@
 /** The output of `dikast join --json`: the node's notices, and the frozen verdicts that only a login can read. */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { Notice, SubmissionView } from "../../../sessions/index.ts";
 import type { Follow } from "../../../src/host/follow.ts";
 import type { RunningNode } from "../../../src/node/runtime/index.ts";
@@ -23,7 +24,7 @@ export function followAsJson(node: RunningNode, served: TeamSource, follow: Foll
     if (isTeams) printOnce(notice as Settled);
     else printNoticeJson(notice);
   });
-  const now = (): number => Date.now() + node.status().clock.offsetMs;
+  const now = (): number => currentTime() + node.status().clock.offsetMs;
   void new TeamConsole(served, new NodeNames(node), now, (_text, view) => {
     const notice = view && noticeOf(view, node);
     if (notice !== undefined) printOnce(notice);
