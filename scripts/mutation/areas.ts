@@ -96,16 +96,16 @@ export const AREAS: Readonly<Record<string, Area>> = {
     nearestTests: /guest/,
   },
   access: {
-    promises: ["Exams", "Secret tests", "Final steps"],
+    promises: ["Strangers", "Exams", "Secret tests", "Final steps"],
     sources: [
-      "src/api/operations/{router,table}.ts",
+      "src/api/operations/{access,router,table}.ts",
       "src/api/service/{audiences,exams,guest-service,guest-sessions,login-gate}.ts",
-      "src/api/handlers/{addresses,devices,finalizing,guarded,logins,source}.ts",
-      "src/servers/guests/addresses.ts",
+      "src/api/handlers/{addresses,devices,finalizing,guarded,logins,membership,source}.ts",
+      "src/servers/guests/{addresses,contests,entry-code,listing,reach}.ts",
       "src/servers/helpers/{scoped,sealed}-backend.ts",
       "src/node/roster/logins.ts",
     ],
-    nearestTests: /^test\/src\/api\/|helper/,
+    nearestTests: /^test\/src\/api\/|helper|reach|strangers/,
   },
   takeover: {
     promises: ["A lost machine", "Locking out"],

@@ -13,6 +13,7 @@ import { GUEST_EVENTS, OPERATION_ACCESS, ROUTE_ACCESS } from "../../../src/api/o
 import { GUEST_OPERATIONS } from "../../../src/api/operations/guests.ts";
 import { OPERATIONS } from "../../../src/api/operations/table.ts";
 import { entryTo, registrationOf } from "../../../src/guest-client/messages.ts";
+import { sized } from "../../support/forms.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 import { NO_RATE_LIMITS, overChannel, overHttp, TUNNEL, unboundServer, WAYS } from "../../support/visitors.ts";
 
@@ -175,13 +176,21 @@ for (const [kind, settings] of Object.entries(KINDS))
     };
     const targets = { team: team.id, submission: "0".repeat(64) };
 
+    /** In the small form, the others take turns beside the stranger. Each still meets every transport and phase. */
+    let turn = Object.keys(KINDS).indexOf(kind);
+    function nextOutsiders() {
+      const [stranger, ...others] = Object.entries(outsiders);
+      turn += 1;
+      return [stranger, ...sized([others[turn % others.length]], others)];
+    }
+
     /** `readable` is what a member must find, which shows that the same requests would find a leak. */
     async function sweep(phase, readable) {
       const { page } = await (await host.browserOf(member)).call("problem-page", { problem: "A" }).catch(() => ({}));
       for (const [transport, send, prepare] of transports)
         await outer.test(`${phase}, ${String(transport)}`, async (t) => {
           prepare?.(t, host);
-          for (const [who, visitor] of Object.entries(outsiders))
+          for (const [who, visitor] of nextOutsiders())
             for (const [route, reply] of await settle(askEverything(host, send, visitor, targets))) {
               assert.deepEqual(markersIn(reply.text), [], `${who}: ${route}`);
               const isRefusal = /"DIKAST_(LOGIN_REFUSED|GUEST_UNKNOWN|NOT_CARRIED)"/.test(reply.text);
