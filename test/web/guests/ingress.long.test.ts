@@ -65,7 +65,8 @@ test("login_addresses checks the forwarded address, and refuses a proxy that was
   const folder = await contestFolder(at("c"), "Exam", "login_addresses: [127.0.0.0/8, 192.0.2.0/24]\n", roster);
   const port = await freePort();
   const start = ["sage", "--contest", folder, "--guests", `127.0.0.1:${port}`];
-  const { contest } = await sage.start(start);
+  // A contest that names no proxy at all stays on its own network.
+  const { contest } = await sage.start([...start, "--trusted-proxies", "10.42.0.0/16"]);
   const readFrom = async (client) => {
     const guest = await guestAt(await proxyTo(t, port, client), contest, newStorage());
     await guest.signIn("team1", "a long password");
