@@ -4,6 +4,8 @@ import { test } from "node:test";
 import { contestPath, nodesPath } from "../../../protocol/model/contest-path.ts";
 import { entryCodeOf } from "../../../protocol/model/entry-code.ts";
 import { findContests, openGuest } from "../../../src/guest-client/index.ts";
+import { ReachedContests } from "../../../src/servers/guests/contests.ts";
+import { listContests } from "../../../src/servers/guests/listing.ts";
 import { Arrival } from "../../../src/servers/guests/reach.ts";
 import { memoryNode } from "../../support/memory-node.ts";
 import { LAPTOP, overHttp, TUNNEL, unboundServer, WAYS } from "../../support/visitors.ts";
@@ -187,4 +189,49 @@ test("reach: a lesson for the room, beside contests with a tunnel", async (outer
     await assert.rejects(found({ code: entryCodeOf(token) }), { code: "DIKAST_GUEST_PACE" });
     assert.deepEqual(await found({ code: token }), [club.node.contest]);
   });
+});
+
+const idOf = (digit) => digit.repeat(64);
+
+function servedAs(digit, stage, { isPublic = true, replaces = [] } = {}) {
+  const describe = () => ({ name: digit, stage, hasLogins: async () => true });
+  const replaced = new Map(replaces.map((old) => [idOf(old), "manifest"]));
+  const desk = { contest: idOf(digit), isForMembersOnly: true, describe };
+  return { desk, replaced, reach: () => ({ isPublic, addresses: [ROOM] }) };
+}
+
+const reachedFrom = (peer, served, closed) => new ReachedContests(new Set(served), closed, arrival({ peer }));
+
+test("reach: the bare address means the only contest, or the only one that is not over", () => {
+  const [over, running, next] = [servedAs("1", "finished"), servedAs("2", "running"), servedAs("3", "upcoming")];
+  for (const [served, expected] of [
+    [[over], over],
+    [[over, running], running],
+    [[over, running, next], undefined],
+  ])
+    assert.equal(reachedFrom(PUPIL, served).front(), expected);
+});
+
+test("reach: the link of a replaced contest leads to its successor, if that reaches as far", async () => {
+  const round = servedAs("1", "upcoming", { replaces: ["a"] });
+  const lesson = servedAs("2", "upcoming", { replaces: ["b"], isPublic: false });
+  const contests = reachedFrom(VISITOR, [round, lesson]);
+  const successors = ["a", "b", "c"].map((digit) => contests.successorOf(contestPath(idOf(digit)))?.served);
+  assert.deepEqual(successors, [round, undefined, undefined]);
+  assert.deepEqual((await listContests(contests, { known: [idOf("a"), idOf("b")] }, VISITOR)).contests, [
+    { contest: idOf("1"), name: "1", stage: "upcoming", hasLogins: true, replaces: [idOf("a")] },
+  ]);
+});
+
+test("reach: a wrong login opens the latest finished contests that the browser does not know, up to three", async () => {
+  const stored = ["1", "2", "3", "4", "5"].map((digit) => ({ contest: idOf(digit), name: digit, isPublic: true }));
+  const openedFor = async (served, known = []) => {
+    const opened = [];
+    const closed = { list: async () => stored, open: async (contest) => void opened.push(contest[0]) };
+    await listContests(reachedFrom(VISITOR, served, closed), { known, login: new Uint8Array(1) }, VISITOR);
+    return opened;
+  };
+  assert.deepEqual(await openedFor([servedAs("a", "running")]), ["1", "2", "3"]);
+  assert.deepEqual(await openedFor([], [idOf("2")]), ["1", "3"]);
+  assert.deepEqual(await openedFor([servedAs("1", "finished")]), ["2", "3"]);
 });
