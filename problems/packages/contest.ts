@@ -15,7 +15,7 @@ import { defaultTimeFactors, mergeJudgingSettings } from "./judging-settings.ts"
 import { freeLabel, labelAt, type Lettering, letteringOf, type ProblemFolder } from "./labels.ts";
 import { limitConflicts } from "./limit-conflicts.ts";
 import { readLibraries } from "./libraries.ts";
-import { isIniPackage } from "./domjudge-ini.ts";
+import { isPackageWithoutYaml } from "./without-yaml.ts";
 import { misnamedSettings } from "./misnamed.ts";
 import type { ProblemPackage } from "./model.ts";
 import { readPackage } from "./package.ts";
@@ -242,7 +242,7 @@ function withLabels(byName: readonly ProblemFolder[], stated: Lettering | undefi
  * Also true if its `problem.yaml` is misnamed, so that reading it reports the mistake instead of skipping it silently.
  */
 async function isPackage(folder: string): Promise<boolean> {
-  if ((await isFile(join(folder, "problem.yaml"))) || (await isIniPackage(folder))) return true;
+  if ((await isFile(join(folder, "problem.yaml"))) || (await isPackageWithoutYaml(folder))) return true;
   return misnamedSettings(await readdir(folder).catch(ifMissing([]))) !== undefined;
 }
 

@@ -1,6 +1,4 @@
 /** DOMjudge's own settings of a problem. */
-import { join } from "node:path";
-import { exists } from "../../system/files/index.ts";
 import { YAML_BYTES_MAX } from "./bounds.ts";
 import type { PackageTree } from "./tree.ts";
 
@@ -21,11 +19,6 @@ export function parseIni(text: string): ReadonlyMap<string, string> {
   return new Map(entries.filter(([, value]) => value !== ""));
 }
 
-/** DOMjudge needs no problem.yaml. Its oldest packages have no `data` either, and are imported as plain tests. */
-export async function isIniPackage(folder: string): Promise<boolean> {
-  return (await exists(join(folder, INI))) && (await exists(join(folder, "data")));
-}
-
 /** The package's problem.yaml or, if it has none, one that says what DOMjudge would assume. */
 export async function problemYamlOf(tree: PackageTree): Promise<string> {
   if (tree.has("problem.yaml")) return await tree.readText("problem.yaml", YAML_BYTES_MAX);
@@ -34,7 +27,9 @@ export async function problemYamlOf(tree: PackageTree): Promise<string> {
     ini.has("special_compare") || ["output_validators", "output_validator"].some((folder) => tree.hasDirectory(folder));
   const validation = ini.has("special_run") ? "custom interactive" : hasChecker ? "custom" : "default";
   const flags = ini.get("special_compare_args");
-  return `validation: ${validation}\n${flags === undefined ? "" : `validator_flags: ${JSON.stringify(flags)}\n`}`;
+  // "validation: default" would say that the jury wants no checker, even if one is added later.
+  const first = validation === "default" ? "problem_format_version: legacy" : `validation: ${validation}`;
+  return `${first}\n${flags === undefined ? "" : `validator_flags: ${JSON.stringify(flags)}\n`}`;
 }
 
 /** The keys that have no effect here. */

@@ -18,6 +18,7 @@ import { readSubmissions } from "./submissions.ts";
 import { hasLegacyGrading, readLegacyTestData, readModernTestData, readSamples } from "./test-data.ts";
 import { type PackageTree, scanPackage } from "./tree.ts";
 import { findGrader, findValidator } from "./validators.ts";
+import { hasPackageFolders } from "./without-yaml.ts";
 import { kindOf } from "./kinds.ts";
 import { FUNCTION_LANGUAGES } from "./functions/index.ts";
 
@@ -50,7 +51,7 @@ export async function readPackage(directory: string, { withoutTests = false } = 
       `"${basename(tree.directory)}" ${advice}`,
       { file: "problem.yaml" },
     );
-  if (!tree.has("problem.yaml") && !tree.has(INI)) {
+  if (!tree.has("problem.yaml") && !tree.has(INI) && !(await hasPackageFolders(tree.directory))) {
     throw new PackageError(
       "DIKAST_PACKAGE_NO_PROBLEM_YAML",
       `"${basename(directory)}" is not a problem package: it has no problem.yaml`,

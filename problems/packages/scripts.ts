@@ -19,7 +19,7 @@ export type ReadScripts =
   | { readonly type: "refused"; readonly reason: string };
 
 const COMPILERS = /^(?:\/usr\/bin\/)?(?:(?:g\+\+|gcc|clang\+\+|clang)(?:-[0-9.]+)?|c\+\+|cc)$/;
-const INTERPRETERS = /^(?:\/usr\/bin\/)?(?:env )?(?:python3?|pypy3?)$/;
+const INTERPRETERS = /^(?:\/usr\/bin\/)?(?:env )?(?:python|pypy)(?:3(?:\.\d+)?)?$/;
 const SOURCE = /\.(?:c|cc|cpp|cxx|c\+\+)$/;
 /** Flags that affect only speed, warnings or debugging. */
 const HARMLESS_FLAG =

@@ -49,8 +49,7 @@ export interface NamedStatements {
 
 /** `names` are the problem's own, besides its folder's. `primary` is the language of a file whose name states none. */
 export function statementsIn(tree: PackageTree, names: readonly string[] = [], primary = "en"): NamedStatements {
-  const folders = tree.list("").filter(({ type, name }) => type === "directory" && FOLDER.test(name));
-  const files = ["", ...folders.map(({ path }) => path)]
+  const files = statementFoldersIn(tree)
     .flatMap((folder) => tree.list(folder))
     .filter(({ type }) => type === "file");
   const own = [basename(tree.directory), ...names].map(folded);
@@ -83,6 +82,12 @@ export function statementsIn(tree: PackageTree, names: readonly string[] = [], p
   const unnamed = { path: sole.path, language: primary, type };
   if (TASK_WORD.test(sole.name)) return { statements: [unnamed], doubts };
   return { statements, doubts: [howToChoose(documents)], ...(!SOLUTION_WORD.test(sole.name) && { unnamed }) };
+}
+
+/** The top folder comes first. */
+export function statementFoldersIn(tree: PackageTree): string[] {
+  const folders = tree.list("").filter(({ type, name }) => type === "directory" && FOLDER.test(name));
+  return ["", ...folders.map(({ path }) => path)];
 }
 
 export function howToChoose(documents: readonly { readonly path: string }[]): string {

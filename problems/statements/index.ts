@@ -27,6 +27,7 @@ import { decodeStatementFile } from "./text.ts";
 import { wordsOf } from "./words.ts";
 
 export { creditOf, requiresCredit } from "./credit.ts";
+export { wordsOf };
 export { isLicenceFile } from "./legal-notice.ts";
 export { decodeStatementFile, type FileUse, withoutComments };
 export type { PackageFile, ProblemFiles, RenderedProblem, RenderedSample, RenderedStatement };

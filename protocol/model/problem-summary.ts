@@ -9,6 +9,9 @@ export const FORMAT_NAMES = {
   tps: "a TPS task",
   dmoj: "a DMOJ problem",
   hydro: "a Hydro problem",
+  tcframe: "a tcframe problem",
+  rime: "a Rime problem",
+  "library-checker": "a Library Checker problem",
   plain: "a plain folder of tests",
   fps: "an FPS problem",
 } as const;

@@ -11,5 +11,5 @@
  */
 export { PACKAGE_ZIP, SUBMISSION_ZIP, type ZipBounds } from "./bounds.ts";
 export { ZipError } from "./errors.ts";
-export { isZipFile, readZip, unpackPackageZip, unpackZip } from "./unzip.ts";
+export { filesInZip, isZipFile, readZip, unpackPackageZip, unpackZip } from "./unzip.ts";
 export { zipFiles, type ZipInput } from "./zip-writer.ts";

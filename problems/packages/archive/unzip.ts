@@ -87,6 +87,13 @@ export async function unpackPackageZip(file: string, parent: string): Promise<st
   return join(directory, only.name);
 }
 
+/** The paths in a package's zip, without unpacking it. @throws ZipError */
+export async function filesInZip(file: string): Promise<string[]> {
+  const { zip, entries } = await listZip(file, PACKAGE_ZIP);
+  zip.close();
+  return entries.map(({ path }) => path);
+}
+
 /** Adds the file's name and a remedy to the error. */
 function naming(file: string, { code, message, cause }: ZipError): ZipError {
   const named = /^(?:is|holds|would) /.test(message) ? `${file} ${message}` : `${file}: ${message}`;

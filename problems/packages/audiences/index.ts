@@ -20,7 +20,7 @@ import {
   shownStatements,
 } from "../../statements/index.ts";
 import { YAML_BYTES_MAX } from "../bounds.ts";
-import { INI, readIni, unusedKeysIn } from "../domjudge-ini.ts";
+import { INI, problemYamlOf, readIni, unusedKeysIn } from "../domjudge-ini.ts";
 import type { PackageTree, TreeEntry } from "../tree.ts";
 import { documentFiles } from "./documents.ts";
 import { definingFiles, judgingFiles, testSettingsFiles, withoutUnused } from "./judging.ts";
@@ -153,6 +153,9 @@ async function settingsFiles(
 ): Promise<HandedFile[]> {
   const files: HandedFile[] = [];
   for (const path of paths) {
+    // Only its submissions show that such a folder is a package, and no bundle has those.
+    const isImplied = path === "problem.yaml" && !tree.has(path) && !tree.has(INI) && tree.hasDirectory("submissions");
+    if (isImplied) files.push({ path, bytes: new TextEncoder().encode(yamlWithOnly(await problemYamlOf(tree), keys)) });
     if (!tree.has(path) || tree.sizeOf(path) > YAML_BYTES_MAX) continue;
     const text = constantsInText(decodeStatementFile(toUtf8(await tree.read(path, YAML_BYTES_MAX))), constants);
     const kept = yamlWithOnly(text, keys);

@@ -13,7 +13,8 @@ import { readPackage } from "../package.ts";
 import { isUntouchedSample } from "../template/untouched.ts";
 import { compareNames, scanPackage } from "../tree.ts";
 import { type Finding, Findings, isHarmless, type Report, sortedFindings } from "./finding.ts";
-import { isIniPackage } from "../domjudge-ini.ts";
+import { openImportNotes } from "../import-notes.ts";
+import { isPackageWithoutYaml } from "../without-yaml.ts";
 import { checkCompiling } from "./rules/compiling.ts";
 import { checkContestRules } from "./rules/contest.ts";
 import { checkDecimals } from "./rules/decimals.ts";
@@ -188,6 +189,8 @@ export async function checkPackage(
     const subject = await subjectOf(await scanPackage(directory), read, options);
     checkLayout(subject, report);
     await checkUnused(subject, report);
+    for (const { message, ...position } of await openImportNotes(subject.tree, read))
+      report("warning", "import-warning", position, `${message}; then delete this line`);
     checkMetadata(subject, report);
     await checkStatements(subject, report);
     checkLimits(subject, report);
@@ -284,5 +287,5 @@ export async function packageFolders(directory: string): Promise<string[]> {
 
 async function isPackage(folder: string): Promise<boolean> {
   const info = await statOf(join(folder, "problem.yaml"));
-  return info === undefined ? await isIniPackage(folder) : info.isFile() && info.size <= YAML_BYTES_MAX;
+  return info === undefined ? await isPackageWithoutYaml(folder) : info.isFile() && info.size <= YAML_BYTES_MAX;
 }

@@ -12,6 +12,7 @@ const ADVICE: readonly RegExp[] = [
   /^the input validators are not imported$/,
   /" (?:is|are) not carried over(?:; CMS does not read it either)?$/,
   /^tokens are not supported$/,
+  /^"min_submission_interval" is not carried over/,
   // The original judge or its tools do the same.
   /, as (?:it does )?in (?:CMS|DMOJ|Hydro|task-maker)(?:$|, |; CMS alone)/,
   /^n_input is \d+, but .* which are used$/,
@@ -30,7 +31,7 @@ const ADVICE: readonly RegExp[] = [
 const SHOWN_BY_SOLUTION = /^(?:these tests have an empty answer|correct solutions may exceed the short time limit)/;
 /** Programs, scripts and documents. Any other file could be a test, or have the points. */
 const OF_THE_JURY =
-  /(?:^|\/)(?:gen|sol|valid)[^/]*$|\.(?:h|hpp|sh|bat|ipynb|md|tex|sty|cls|typ|html?|css|pdf|png|jpe?g|gif|svg)$/i;
+  /(?:^|\/)(?:gen|sol|valid)[^/]*$|\.(?:h|hpp|sh|bat|ipynb|md|docx?|odt|tex|sty|cls|typ|html?|css|pdf|png|jpe?g|gif|svg)$/i;
 const MAY_HAVE_POINTS = /(?:^|\/)(?:subtasks?|scores?|scoring|points|groups)\.py$/i;
 
 export function adviceOf({ warnings, files, summary, statementSources = [] }: ImportSummary): readonly string[] {

@@ -38,6 +38,13 @@ const CONVENTIONS = {
     arguments: ["input", "output", "answer", "points", "score", "report"],
     share: "code == 0 ? std::max(0.0, std::floor(number_in(score))) / whole_points() : -1",
   },
+  /** DOMjudge's wrapper script passes the output on standard input, and rejects it if the checker prints anything. */
+  diff: { arguments: ["input", "answer"], share: "code == 0 ? text_of(printed).empty() : -1" },
+  /** Its older interactors write a file that is compared with the answer. */
+  runjury: { arguments: ["input", "output"], share: "code == 0 ? words_in(output) == words_in(answer) : -1" },
+  /** tcframe's print AC, WA, or OK with points or a percentage. */
+  scorer: { arguments: ["input", "answer", "output"], share: "code == 0 ? stated_verdict(printed) : -1" },
+  communicator: { arguments: ["input"], share: "stated_verdict(errors)" },
 } as const satisfies Readonly<Record<string, Convention>>;
 
 export type CheckerConvention = keyof typeof CONVENTIONS;
@@ -55,7 +62,13 @@ export interface CheckerCall {
 
 export function argumentsOf({ convention, isInteractor, arguments: stated }: CheckerCall): readonly CheckerArgument[] {
   const hasTranscript = convention === "testlib" || convention === "percent" || convention === "hydro";
-  return stated ?? (isInteractor === true && !hasTranscript ? ["input", "answer"] : CONVENTIONS[convention].arguments);
+  const isOwnOrder = isInteractor !== true || hasTranscript || convention === "communicator";
+  return stated ?? (isOwnOrder ? CONVENTIONS[convention].arguments : ["input", "answer"]);
+}
+
+/** Whether the checker reads the submission's output from standard input instead of a file. */
+export function readsStandardInput(call: CheckerCall): boolean {
+  return call.convention === "diff" && !argumentsOf(call).includes("output");
 }
 
 /** The name of the checker's source beside the adapter. */
@@ -80,7 +93,8 @@ export function checkerAdapter(call: CheckerCall, testlib: string | undefined, s
   // Clang's optimizer makes it a crash.
   const isOptimized = !isInteractor || testlib !== undefined;
   const prelude = adapterPrelude({ type: "checker", checker: CHECKER_FILE }, testlib, sources, isOptimized);
-  const redirect = `std::ofstream(output, std::ios::binary) << std::cin.rdbuf();
+  const copy = readsStandardInput(call) ? "" : "std::ofstream(output, std::ios::binary) << std::cin.rdbuf();";
+  const redirect = `${copy}
     if (!std::freopen(printed.c_str(), "w", stdout)) return 3;`;
   return `${macros.map((macro) => `#define ${macro}\n`).join("")}${prelude}
 #undef exit
@@ -127,6 +141,19 @@ static inline double ratio_in(const std::string& file, double otherwise) {
 /** DMOJ accepts a test with any partial points, even with none, but not with more than it has. */
 static bool passes = false;
 static inline double partial(double part) { return passes = true, part <= 1 + 1e-9 ? part : -1; }
+static inline std::vector<std::string> words_in(const std::string& file) {
+    std::ifstream stream(file);
+    std::vector<std::string> words;
+    for (std::string word; stream >> word; words.push_back(word))
+        for (char& letter : word) letter += letter >= 'A' && letter <= 'Z' ? 'a' - 'A' : 0;
+    return words;
+}
+static inline double stated_verdict(const std::string& file) {
+    std::vector<std::string> words = words_in(file);
+    words.resize(2);
+    if (words[0] != "ok" || words[1].empty()) return words[0] == "ac" ? 1 : words[0] == "wa" ? 0 : -1;
+    return partial(std::min(1.0, std::atof(words[1].c_str()) / (words[1].back() == '%' ? 100 : full_points)));
+}
 /** testlib's exit codes. */
 static inline double verdict(int code) {
     if (code >= 50 && code <= 150) return (code - 50) / 100.0;

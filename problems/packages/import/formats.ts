@@ -6,6 +6,7 @@ import { exists, ifMissing } from "../../../system/files/index.ts";
 import { FORMAT_NAMES } from "../../../protocol/model/problem-summary.ts";
 import { pairFiles } from "../../../protocol/model/test-file-names.ts";
 import { INI } from "../domjudge-ini.ts";
+import { hasPackageFolders } from "../without-yaml.ts";
 import { testFilesIn } from "./test-folders.ts";
 
 export type Format =
@@ -15,10 +16,8 @@ export type Format =
 /** Formats that are recognized by all of these names but cannot be imported. */
 const UNSUPPORTED: readonly (readonly [name: string, ...files: string[]])[] = [
   ["UOJ", "problem.conf"],
-  ["Library Checker", "info.toml", "task.md"],
   ["Sinol (SIO2)", "config.yml", "prog"],
   ["rbx", "problem.rbx.yml"],
-  ["Rime", "PROBLEM"],
   ["BOCA", "description", "limits", "compare"],
   ["SYZOJ", "data.yml"],
   ["Vijos", "config.ini", "Input"],
@@ -26,7 +25,6 @@ const UNSUPPORTED: readonly (readonly [name: string, ...files: string[]])[] = [
   ["Terry", "task.yaml", "managers"],
   ["ejudge", "problem.cfg"],
   ["JudgeGirl", "subtasks.py", "judge"],
-  ["tcframe", "spec.cpp"],
 ];
 
 /** Returns undefined if the folder is not a problem, though it may contain some. */
@@ -55,7 +53,7 @@ async function hasMarkedProblem(folder: string): Promise<boolean> {
   return false;
 }
 
-/** The format that the folder's settings files name. */
+/** The format that the folder's settings files or subfolders name. */
 async function markedFormatOf(folder: string): Promise<Format | undefined> {
   const names = new Set(await readdir(folder).catch(ifMissing([])));
   const has = (...wanted: readonly string[]): boolean => wanted.every((name) => names.has(name));
@@ -64,10 +62,14 @@ async function markedFormatOf(folder: string): Promise<Format | undefined> {
   if (has("problem.xml") && !(await isFps(join(folder, "problem.xml")))) return { type: "polygon" };
   const foreign = UNSUPPORTED.find(([, ...files]) => has(...files));
   if (foreign !== undefined) return { type: "unsupported", name: foreign[0] };
+  if (has("info.toml", "task.md")) return { type: "library-checker" };
+  if (has("PROBLEM")) return { type: "rime" };
+  if (has("spec.cpp")) return { type: "tcframe" };
   if (has("task.yaml") || (has("task.yaml.orig") && !has("task.toml"))) return { type: "cms" };
   if (["subtasks.json", "subtasks", "tests"].some((name) => has("problem.json", name))) return { type: "tps" };
   if (has("init.yml")) return { type: "dmoj" };
-  return has("task.toml") ? { type: "unsupported", name: "task-maker before it has written task.yaml" } : undefined;
+  if (has("task.toml")) return { type: "unsupported", name: "task-maker before it has written task.yaml" };
+  return has("data", "submissions") && (await hasPackageFolders(folder)) ? { type: "package" } : undefined;
 }
 
 export async function isFps(file: string): Promise<boolean> {

@@ -2,6 +2,7 @@
 import { isSampleName, type Pair, pairFiles, testFileOf } from "../../../protocol/model/test-file-names.ts";
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
 import { INI, readIni, SPECIAL_KEYS } from "../domjudge-ini.ts";
+import { expectationOfFolder } from "../expectations.ts";
 import { secondsToMs } from "../limits.ts";
 import { straySolutions } from "../strays.ts";
 import type { PackageTree } from "../tree.ts";
@@ -74,6 +75,8 @@ export async function readPlain(draft: Draft, tree: PackageTree): Promise<void> 
   const checker = draft.checker && pathOf(draft.checker.source);
   for (const { from } of solutions.filter((each) => each.from !== checker && !isJudgingProgram(each.from)))
     draft.addSolution("accepted", from.slice(from.lastIndexOf("/") + 1), { tree, path: from });
+  for (const folder of tree.list("submissions").filter(({ name }) => expectationOfFolder(name) !== undefined))
+    draft.addFolder(tree, folder.path, folder.path);
 }
 
 /** Older packages of DOMjudge have no problem.yaml. */

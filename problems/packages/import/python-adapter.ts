@@ -1,5 +1,5 @@
 /** Runs another judge's checker or interactor in Python as an output validator, like `checker-adapter.ts`. */
-import { argumentsOf, type CheckerCall, type CheckerConvention } from "./checker-adapter.ts";
+import { argumentsOf, type CheckerCall, type CheckerConvention, readsStandardInput } from "./checker-adapter.ts";
 
 /** The name of the checker's source beside the adapter. */
 export const PYTHON_CHECKER_FILE = "dikast_checker.py";
@@ -16,6 +16,10 @@ const SHARES: Readonly<Record<CheckerConvention, string>> = {
   hustoj: "code == 0",
   qduoj: "code == 0",
   lemon: "max(0, math.floor(number(score) or 0)) / whole_points if code == 0 else None",
+  diff: 'text_of(printed) == "" if code == 0 else None',
+  runjury: "words_in(output) == words_in(answer) if code == 0 else None",
+  scorer: "stated_verdict(printed) if code == 0 else None",
+  communicator: "stated_verdict(errors)",
 };
 
 const MISSING_MODULE =
@@ -58,10 +62,13 @@ export function pythonAdapter(call: CheckerCall, share = SHARES[call.convention]
     if (typeof word !== "string") return JSON.stringify(word.text);
     return word === "points" ? "str(whole_points)" : word;
   });
+  const copy = readsStandardInput(call)
+    ? ""
+    : 'with open(output, "wb") as file:\n    file.write(sys.stdin.buffer.read())\n';
   const streams =
     call.isInteractor === true
       ? 'sys.stdout = io.TextIOWrapper(io.FileIO(1, "w", closefd=False), write_through=True)'
-      : 'with open(output, "wb") as file:\n    file.write(sys.stdin.buffer.read())\nsys.stdout = open(printed, "w")';
+      : `${copy}sys.stdout = open(printed, "w")`;
   return String.raw`${PYTHON_PRELUDE}
 output, printed, errors, report, score = (feedback + name for name in ("output", "stdout", "stderr", "report", "points"))
 whole_points = max(1, round(full_points))
@@ -83,6 +90,16 @@ def partial(part, whole):
 
 def verdict(code):
     return 1 if code == 0 else 0 if code in (1, 2) else None
+
+def words_in(name):
+    return text_of(name).lower().split()
+
+def stated_verdict(name):
+    word, points = (words_in(name) + ["", ""])[:2]
+    if word != "ok" or points == "":
+        return {"ac": 1, "wa": 0}.get(word)
+    whole = 100 if points.endswith("%") else full_points
+    return partial(min(float(points.rstrip("%")), whole), whole)
 
 def hydro_share(name, code):
     if code != 0 and text_of(name).strip() == "":

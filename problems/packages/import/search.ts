@@ -1,13 +1,13 @@
 /** Finds the problems in a folder, zip or FPS file, in any mixture, and converts those that are in another format. */
 import { cp, mkdtemp, readdir, readFile, realpath, writeFile } from "node:fs/promises";
-import { basename, dirname, join, parse, resolve } from "node:path";
+import { basename, dirname, join, parse, resolve, sep } from "node:path";
 import { exists, ifMissing, statOf } from "../../../system/files/index.ts";
 import type { FileAccount, ImportSummary } from "../../../protocol/model/problem-summary.ts";
 import { statementFiles } from "../../../protocol/model/statement-files.ts";
 import { ifError } from "../../../system/errors/index.ts";
 import { isZipFile, unpackPackageZip, ZipError } from "../archive/index.ts";
 import { formatWarning, PackageError } from "../errors.ts";
-import { INI, problemYamlOf, readIni, unusedKeysIn } from "../domjudge-ini.ts";
+import { INI, problemYamlOf, readIni, SPECIAL_KEYS, unusedKeysIn } from "../domjudge-ini.ts";
 import { compileJudgingPrograms, generateTests, Generation, type GenerationOptions } from "../generate/index.ts";
 import type { AddedProblem } from "../listing.ts";
 import type { ProblemPackage } from "../model.ts";
@@ -17,23 +17,29 @@ import { type PackageTree, scanPackage } from "../tree.ts";
 import { accountForFiles, HOUSEKEEPING, isIrrelevant, listed } from "../leftovers.ts";
 import { isSourceFile } from "../imported-statements.ts";
 import { usedBy } from "./accounting.ts";
+import { attachExecutable } from "./attach-executable.ts";
 import { addBookletStatement, isPlaceholder, notTaken } from "./booklet.ts";
 import { CMS_FILES, readCms } from "./cms.ts";
 import { DMOJ_FILES, readDmoj } from "./dmoj.ts";
-import { Draft, pathOf } from "./draft.ts";
+import { Draft, pathOf, testsBelow } from "./draft.ts";
+import { type Assigned, Executables } from "./executables.ts";
 import { type Format, formatOf, isFolderOfSamples, isFps, unsupportedFormat } from "./formats.ts";
 import { readFps } from "./fps.ts";
 import { PlannedTests } from "./generated.ts";
 import { HYDRO_FILES, readHydro } from "./hydro.ts";
+import { keepWarnings, lastingWarnings, unusedPrograms } from "./left-out.ts";
+import { LIBRARY_CHECKER_FILES, readLibraryChecker } from "./library-checker.ts";
 import { asContest } from "./order.ts";
 import { Booklets } from "./pdf/booklets.ts";
 import { ATTACHMENTS, PLAIN_FILES, readPlain } from "./plain.ts";
 import { checkPlausibility } from "./plausibility.ts";
+import { readRime, RIME_FILES } from "./rime.ts";
 import { promoteExamples } from "./samples.ts";
 import { selfContained } from "./self-contained.ts";
 import { shortName } from "./short-name.ts";
-import { doubtsAbout } from "./statements.ts";
+import { addStatements, doubtsAbout } from "./statements.ts";
 import { summaryOf } from "./summary.ts";
+import { readTcframe, TCFRAME_FILES } from "./tcframe.ts";
 import { readTps, TPS_FILES } from "./tps.ts";
 import { whyUnsupported } from "./unsupported.ts";
 import { writeDraft } from "./write.ts";
@@ -50,6 +56,9 @@ const READERS = {
   tps: { read: readTps, files: TPS_FILES },
   dmoj: { read: readDmoj, files: DMOJ_FILES },
   hydro: { read: readHydro, files: HYDRO_FILES },
+  tcframe: { read: readTcframe, files: TCFRAME_FILES },
+  rime: { read: readRime, files: RIME_FILES },
+  "library-checker": { read: readLibraryChecker, files: LIBRARY_CHECKER_FILES },
   plain: { read: readPlain, files: PLAIN_FILES },
 };
 
@@ -85,6 +94,12 @@ interface Place {
   readonly depth: number;
 }
 
+/** What a package gets from the files in and around its folder. */
+interface Additions {
+  readonly title: string | undefined;
+  readonly assigned: Assigned | undefined;
+}
+
 export class ImportError extends Error {
   override readonly name = "ImportError";
   readonly code: `DIKAST_${string}`;
@@ -110,6 +125,7 @@ export async function findProblems(
   const search = new Search(await realpath(work), ignore, generation);
   const place = { path: source, shown: info.isDirectory() ? "" : basename(source), depth: 0 };
   try {
+    await search.executables.lookBeside(source);
     await (info.isDirectory() ? search.folder(place, name) : search.file(place));
   } finally {
     await search.booklets.close();
@@ -135,11 +151,18 @@ export function nothingImported(leftOut: readonly ImportError[]): ImportError | 
   return new ImportError(first.code, reasons.join("\n"), { cause: first });
 }
 
+/** A folder that has only a package's tests and solutions keeps its statement where a plain folder does. */
+async function completeFromOwnFiles(draft: Draft, tree: PackageTree, paths: readonly string[]): Promise<void> {
+  draft.samples.push(...testsBelow(tree, "data/sample"));
+  if (statementFiles(paths).length === 0) await addStatements(draft, tree);
+}
+
 class Search implements Found {
   readonly problems: FoundProblem[] = [];
   readonly leftOut: ImportError[] = [];
   readonly unused: string[] = [];
   readonly booklets = new Booklets();
+  readonly executables = new Executables();
   contest: string | undefined;
   /** The original folder of each problem, by its `source`. */
   readonly #homes = new Map<string, string>();
@@ -175,11 +198,14 @@ class Search implements Found {
       entries.some((entry) => entry.isFile() && entry.name === "contest.yaml") && (await this.#noteContest(path));
     const [found, unused] = [this.problems.length + this.leftOut.length, this.unused.length];
     const first = this.problems.length;
+    const prefix = shown === "" ? "" : `${shown}/`;
+    await this.executables.enter(path, prefix);
     entries.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
     for (const entry of entries) {
       const { name } = entry;
       if (HOUSEKEEPING.test(name) || (isContest && name === "contest.yaml")) continue;
       const place = { path: join(path, name), shown: shown === "" ? name : `${shown}/${name}`, depth: depth + 1 };
+      if (this.executables.has(place.path)) continue;
       if (name.startsWith(".")) {
         this.unused.push(place.shown);
         continue;
@@ -193,13 +219,23 @@ class Search implements Found {
       else if (depth < DEPTH_MAX && entry.isFile()) await this.file(place);
       else this.unused.push(place.shown);
     }
+    this.#reportUnclaimed(this.executables.leave(), first);
     await this.#arrange({ path, shown, depth }, first);
-    const prefix = shown === "" ? "" : `${shown}/`;
     for (const each of this.#taken.size === 0 ? [] : this.unused.splice(unused))
       for (const rest of await notTaken(path, each.slice(prefix.length), this.#taken)) this.unused.push(prefix + rest);
     // A folder without any problem is named instead of its files.
     if (shown !== "" && found === this.problems.length + this.leftOut.length && this.unused.splice(unused).length > 0)
       this.unused.push(`${shown}/`);
+  }
+
+  /** Any problem of the folder that has no checker could be the one that such a program is for. */
+  #reportUnclaimed(executables: readonly string[], first: number): void {
+    if (executables.length === 0) return;
+    this.unused.push(...executables);
+    const warning = `no problem has the name of the checker or interactor ${listed(executables)}; call it PROBLEM_compare.zip or PROBLEM_run.zip, and import again`;
+    for (const [at, problem] of this.problems.entries())
+      if (at >= first && problem.summary?.checker.type === "words")
+        this.problems[at] = { ...problem, warnings: [...problem.warnings, warning] };
   }
 
   /** Gives the problems of this folder, which begin at index `first`, the order and the letters of their contest. */
@@ -272,7 +308,11 @@ class Search implements Found {
     const id = shortName(name);
     const origin = { format: format.type, source: shown || name };
     this.#homes.set(origin.source, home);
-    const draft = new Draft(id, this.#ignored);
+    const mayBeDomjudge = format.type === "package" || format.type === "plain";
+    const claim = mayBeDomjudge ? await this.executables.claim(path, name) : undefined;
+    const assigned = claim?.assigned;
+    const draft = new Draft(id, [...this.#ignored, ...(assigned === undefined ? [] : SPECIAL_KEYS)]);
+    for (const warning of claim?.warnings ?? []) draft.warn(warning);
     draft.home = resolve(home);
     const completeStatement = async (paths: readonly string[], unconverted?: PackageTree): Promise<void> => {
       // The folder around the source is no part of it.
@@ -291,16 +331,17 @@ class Search implements Found {
     if (format.type === "package") {
       // Reading the package reports this error.
       const own = await scanPackage(path).catch(ifError(["PackageError"]));
-      if (own !== undefined)
-        await completeStatement(
-          own.below("").map((entry) => entry.path),
-          own,
-        );
+      if (own !== undefined) {
+        const paths = own.below("").map((entry) => entry.path);
+        if (!own.has("problem.yaml") && !own.has(INI)) await completeFromOwnFiles(draft, own, paths);
+        if (draft.statementSources.length === 0) await completeStatement(paths, own);
+      }
       const directory = own === undefined ? path : await selfContained(own, draft, async () => await this.#newFolder());
       const { warnings, statementSources } = draft;
       return await this.#package(
         { ...origin, directory, id, warnings, ...(statementSources.length > 0 && { statementSources }) },
         name,
+        { title: draft.name, assigned },
       );
     }
     const parent = await this.#newFolder();
@@ -318,6 +359,7 @@ class Search implements Found {
     }
     const { read, files: rules } = READERS[format.type];
     const tree = await scanPackage(path);
+    for (const file of claim?.files ?? []) draft.read.push({ tree, path: file });
     const planned = new PlannedTests(tree, parent, generation);
     await read(draft, tree, parent, planned);
     await completeStatement([...draft.files.keys()]);
@@ -329,11 +371,15 @@ class Search implements Found {
     const files = accountForFiles(tree, usedBy(draft, tree), { ...rules, danger }, (message) => draft.warn(message));
     await planned.generate(draft);
     for (const message of differences) draft.warn(message);
-    await this.#write(draft, parent, { ...origin, files }, name);
+    await this.#write(draft, parent, { ...origin, files }, name, assigned);
   }
 
   /** A package is copied whole, even if it cannot be read, because it can be repaired where it is. */
-  async #package(found: Omit<FoundProblem, "errors" | "summary">, name: string): Promise<void> {
+  async #package(
+    found: Omit<FoundProblem, "errors" | "summary">,
+    name: string,
+    { title, assigned }: Additions,
+  ): Promise<void> {
     let problem = found;
     const errors: string[] = [];
     const warnings =
@@ -342,18 +388,16 @@ class Search implements Found {
     const generates = await exists(join(found.directory, "generators", "generators.yaml"));
     const generation = generates ? this.#generation : undefined;
     const lacksYaml = !(await exists(join(found.directory, "problem.yaml")));
-    if (generation !== undefined || lacksYaml) {
-      // The source is not changed, so files are added to a copy.
-      problem = { ...found, directory: join(await this.#newFolder(), found.id) };
-      await cp(found.directory, problem.directory, { recursive: true, verbatimSymlinks: true });
-    }
-    if (await exists(join(found.directory, INI))) {
+    if (generation !== undefined || lacksYaml || assigned !== undefined)
+      problem = { ...found, directory: await this.#copyOf(found) };
+    if (lacksYaml || (await exists(join(found.directory, INI)))) {
       const tree = await scanPackage(found.directory);
       warnings.push(...unusedKeysIn(await readIni(tree)).map((key) => `${INI}: "${key}" is not carried over`));
       // The problem editor keeps its settings there.
-      if (lacksYaml)
-        await writeFile(join(problem.directory, "problem.yaml"), await problemYamlOf(tree), { flag: "wx" });
+      const yaml = (await problemYamlOf(tree)) + (title === undefined ? "" : `name: ${JSON.stringify(title)}\n`);
+      if (lacksYaml) await writeFile(join(problem.directory, "problem.yaml"), yaml, { flag: "wx" });
     }
+    if (assigned !== undefined) await attachExecutable(problem.directory, assigned, await this.#newFolder());
     if (generation !== undefined) {
       await generateTests(problem.directory, generation, (warning) => warnings.push(formatWarning(warning))).catch(
         (error: unknown) => {
@@ -368,9 +412,10 @@ class Search implements Found {
     });
     warnings.push(...(read?.warnings.map(formatWarning) ?? []));
     const hidden = read ? [] : await readdir(join(problem.directory, "data", "secret")).catch(ifMissing([]));
-    if (lacksYaml && read?.problem.validator.type === "missing") errors.push("its checker is missing");
+    if ((lacksYaml || assigned !== undefined) && read?.problem.validator.type === "missing")
+      errors.push("its checker is missing");
     if (!read && hidden.length === 0) errors.push(NO_HIDDEN_TESTS);
-    await this.#finish({ ...problem, warnings, errors }, read ?? undefined, undefined);
+    await this.#finish({ ...problem, warnings, errors }, read ?? undefined, assigned?.executable.shown);
   }
 
   async #write(
@@ -378,12 +423,17 @@ class Search implements Found {
     parent: string,
     origin: Pick<FoundProblem, "format" | "source"> & { readonly files?: FileAccount },
     position: string,
+    assigned?: Assigned,
   ): Promise<void> {
     await checkPlausibility(draft, position);
     await promoteExamples(draft);
     const written = await writeDraft(draft, parent);
+    const attached = draft.checker === undefined ? assigned : undefined;
+    if (attached !== undefined) await attachExecutable(written.directory, attached, await this.#newFolder());
     const checker =
-      draft.communication?.source ?? (draft.checker && (draft.checker.description ?? pathOf(draft.checker.source)));
+      attached?.executable.shown ??
+      draft.communication?.source ??
+      (draft.checker && (draft.checker.description ?? pathOf(draft.checker.source)));
     const hasOnlySamples = draft.allTests.every((test) => draft.samples.includes(test));
     const errors = hasOnlySamples ? ["there are no hidden tests, so only the samples would be judged"] : [];
     await this.#finish({ ...written, ...origin, errors }, await readPackage(written.directory), checker);
@@ -398,11 +448,25 @@ class Search implements Found {
     const summary = read === undefined ? null : summaryOf(read, checker);
     const [warnings, errors] = [[...problem.warnings], [...problem.errors]];
     if (read !== undefined) warnings.push(...(await doubtsAbout(read, this.#generation)));
+    if (read !== undefined) warnings.push(...(await unusedPrograms(read, problem.files?.leftOut ?? [])));
     const statementSources = problem.statementSources ?? read?.statements.map(({ file }) => file) ?? [];
     if (summary?.tests === 0) errors.push(NO_HIDDEN_TESTS);
     for (const finding of read && this.#generation ? await compileJudgingPrograms(read, this.#generation) : [])
       (finding.severity === "error" ? errors : warnings).push(formatWarning(finding));
-    this.#add({ ...problem, warnings: [...warnings, ...errors], errors, summary, statementSources });
+
+    const found = { ...problem, warnings: [...warnings, ...errors], errors, summary, statementSources };
+    const lasting = read === undefined ? [] : lastingWarnings(found);
+    const isInSource = !found.directory.startsWith(this.#work + sep);
+    const directory = lasting.length > 0 && isInSource ? await this.#copyOf(found) : found.directory;
+    if (lasting.length > 0) await keepWarnings(directory, lasting);
+    this.#add({ ...found, directory });
+  }
+
+  /** The source is not changed, so files are added to a copy. */
+  async #copyOf({ directory, id }: Pick<FoundProblem, "directory" | "id">): Promise<string> {
+    const copy = join(await this.#newFolder(), id);
+    await cp(directory, copy, { recursive: true, verbatimSymlinks: true });
+    return copy;
   }
 
   #add(problem: FoundProblem): void {

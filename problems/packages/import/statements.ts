@@ -8,6 +8,7 @@ import { checkStatements } from "../check/rules/statements.ts";
 import { formatWarning } from "../errors.ts";
 import type { GenerationOptions } from "../generate/index.ts";
 import { addEditorial, addStatement } from "../imported-statements.ts";
+import { listed } from "../leftovers.ts";
 import type { ProblemPackage } from "../model.ts";
 import { EDITORIAL_NAME, type NamedStatement, statementsIn } from "../statement-names.ts";
 import { titleOf } from "../statements.ts";
@@ -20,10 +21,16 @@ import { hasInteractor, missingInteractor } from "./plausibility.ts";
 import { printedLimitConflicts } from "./printed-limits.ts";
 import { type Recognized, statementInPdf, statementInText } from "./readme.ts";
 import { withoutSamples } from "./samples.ts";
+import { type Joined, joinedStatements } from "./sections.ts";
 import { summaryOf } from "./summary.ts";
 
 const QUOTE_CHARS_MAX = 80;
 const TITLE = /^\s*# (.{1,200})|\\problemname\{([^{}]{1,200})\}/;
+
+/** `text` is present if it differs from the file's. */
+interface Document extends NamedStatement, Partial<Pick<Joined, "paths" | "others">> {
+  readonly text?: string | undefined;
+}
 
 /**
  * `primary` is the language of a file whose name states none. Call it after adding the samples that are files. A
@@ -40,19 +47,38 @@ export async function addStatements(
   const { unnamed, ...named } = statementsIn(tree, [draft.id, draft.name ?? draft.id], primary);
   const recognized = unnamed && (await recognize(draft, tree, unnamed));
   const { statements, doubts } = unnamed && recognized ? { statements: [unnamed], doubts: [] } : named;
-  for (const doubt of doubts) draft.warn(doubt);
-  for (const { path, language, type } of statements) {
-    const written = type === "pdf" ? undefined : (recognized?.text ?? (await textOf(tree, path)));
+  // Sections do not replace a whole statement that stands beside them.
+  const joined = (await joinedStatements(tree, primary)).filter(({ language, paths }) =>
+    statements.every((each) => each.type === "pdf" || each.language !== language || paths.includes(each.path)),
+  );
+  const sections = joined.flatMap(({ paths }) => paths);
+  for (const doubt of doubts) if (!sections.some((path) => doubt.includes(path))) draft.warn(doubt);
+
+  const documents: readonly Document[] = [
+    ...joined.map((each) => ({ ...each, path: each.paths[0] ?? "" })),
+    ...statements.flatMap((each) => (sections.includes(each.path) ? [] : { ...each, text: recognized?.text })),
+  ];
+  for (const { path, language, type, text: made, paths = [path], others = [] } of documents) {
+    const written = type === "pdf" ? undefined : (made ?? (await textOf(tree, path)));
     draft.name ??= TITLE.exec(written?.slice(0, 1_000) ?? "")
       ?.slice(1)
       .join("")
       .trim();
-    const text = type === "md" && !hadSamples ? written && withoutSamples(draft, written) : recognized?.text;
+    const text = type === "md" && !hadSamples ? written && withoutSamples(draft, written) : made;
     const hasPdf = statements.some(
       (each) => each.type === "pdf" && each.language === language && tree.sizeOf(each.path) > 0,
     );
     if (showsOnlyPdf && hasPdf && type !== "pdf") continue;
-    await addStatement(draft, { language, type, sources: [{ tree, path }], text });
+
+    const sources = paths.map((each) => ({ tree, path: each }));
+    await addStatement(draft, {
+      language,
+      type,
+      sources,
+      text,
+      ...(paths.length > 1 && { origin: paths.join(" + ") }),
+    });
+    if (others.length > 0) draft.warn(`these files beside the statement were not added to it: ${listed(others)}`);
   }
   for (const type of ["md", "tex", "html", "pdf"] as const) {
     const [only, other] = tree.below("").filter(({ path }) => EDITORIAL_NAME.test(path) && path.endsWith(`.${type}`));

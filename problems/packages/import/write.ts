@@ -27,7 +27,7 @@ import { submissionRules, type WrittenSubtask } from "./subtask-results.ts";
 
 const MIB = 2 ** 20;
 const OUTPUT_MIB_DEFAULT = 8;
-const ALL_OR_NOTHING: ReadonlySet<CheckerConvention> = new Set(["hustoj", "qduoj", "dmoj"]);
+const ALL_OR_NOTHING: ReadonlySet<CheckerConvention> = new Set(["hustoj", "qduoj", "dmoj", "diff", "runjury"]);
 
 /** The package appears whole or not at all, in a folder of its short name below `parent`. */
 export async function writeDraft(draft: Draft, parent: string): Promise<ImportedProblem> {
@@ -49,6 +49,11 @@ export async function writeDraft(draft: Draft, parent: string): Promise<Imported
     warnings: draft.warnings,
     statementSources: draft.statementSources,
   };
+}
+
+/** Writes only the draft's checker, into a package that exists. */
+export async function writeChecker(draft: Draft, directory: string): Promise<void> {
+  if (draft.checker !== undefined) await new Writer(draft, directory).checker(draft.checker);
 }
 
 export async function bytesOf(content: Content): Promise<Buffer> {
@@ -85,7 +90,7 @@ class Writer {
     if (count === 0 || count > TESTS_MAX)
       badValue(count === 0 ? "has no tests" : `has more than ${TESTS_MAX} tests`, { file: draft.id });
     for (const [path, content] of draft.files) await this.#put(path, await bytesOf(content));
-    const givesParts = checker === undefined ? draft.communication !== undefined : await this.#checker(checker);
+    const givesParts = checker === undefined ? draft.communication !== undefined : await this.checker(checker);
     const comparison =
       checker === undefined && draft.communication === undefined && draft.comparison.length > 0
         ? { output_validator_args: draft.comparison }
@@ -144,7 +149,7 @@ class Writer {
   }
 
   /** Returns whether the checker may give a test part of its points. */
-  async #checker(checker: Checker): Promise<boolean> {
+  async checker(checker: Checker): Promise<boolean> {
     const { convention, source, headers } = checker;
     if (checker.isPython === true) return await this.#pythonChecker(checker);
     const texts = new Map<string, string>();
@@ -167,6 +172,7 @@ class Writer {
     const testlib = usesTestlib ? (texts.get("testlib.h") ?? "string format(") : undefined;
     await this.#put("output_validator/main.cpp", checkerAdapter(checker, testlib, own));
     if (convention === "lemon") return true;
+    if (convention === "scorer" || convention === "communicator") return own.some((text) => text.includes('"OK'));
     if (usesTestlib) return own.some((text) => /quitp|_points|_pc\b|partial|exit\s?\(/.test(text));
     return !ALL_OR_NOTHING.has(convention);
   }

@@ -14,6 +14,8 @@ import type { Report } from "../finding.ts";
 import { keyLines, type PackageSubject } from "../subject.ts";
 
 const CHECKER_NAME = /^(?:check(?:ers?)?|chk|interactor)(?:\.\w+)?$/i;
+/** Other judges call their checkers so, but these may also be the jury's tools. */
+const OTHER_CHECKER_NAME = /^(?:compare|comparator|scorer|spj|communicator|.+[-_](?:checker|interactor))\.\w+$/i;
 /** The exit codes of the package format, and testlib. */
 const CHECKER_PROTOCOL =
   /\b(?:exit|return)\b[^\n;]{0,80}\b4[23]\b|\bregister(?:TestlibCmd|Interaction)\b|\bjudgemessage\b/;
@@ -27,14 +29,38 @@ const OWN_PURPOSE =
   /^(?:attachments|generators|solution)\/|^submissions\/[^/]+\/[^/]+\/|^data\/(?:in)?valid_|\.files\//;
 const PLAN = "generators/generators.yaml";
 
+type Subject = Pick<PackageSubject, "package" | "tree">;
+
 export async function checkUnused(subject: PackageSubject, report: Report): Promise<void> {
-  const used = new Set(judgingFiles(await withoutUnused(subject.tree, subject.package.problem)));
-  const files = subject.tree.below("").filter(({ path }) => !used.has(path) && !isIrrelevant(path));
+  const files = await unusedFiles(subject);
+  await checkUnusedCheckers(subject, report);
+  const groupFile = groupFileOf(subject);
+  for (const file of files) {
+    const reason = whyUnused(file, subject, groupFile);
+    const severity = isScratchInput(file.path, subject.tree) ? "advice" : "warning";
+    if (reason !== undefined) report(severity, "no-effect", { file: file.path }, `has no effect: ${reason}`);
+    else if (file.name === "test_group.yaml") await checkPoints(file.path, subject, report);
+  }
+  await checkGenerators(subject, report);
+}
+
+async function unusedFiles({ tree, package: read }: Subject): Promise<TreeEntry[]> {
+  const used = new Set(judgingFiles(await withoutUnused(tree, read.problem)));
+  return tree.below("").filter(({ path }) => !used.has(path) && !isIrrelevant(path));
+}
+
+export async function checkUnusedCheckers(subject: Subject, report: Report): Promise<void> {
   const hasChecker = subject.package.problem.validator.type !== "default";
   const wantsNone = /^validation: *["']?default\b/im.test(await problemYamlOf(subject.tree));
-  for (const { path } of hasChecker || wantsNone ? [] : files.filter(isNamedLikeChecker)) {
+  if (hasChecker || wantsNone) return;
+
+  for (const file of await unusedFiles(subject)) {
+    const { path } = file;
+    const hasUsualName = isNamedLikeChecker(file);
+    if (!hasUsualName && !mayBeChecker(file)) continue;
+
     const text = await subject.tree.readHead(path, SOURCE_BYTES_MAX);
-    const isCertain = !CHECKER_NAME.test(path.split("/")[0] ?? "") || CHECKER_PROTOCOL.test(text);
+    const isCertain = hasUsualName && (!CHECKER_NAME.test(path.split("/")[0] ?? "") || CHECKER_PROTOCOL.test(text));
     if (!isCertain && STARTS_PROGRAMS.test(text)) continue;
     const effect = isCertain ? "so right answers could be rejected" : "which matters only if it is a checker";
     report(
@@ -44,14 +70,11 @@ export async function checkUnused(subject: PackageSubject, report: Report): Prom
       `is not used, ${effect}; ${remedyFor(path)}`,
     );
   }
-  const groupFile = groupFileOf(subject);
-  for (const file of files) {
-    const reason = whyUnused(file, subject, groupFile);
-    const severity = isScratchInput(file.path, subject.tree) ? "advice" : "warning";
-    if (reason !== undefined) report(severity, "no-effect", { file: file.path }, `has no effect: ${reason}`);
-    else if (file.name === "test_group.yaml") await checkPoints(file.path, subject, report);
-  }
-  await checkGenerators(subject, report);
+}
+
+function mayBeChecker({ path, name }: TreeEntry): boolean {
+  const isElsewhere = OWN_PURPOSE.test(path) || /^(?:submissions|include|(?:input|answer)_\w*validators)\//.test(path);
+  return !isElsewhere && OTHER_CHECKER_NAME.test(name) && languageOfFile(name) !== undefined;
 }
 
 /** For a package that has no test, so that the other rules cannot run. */

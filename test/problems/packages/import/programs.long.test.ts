@@ -6,6 +6,7 @@ import { adviceOf } from "../../../../problems/packages/import/index.ts";
 import { readPackage } from "../../../../problems/packages/index.ts";
 import { run } from "../../../support/command.ts";
 import { sharedSandbox } from "../../../support/sandbox.ts";
+import { diffWrapper, PARTS, runWrapper, zipped } from "./domjudge-sources.ts";
 import { importTree, testsNamed } from "./imported.ts";
 
 const sandbox = await sharedSandbox();
@@ -78,6 +79,41 @@ sys.exit(number(output) - number(answer))`,
   const { directory } = await importTree(t, files, options);
   for (const [printed, result] of Object.entries({ 1: /^AC 20$/, 2: /^WA 0$/, 9: /^WA 0$/, 4: /^JE/, 50: / 5$/ }))
     assert.match(await resultOf(directory, `print(${printed})`), result);
+});
+
+test("import: the programs behind DOMjudge's wrapper scripts judge as they do there", async (t) => {
+  const checker =
+    "import sys\nif sum(map(int, input().split())) != int(open(sys.argv[1]).read()):\n    print('wrong')\n";
+  const interactor = `import sys\nprint(open(sys.argv[1]).read(), end="")
+open(sys.argv[2], "w").write("OK" if input().startswith("2 ") else "no")`;
+  for (const [role, answers, executable] of [
+    ["compare", {}, { run: diffWrapper("c.py", "python3.11 "), "c.py": checker }],
+    [
+      "run",
+      { "data/sample/1.ans": "ok\n", "data/secret/1.ans": "ok\n" },
+      { run: runWrapper('"$TESTIN" "$PROGOUT"'), runjury: 'exec python3 ./i.py "$1" "$2"\n', "i.py": interactor },
+    ],
+  ] as const) {
+    const files = { "a.zip": zipped({ ...PARTS, ...answers }), [`a_${role}.zip`]: zipped(executable) };
+    const { directory } = await importTree(t, files, options);
+    assert.match(await resultOf(directory, "print(2, int(input()) - 2)"), /^AC/);
+    assert.match(await resultOf(directory, "print(1, int(input()))"), /^WA/);
+  }
+});
+
+test("import: tcframe's scorer gives points or a percentage of its subtask", async (t) => {
+  const scorer = `#include <fstream>\n#include <iostream>
+    int main(int, char** argv) {
+      int found = 0;
+      std::ifstream(argv[3]) >> found;
+      std::cout << (found == 1 ? "AC" : found == 2 ? "OK\\n50%" : found == 3 ? "OK\\n4" : "WA");
+    }`;
+  const spec =
+    "void StyleConfig() { CustomScorer(); } void Subtask1() { Points(40); } void TestGroup1() { Subtasks({1}); }";
+  const files = { "spec.cpp": spec, "scorer.cpp": scorer, ...testsNamed("a_1_1", "tc/#.in", "tc/#.out") };
+  const { directory } = await importTree(t, files, options);
+  for (const [printed, points] of Object.entries({ 1: 40, 2: 20, 3: 4, 4: 0 }))
+    assert.match(await resultOf(directory, `print(${printed})`), new RegExp(` ${points}$`));
 });
 
 const bapc = (type, secret, files) => ({

@@ -1,0 +1,203 @@
+/**
+ * DOMjudge takes a checker or an interactor as an "executable", a zip of its own, and the jury assigns it to a problem
+ * on the server. A repository has only the names to say which belong together: `parts.zip` and `parts_compare.zip`.
+ */
+import { readdir } from "node:fs/promises";
+import { basename, dirname, join, posix, resolve } from "node:path";
+import { ifError } from "../../../system/errors/index.ts";
+import { ifMissing, ifUnreadable } from "../../../system/files/index.ts";
+import { filesInZip } from "../archive/index.ts";
+import { INI, readIni } from "../domjudge-ini.ts";
+import { MAY_BE_CHECKER } from "../import-notes.ts";
+import { listed } from "../leftovers.ts";
+import { scanPackage } from "../tree.ts";
+import { SOURCE } from "./draft.ts";
+import { formatOf } from "./formats.ts";
+
+type Role = "checker" | "interactor";
+
+interface Executable {
+  /** A zip or a folder. */
+  readonly path: string;
+  /** Relative to the source. */
+  readonly shown: string;
+  /** Without `.zip`, in lower case. */
+  readonly name: string;
+  /** What its name says that it is, and for which problem. The owner is empty for a name such as `compare`. */
+  readonly role: Role | undefined;
+  readonly owner: string | undefined;
+  /** Whether a problem beside it has exactly the owner's name. */
+  readonly hasNamesake: boolean;
+}
+
+export interface Assigned {
+  readonly executable: Executable;
+  readonly role: Role;
+}
+
+interface Assignment {
+  readonly assigned: Assigned | undefined;
+  /** Those that may belong to the problem too. */
+  readonly doubtful: readonly Executable[];
+}
+
+const ROLE_WORD = "(?:(compare|cmp|checker|check|output[-_]validator)|(run|interactor))";
+const OWNER_FIRST = new RegExp(`^(?:(?<owner>.+)[-_.])?${ROLE_WORD}$`);
+const ROLE_FIRST = new RegExp(`^${ROLE_WORD}[-_.](?<owner>.+)$`);
+const SHELF = /^(?:executables?|checkers|interactors)$/i;
+const OF_PROBLEM = /\.(?:ans|out)$|(?:^|\/)(?:problem\.(?:yaml|xml)|domjudge-problem\.ini)$|(?:^|\/)data(?:\/|$)/;
+const INI_KEYS = { checker: "special_compare", interactor: "special_run" } as const;
+
+export interface Claim {
+  readonly assigned: Assigned | undefined;
+  readonly warnings: readonly string[];
+  /** The files of executables in the problem's own folder. */
+  readonly files: readonly string[];
+}
+
+/** Those of the folders that a search is in. */
+export class Executables {
+  readonly #levels: (readonly Executable[])[] = [];
+  readonly #claimed = new Set<Executable>();
+  /** The zips beside the source. They are no part of it, so they are only named. */
+  #outside: readonly string[] = [];
+
+  async lookBeside(source: string): Promise<void> {
+    const name = stemOf(basename(resolve(source)));
+    const names = await readdir(dirname(resolve(source))).catch(ifUnreadable<string[]>([]));
+    this.#outside = names.filter((file) => /\.zip$/i.test(file) && isOwnedBy(meaningOf(stemOf(file)).owner, name));
+  }
+
+  /** `prefix` is the folder's path in the source, with its slash. */
+  async enter(folder: string, prefix: string): Promise<void> {
+    this.#levels.push((await executablesIn(folder, prefix)).filter(({ path }) => !this.has(path)));
+  }
+
+  has(path: string): boolean {
+    return this.#levels.some((level) => level.some((each) => each.path === path));
+  }
+
+  /** Returns the names of the folder's executables that no problem has claimed. */
+  leave(): string[] {
+    return (this.#levels.pop() ?? []).filter((each) => !this.#claimed.has(each)).map(({ shown }) => shown);
+  }
+
+  /** Chooses the executable of the problem in `folder`. */
+  async claim(folder: string, name: string): Promise<Claim | undefined> {
+    // Reading the problem reports these errors.
+    const tree = await scanPackage(folder).catch(ifError(["PackageError"]));
+    const ini = tree && (await readIni(tree).catch(ifError(["PackageError"])));
+    if (tree === undefined || ini === undefined) return undefined;
+
+    const [inside, around] = [await executablesIn(folder, ""), this.#levels.toReversed().flat()];
+    const { assigned, doubtful } = assignmentOf({ name, ini, inside, around });
+    const isMentioned = (each: Executable): boolean =>
+      each.name === assigned?.executable.name || doubtful.includes(each);
+    for (const executable of around.filter(isMentioned)) this.#claimed.add(executable);
+    const files = inside.flatMap(({ shown }) => [shown, ...tree.below(shown).map(({ path }) => path)]);
+    if (["output_validator", "output_validators"].some((each) => tree.hasDirectory(each)))
+      return { assigned: undefined, warnings: [], files };
+
+    const outside = assigned === undefined && this.#levels.length === 0 ? this.#outside : [];
+    const warnings = [...doubtful.map(({ shown }) => shown), ...outside].map((shown) =>
+      assigned === undefined
+        ? `${shown} ${MAY_BE_CHECKER}; if it is, import a folder that has both, and call it ${name}_compare.zip or ${name}_run.zip`
+        : `${shown} may be needed to judge submissions, but is not used; make ${assigned.executable.shown} do its work too`,
+    );
+    // A jury may build DOMjudge's zips from such a folder, each with a part of the tests.
+    const built = tree.list("").filter((each) => /\.zip$/i.test(each.name) && !files.includes(each.path));
+    const zips = built.map(({ path }) => path).filter((path) => isOwnedBy(name.toLowerCase(), stemOf(path)));
+    if (zips.length > 0 && tree.hasDirectory("submissions") && !tree.has("problem.yaml") && !tree.has(INI))
+      warnings.push(
+        `the zips in its folder (${listed(zips)}) are left out, and may have other limits and tests; if the contest used them, import those instead`,
+      );
+    return { assigned, warnings, files };
+  }
+}
+
+/** `parts` owns `parts` and `parts_bonus`. */
+function isOwnedBy(owner: string | undefined, problem: string): boolean {
+  return (
+    owner !== undefined && owner !== "" && problem.startsWith(owner) && /^[-_. ]?$/.test(problem.charAt(owner.length))
+  );
+}
+
+/** Those in `folder` and in its `executables/`. */
+async function executablesIn(folder: string, prefix: string): Promise<Executable[]> {
+  const names = (await readdir(folder)).sort();
+  const stems = new Set(names.map(stemOf));
+  const shelved: string[] = [];
+  for (const shelf of names.filter((name) => SHELF.test(name)))
+    for (const name of (await readdir(join(folder, shelf)).catch(ifMissing<string[]>([]))).sort())
+      shelved.push(`${shelf}/${name}`);
+
+  const found: Executable[] = [];
+  for (const file of [...names, ...shelved]) {
+    const name = stemOf(posix.basename(file));
+    const { role, owner } = meaningOf(name);
+    const isZip = /\.zip$/i.test(file);
+    // A folder called `checker` is part of many formats.
+    if (!isZip && !file.includes("/") && !owner) continue;
+
+    const path = join(folder, file);
+    if (!isZip && (await formatOf(path)) !== undefined) continue;
+
+    const files = isZip
+      ? await filesInZip(path).catch(ifError(["ZipError", "EISDIR"], []))
+      : await readdir(path).catch(ifMissing([]));
+    const hasScript = files.some((each) => /^(?:[^/]+\/)?(?:build|run)$/.test(each));
+    const isProgram = hasScript || (isZip && role !== undefined && files.some((each) => SOURCE.test(each)));
+    if (isProgram && !files.some((each) => OF_PROBLEM.test(each)))
+      found.push({ path, shown: prefix + file, name, role, owner, hasNamesake: stems.has(owner ?? "") });
+  }
+  return found;
+}
+
+function meaningOf(name: string): Pick<Executable, "role" | "owner"> {
+  const match = OWNER_FIRST.exec(name) ?? ROLE_FIRST.exec(name);
+  if (match === null) return { role: undefined, owner: undefined };
+  const owner = match.groups?.["owner"] ?? "";
+  const word = name.startsWith(owner) ? name.slice(owner.length) : name.slice(0, -owner.length);
+  return { role: /run|interactor/.test(word) ? "interactor" : "checker", owner };
+}
+
+function stemOf(file: string): string {
+  return file.toLowerCase().replace(/(?: ?\(\d+\))?\.zip$/, "");
+}
+
+interface Problem {
+  readonly name: string;
+  readonly ini: ReadonlyMap<string, string>;
+  /** The executables in its own folder, and those in the folders around it. */
+  readonly inside: readonly Executable[];
+  readonly around: readonly Executable[];
+}
+
+/** The problem's settings decide first, then its name. `parts_main` and `parts_bonus` share `parts_compare`. */
+function assignmentOf({ name: given, ini, inside, around }: Problem): Assignment {
+  const name = given.toLowerCase();
+  const all = [...inside, ...around];
+  const stated = (["interactor", "checker"] as const).flatMap((role) =>
+    all
+      .filter((each) => each.name === ini.get(INI_KEYS[role])?.toLowerCase())
+      .map((executable) => ({ executable, role })),
+  );
+  const own = all.filter((each) => each.owner === name || (each.owner === "" && inside.includes(each)));
+  const shared = all
+    .filter(({ owner }) => owner !== name && isOwnedBy(owner, name))
+    .toSorted((a, b) => (b.owner?.length ?? 0) - (a.owner?.length ?? 0));
+  // Beside `sum` and `sum_compare`, the problem `sum_hard` may be another one altogether.
+  const named = (own.length > 0 ? own : shared.filter(({ hasNamesake }) => !hasNamesake))
+    .flatMap((executable) => (executable.role === undefined ? [] : { executable, role: executable.role }))
+    .toSorted((a, b) => Number(b.role === "interactor") - Number(a.role === "interactor"));
+
+  // If the settings name a program that is not here, another one does not stand in for it.
+  const isStated = ini.has(INI_KEYS.checker) || ini.has(INI_KEYS.interactor);
+  const [assigned, ...others] = isStated ? stated : named;
+  if (assigned === undefined) return { assigned, doubtful: [...new Set([...inside, ...own, ...shared])] };
+  // A repository often has an executable both as a folder and as a zip.
+  return {
+    assigned,
+    doubtful: others.filter(({ role }) => role !== assigned.role).map(({ executable }) => executable),
+  };
+}

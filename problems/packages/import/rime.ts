@@ -1,0 +1,141 @@
+/** A problem of Rime, after `rime build` has written its tests into `rime-out/`. Its settings are calls in Python. */
+import { posix } from "node:path";
+import { isSampleName } from "../../../protocol/model/test-file-names.ts";
+import type { FileRules } from "../leftovers.ts";
+import { secondsToMs } from "../limits.ts";
+import type { PackageTree } from "../tree.ts";
+import type { CheckerArgument } from "./checker-adapter.ts";
+import { type Draft, type DraftTest, existing, SOURCE, type Subtask, unsupported } from "./draft.ts";
+import { addStatements } from "./statements.ts";
+
+const OUT = "rime-out";
+const STRING = `'[^'\\n]*'|"[^"\\n]*"`;
+const STRING_OR_COMMENT = new RegExp(`(${STRING})|#.*`, "g");
+const CALL_START = /^(?=[ \t]*\w+\s*\()/m;
+const JUDGE_ARGUMENTS: readonly CheckerArgument[] = [
+  { text: "--infile" },
+  "input",
+  { text: "--difffile" },
+  "answer",
+  { text: "--outfile" },
+  "output",
+];
+
+/** A test set's folder has generators and handwritten tests, which `rime build` copies. */
+export const RIME_FILES: FileRules = { irrelevant: /^rime-out\/|^[^/]+\/.*\.(?:in|diff)$/ };
+
+interface Call {
+  readonly name: string;
+  readonly text: string;
+}
+
+export async function readRime(draft: Draft, tree: PackageTree): Promise<void> {
+  const [testset, other] = foldersWith(tree, "TESTSET");
+  if (testset === undefined) unsupported("has no folder with a TESTSET", "PROBLEM");
+  if (other !== undefined) unsupported("is a second test set, and a problem can have only one", other);
+  const settings = `${testset}/TESTSET`;
+  const calls = await callsIn(draft, tree, settings);
+  const special = calls.find(({ name }) => name.endsWith("_reactive") || name === "scoring_judge");
+  if (special !== undefined) unsupported(`"${special.name}" is not supported`, settings);
+
+  const tests = tree.list(`${OUT}/${testset}`).flatMap(({ name, path }) => {
+    if (!name.endsWith(".in")) return [];
+    const answer = existing(tree, path.replace(/in$/, "diff"), '; run "rime build" again');
+    return { name: name.slice(0, -".in".length), input: { tree, path }, answer };
+  });
+  if (tests.length === 0)
+    unsupported('Rime has not generated the tests; run "rime build" in this folder, and import it again', OUT);
+
+  const problem = (await callsIn(draft, tree, "PROBLEM")).find(({ name }) => name === "problem")?.text ?? "";
+  const seconds = numberOf("time_limit", problem, "PROBLEM");
+  draft.timeMs = seconds && secondsToMs(seconds);
+  // Rime's template writes `title=pid + ": Sum"`.
+  draft.name = stringsOf("title", problem)
+    .at(-1)
+    ?.replace(/^[A-Z]?: /, "");
+
+  const subtasks = calls
+    .filter(({ name }) => name === "subtask_testset")
+    .map((call) => subtaskOf(call, tests, settings));
+  const ofSamples = subtasks.find(({ name, points }) => points === 0 && isSampleName(name.toLowerCase()));
+  draft.samples.push(...(ofSamples?.tests ?? tests.filter(({ name }) => isSampleName(name.toLowerCase()))));
+  draft.subtasks = subtasks.filter((subtask) => subtask !== ofSamples);
+  if (draft.subtasks.length === 0) draft.tests = tests.filter((test) => !draft.samples.includes(test));
+
+  await addJudge(draft, tree, testset, calls);
+  await addStatements(draft, tree);
+  for (const folder of foldersWith(tree, "SOLUTION")) await addSolution(draft, tree, folder);
+}
+
+function subtaskOf({ text }: Call, tests: readonly DraftTest[], file: string): Subtask {
+  if (/\(\s*['"][^'"]*['"]\s*,\s*\d/.test(text)) unsupported('"subtask_testset" must name its arguments', file);
+  const patterns = /\binput_patterns\s*=/.test(text) ? stringsOf("input_patterns", text) : ["*"];
+  return {
+    name: stringsOf("name", text)[0] ?? "tests",
+    points: numberOf("score", text, file) ?? 100,
+    scoring: "min",
+    tests: tests.filter(({ name }) => patterns.some((pattern) => posix.matchesGlob(`${name}.in`, pattern))),
+  };
+}
+
+async function addJudge(draft: Draft, tree: PackageTree, testset: string, calls: readonly Call[]): Promise<void> {
+  const [judge, second] = calls.filter(({ name }) => name.endsWith("_judge"));
+  if (judge === undefined) return;
+  if (second !== undefined) unsupported("has several judges, and a problem can have only one", `${testset}/TESTSET`);
+
+  // The copy that was built has the project's shared headers beside it.
+  const source = `${testset}/${sourceOf(judge)}`;
+  draft.read.push({ tree, path: source });
+  await draft.setChecker(tree, tree.has(`${OUT}/${source}`) ? `${OUT}/${source}` : source, "hustoj");
+  const usesTestlib = /^\s*testlib_judge|\btestlib_judge_runner\b/.test(judge.text);
+  // Every exit code but 0 is a wrong answer.
+  draft.checker &&= {
+    ...draft.checker,
+    arguments: usesTestlib ? ["input", "output", "answer"] : JUDGE_ARGUMENTS,
+    description: source,
+  };
+}
+
+async function addSolution(draft: Draft, tree: PackageTree, folder: string): Promise<void> {
+  const call = (await callsIn(draft, tree, `${folder}/SOLUTION`)).find(({ name }) => name.endsWith("_solution"));
+  const path =
+    call === undefined ? tree.list(folder).find(({ name }) => SOURCE.test(name))?.path : `${folder}/${sourceOf(call)}`;
+  if (path === undefined || !tree.has(path))
+    return draft.warn(`the solution "${folder}" is left out: its file is missing`);
+
+  const mustFail = /\bchallenge_cases\s*=\s*\[/.test(call?.text ?? "");
+  const mayFail = /^\s*expected_verdicts\b/m.test(await draft.readText(tree, `${folder}/SOLUTION`));
+  draft.addSolution(mustFail || mayFail ? "mixed" : "accepted", folder + posix.extname(path), { tree, path });
+}
+
+function foldersWith(tree: PackageTree, file: string): string[] {
+  return tree.list("").flatMap(({ path }) => (path !== OUT && tree.has(`${path}/${file}`) ? path : []));
+}
+
+/** Each call that begins a line, with the text up to the next one. */
+async function callsIn(draft: Draft, tree: PackageTree, file: string): Promise<Call[]> {
+  const code = (await draft.readText(tree, file)).replaceAll(STRING_OR_COMMENT, "$1");
+  return code.split(CALL_START).map((text) => ({ name: /^\s*(\w+)\s*\(/.exec(text)?.[1] ?? "", text }));
+}
+
+function valueOf(keyword: string, call: string): string | undefined {
+  return new RegExp(`\\b${keyword}\\s*=\\s*(\\[(?:${STRING}|[^\\]'"])*\\]|(?:${STRING}|[^,)'"])*)`)
+    .exec(call)?.[1]
+    ?.trim();
+}
+
+function stringsOf(keyword: string, call: string): string[] {
+  return (valueOf(keyword, call)?.match(new RegExp(STRING, "g")) ?? []).map((string) => string.slice(1, -1));
+}
+
+/** @throws PackageError if the value has to be computed. */
+function numberOf(keyword: string, call: string, file: string): number | undefined {
+  const value = valueOf(keyword, call);
+  if (value !== undefined && !/^\d+(?:\.\d*)?$/.test(value)) unsupported(`"${keyword}" must be a plain number`, file);
+  return value === undefined ? undefined : Number(value);
+}
+
+/** The keyword `src` is optional, because it comes first. */
+function sourceOf({ text }: Call): string {
+  return stringsOf("src", text)[0] ?? new RegExp(STRING).exec(text)?.[0].slice(1, -1) ?? "";
+}
