@@ -8,6 +8,7 @@ import path from "node:path";
 import { type TestContext, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { type Running, start } from "../support/command.ts";
+import { hosted } from "../support/hosted.ts";
 import { run } from "../support/in-process.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
@@ -26,6 +27,11 @@ function daemon(t: TestContext, args: readonly string[], environment: Readonly<R
     await running.ended;
   });
   return running;
+}
+
+/** A node that is neither killed nor refused needs no process of its own. */
+async function joined(opened: AsyncDisposableStack, directory: string, invite: string, options: object) {
+  return opened.use(await hosted("join", directory, { invite, sandbox: "fake", ...options }));
 }
 
 interface Line {
@@ -82,6 +88,7 @@ const namesAt = async (directory: string): Promise<string> =>
 
 test("sages: three of them: registrations are everywhere, one bans, one hands its authority over and takes it back", async (t) => {
   const root = await temporaryDirectory(t);
+  await using opened = new AsyncDisposableStack();
   const at = (name: string): string => path.join(root, name);
   const cards: string[] = [];
   for (const name of ["s2", "s3"]) {
@@ -101,9 +108,8 @@ test("sages: three of them: registrations are everywhere, one bans, one hands it
   const s1 = daemon(t, ["sage", "--contest", contest, "--data-dir", at("s1"), "--lead", "2"]);
   const invite = (await said(s1, "ready"))["invite"] as string;
   for (const name of ["s2", "s3"]) await said(daemon(t, ["sage", "--join", invite, "--data-dir", at(name)]), "ready");
-  const nodes = ["Ada", "Bob", "Mallory"].map((name) =>
-    daemon(t, ["join", invite, "--name", name, "--data-dir", at(name)]),
-  );
+  const join = (name: string): Running => daemon(t, ["join", invite, "--name", name, "--data-dir", at(name)]);
+  const nodes = [join("Ada"), await joined(opened, at("Bob"), invite, { name: "Bob" }), join("Mallory")];
   for (const node of nodes) await said(node, "registered");
   for (const name of ["s1", "s2", "s3"])
     await eventually(
@@ -129,7 +135,7 @@ test("sages: three of them: registrations are everywhere, one bans, one hands it
   await s1.ended;
   const fresh = await run("invite", "--data-dir", at("Ada"));
   assert.equal(fresh.code, 0, fresh.stderr);
-  await said(daemon(t, ["join", fresh.stdout.trim(), "--name", "Dan", "--data-dir", at("Dan")]), "registered");
+  await said(await joined(opened, at("Dan"), fresh.stdout.trim(), { name: "Dan" }), "registered");
   await eventually("the new sage has everybody", async () => (await namesAt(at("Ada"))) === "Ada,Bob,Dan", START_MS);
 
   const again = daemon(t, ["sage", "--data-dir", at("s1")]);
@@ -168,15 +174,14 @@ test("sages: three of them: registrations are everywhere, one bans, one hands it
 
 test("sages: the only sage hands over during the contest and leaves: the new holder answers, finalizes and archives", async (t) => {
   const root = await temporaryDirectory(t);
+  await using opened = new AsyncDisposableStack();
   const at = (name: string): string => path.join(root, name);
   const contest = await contestIn(root, "registration: token\nduration: 1h\n");
   const sage = daemon(t, ["sage", "--contest", contest, "--data-dir", at("sage"), "--lead", "1"]);
   const invite = (await said(sage, "ready"))["invite"] as string;
-  const nodes = ["Ada", "Bob", "Cid"].map((name) =>
-    daemon(t, ["join", invite, "--name", name, "--data-dir", at(name)]),
-  );
+  const nodes = await Promise.all(["Ada", "Bob", "Cid"].map((name) => joined(opened, at(name), invite, { name })));
   for (const node of nodes) await said(node, "registered");
-  const watching = daemon(t, ["join", invite, "--role", "observer", "--data-dir", at("observer")]);
+  const watching = await joined(opened, at("observer"), invite, { role: "observer" });
   await eventually(
     "an observer has the problem before the start",
     () => statesOf(watching).includes("sealed"),
@@ -185,7 +190,7 @@ test("sages: the only sage hands over during the contest and leaves: the new hol
   assert.equal((await run("open", "--data-dir", at("sage"))).code, 0);
   for (const node of [...nodes, watching]) await said(node, "keys-released");
   await eventually("the observer reads it", () => statesOf(watching).includes("open"), START_MS);
-  const late = daemon(t, ["join", invite, "--name", "Late", "--data-dir", at("late")]);
+  const late = await joined(opened, at("late"), invite, { name: "Late" });
   assert.equal((await said(late, "latecomer"))["displayName"], "Late");
   await eventually("it reads the problem", () => statesOf(late).includes("open"), START_MS);
   const ok = async (from: string, ...args: readonly string[]): Promise<string> => {
@@ -216,6 +221,7 @@ test("sages: the only sage hands over during the contest and leaves: the new hol
 
 test("joining: what people do wrong: one sentence with the way out, exit code 1, nothing lost", async (t) => {
   const root = await temporaryDirectory(t);
+  await using opened = new AsyncDisposableStack();
   const at = (name: string): string => path.join(root, name);
   const contest = await contestIn(root, "registration: token\nlate_registration: false\n");
   const sage = daemon(t, ["sage", "--contest", contest, "--data-dir", at("sage"), "--lead", "1"]);
@@ -265,7 +271,7 @@ test("joining: what people do wrong: one sentence with the way out, exit code 1,
   assert.deepEqual([waiting.code, waiting.lines.at(-1)?.["code"]], [1, "DIKAST_PROBLEM_SEALED"], waiting.stderr);
   assert.equal((await run("registration", "withdraw", "--data-dir", at("ada"))).code, 0);
   await eventually("the withdrawal is known", async () => (await namesAt(at("sage"))) === "", START_MS);
-  const bob = daemon(t, ["join", invite, "--name", "ada", "--data-dir", at("bob")]);
+  const bob = await joined(opened, at("bob"), invite, { name: "ada" });
   await said(bob, "registered"); // The name is free again.
   assert.equal((await run("open", "--data-dir", at("sage"))).code, 0);
   await said(bob, "keys-released");
