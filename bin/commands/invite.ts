@@ -9,6 +9,7 @@ import { linkLines } from "../support/link.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { CommandError, EXIT_FAILURE, print, printJson } from "../support/output.ts";
 import { qrCode } from "../support/qr-code.ts";
+import { chosenStunText, stunOption } from "../support/stun.ts";
 
 interface InviteOptions extends SharedOptions {
   readonly qr?: true;
@@ -17,6 +18,7 @@ interface InviteOptions extends SharedOptions {
   readonly valid?: number;
   readonly internet?: true;
   readonly guestsUrl?: string;
+  readonly stun?: string;
 }
 
 export function registerInvite(program: Command): void {
@@ -38,12 +40,16 @@ export function registerInvite(program: Command): void {
         "use this tunnel's address from now on, and show its tested link instead; none forgets it",
       ).conflicts(["out", "valid"]),
     )
+    .addOption(stunOption().conflicts(["out", "valid"]))
     .addHelpText(
       "after",
       "\nExamples:\n  dikast invite --qr\n  dikast invite --out spring.invite\n  dikast invite --valid 2h\n  dikast invite --internet\n",
     )
     .action(async (options: InviteOptions) => {
-      if (options.internet === true || options.guestsUrl !== undefined) return await showLink(options);
+      const showsLink = options.internet === true || options.guestsUrl !== undefined;
+      if (options.stun !== undefined) await chooseStun(options.stun, options, showsLink);
+      if (showsLink) return await showLink(options);
+      if (options.stun !== undefined && options.qr !== true) return;
       const untilMs = options.valid === undefined ? null : Date.now() + options.valid;
       const { invite, expires } = await ask(options, { type: "invite", untilMs });
       if (invite === null) {
@@ -71,6 +77,12 @@ export function registerInvite(program: Command): void {
       else if (options.qr === true) showCode(invite);
       else if (options.out === undefined) print(invite);
     });
+}
+
+async function chooseStun(server: string, options: InviteOptions, showsLink: boolean): Promise<void> {
+  const reply = await withApi(options, async (api) => await api.call("choose-stun", { server }));
+  if (options.json !== true) print(chosenStunText(reply));
+  else if (!showsLink && options.qr !== true) printJson(reply);
 }
 
 async function showLink(options: InviteOptions): Promise<void> {

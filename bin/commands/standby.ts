@@ -6,6 +6,7 @@ import { oneNamed } from "../support/nodes.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { print, printable, printJson, shortId, styled, table } from "../support/output.ts";
 import { survivalText } from "../support/survival.ts";
+import { chosenStunText, stunOfferText, stunOption } from "../support/stun.ts";
 import { hinted } from "../support/command-scope.ts";
 
 export function registerStandby(program: Command): void {
@@ -16,6 +17,7 @@ export function registerStandby(program: Command): void {
   withSharedOptions(standby.command("invite"))
     .alias("add")
     .description("print the invite that makes a machine a standby, before or during the contest")
+    .addOption(stunOption())
     .addHelpText(
       "after",
       "\nThe invite is valid for an hour. Anyone who uses it gets all of your rights in this contest.\n",
@@ -42,12 +44,18 @@ async function list(options: SharedOptions): Promise<void> {
   print(hinted(survivalText(reply)));
 }
 
-async function invite(options: SharedOptions): Promise<void> {
-  const reply = await withApi(options, async (api) => await api.call("standby-invite", {}));
+async function invite(options: SharedOptions & { readonly stun?: string }): Promise<void> {
+  const reply = await withApi(options, async (api) => {
+    if (options.stun !== undefined) await api.call("choose-stun", { server: options.stun });
+    return await api.call("standby-invite", {});
+  });
   if (options.json === true) return printJson(reply);
   const command = commandLine(["dikast", "join", reply.invite, ...(reply.hasGuests ? ["--guests"] : [])]);
   print(`Keep this secret. Within an hour, run this on the second machine:\n\n  ${command}\n`);
   print("You can also paste the invite into that machine's home page.");
+  if (reply.stun === undefined) return;
+  if (options.stun !== undefined) print(`\n${chosenStunText(reply.stun)}`);
+  else if (reply.stun.isMissing) print(`\n${stunOfferText("standby invite")}`);
 }
 
 async function remove(named: string, options: SharedOptions): Promise<void> {

@@ -1,5 +1,8 @@
 /** What would happen if this machine stopped now. The terminal and the page print the same sentence. */
 
+/** Cloudflare offers it free of charge and without an account. It is contacted only if the organizer chooses it. */
+export const PUBLIC_STUN = "stun.cloudflare.com:3478";
+
 export interface StopFacts {
   /** The organizer's other machines that are ready, if they are enough to run the contest. */
   readonly standbys: readonly string[];
@@ -55,6 +58,9 @@ export const IF_STOPPED_TEXTS = {
     nodes: ", but some nodes would be cut off",
     both: ", but some browsers and nodes would be cut off",
   },
+  stunOffer: `Browsers and machines in different homes need a STUN server to find each other, and this contest has none. Cloudflare runs a free one (${PUBLIC_STUN}).`,
+  stunLearns:
+    "It learns the IP address of each browser and machine, and when they connect. It sees no names, problems or programs.",
 };
 
 /** It contains a machine's name, which the caller must escape. */

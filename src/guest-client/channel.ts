@@ -49,6 +49,8 @@ interface Exchange {
 }
 
 const GATHER_MS_MAX = 3_000;
+/** A server in the same network answers first, and one on the internet soon afterwards. */
+const FURTHER_ANSWERS_MS = 700;
 const OPEN_MS_MAX = 10_000;
 /** A browser closes a channel whose buffer overflows. */
 const BUFFERED_BYTES_MAX = 256 * 1024;
@@ -64,15 +66,15 @@ export class Channel {
   readonly #peer: Peer;
   readonly #data: DataChannel;
   readonly #exchanges = new Map<number, Exchange>();
-  readonly #gatherMs: number;
+  readonly #stunCount: number;
   #onClosed = (): void => {};
   #isClosed = false;
   #lastId = 0;
 
-  /** `stun` has the contest's own STUN servers, as `HOST:PORT`. */
+  /** `stun` has the contest's STUN servers, as `HOST:PORT`. */
   constructor(PeerConnection: PeerClass, stun: readonly string[]) {
     this.closed = new Promise((resolve) => (this.#onClosed = resolve));
-    this.#gatherMs = stun.length === 0 ? 0 : GATHER_MS_MAX;
+    this.#stunCount = stun.length;
     this.#peer = new PeerConnection({ iceServers: stun.map((server) => ({ urls: `stun:${server}` })) });
     this.#data = this.#peer.createDataChannel("dikast", { negotiated: true, id: 0 });
     this.#data.binaryType = "arraybuffer";
@@ -103,15 +105,17 @@ export class Channel {
     }
   }
 
-  /** A browser hides its local addresses, and the node learns them from its packets. Only a router's is waited for. */
+  /** A browser hides its local addresses, so only those that STUN servers have seen are waited for. */
   async #offer(): Promise<Description> {
     const candidates: Candidate[] = [];
     const gathered = new Promise<void>((resolve) => {
-      inBackground(this.#gatherMs, resolve);
+      inBackground(this.#stunCount === 0 ? 0 : GATHER_MS_MAX, resolve);
       this.#peer.addEventListener("icecandidate", (event) => {
         const candidate = candidateIn(event.candidate?.candidate ?? "");
         if (candidate !== undefined) candidates.push(candidate);
-        if (candidate?.mapped === true) resolve();
+        if (candidate?.mapped !== true) return;
+        const hasAllAnswers = candidates.filter(({ mapped }) => mapped).length >= this.#stunCount;
+        inBackground(hasAllAnswers ? 0 : FURTHER_ANSWERS_MS, resolve);
       });
     });
     const offer = await this.#peer.createOffer();

@@ -26,10 +26,10 @@ export async function offeredCarriers(options: Options, guest?: NodeId): Promise
   return isPrivate ? all.filter((each) => organizing.organizers().includes(each)) : all;
 }
 
-/** It only tells a page when to ask for the list again. */
+/** It only tells a page when to try again, so a STUN server that the organizer has chosen counts too. */
 export function carrierCountOf(node: ServiceNode): { readonly carriers?: number } {
   const carriers = carriersOf(node.state).length;
-  return carriers === 0 ? {} : { carriers };
+  return carriers === 0 ? {} : { carriers: carriers + node.guestChannels.stun.chosen().length };
 }
 
 /** The signature is not checked. */

@@ -19,6 +19,8 @@ export interface Hosting {
   readonly caller: NodeId;
   /** The id that the calling browser has given itself. */
   readonly device: string;
+  /** The IP address of the calling browser. */
+  readonly clientAddress: string;
   readonly addresses: readonly string[];
   /** How many pages listen to this host. Before the start, the log has no guests to count. */
   readonly openPages: number;

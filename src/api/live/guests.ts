@@ -95,7 +95,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
   carriers: async (context) => ({
     type: "carriers",
     carriers: (await offeredCarriers(context, context.caller)).slice(0, OFFERED_CARRIERS_MAX),
-    stun: context.node.guestChannels.stunServers(),
+    stun: await context.node.guestChannels.stun.forPage(context.clientAddress),
   }),
   "open-channel": async (context, { offer }) => {
     const answer = await passOffer(context, context.caller, offer);

@@ -17,6 +17,7 @@ import type { ServiceNode } from "../handlers/node-info.ts";
 import { teamsWithLogins } from "../handlers/roster.ts";
 import { guestCountsAt, spareAddressesAt } from "../handlers/spare-hosts.ts";
 import { stopFactsAt } from "../handlers/stop-facts.ts";
+import { chooseStun, stunViewAt } from "../handlers/stun.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { STANDBY_OPERATIONS, StandbyView } from "../operations/standbys.ts";
 import type { Context } from "./context.ts";
@@ -54,7 +55,8 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     const precautions = precautionsOf(node, dataDirectory);
     const ready = machines.filter((each) => each.state === "ready").map((each) => each.node);
     const spare = await spareAddressesAt(node, ready);
-    const reply = { type: "standbys", machines, risk, hasKey, copies, precautions, spare } as const;
+    const stun = await stunViewAt(node);
+    const reply = { type: "standbys", machines, risk, hasKey, copies, precautions, spare, stun } as const;
     const logins = (await teamsWithLogins(node)).length;
     if (state.live?.ledger.administration.finalized == null) {
       const { count: guests, countWithSecondPath: withSecondPath } = guestCountsAt(node);
@@ -64,7 +66,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     // The teams of a final contest cannot change, but a class's passwords open its next lesson too.
     return { ...reply, logins: node.organizing.classLink.record === undefined ? 0 : logins };
   },
-  "standby-invite": ({ node, state }) => {
+  "standby-invite": async ({ node, state }) => {
     const { contest, organized } = node;
     const expiresAt = Date.now() + INVITE_VALID_MS;
     const token = node.escrow.inviteToken(expiresAt);
@@ -72,7 +74,12 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     // A partner's sage must not see the token.
     const sages = node.sages().filter(({ id }) => id === node.id);
     const invite = formatInvite({ contest, sages, token, protocol: protocolOf(organized.manifest) });
-    return { type: "standby-invite", invite, expiresAt, hasGuests: state.guests.pages.length > 0 };
+    const hasGuests = state.guests.pages.length > 0;
+    return { type: "standby-invite", invite, expiresAt, hasGuests, stun: await stunViewAt(node) };
+  },
+  "choose-stun": async ({ node }, { server }) => {
+    await chooseStun(node, server);
+    return { type: "stun", ...(await stunViewAt(node)) };
   },
   "remove-standby": async ({ node }, { node: other }) => {
     if (node.organized?.recoverySecret === undefined) throw noKey(node);

@@ -83,7 +83,7 @@ export const GUEST_OPERATIONS = {
     allow: ["guest"],
     when: "online",
   },
-  /** The machines that this guest may open a channel to, best first, and the contest's own STUN servers. */
+  /** The machines that this guest may open a channel to, best first, and the STUN servers that can answer it. */
   carriers: {
     reply: typed<{ type: "carriers"; carriers: readonly NodeId[]; stun: readonly string[] }>(),
     allow: ["guest"],

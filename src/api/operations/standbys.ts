@@ -21,6 +21,13 @@ export interface SpareAddresses {
   readonly outside?: string;
 }
 
+export interface StunView {
+  /** The servers that the organizer has chosen, as `HOST:PORT`. */
+  readonly chosen: readonly string[];
+  /** Whether the link is public, and no STUN server can answer the browsers that open it. */
+  readonly isMissing: boolean;
+}
+
 export interface StandbysReply {
   readonly type: "standbys";
   readonly machines: readonly StandbyView[];
@@ -32,6 +39,7 @@ export interface StandbysReply {
   readonly precautions: readonly Precaution[];
   /** Those of the organizer's other machines that are ready. A running node of 0.9.0 or earlier omits the rest. */
   readonly spare?: SpareAddresses;
+  readonly stun?: StunView;
   /** Absent once the results are final. */
   readonly ifStopped?: IfStopped;
   /** How many passwords each of the organizer's machines holds. */
@@ -53,11 +61,18 @@ export const STANDBY_OPERATIONS = {
     reply: typed<StandbysReply>(),
     allow: ["organizer"],
     when: "online",
-    invalidatedBy: ["authority-passed", "network-changed", "judges-changed"],
+    invalidatedBy: ["authority-passed", "network-changed", "judges-changed", "desk-changed"],
   },
   /** The machine that joins with this invite gets all of the organizer's rights. */
   "standby-invite": {
-    reply: typed<{ type: "standby-invite"; invite: string; expiresAt: number; hasGuests: boolean }>(),
+    reply: typed<{ type: "standby-invite"; invite: string; expiresAt: number; hasGuests: boolean; stun?: StunView }>(),
+    allow: ["organizer"],
+    when: "online",
+  },
+  /** `server` is `public`, `none`, or what `--stun` takes. Servers that a machine was started with stay. */
+  "choose-stun": {
+    request: v.object({ server: text(600) }),
+    reply: typed<{ type: "stun" } & StunView>(),
     allow: ["organizer"],
     when: "online",
   },

@@ -433,6 +433,7 @@ export class GuestService {
     return {
       caller,
       device: origin.device,
+      clientAddress: origin.address,
       addresses: this.#addresses,
       openPages: this.#paged.size,
       noteSpares: (count) => void (count > 0 ? this.#withSpares.add(caller) : this.#withSpares.delete(caller)),

@@ -10,3 +10,6 @@ export { LwwMap, AUTHOR_CHARACTERS_MAX, VALUE_CHARACTERS_MAX, type LwwEntry } fr
 export { LwwMapSync } from "./sync.ts";
 export { conflictsIn, EDIT_PREFIX, writeTracked } from "./tracked-edits.ts";
 export * from "../../../compat/node-desk.ts";
+
+/** The entry with the STUN servers that the organizer has chosen, written as for `--stun`. */
+export const STUN_KEY = "stun";

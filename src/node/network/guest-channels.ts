@@ -7,7 +7,7 @@ import type { HolePunching } from "./hole-punching.ts";
 import type { Host } from "./host.ts";
 import { peerIdOf } from "./peer-ids.ts";
 import { type RequestProtocol, sendRequest, serveRequests } from "./requests.ts";
-import type { StunServer } from "./stun.ts";
+import type { StunServers } from "./stun-servers.ts";
 
 const signedBytes = codec.bytes(CHANNEL_MESSAGE_BYTES_MAX);
 const FRAME = { shape: signedBytes, bytesMax: CHANNEL_MESSAGE_BYTES_MAX + 8 };
@@ -21,25 +21,19 @@ const PROTOCOL: RequestProtocol<Uint8Array> = {
 };
 /** Each tab has its own. The oldest is closed first, because a tab that crashed leaves its channel open for a while. */
 const CHANNELS_OF_GUEST_MAX = 8;
-const STUN_SERVERS_MAX = 2;
 
 export class GuestChannels {
+  readonly stun: StunServers;
   readonly #host: Host;
   readonly #punching: HolePunching;
-  readonly #stunServers: () => readonly StunServer[];
   /** Each channel and its guest, oldest first. */
   readonly #channels = new Map<Channel, NodeId>();
   #opening = 0;
 
-  constructor(host: Host, punching: HolePunching, stunServers: () => readonly StunServer[]) {
+  constructor(host: Host, punching: HolePunching, stun: StunServers) {
     this.#host = host;
     this.#punching = punching;
-    this.#stunServers = stunServers;
-  }
-
-  /** As `HOST:PORT`. They are machines of the contest, never a third party. */
-  stunServers(): readonly string[] {
-    return [...new Set(this.#stunServers().map(({ host, port }) => `${host}:${port}`))].slice(0, STUN_SERVERS_MAX);
+    this.stun = stun;
   }
 
   /** Takes a guest's offer to another node. Returns its answer, if any. */

@@ -8,7 +8,7 @@ import type { Connection, Stream } from "@libp2p/interface";
 import type { IceUdpMuxListener } from "node-datachannel";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
-import { hostAddress, isOnOwnSubnet, ownInterfaces, scopeOf } from "./addresses.ts";
+import { hostAddress, hostAndPort, isOnOwnSubnet, ownInterfaces, scopeOf } from "./addresses.ts";
 import {
   type Candidate,
   Channel,
@@ -45,7 +45,9 @@ export class HolePunching {
   readonly #punching = new Set<NodeId>();
   readonly #isolated = new Set<NodeId>();
   #sharedPort: IceUdpMuxListener | undefined;
-  #stun: { readonly atMs: number; readonly server: Promise<StunServer | undefined> } | undefined;
+  #stun:
+    | { readonly atMs: number; readonly asked: string; readonly server: Promise<StunServer | undefined> }
+    | undefined;
   /** The router's mapping of the shared port. Open channels keep it alive, so it outlives the last STUN server. */
   #mapped: Candidate | undefined;
   #obstacle: PunchObstacle | null = null;
@@ -210,13 +212,15 @@ export class HolePunching {
 
   /** libdatachannel asks only one server, so one that answers is found first. */
   async #stunServer(): Promise<StunServer | undefined> {
-    if (this.#stun === undefined || performance.now() - this.#stun.atMs > STUN_VALID_MS)
-      this.#stun = { atMs: performance.now(), server: this.#findStunServer() };
+    const servers = this.#stunServers().slice(0, STUN_SERVERS_ASKED_MAX);
+    const asked = servers.map(hostAndPort).join();
+    if (this.#stun?.asked !== asked || performance.now() - this.#stun.atMs > STUN_VALID_MS)
+      this.#stun = { atMs: performance.now(), asked, server: this.#findStunServer(servers) };
     return await this.#stun.server;
   }
 
-  async #findStunServer(): Promise<StunServer | undefined> {
-    const answers = await askStun(this.#stunServers().slice(0, STUN_SERVERS_ASKED_MAX));
+  async #findStunServer(servers: readonly StunServer[]): Promise<StunServer | undefined> {
+    const answers = await askStun(servers);
     // A server inside the local network does not see the router's address.
     const outside = answers.filter(({ mapped }) => scopeOf(mapped.host) === "public");
     const ports = new Set(outside.map(({ mapped }) => mapped.port));

@@ -9,7 +9,7 @@
  * ```
  */
 export { endpointOf, entryPoints, hostAddress, isPublic, isPublicUrl, scopeOf, withoutPeer } from "./addresses.ts";
-export { websocketAddress } from "./addresses.ts";
+export { hostAndPort, websocketAddress } from "./addresses.ts";
 export type { Entrances } from "./entrances.ts";
 export type { Forwarding } from "./forwarding.ts";
 export { connectionNameOf, successorNameOf } from "./connection-name.ts";

@@ -6,7 +6,7 @@ import { Forwarding } from "./forwarding.ts";
 import { type Host, listenError } from "./host.ts";
 import type { PortMapping } from "./port-mapping/index.ts";
 import type { PortSharing } from "./shared-ports.ts";
-import { serveStun, type StunListener } from "./stun.ts";
+import { serveStun, type StunListener, type StunServer } from "./stun.ts";
 import type { WebSocketListener } from "./websocket.ts";
 
 export interface ListenerOptions {
@@ -29,6 +29,7 @@ export class Listeners {
   #tcp: readonly string[] = [];
   readonly #websockets: WebSocketListener[] = [];
   #stun: Promise<StunListener | undefined> | undefined;
+  #stunListener: StunListener | undefined;
   #forwarding: Forwarding | undefined;
   /** The multiaddr at which the web server for browsers passes WebSocket connections on to this node. */
   linkAddress: string | undefined;
@@ -91,7 +92,16 @@ export class Listeners {
     const at = this.#ipv4();
     if (at === undefined || scopeOf(at.host) === "local") return;
     const isWildcard = this.#options.listen.some((address) => address.startsWith(`/ip4/${ANY_IPV4}/`));
-    this.#stun ??= serveStun({ host: isWildcard ? ANY_IPV4 : at.host, port: at.port });
+    this.#stun ??= serveStun({ host: isWildcard ? ANY_IPV4 : at.host, port: at.port }).then(
+      (listener) => (this.#stunListener = listener),
+    );
+  }
+
+  /** Where this node answers STUN, at its real adapters first. Empty if it does not. */
+  stunAddresses(): readonly StunServer[] {
+    if (this.#stunListener === undefined) return [];
+    const { address, port } = this.#stunListener.address();
+    return expandWildcard(`/ip4/${address}/tcp/${port}`).flatMap((own) => endpointOf(own) ?? []);
   }
 
   /** Null unless the router was asked. */

@@ -3,7 +3,7 @@ import type { Connection } from "@libp2p/interface";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { INTRODUCTION_MS } from "../../../sessions/peering/index.ts";
 import type { AddressBook, KnownPeer } from "./address-book.ts";
-import { endpointOf, hostAndPort, isPublic, relayIn, scopeOf, withoutPeer } from "./addresses.ts";
+import { hostAndPort, relayIn, withoutPeer } from "./addresses.ts";
 import { type Connectivity, troubleOf } from "./connectivity.ts";
 import { DirectPaths } from "./direct-paths.ts";
 import { Entrances } from "./entrances.ts";
@@ -22,6 +22,7 @@ import { answerReachability } from "./reachability.ts";
 import { RELAY_PROTOCOL, Relays } from "./relays.ts";
 import { connectTo, leaveSage, type RoutingOptions } from "./routing.ts";
 import type { PortSharing } from "./shared-ports.ts";
+import { StunServers } from "./stun-servers.ts";
 import type { StunServer } from "./stun.ts";
 
 export interface TraversalOptions extends ListenerOptions {
@@ -53,6 +54,7 @@ export class Traversal {
   readonly #listeners: Listeners;
   readonly #relays: Relays;
   readonly #reach: Reach;
+  readonly #stun: StunServers;
   readonly #punching: HolePunching;
   readonly #directPaths: DirectPaths;
   readonly #liveness: Liveness;
@@ -86,8 +88,17 @@ export class Traversal {
       onAddressesChanged: () => view.onAddressesChanged(),
       onMoved: () => this.#onMoved(),
     });
-    this.#punching = new HolePunching(host, () => [...(options.stun ?? []), ...this.#reach.stunServers()]);
-    this.guestChannels = new GuestChannels(host, this.#punching, () => this.#ownStunServers());
+    this.#stun = new StunServers({
+      host,
+      book,
+      listeners: this.#listeners,
+      reach: this.#reach,
+      configured: options.stun ?? [],
+      connected: () => view.connected(),
+      onChanged: () => this.#directPaths.retrySoon(),
+    });
+    this.#punching = new HolePunching(host, () => this.#stun.forNode());
+    this.guestChannels = new GuestChannels(host, this.#punching, this.#stun);
     this.#directPaths = new DirectPaths(host, self, this.#punching, {
       addressesOf: (peer) => book.get(peer)?.addresses ?? [],
       isReachable: () => this.#reach.isReachable,
@@ -103,12 +114,14 @@ export class Traversal {
     this.#host.addEventListener("connection:close", ({ detail }) => queueMicrotask(() => this.#onPathsChanged(detail)));
     this.#host.addEventListener("peer:identify", ({ detail }) => {
       const id = nodeIdOf(detail.peerId);
+      if (id !== undefined) this.#stun.onIdentified(id);
       const peer = id && this.#book.get(id);
       if (peer === undefined) return;
       peer.canRelay = detail.protocols.includes(RELAY_PROTOCOL);
       peer.spreadsAsRelay = detail.protocols.includes(PACKET_PROTOCOL);
     });
     await answerReachability(this.#host);
+    await this.#stun.serve();
     await this.#relays.serve(this.relayLimit, this.#role);
     if (this.#options.relay === "never") return;
     await this.#relays.accept();
@@ -123,6 +136,7 @@ export class Traversal {
 
   async serveAsSage(): Promise<void> {
     this.#reach.serveAsSage();
+    this.#stun.serveAsSage();
     this.#role = "sage";
     await this.#relays.serve(this.relayLimit, this.#role);
   }
@@ -146,18 +160,12 @@ export class Traversal {
   onTick(nowMs: number): void {
     this.#liveness.onTick(nowMs);
     this.#reach.onTick(nowMs);
+    this.#stun.onTick();
     this.#directPaths.onTick(nowMs);
   }
 
   async connectTo(peer: KnownPeer): Promise<boolean> {
     return await connectTo(peer, this.#routing());
-  }
-
-  /** The contest's own nodes that can tell a browser its public address. */
-  #ownStunServers(): readonly StunServer[] {
-    const direct = this.addresses().filter((address) => relayIn(address) === undefined && isPublic(address));
-    const own = direct.flatMap((address) => endpointOf(address) ?? []).filter(({ host }) => !host.includes(":"));
-    return [...own.slice(0, 1), ...this.#reach.stunServers().filter(({ host }) => scopeOf(host) === "public")];
   }
 
   #routing(): RoutingOptions {

@@ -4,6 +4,8 @@ import type { SageConfig } from "../../../sage/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import type { Signer } from "../../../protocol/model/index.ts";
 import { publicIdOf } from "../../../protocol/model/secrecy.ts";
+import { SETTINGS } from "../config/index.ts";
+import { STUN_KEY } from "../desk/index.ts";
 import { Escrow } from "../escrow/index.ts";
 import type { Driver } from "../driver/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
@@ -58,6 +60,7 @@ export function organizerServices(
     onNotesChanged: () => emit({ type: "desk-changed" }),
     onError: (error) => logger.warn({ err: error }, "the roster could not be published"),
   });
+  network.guestChannels.stun.follow(() => SETTINGS.stun.read(organizing.desk.get(STUN_KEY)?.value ?? "") ?? []);
   const tracing = new Tracing({ contest, machine, network, isOrganizer: (node) => speaksForContest(machine, node) });
   const authority = new Authority(
     {

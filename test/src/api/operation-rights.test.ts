@@ -54,7 +54,7 @@ const RIGHTS = {
     answer-outage blockers caveats collected-draft collected-drafts colour-balloon combine-standings
     contest-folder copy-hosted decide-held devices dismiss-helper doubts exchange-tests forum function-starter
     generate-answers generate-input grade-caveats grades hand-over held-commands helpers import-roster import-work
-    invitation invite-helper judge-draft judges late-work machines mark marks move-team name-desk orders place-team
+    choose-stun invitation invite-helper judge-draft judges late-work machines mark marks move-team name-desk orders place-team
     plan-tests plan-website post-to-forum presence preview-form problem-basics problem-form read-problem recovery-key
     rejudge-and-apply rejudgeable remove-standby reopen-time replace-recovery-key replace-tests roster roster-add
     roster-edit roster-file roster-preview roster-remove roster-reset roster-reset-all

@@ -1,6 +1,6 @@
 /** The step of inviting people that adds a second machine. The dashboard shows the same sentence and button. */
 import { useSignal } from "@preact/signals";
-import { ifStoppedText } from "../../../protocol/model/if-stopped.ts";
+import { ifStoppedText, PUBLIC_STUN } from "../../../protocol/model/if-stopped.ts";
 import { call, type ReplyOf } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { resource } from "../../resource.ts";
@@ -41,6 +41,23 @@ export function StandbyStep() {
   );
 }
 
+/** Offers a public STUN server if the contest has none, and lets the organizer take that back. */
+export function StunChoice() {
+  const words = standbyTexts();
+  const { chosen = [], isMissing = false } = standbys.value?.stun ?? {};
+  if (!isMissing && !chosen.includes(PUBLIC_STUN)) return null;
+  return (
+    <div class={`message tone-${isMissing ? "slow" : "quiet"}`}>
+      <p>
+        {isMissing ? words.ifStopped.stunOffer : words.usesStun(chosen.join(", "))} {words.ifStopped.stunLearns}
+      </p>
+      <ActionButton onAction={async () => await call("choose-stun", { server: isMissing ? "public" : "none" })}>
+        {isMissing ? words.useStun : words.stopStun}
+      </ActionButton>
+    </div>
+  );
+}
+
 export function AddStandby({ label = standbyTexts().add }: { readonly label?: string }) {
   const words = standbyTexts();
   const invite = useSignal<string | null>(null);
@@ -54,6 +71,7 @@ export function AddStandby({ label = standbyTexts().add }: { readonly label?: st
           <p>{words.stepMore}</p>
           <p>{words.addMore}</p>
           <CopyField text={invite.value} label={words.invite} />
+          <StunChoice />
         </Dialog>
       )}
     </>

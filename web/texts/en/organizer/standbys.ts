@@ -30,6 +30,9 @@ export const standbyTexts = translated("organizer/standbys", {
   addMore:
     "Open dikast on a second machine, and paste this invite into its home page within an hour. Keep it secret: that machine gets all of your rights.",
   invite: "Standby invite",
+  useStun: "Use Cloudflare's STUN server",
+  usesStun: (servers: string) => `This contest uses the STUN server ${servers}.`,
+  stopStun: "Stop using it",
   remove: "Remove",
   removeQuestion: (name: string) =>
     `${name} will no longer run this contest. It keeps the tests and the recovery key, so replace the key if it may be in the wrong hands.`,

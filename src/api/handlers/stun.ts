@@ -1,0 +1,28 @@
+/** The STUN servers of a contest, through which a browser and a machine behind two routers find each other. */
+import { SETTINGS } from "../../node/config/index.ts";
+import { STUN_KEY } from "../../node/desk/index.ts";
+import { PUBLIC_STUN } from "../../../protocol/model/if-stopped.ts";
+import { malformed } from "../client/errors.ts";
+import type { StunView } from "../operations/standbys.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+/** Pages and nodes would ignore further ones. */
+const CHOSEN_MAX = 2;
+
+export async function stunViewAt(node: ServiceNode): Promise<StunView> {
+  // Commands that import the service must not load libp2p.
+  const { hostAndPort, isPublicUrl } = await import("../../node/network/index.ts");
+  const { stun } = node.guestChannels;
+  const isMissing = node.state.guests.pages.some(isPublicUrl) && stun.forInternet().length === 0;
+  return { chosen: stun.chosen().map(hostAndPort), isMissing };
+}
+
+/** The choice is on the desk, so it outlasts a restart and this machine. @throws ApiError */
+export async function chooseStun(node: ServiceNode, choice: string): Promise<void> {
+  const word = choice.trim().toLowerCase();
+  const text = word === "public" ? PUBLIC_STUN : word === "none" ? "" : word;
+  const servers = SETTINGS.stun.read(text);
+  if (word === "" || servers === undefined || servers.length > CHOSEN_MAX)
+    throw malformed("a STUN server must be public, none, or up to two addresses such as stun.example.org:3478");
+  await node.organizing.desk.write(STUN_KEY, text, "");
+}

@@ -1,0 +1,189 @@
+/**
+ * Chooses the STUN servers for this node and for guests' pages. They are machines of the contest, or servers that the
+ * organizer has chosen, which a sage names to each node (`/dikast/stun/1`).
+ */
+import { isIP } from "node:net";
+import { codec, type NodeId } from "../../../protocol/model/index.ts";
+import type { AddressBook } from "./address-book.ts";
+import { endpointOf, hostAndPort, isOnOwnSubnet, isPublic, ownInterfaces, scopeOf } from "./addresses.ts";
+import type { Host } from "./host.ts";
+import type { Listeners } from "./listeners.ts";
+import { peerIdOf } from "./peer-ids.ts";
+import type { Reach } from "./reach.ts";
+import { type RequestProtocol, sendRequest, serveRequests } from "./requests.ts";
+import { askStun, type StunServer } from "./stun.ts";
+
+/** Of each kind. A browser asks all of its servers for every channel. */
+const SERVERS_MAX = 2;
+/** How long this machine's public address is remembered. */
+const PUBLIC_HOST_VALID_MS = 60_000;
+
+const serverShape = codec.struct({ host: codec.text(253, /^[\w.:-]+$/), port: codec.integer(1, 65_535) });
+const PROTOCOL: RequestProtocol<readonly StunServer[]> = {
+  name: "/dikast/stun/1",
+  request: codec.list(serverShape, SERVERS_MAX),
+  requestBytesMax: 1_024,
+  timeoutMs: 20_000,
+};
+const ACKNOWLEDGEMENT = { shape: codec.boolean, bytesMax: 8 };
+
+export interface StunServersOptions {
+  readonly host: Host;
+  readonly book: Pick<AddressBook, "get">;
+  readonly listeners: Pick<Listeners, "stunAddresses" | "linkAddress">;
+  readonly reach: Pick<Reach, "addresses" | "stunServers">;
+  /** The node's `--stun`. */
+  readonly configured: readonly StunServer[];
+  readonly connected: () => readonly NodeId[];
+  /** A hole that could not be punched before may open now. */
+  readonly onChanged: () => void;
+}
+
+export class StunServers {
+  readonly #options: StunServersOptions;
+  /** A list is kept while its sage is away, because that is when channels have to be replaced. */
+  readonly #namedBySages = new Map<NodeId, readonly StunServer[]>();
+  #contestChoice: () => readonly StunServer[] = () => [];
+  #isSage = false;
+  /** What this sage has last named to its peers. */
+  #announced: readonly StunServer[] = [];
+  #publicHost: { readonly atMs: number; readonly host: Promise<string | undefined> } | undefined;
+
+  constructor(options: StunServersOptions) {
+    this.#options = options;
+  }
+
+  async serve(): Promise<void> {
+    const { host, book, onChanged } = this.#options;
+    await serveRequests(host, PROTOCOL, (servers, peer) => {
+      if (book.get(peer)?.keep !== true) return undefined;
+      const isNew = textOf(servers) !== textOf(this.#namedBySages.get(peer) ?? []);
+      this.#namedBySages.set(peer, servers);
+      if (isNew) onChanged();
+      return codec.encode(ACKNOWLEDGEMENT.shape, true);
+    });
+  }
+
+  serveAsSage(): void {
+    this.#isSage = true;
+  }
+
+  /** `choice` gives the servers that the organizer has chosen while the contest runs. */
+  follow(choice: () => readonly StunServer[]): void {
+    this.#contestChoice = choice;
+  }
+
+  onTick(): void {
+    const servers = this.#isSage ? this.#ownChoice() : [];
+    if (textOf(servers) === textOf(this.#announced)) return;
+    this.#announced = servers;
+    for (const peer of this.#options.connected()) void this.#announceTo(peer);
+    this.#options.onChanged();
+  }
+
+  onIdentified(peer: NodeId): void {
+    if (this.#announced.length > 0) void this.#announceTo(peer);
+  }
+
+  /** The servers that are no machines of the contest. */
+  chosen(): readonly StunServer[] {
+    const { book, connected } = this.#options;
+    const sages = [...this.#namedBySages.keys()].filter((id) => book.get(id)?.keep === true);
+    // A machine that is lost cannot take its servers back.
+    const present = sages.filter((id) => connected().includes(id));
+    const named = (present.length > 0 ? present : sages).flatMap((id) => this.#namedBySages.get(id) ?? []);
+    return distinct([...this.#ownChoice(), ...named]).slice(0, SERVERS_MAX);
+  }
+
+  forNode(): readonly StunServer[] {
+    const { configured, reach } = this.#options;
+    return distinct([...configured, ...this.chosen(), ...reach.stunServers()]);
+  }
+
+  /** The servers that answer a browser anywhere on the internet. */
+  forInternet(): readonly StunServer[] {
+    const { book, connected, listeners, reach } = this.#options;
+    const own = listeners.stunAddresses().length > 0 ? publicListenerAmong(reach.addresses()) : [];
+    // A standby on a server is reachable even if it has dialled this machine.
+    const sages = connected().flatMap((id) => {
+      const peer = book.get(id);
+      return peer?.keep === true ? publicListenerAmong(peer.addresses) : [];
+    });
+    const machines = distinct([...own, ...reach.stunServers(), ...sages].filter(isOnInternet));
+    return distinct([...machines.slice(0, SERVERS_MAX), ...this.chosen().filter(isOnInternet)]);
+  }
+
+  /**
+   * As `HOST:PORT`, for the page at this IP address. A browser hides its local address, and a firewall that admits only
+   * replies lets its packets in only after the node has sent to it. A server in the same network reveals that address.
+   */
+  async forPage(address: string): Promise<readonly string[]> {
+    const ip = address.replace(/^::ffff:/, "");
+    const nearby = (await this.#isNearby(ip)) ? this.#forLocalNetwork(ip) : [];
+    return distinct([...nearby, ...this.forInternet()]).map(hostAndPort);
+  }
+
+  #forLocalNetwork(ip: string): readonly StunServer[] {
+    const { listeners, reach } = this.#options;
+    const pageSide = ownInterfaces().find((own) => isOnOwnSubnet(ip, [own]))?.address;
+    const rank = ({ host }: StunServer): number => Number(host !== pageSide);
+    const machines = [...listeners.stunAddresses(), ...reach.stunServers()].filter(isPrivate);
+    return [...machines.toSorted((a, b) => rank(a) - rank(b)).slice(0, 1), ...this.chosen().filter(isPrivate)];
+  }
+
+  async #isNearby(ip: string): Promise<boolean> {
+    if (isIP(ip) === 0) return false;
+    const { listeners, reach } = this.#options;
+    const scope = scopeOf(ip);
+    // A tunnel that adds no header makes every visitor look like a browser on this machine.
+    if (scope === "local") return !isPublic(listeners.linkAddress ?? "");
+    if (scope === "private") return true;
+    // Someone in the room has opened the public link, and arrives from the router's own address.
+    return publicListenerAmong(reach.addresses())[0]?.host === ip || (await this.#askPublicHost()) === ip;
+  }
+
+  async #askPublicHost(): Promise<string | undefined> {
+    const servers = this.chosen().filter(isOnInternet);
+    if (servers.length === 0) return undefined;
+    if (this.#publicHost === undefined || performance.now() - this.#publicHost.atMs > PUBLIC_HOST_VALID_MS)
+      this.#publicHost = { atMs: performance.now(), host: askStun(servers).then(([first]) => first?.mapped.host) };
+    return await this.#publicHost.host;
+  }
+
+  #ownChoice(): readonly StunServer[] {
+    const servers = distinct([...this.#contestChoice(), ...this.#options.configured]);
+    return servers
+      .filter((server) => serverShape.accepts(server) && scopeOf(server.host) !== "local")
+      .slice(0, SERVERS_MAX);
+  }
+
+  async #announceTo(peer: NodeId): Promise<void> {
+    const open: Parameters<typeof sendRequest>[0] = async (protocol, options) =>
+      await this.#options.host.dialProtocol(peerIdOf(peer), protocol, options);
+    await sendRequest(open, PROTOCOL, this.#announced, ACKNOWLEDGEMENT);
+  }
+}
+
+/** A node answers STUN beside its TCP port only. A WebSocket address may be a tunnel's, which carries no UDP. */
+function publicListenerAmong(addresses: readonly string[]): readonly StunServer[] {
+  return addresses
+    .flatMap((address) => endpointOf(address) ?? [])
+    .filter((endpoint) => endpoint.transport === "tcp" && isOnInternet(endpoint) && !endpoint.host.includes(":"))
+    .slice(0, 1);
+}
+
+function isOnInternet({ host }: StunServer): boolean {
+  return scopeOf(host) === "public";
+}
+
+function isPrivate({ host }: StunServer): boolean {
+  return scopeOf(host) === "private";
+}
+
+function distinct(servers: readonly StunServer[]): readonly StunServer[] {
+  return [...new Map(servers.map(({ host, port }) => [hostAndPort({ host, port }), { host, port }])).values()];
+}
+
+function textOf(servers: readonly StunServer[]): string {
+  return servers.map(hostAndPort).join();
+}
