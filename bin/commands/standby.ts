@@ -55,7 +55,7 @@ async function invite(options: SharedOptions & { readonly stun?: string }): Prom
   print("You can also paste the invite into that machine's home page.");
   if (reply.stun === undefined) return;
   if (options.stun !== undefined) print(`\n${chosenStunText(reply.stun)}`);
-  else if (reply.stun.isMissing) print(`\n${stunOfferText("standby invite")}`);
+  else if (reply.stun.isMissing) print(`\n${hinted(stunOfferText("standby invite"))}`);
 }
 
 async function remove(named: string, options: SharedOptions): Promise<void> {

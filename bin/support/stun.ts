@@ -2,7 +2,6 @@
 import { Option } from "commander";
 import { IF_STOPPED_TEXTS, PUBLIC_STUN } from "../../protocol/model/if-stopped.ts";
 import type { StunView } from "../../src/api/operations/standbys.ts";
-import { hinted } from "./command-scope.ts";
 import { printable } from "./output.ts";
 
 export function stunOption(): Option {
@@ -19,5 +18,5 @@ export function chosenStunText({ chosen }: StunView): string {
 
 /** It is no question, because scripts run these commands at terminals too. */
 export function stunOfferText(command: string): string {
-  return `${IF_STOPPED_TEXTS.stunOffer} ${IF_STOPPED_TEXTS.stunLearns}\n${hinted(`To use it, run: dikast ${command} --stun public`)}`;
+  return `${IF_STOPPED_TEXTS.stunOffer} ${IF_STOPPED_TEXTS.stunLearns}\nTo use it, run: dikast ${command} --stun public`;
 }

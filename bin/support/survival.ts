@@ -1,9 +1,11 @@
 /** Says what would happen if this machine stopped, and what to do about it. */
 import { ifStoppedText } from "../../protocol/model/if-stopped.ts";
+import { secondPathLines } from "../../protocol/model/second-paths.ts";
 import type { Precaution, Risk } from "../../protocol/model/survival.ts";
 import { printable, styled } from "./output.ts";
 import type { InChargeReply, StandbysReply } from "../../src/api/operations/index.ts";
 import { hinted } from "./command-scope.ts";
+import { stunOfferText } from "./stun.ts";
 import { keptBackupIn, rootOf } from "../../src/node/config/index.ts";
 
 const REMEDIES: Readonly<Record<Risk["cause"], (other: string) => string>> = {
@@ -17,6 +19,7 @@ const REMEDIES: Readonly<Record<Risk["cause"], (other: string) => string>> = {
   address: (other) => `other networks can reach no other machine, so restart ${other} with --internet or --announce`,
   "guests-address": (other) =>
     `guests on other networks can reach no other host, so restart ${other} with --guests-url`,
+  "guests-path": (other) => `no guest reaches ${other}, so check that its firewall lets them open its link`,
 };
 
 const PRECAUTIONS: Readonly<Record<Precaution, string>> = {
@@ -47,9 +50,9 @@ export function survivalText(reply: StandbysReply, isBackupKept = false): string
   return [sentence, secondPathsText(reply), adviceText(reply, isBackupKept)].filter(Boolean).join("\n");
 }
 
-function secondPathsText({ secondPaths }: StandbysReply): string {
-  if (secondPaths === undefined) return "";
-  return `Guests who can keep submitting through another machine: ${secondPaths.withSecondPath} of ${secondPaths.guests}.`;
+function secondPathsText({ secondPaths, needsStun }: StandbysReply): string {
+  const lines = secondPaths === undefined ? [] : secondPathLines(secondPaths);
+  return [...lines, ...(needsStun === true ? [stunOfferText("invite")] : [])].join("\n");
 }
 
 // oxlint-disable-next-line typescript/no-useless-default-assignment -- a running 0.5.0 omits it

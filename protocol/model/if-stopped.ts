@@ -11,8 +11,8 @@ export interface StopFacts {
   readonly hasCouncil: boolean;
   /** Whether those nodes, or another trusted judge, may read the tests. */
   readonly hasJudge: boolean;
-  /** `stranded` means that browsers take part, and can reach no other machine. */
-  readonly guests: "none" | "carried" | "partly-stranded" | "stranded";
+  /** `stranded` means that browsers take part, and can reach no other machine. `untested`, that none has tried. */
+  readonly guests: "none" | "carried" | "partly-tested" | "untested" | "partly-stranded" | "stranded";
   /** How many nodes reach the contest only through this machine. */
   readonly dependents: number;
 }
@@ -22,22 +22,29 @@ export interface IfStopped {
   readonly standby?: string;
   /** The exceptions to the outcome, who would lose their only way in. */
   readonly cutOff?: "guests" | "some-guests" | "nodes" | "both";
+  /** The browsers that have not yet found out whether they can reach another machine. */
+  readonly untested?: "guests" | "some-guests";
 }
 
 export function ifStopped(facts: StopFacts): IfStopped {
   const [standby] = facts.standbys;
-  if (standby !== undefined) return { outcome: "taken-over", standby, ...cutOffBy(facts) };
+  if (standby !== undefined) return { outcome: "taken-over", standby, ...cutOffBy(facts), ...untestedIn(facts) };
   if (facts.stage === "before") return { outcome: "no-start" };
   if (facts.stage === "paused") return { outcome: "no-resuming" };
   if (facts.stage === "ended") return { outcome: "no-results" };
   if (!facts.hasCouncil) return { outcome: "halted" };
-  return { outcome: facts.hasJudge ? "judged" : "recorded", ...cutOffBy(facts) };
+  return { outcome: facts.hasJudge ? "judged" : "recorded", ...cutOffBy(facts), ...untestedIn(facts) };
 }
 
 function cutOffBy({ guests, dependents }: StopFacts): Pick<IfStopped, "cutOff"> {
   if (guests === "stranded") return { cutOff: dependents > 0 ? "both" : "guests" };
   if (guests === "partly-stranded") return { cutOff: dependents > 0 ? "both" : "some-guests" };
   return dependents > 0 ? { cutOff: "nodes" } : {};
+}
+
+function untestedIn({ guests }: StopFacts): Pick<IfStopped, "untested"> {
+  if (guests === "untested") return { untested: "guests" };
+  return guests === "partly-tested" ? { untested: "some-guests" } : {};
 }
 
 /** The page has these in each of its languages. */
@@ -58,12 +65,20 @@ export const IF_STOPPED_TEXTS = {
     nodes: ", but some nodes would be cut off",
     both: ", but some browsers and nodes would be cut off",
   },
+  untested: {
+    guests: "Whether browsers could follow is not tested yet.",
+    "some-guests": "For some browsers that is not tested yet.",
+  },
   stunOffer: `Browsers and machines in different homes need a STUN server to find each other, and this contest has none. Cloudflare runs a free one (${PUBLIC_STUN}).`,
   stunLearns:
     "It learns the IP address of each browser and machine, and when they connect. It sees no names, problems or programs.",
 };
 
 /** It contains a machine's name, which the caller must escape. */
-export function ifStoppedText({ outcome, standby = "", cutOff }: IfStopped, words = IF_STOPPED_TEXTS): string {
-  return words.sentence(words.outcomes[outcome](standby), cutOff === undefined ? "" : words.cutOff[cutOff]);
+export function ifStoppedText(
+  { outcome, standby = "", cutOff, untested }: IfStopped,
+  words = IF_STOPPED_TEXTS,
+): string {
+  const sentence = words.sentence(words.outcomes[outcome](standby), cutOff === undefined ? "" : words.cutOff[cutOff]);
+  return untested === undefined ? sentence : `${sentence} ${words.untested[untested]}`;
 }

@@ -20,7 +20,8 @@ export interface Risk {
     | "guests"
     | "relay"
     | "address"
-    | "guests-address";
+    | "guests-address"
+    | "guests-path";
   /** The machine that could take its place, or an empty string. */
   readonly other: string;
 }
@@ -41,6 +42,8 @@ export interface SurvivalFacts<Machine> {
   readonly onlyReachable?: Machine | undefined;
   /** The sage that is the only host of guests with a public address. */
   readonly onlyPublicHost?: Machine | undefined;
+  /** Whether all of this machine's guests have tried, and have reached no other. */
+  readonly areGuestsStranded?: boolean;
 }
 
 /** Null if any one machine can be lost. */
@@ -67,5 +70,7 @@ export function riskOf<Machine extends SageMachine>(facts: SurvivalFacts<Machine
   if (host !== undefined) return risk(host, "guests", otherThan(host));
   if (onlyReachable !== undefined) return risk(onlyReachable, "address", otherThan(onlyReachable));
   if (onlyPublicHost !== undefined) return risk(onlyPublicHost, "guests-address", otherThan(onlyPublicHost));
+  const [self] = sages;
+  if (facts.areGuestsStranded === true && self !== undefined) return risk(self, "guests-path", otherThan(self));
   return isOnlyRelay ? { machine: null, cause: "relay", other: ready.find(({ isSelf }) => !isSelf)?.name ?? "" } : null;
 }

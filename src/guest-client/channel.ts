@@ -14,6 +14,7 @@ import {
   descriptionIn,
   sdpOf,
 } from "../../protocol/model/messages/channels.ts";
+import type { ChannelFault } from "../../protocol/model/second-paths.ts";
 import type { Send } from "./host.ts";
 import { inBackground } from "./retrying.ts";
 import { NodeError, UNREACHABLE } from "./transport.ts";
@@ -69,6 +70,8 @@ export class Channel {
   readonly #stunCount: number;
   #onClosed = (): void => {};
   #isClosed = false;
+  #hasStunAnswer = false;
+  #hasAnswer = false;
   #lastId = 0;
 
   /** `stun` has the contest's STUN servers, as `HOST:PORT`. */
@@ -85,6 +88,13 @@ export class Channel {
     });
   }
 
+  /** Why the channel has not opened. */
+  get fault(): ChannelFault {
+    if (!this.#hasAnswer) return "refused";
+    if (this.#stunCount === 0) return "no-stun";
+    return this.#hasStunAnswer ? "routers" : "no-udp";
+  }
+
   /** `exchange` takes the offer to the node and returns its verified answer. @throws if the channel does not open */
   async open(exchange: (offer: Description) => Promise<Description>): Promise<void> {
     const opened = new Promise<boolean>((resolve) => {
@@ -94,6 +104,7 @@ export class Channel {
     let timer: ReturnType<typeof setTimeout> | undefined;
     try {
       const answer = await exchange(await this.#offer());
+      this.#hasAnswer = true;
       timer = inBackground(OPEN_MS_MAX, () => this.close());
       await this.#peer.setRemoteDescription({ type: "answer", sdp: sdpOf(answer, "answer", FRAME_BYTES_MAX) });
       if (!(await opened)) throw closedError();
@@ -114,6 +125,7 @@ export class Channel {
         const candidate = candidateIn(event.candidate?.candidate ?? "");
         if (candidate !== undefined) candidates.push(candidate);
         if (candidate?.mapped !== true) return;
+        this.#hasStunAnswer = true;
         const hasAllAnswers = candidates.filter(({ mapped }) => mapped).length >= this.#stunCount;
         inBackground(hasAllAnswers ? 0 : FURTHER_ANSWERS_MS, resolve);
       });

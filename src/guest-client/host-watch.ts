@@ -5,6 +5,7 @@ import { isCarrier } from "./carriers.ts";
 import type { HostConnection } from "./host.ts";
 import type { Hosts } from "./hosts.ts";
 import type { GuestParts } from "./parts.ts";
+import { pathReportOf, testSpareAddress } from "./second-path.ts";
 import { withKnownTransfers } from "./transfers.ts";
 
 /** What the host needs to know in order not to wait for this browser. */
@@ -27,14 +28,8 @@ const ALONE_WATCH_MS = 4_000;
 
 /** Reports without waiting for the next poll, because the page may be about to close or sleep. */
 export function reportNow(hosts: Hosts, work: WorkReport): void {
-  const request = { ...work, ...sparesOf(hosts) };
+  const request = { ...work, ...pathReportOf(hosts) };
   void hosts.lastConnection?.ask("hosts", request).catch(logRoutine(FETCH_ERRORS, "report to the host"));
-}
-
-/** A report without this field says that the page has no channel. */
-function sparesOf(hosts: Hosts): { readonly spares?: number } {
-  const spares = hosts.spares?.nodes.peek().length ?? 0;
-  return spares > 0 ? { spares } : {};
 }
 
 export function watchHost(
@@ -50,7 +45,7 @@ export function watchHost(
   let heardAt: number = connection.invitation.at;
   const poll = async (): Promise<void> => {
     const askedAt = Date.now();
-    const request = { clock: askedAt, ...work(), heardAt: Math.floor(heardAt), ...sparesOf(hosts) };
+    const request = { clock: askedAt, ...work(), heardAt: Math.floor(heardAt), ...pathReportOf(hosts) };
     const reply = await connection.ask("hosts", request);
     const { transfers = 0, carriers = 0 } = reply;
     hosts.spares?.onOffered(carriers);
@@ -60,12 +55,16 @@ export function watchHost(
     connection.contest = withKnownTransfers(store.memory, connection.contest, authorities);
     knownTransfers = transfers;
   };
-  const learn = (askedAt: number, { host, others, closed, at, waitMs = 0 }: GuestReplyOf<"hosts">): void => {
+  const learn = (
+    askedAt: number,
+    { host, others, closed, at, waitMs = 0, spareAddress }: GuestReplyOf<"hosts">,
+  ): void => {
     crowdMs = Math.min(waitMs, WATCH_MS);
     heardAt = at;
     connection.measureClock(askedAt, at);
     hosts.describe(connection, host, others, Math.max(0, crowdMs - ALONE_WATCH_MS) / 2);
     onClosed(closed);
+    void testSpareAddress(hosts, connection.contest.id, spareAddress).then((isNews) => isNews && reportPaths());
   };
   const again = (inMs: number, then = next): void => {
     if (isLeft) return;
@@ -76,15 +75,20 @@ export function watchHost(
   const next = (): void =>
     again(hosts.status.peek().others.length === 0 ? Math.max(ALONE_WATCH_MS, crowdMs) : WATCH_MS);
   again(FIRST_WATCH_MS);
-  // The organizer should see soon that this guest has a second path.
+  // The organizer should see soon whether this guest has a second path.
+  function reportPaths(): void {
+    if (crowdMs <= ALONE_WATCH_MS) again(FIRST_WATCH_MS);
+  }
   let channels = hosts.spares?.nodes.peek().length ?? 0;
   const unsubscribe = hosts.spares?.nodes.subscribe(({ length }) => {
-    if (length > 0 !== channels > 0 && crowdMs <= ALONE_WATCH_MS) again(FIRST_WATCH_MS);
+    if (length > 0 !== channels > 0) reportPaths();
     channels = length;
   });
+  const unsubscribeFault = hosts.spares?.fault.subscribe((fault) => fault && reportPaths());
   return {
     stop: () => {
       unsubscribe?.();
+      unsubscribeFault?.();
       isLeft = true;
       clearTimeout(timer);
     },

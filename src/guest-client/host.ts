@@ -125,6 +125,12 @@ export class HostConnection {
     }
   }
 
+  /** Whether the contest answers at this address. It opens no session, so the guest is not seen there. @throws */
+  static async isServedAt(address: string, contest: string): Promise<boolean> {
+    const [endpoint, timeout] = [{ address, send: overHttp, contest }, AbortSignal.timeout(ENTER_MS_MAX)];
+    return (await post(endpoint, "", "invitation", { known: contest }, () => {}, timeout)).contest === contest;
+  }
+
   /** The result has no session, so the host refuses its requests as it does after a restart. @throws NodeError */
   static fromSaved({ address, invitation, offsetMs, name }: SavedConnection): HostConnection {
     const entered = { type: "entered", session: "", isReset: false, name } as const;

@@ -20,6 +20,7 @@ import {
   signMessage,
   verifyMessage,
 } from "../../protocol/model/signing.ts";
+import type { ChannelFault } from "../../protocol/model/second-paths.ts";
 import { isCarrier, nodeOfChannel } from "./carriers.ts";
 import { Channel, type PeerClass } from "./channel.ts";
 import type { HostConnection, Send } from "./host.ts";
@@ -53,6 +54,8 @@ export interface SpareOptions {
 export class SparePaths {
   /** The machines to which a channel is open. */
   readonly nodes = signal<readonly NodeId[]>([]);
+  /** Why the last attempt has failed, unless a channel has opened since. */
+  readonly fault = signal<ChannelFault | undefined>(undefined);
   readonly #options: SpareOptions;
   readonly #channels = new Map<NodeId, Channel>();
   readonly #failures = new Map<NodeId, number>();
@@ -149,10 +152,12 @@ export class SparePaths {
       await channel.open(async (offer) => await this.#exchange(host, node, offer));
     } catch (error) {
       logRoutine(CHANNEL_ERRORS, "open a channel")(error);
+      this.fault.value = this.#channels.size === 0 ? channel.fault : undefined;
       if (this.#failures.size > OFFERED_MAX ** 2) this.#failures.clear();
       return void this.#failures.set(node, (this.#failures.get(node) ?? 0) + 1);
     }
     if (this.#state === "stopped") return channel.close();
+    this.fault.value = undefined;
     this.#channels.set(node, channel);
     this.nodes.value = [...this.#channels.keys()];
     void channel.closed.then(() => {

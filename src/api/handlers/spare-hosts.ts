@@ -4,22 +4,6 @@ import type { SpareAddresses } from "../operations/standbys.ts";
 import { offeredHosts } from "./guests.ts";
 import type { ServiceNode } from "./node-info.ts";
 
-/** The guests that a service has seen recently, and how many of them have a channel to another machine. */
-interface GuestCounts {
-  readonly count: number;
-  readonly countWithSecondPath: number;
-}
-
-const counts = new WeakMap<ServiceNode, GuestCounts>();
-
-export function setGuestCounts(node: ServiceNode, service: GuestCounts): void {
-  counts.set(node, service);
-}
-
-export function guestCountsAt(node: ServiceNode): GuestCounts {
-  return counts.get(node) ?? { count: 0, countWithSecondPath: 0 };
-}
-
 /**
  * The best addresses of these hosts, or of all. A laptop at a friend's home announces a private address too, so one
  * counts only if this machine is connected to it directly.

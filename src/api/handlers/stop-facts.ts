@@ -3,17 +3,19 @@ import { isOverForAll, isPaused, type Timeline } from "../../../protocol/contest
 import { COUNCIL_MIN } from "../../../protocol/ledger/clusters/attendance.ts";
 import { isTrustedJudge, keepsSecrets } from "../../../protocol/ledger/secrecy/judges.ts";
 import type { StopFacts } from "../../../protocol/model/if-stopped.ts";
-import { carriersOf } from "../../../sessions/index.ts";
 import type { StandbyView } from "../operations/standbys.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { guestCountsAt, spareAddressesAt } from "./spare-hosts.ts";
+import type { CountedPaths } from "./second-paths.ts";
 
-export async function stopFactsAt(node: ServiceNode, machines: readonly StandbyView[]): Promise<StopFacts> {
-  const guests = await guestsWithout(node);
+export function stopFactsAt(node: ServiceNode, machines: readonly StandbyView[], paths: CountedPaths): StopFacts {
+  const guests = guestsWithout(node, paths);
   const { live, now, joining } = node.stateNow();
   const ready = machines.filter(({ isSelf, state }) => !isSelf && state === "ready");
   const areEnough = ready.length > 0 && joining.seats?.areMajority(ready.map((each) => each.node)) === true;
-  const { dependents } = node.connectivity();
+  const others = node.peers().filter(({ id, connected }) => connected && id !== node.id);
+  // A standby that only dials out loses nothing with this machine, unless it has others to reach.
+  const isStandbyAlone = others.length === 1 && ready[0]?.node === others[0]?.id;
+  const dependents = isStandbyAlone ? [] : node.connectivity().dependents;
   const facts = {
     standbys: areEnough ? ready.map(({ name }) => name) : [],
     guests,
@@ -21,7 +23,6 @@ export async function stopFactsAt(node: ServiceNode, machines: readonly StandbyV
   } as const;
   if (live === null) return { ...facts, stage: "before", hasCouncil: false, hasJudge: false };
   const { ledger } = live;
-  const others = node.peers().filter(({ id, connected }) => connected && id !== node.id);
   const members = others.filter(({ id }) => ledger.maps.members.has(id) && joining.seats?.wasSage(id) !== true);
   return {
     ...facts,
@@ -39,15 +40,12 @@ function stageOf(timeline: Timeline, now: number): StopFacts["stage"] {
   return isOverForAll(timeline, now) ? "ended" : "running";
 }
 
-async function guestsWithout(node: ServiceNode): Promise<StopFacts["guests"]> {
-  const { pages } = node.state.guests;
-  if (pages.length === 0) return "none";
-  const { isPublicUrl } = await import("../../node/network/index.ts");
-  const { nearby, outside } = await spareAddressesAt(node);
-  if ((pages.some(isPublicUrl) ? outside : nearby) !== undefined) return "carried";
-  // A machine that offers channels is of no use to a browser whose network blocks them.
-  const { count, countWithSecondPath } = guestCountsAt(node);
-  if (count === 0) return carriersOf(node.state).length > 0 ? "carried" : "stranded";
-  if (countWithSecondPath === 0) return "stranded";
-  return countWithSecondPath < count ? "partly-stranded" : "carried";
+function guestsWithout(node: ServiceNode, paths: CountedPaths): StopFacts["guests"] {
+  const { guests, withSecondPath, without, hasOtherMachines } = paths;
+  if (node.state.guests.pages.length === 0) return "none";
+  if (guests === 0) return hasOtherMachines ? "untested" : "stranded";
+  const stranded = Object.values(without).reduce((sum, count) => sum + count, 0);
+  if (stranded > 0) return stranded === guests ? "stranded" : "partly-stranded";
+  if (withSecondPath === 0) return "untested";
+  return withSecondPath < guests ? "partly-tested" : "carried";
 }

@@ -22,7 +22,11 @@ export async function chooseStun(node: ServiceNode, choice: string): Promise<voi
   const word = choice.trim().toLowerCase();
   const text = word === "public" ? PUBLIC_STUN : word === "none" ? "" : word;
   const servers = SETTINGS.stun.read(text);
-  if (word === "" || servers === undefined || servers.length > CHOSEN_MAX)
-    throw malformed("a STUN server must be public, none, or up to two addresses such as stun.example.org:3478");
+  const { scopeOf } = await import("../../node/network/index.ts");
+  const isUsable = servers?.every(({ host }) => scopeOf(host) !== "local") === true && servers.length <= CHOSEN_MAX;
+  if (word === "" || !isUsable)
+    throw malformed(
+      "a STUN server must be public, none, or up to two addresses of other machines, such as stun.example.org:3478",
+    );
   await node.organizing.desk.write(STUN_KEY, text, "");
 }

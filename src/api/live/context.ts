@@ -1,6 +1,7 @@
 /** What the handlers of a live contest work on. */
 import type { ParticipantState } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
+import type { SecondPath } from "../../../protocol/model/second-paths.ts";
 import type { ServiceOptions } from "../handlers/node-info.ts";
 import type { LoginRefusal } from "../views/index.ts";
 
@@ -24,8 +25,8 @@ export interface Hosting {
   readonly addresses: readonly string[];
   /** How many pages listen to this host. Before the start, the log has no guests to count. */
   readonly openPages: number;
-  /** Notes how many channels the calling page has open. */
-  readonly noteSpares: (count: number) => void;
+  /** Notes whether the calling page can reach another machine. */
+  readonly noteSecondPath: (path: SecondPath) => void;
   readonly enter: (
     entry: Uint8Array,
     device: string,

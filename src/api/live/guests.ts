@@ -39,6 +39,7 @@ import { isExam } from "../handlers/devices.ts";
 import { presentForAuthor } from "../handlers/delivery.ts";
 import { lastOutageEnd } from "../handlers/outages.ts";
 import { noteDelivered } from "../handlers/presence.ts";
+import { secondPathIn, spareAddressToTest } from "../handlers/second-paths.ts";
 import { noteReport, POLL_MS_PER_GUEST } from "../handlers/unheard-guests.ts";
 
 /** A page tries the next one if a machine is full, or cannot be reached from there. */
@@ -69,7 +70,8 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       closed: hasLogins && isExam(node) ? LOGINS_ONLY : closedReason(node),
     };
   },
-  hosts: ({ node, state, addresses, caller, device, openPages, noteSpares }, { clock, spares = 0, ...report }) => {
+  hosts: async (context, { clock, ...report }) => {
+    const { node, state, addresses, caller, device, openPages } = context;
     const isRegistered = guestNameOf(node.state, caller) !== undefined;
     if (clock !== undefined && isRegistered)
       node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
@@ -80,12 +82,14 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       await noteReport(node, caller, device, report);
     };
     if (isRegistered) void note();
-    if (isRegistered) noteSpares(spares);
+    const spareAddress = isRegistered ? await spareAddressToTest(context, context.clientAddress, report) : undefined;
+    if (isRegistered) context.noteSecondPath(secondPathIn(report, spareAddress));
     return {
       type: "hosts",
       transfers: state.joining.seats?.chain.length ?? 0,
       waitMs: POLL_MS_PER_GUEST * Math.max(openPages, state.live?.ledger.maps.guests.size ?? 0),
       ...carrierCountOf(node),
+      ...(spareAddress !== undefined && { spareAddress }),
       at: state.now,
       host: hostOf(node, node.id, addresses),
       others: offeredHosts(node),

@@ -15,7 +15,8 @@ import { nodeAddresses } from "../handlers/addresses.ts";
 import { organizersOf } from "../handlers/machines.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
 import { teamsWithLogins } from "../handlers/roster.ts";
-import { guestCountsAt, spareAddressesAt } from "../handlers/spare-hosts.ts";
+import { secondPathsAt } from "../handlers/second-paths.ts";
+import { spareAddressesAt } from "../handlers/spare-hosts.ts";
 import { stopFactsAt } from "../handlers/stop-facts.ts";
 import { chooseStun, stunViewAt } from "../handlers/stun.ts";
 import type { Handlers } from "../operations/router.ts";
@@ -39,14 +40,19 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     const onlySage = (nodes: readonly NodeId[]): StandbyView | undefined =>
       nodes.length === 1 ? machines.find((each) => each.node === nodes[0]) : undefined;
     const publicHosts = [[node.id, { pages }] as const, ...hosts].filter(([, host]) => host.pages.some(isPublicUrl));
-    // Browsers have a channel to such a standby, so it needs no address of its own.
-    const hasChannels = carriersOf(state).some((id) => machines.some((each) => each.node === id));
+    const [stun, paths] = [await stunViewAt(node), await secondPathsAt({ node, dataDirectory })];
+    const facts = stopFactsAt(node, machines, paths);
+    const areGuestsStranded = facts.guests === "stranded";
+    const takesChannels = carriersOf(state).some((id) => machines.some((each) => each.node === id));
+    // A standby to which browsers can open channels needs no address of its own.
+    const hasChannels = takesChannels && !areGuestsStranded && (!stun.isMissing || paths.withSecondPath > 0);
     const risk = riskOf({
       sages: machines,
       areEnough: (some) => state.joining.seats?.areMajority(some.map((each) => each.node)) === true,
       allowsStandbys: supports(node.manifest() ?? {}, "standbys"),
       hosts: hosts.size + Math.min(1, pages.length) + Number(hasChannels),
-      isOnlyRelay: node.connectivity().dependents.length > 0,
+      isOnlyRelay: facts.dependents > 0,
+      areGuestsStranded,
       onlyReachable: onlySage(entryPoints([self, ...node.peers().filter(({ connected }) => connected)])),
       onlyPublicHost: hasChannels ? undefined : onlySage(publicHosts.map(([id]) => id)),
     });
@@ -55,13 +61,12 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     const precautions = precautionsOf(node, dataDirectory);
     const ready = machines.filter((each) => each.state === "ready").map((each) => each.node);
     const spare = await spareAddressesAt(node, ready);
-    const stun = await stunViewAt(node);
     const reply = { type: "standbys", machines, risk, hasKey, copies, precautions, spare, stun } as const;
     const logins = (await teamsWithLogins(node)).length;
     if (state.live?.ledger.administration.finalized == null) {
-      const { count: guests, countWithSecondPath: withSecondPath } = guestCountsAt(node);
-      const outlook = ifStopped(await stopFactsAt(node, machines));
-      return { ...reply, ifStopped: outlook, logins, ...(guests > 0 && { secondPaths: { guests, withSecondPath } }) };
+      const { hasOtherMachines, ...secondPaths } = paths;
+      const needsStun = stun.isMissing && hasOtherMachines && facts.guests !== "carried";
+      return { ...reply, ifStopped: ifStopped(facts), logins, needsStun, ...(paths.guests > 0 && { secondPaths }) };
     }
     // The teams of a final contest cannot change, but a class's passwords open its next lesson too.
     return { ...reply, logins: node.organizing.classLink.record === undefined ? 0 : logins };

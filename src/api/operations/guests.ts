@@ -8,6 +8,7 @@ import type { Hash, Instant, NodeId, Problem } from "../../../protocol/model/ind
 import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
 import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../../protocol/model/guest-draft.ts";
 import { LOGIN_BYTES_MAX } from "../../../protocol/model/login.ts";
+import { CHANNEL_FAULTS } from "../../../protocol/model/second-paths.ts";
 import { CHANNEL_MESSAGE_BYTES_MAX } from "../../../protocol/model/messages/channels.ts";
 import type { LogReply } from "../handlers/guests.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
@@ -68,6 +69,7 @@ export const GUEST_OPERATIONS = {
    * browser counts as back once it asks without `hasUndelivered`. `heardAt` is the `at` of the host's previous reply.
    * A page that is being closed asks once more, with `isLeaving`. A pupil's page also does so when it is hidden, and
    * says with `hasEdits` whether it has a program that is not submitted. `spares` is the number of its open channels.
+   * Without any, `channelFault` says why, and `hasSpareAddress` that the reply's `spareAddress` has answered it.
    */
   hosts: {
     request: v.object({
@@ -77,9 +79,11 @@ export const GUEST_OPERATIONS = {
       hasEdits: v.optional(v.boolean()),
       isLeaving: v.optional(v.boolean(), false),
       spares: v.optional(integer(0)),
+      channelFault: v.optional(v.picklist(CHANNEL_FAULTS)),
+      hasSpareAddress: v.optional(v.boolean()),
     }),
     /** `transfers` is the length of the invitation's `authorities` now. `waitMs` is the least time between polls. */
-    reply: typed<{ type: "hosts"; transfers?: number; waitMs?: number } & Hosts>(),
+    reply: typed<{ type: "hosts"; transfers?: number; waitMs?: number; spareAddress?: string } & Hosts>(),
     allow: ["guest"],
     when: "online",
   },

@@ -17,7 +17,7 @@ export interface GuestsReply {
   readonly code: string | null;
   /** The number of guests that this node has seen recently. */
   readonly count: number;
-  /** How many of them have a channel to another machine. Nodes of 0.9.0 and earlier omit it. */
+  /** How many of them can reach another machine. Nodes of 0.9.0 and earlier omit it. */
   readonly withSecondPath?: number;
   /** The other nodes that serve guests of this contest. */
   readonly others: readonly GuestHost[];

@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { IfStopped } from "../../../protocol/model/if-stopped.ts";
+import type { SecondPaths } from "../../../protocol/model/second-paths.ts";
 import type { Precaution, Risk, SageMachine } from "../../../protocol/model/survival.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { nodeId, text } from "./schemas.ts";
@@ -44,8 +45,10 @@ export interface StandbysReply {
   readonly ifStopped?: IfStopped;
   /** How many passwords each of the organizer's machines holds. */
   readonly logins?: number;
-  /** How many guests are at this machine now, and how many of them have a channel to another one. */
-  readonly secondPaths?: { readonly guests: number; readonly withSecondPath: number };
+  /** Absent while this machine has no guests. */
+  readonly secondPaths?: SecondPaths;
+  /** Whether there are other machines, which browsers could reach if the contest had a STUN server. */
+  readonly needsStun?: boolean;
 }
 
 export interface InChargeReply {

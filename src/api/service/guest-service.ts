@@ -34,7 +34,8 @@ import { contextOf, type ProblemFile, problemFile } from "./service.ts";
 import { PagedStreams } from "./paged-streams.ts";
 import { LoginGate } from "./login-gate.ts";
 import { hasLimits, type Origin } from "../handlers/devices.ts";
-import { setGuestCounts } from "../handlers/spare-hosts.ts";
+import { setGuestCounts } from "../handlers/second-paths.ts";
+import type { SecondPath } from "../../../protocol/model/second-paths.ts";
 import type { Budget } from "../../node/network/index.ts";
 import { withoutOthersReasons } from "./private-reasons.ts";
 import { ReplyVersions } from "./reply-versions.ts";
@@ -79,8 +80,8 @@ export class GuestService {
   #unsubscribe: (() => void) | undefined;
   #addresses: readonly string[] = [];
   #takesChannels = false;
-  /** The registered guests whose last report named an open channel. */
-  readonly #withSpares = new Set<NodeId>();
+  /** What each registered guest has last reported. */
+  readonly #secondPaths = new Map<NodeId, SecondPath>();
 
   constructor(options: ServiceOptions, { isAnnounced = true } = {}) {
     this.#isAnnounced = isAnnounced;
@@ -185,13 +186,19 @@ export class GuestService {
 
   /** The number of guests that this node has seen recently. */
   get count(): number {
-    // A browser has a key of its own before it signs in, and that is not a guest yet.
-    return this.#sessions.present.filter((key) => guestNameOf(this.#options.node.state, key) !== undefined).length;
+    return this.secondPaths.length;
   }
 
-  /** How many of them have a channel to another machine. */
+  /** One for each of them. */
+  get secondPaths(): readonly SecondPath[] {
+    // A browser has a key of its own before it signs in, and that is not a guest yet.
+    const guests = this.#sessions.present.filter((key) => guestNameOf(this.#options.node.state, key) !== undefined);
+    return guests.map((guest) => this.#secondPaths.get(guest) ?? "untested");
+  }
+
+  /** How many of them can reach another machine. */
   get countWithSecondPath(): number {
-    return this.#sessions.present.filter((key) => this.#withSpares.has(key)).length;
+    return this.secondPaths.filter((path) => path === "works").length;
   }
 
   /** Whether the contest has an output-only problem, whose submissions are larger than programs. */
@@ -436,7 +443,7 @@ export class GuestService {
       clientAddress: origin.address,
       addresses: this.#addresses,
       openPages: this.#paged.size,
-      noteSpares: (count) => void (count > 0 ? this.#withSpares.add(caller) : this.#withSpares.delete(caller)),
+      noteSecondPath: (path) => void this.#secondPaths.set(caller, path),
       admit: (guest) => this.#gate.admit(guest, origin, "delivery"),
       enter: (entry, device) => {
         const entered = this.#sessions.enter(entry, node.stateNow().now, device);

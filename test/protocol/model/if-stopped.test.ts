@@ -22,6 +22,8 @@ for (const [situation, facts, expected] of [
     /over, but browsers would be cut off/,
   ],
   ["a browser without a channel", { guests: "partly-stranded" }, /but some browsers would be cut off/],
+  ["no browser has tried", { guests: "untested" }, /wait for it\. Whether browsers could follow is not tested yet\.$/],
+  ["a newcomer", { standbys: ["Spare"], guests: "partly-tested" }, /over\. For some browsers that is not tested yet/],
   ["relayed nodes", { dependents: 2 }, /but some nodes would be cut off/],
   ["before the start", { stage: "before" }, /could not start/],
   ["after the end", { stage: "ended" }, /could not be finalized/],

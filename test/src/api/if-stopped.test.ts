@@ -1,7 +1,8 @@
 /** What a real node finds out about the contest's fate without it. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { GuestService } from "../../../src/api/service/index.ts";
+import { survivalText } from "../../../bin/support/survival.ts";
+import { secondPathsAt, setGuestCounts } from "../../../src/api/handlers/second-paths.ts";
 import { spareAddressesAt } from "../../../src/api/handlers/spare-hosts.ts";
 import { stopFactsAt } from "../../../src/api/handlers/stop-facts.ts";
 import { guestNamed, memoryNode, overrideState } from "../../support/memory-node.ts";
@@ -38,38 +39,82 @@ test("if this machine stopped: a countdown, a pause, the end and final results e
   assert.deepEqual([await outcome(), (await room.call("standbys")).logins], [undefined, 0]);
 });
 
-test("if this machine stopped: another machine offers channels: only browsers that have one are carried", async (t) => {
+/** Returns a function that reports for Ada and Bob, and gives what the organizer then learns. */
+async function withGuests(room) {
+  const browsers = [await room.browserOf(guestNamed("ada")), await room.browserOf(guestNamed("bob"))];
+  await browsers[0].register("Ada");
+  await browsers[1].register("Bob");
+  setGuestCounts(room.node, room.guests);
+  return async (...reports) => {
+    const replies = [];
+    for (const [index, report] of reports.entries()) replies.push(await browsers[index].call("hosts", report));
+    return { fate: await fateIn(room), text: survivalText(await room.call("standbys")), replies };
+  };
+}
+
+const fateIn = async (room) => stopFactsAt(room.node, [], await secondPathsAt(room)).guests;
+
+test("if this machine stopped: another machine offers channels: only what browsers have seen counts", async (t) => {
   const room = await memoryNode(t, ROUND);
-  const counts = { count: 0, countWithSecondPath: 0 };
-  const service = new GuestService(room);
-  for (const name of Object.keys(counts)) t.mock.getter(service, name, () => counts[name]);
+  const report = await withGuests(room);
+  assert.match((await report({ spares: 1 }, {})).text, /0 of 2\.\n2 cannot, because no other machine takes browsers/);
+
   beside(t, room);
-  const fates = [];
-  for (const each of [
-    [0, 0],
-    [2, 0],
-    [2, 1],
-    [2, 2],
+  const blocked = { channelFault: "no-udp" };
+  for (const [reports, fate, text] of [
+    [[{}, {}], "untested", /0 of 2\.\nadd a standby/],
+    [[{ spares: 1 }, {}], "partly-tested", /1 of 2\.\nadd a standby/],
+    [[{ spares: 1 }, { spares: 2 }], "carried", /2 of 2\./],
+    [[{ spares: 1 }, blocked], "partly-stranded", /1 of 2\.\n1 cannot, because no STUN server answers.*would help/],
+    [[{ channelFault: "routers" }, blocked], "stranded", /0 of 2\.\n1 cannot, because the routers.*\n1 cannot/],
   ]) {
-    [counts.count, counts.countWithSecondPath] = each;
-    fates.push((await stopFactsAt(room.node, [])).guests);
+    const seen = await report(...reports);
+    assert.equal(seen.fate, fate);
+    assert.match(seen.text, text);
   }
-  assert.deepEqual(fates, ["carried", "stranded", "partly-stranded", "carried"]);
+});
+
+test("if this machine stopped: another machine has an address: it counts once it has answered a browser", async (t) => {
+  const room = await memoryNode(t, ROUND);
+  const report = await withGuests(room);
+  beside(t, room, { pages: [PUBLIC] });
+  const { fate, replies } = await report({}, { spares: 1 });
+  assert.deepEqual([fate, ...replies.map(({ spareAddress }) => spareAddress)], ["partly-stranded", PUBLIC, undefined]);
+  assert.equal((await report({ hasSpareAddress: true })).fate, "carried");
+});
+
+test("STUN: the link is a tunnel: a public server is offered, and is used only while it is chosen", async (t) => {
+  const room = await memoryNode(t, ROUND);
+  const offer = async () => (await room.call("standby-invite")).stun;
+  const serversOfPage = async () => await room.node.guestChannels.stun.forPage("192.168.1.20");
+  assert.deepEqual(await offer(), { chosen: [], isMissing: false });
+  beside(t, room);
+  room.node.state.guests.pages = [PUBLIC];
+  assert.deepEqual([await offer(), await serversOfPage()], [{ chosen: [], isMissing: true }, []]);
+  assert.match(survivalText(await room.call("standbys")), /It learns the IP address.*\n.*dikast invite --stun public/);
+
+  await room.call("choose-stun", { server: " STUN:stun.example.org:3478" });
+  const chosen = ["stun.example.org:3478"];
+  assert.deepEqual([await offer(), await serversOfPage()], [{ chosen, isMissing: false }, chosen]);
+  for (const server of ["", "stun.example.org", "a.test:1,b.test:1,c.test:1", "127.0.0.1:3478"])
+    await assert.rejects(room.call("choose-stun", { server }), /such as stun.example.org:3478/);
+  await room.call("choose-stun", { server: "none" });
+  assert.deepEqual(await serversOfPage(), []);
 });
 
 const PRIVATE = "http://192.168.1.9:8080";
 const PUBLIC = "https://spare.example.org";
 const direct = (address) => ({ type: "direct", transport: "tcp", address });
 
-for (const [where, other, expected, fate] of [
-  ["in the same hall", { pages: [PRIVATE], path: direct("192.168.1.9:40000") }, { nearby: PRIVATE }, "carried"],
-  ["at a friend's home", { pages: [PRIVATE], path: direct("203.0.113.5:40000") }, {}, "stranded"],
-  ["with a public address", { pages: [PRIVATE, PUBLIC] }, { nearby: PUBLIC, outside: PUBLIC }, "carried"],
+for (const [where, other, expected] of [
+  ["in the same hall", { pages: [PRIVATE], path: direct("192.168.1.9:40000") }, { nearby: PRIVATE }],
+  ["at a friend's home", { pages: [PRIVATE], path: direct("203.0.113.5:40000") }, {}],
+  ["with a public address", { pages: [PRIVATE, PUBLIC] }, { nearby: PUBLIC, outside: PUBLIC }],
 ] as const)
   test(`spare address: a second host ${where}: it is named only if guests can reach it`, async (t) => {
     const room = await memoryNode(t, ROUND);
     beside(t, room, other);
     assert.deepEqual(await spareAddressesAt(room.node), expected);
-    assert.equal((await stopFactsAt(room.node, [])).guests, fate);
+    assert.equal(await fateIn(room), "untested");
     assert.deepEqual((await room.call("standbys")).spare, {}, "the poster names none but the organizer's machines");
   });

@@ -17,7 +17,7 @@ async function pageOf(t, ...names) {
   hall.home.invitation.others = hall.listed.slice(3);
   const store = newStore();
   const hosts = new Hosts("home", store, () => {});
-  hosts.spares = { nodes: signal(["one", "two"]), sendTo: () => assert.fail, onOffered() {} };
+  hosts.spares = { nodes: signal(["one", "two"]), fault: signal(undefined), sendTo: () => assert.fail, onOffered() {} };
   await hosts.connect();
   const failOver = async () => {
     hall.home.state = "off";

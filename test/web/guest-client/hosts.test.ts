@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeMessage } from "../../../protocol/model/index.ts";
+import { HostConnection } from "../../../src/guest-client/host.ts";
 import { reportNow, watchHost } from "../../../src/guest-client/host-watch.ts";
 import { Hosts, isUnknown } from "../../../src/guest-client/hosts.ts";
 import { keyIn, knownKey, newKey } from "../../../src/guest-client/key.ts";
@@ -22,6 +23,8 @@ function browserOf(t, { names = ["home", "spare"], lastResort } = {}) {
   return { ...hall, store, hosts, announced, reconnect };
 }
 
+const NO_WEBRTC = { channelFault: "no-webrtc" };
+
 test("hosts: the page's own host is entered once, with the browser's key, and names the contest and the others", async (t) => {
   const { hosts, store, entered, announced, listed, home } = browserOf(t);
   assert.deepEqual(hosts.status.value, { host: null, others: [], hasSwitchedHost: false });
@@ -34,7 +37,7 @@ test("hosts: the page's own host is entered once, with the browser's key, and na
   assert.deepEqual(hosts.status.value, { host: listed[0], others: [listed[1]], hasSwitchedHost: false });
   home.answer = () => refuse(UNREACHABLE);
   reportNow(hosts, { hasUndelivered: true, isLeaving: true });
-  assert.deepEqual(home.asked, [["hosts", { hasUndelivered: true, isLeaving: true }]]);
+  assert.deepEqual(home.asked, [["hosts", { hasUndelivered: true, isLeaving: true, ...NO_WEBRTC }]]);
 });
 
 test("hosts: after a fail-over, the host that worked last is tried first, and the page's own one next", async (t) => {
@@ -174,10 +177,14 @@ async function watching(t, reply) {
 test("watching a host: each poll reports the clock and the last reply's time, and updates the list of hosts", async (t) => {
   const others = [{ node: "new", addresses: ["new"] }];
   const { pollAfter, hosts, store, home, closed, listed } = await watching(t, () => ({ others, closed: "over" }));
-  assert.deepEqual(await pollAfter(2000), [["hosts", { clock: 1_002_000, hasUndelivered: false, heardAt: 5 }]]);
+  assert.deepEqual(await pollAfter(2000), [
+    ["hosts", { clock: 1_002_000, hasUndelivered: false, heardAt: 5, ...NO_WEBRTC }],
+  ]);
   assert.deepEqual([store.hosts, home.reading, closed], [[listed[0], ...others], [1_002_000, 7.5], ["over"]]);
   assert.deepEqual(hosts.status.value, { host: listed[0], others, hasSwitchedHost: false });
-  assert.deepEqual(await pollAfter(30_000), [["hosts", { clock: 1_032_000, hasUndelivered: false, heardAt: 7 }]]);
+  assert.deepEqual(await pollAfter(30_000), [
+    ["hosts", { clock: 1_032_000, hasUndelivered: false, heardAt: 7, ...NO_WEBRTC }],
+  ]);
 });
 
 test("watching a host: a report between two polls does not take back the page's second path", async (t) => {
@@ -185,6 +192,22 @@ test("watching a host: a report between two polls does not take back the page's 
   hosts.spares = { nodes: { peek: () => ["one", "two"] } };
   reportNow(hosts, { hasEdits: true });
   assert.deepEqual(home.asked, [["hosts", { hasEdits: true, spares: 2 }]]);
+});
+
+test("watching a host: a page without a channel tries the address that it is given, and reports an answer", async (t) => {
+  let spareAddress = "silent";
+  const tried = t.mock.method(
+    HostConnection,
+    "isServedAt",
+    async (address) => address === "standby" || refuse(UNREACHABLE),
+  );
+  const { pollAfter } = await watching(t, () => ({ spareAddress }));
+  const reportAfter = async (ms) => (await pollAfter(ms)).at(-1)[1].hasSpareAddress;
+  await pollAfter(2000);
+  assert.deepEqual([await reportAfter(4000), tried.mock.callCount()], [undefined, 1]);
+  spareAddress = "standby";
+  await pollAfter(4000);
+  assert.deepEqual([await reportAfter(2000), tried.mock.callCount()], [true, 2]);
 });
 
 test("watching a host: a lone one is polled every 4 to 30 s, as it asks, until the watch is stopped", async (t) => {

@@ -140,7 +140,7 @@ export function GuestOptions() {
     <section class="card padded setup-section" aria-label={text.title}>
       <h2>{text.title}</h2>
       <p>
-        <strong>{text.count(reply.count)}.</strong> {reply.count > 0 && text.secondPath(reply.withSecondPath ?? 0)}{" "}
+        <strong>{text.count(reply.count)}.</strong>{" "}
         {others.length > 0 && text.also(others.map((each) => each.split("/#")[0]).join(", "))}
       </p>
       {shortLink()?.startsWith("http:") && !isForOutside() && <p class="muted small">{text.plain}</p>}

@@ -1,6 +1,7 @@
 /** The step of inviting people that adds a second machine. The dashboard shows the same sentence and button. */
 import { useSignal } from "@preact/signals";
 import { ifStoppedText, PUBLIC_STUN } from "../../../protocol/model/if-stopped.ts";
+import { secondPathLines } from "../../../protocol/model/second-paths.ts";
 import { call, type ReplyOf } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { resource } from "../../resource.ts";
@@ -19,8 +20,17 @@ export function useStandbys(): ReplyOf<"standbys"> | null {
   return status.value?.final === true ? null : reply;
 }
 
-export function IfStopped({ reply: { ifStopped } }: { readonly reply: ReplyOf<"standbys"> }) {
-  return ifStopped === undefined ? null : <p>{ifStoppedText(ifStopped, standbyTexts().ifStopped)}</p>;
+export function IfStopped({ reply }: { readonly reply: ReplyOf<"standbys"> }) {
+  const words = standbyTexts();
+  const { ifStopped, secondPaths, needsStun = false } = reply;
+  if (ifStopped === undefined) return null;
+  return (
+    <div>
+      <p>{ifStoppedText(ifStopped, words.ifStopped)}</p>
+      {secondPaths !== undefined && <p>{secondPathLines(secondPaths, words.secondPaths).join(" ")}</p>}
+      {(needsStun || reply.stun?.isMissing === false) && <StunChoice />}
+    </div>
+  );
 }
 
 /** For the poster, because a page cannot be reloaded while its host is off. */
@@ -42,7 +52,7 @@ export function StandbyStep() {
 }
 
 /** Offers a public STUN server if the contest has none, and lets the organizer take that back. */
-export function StunChoice() {
+function StunChoice() {
   const words = standbyTexts();
   const { chosen = [], isMissing = false } = standbys.value?.stun ?? {};
   if (!isMissing && !chosen.includes(PUBLIC_STUN)) return null;

@@ -172,7 +172,6 @@ export const setupTexts = translated("organizer/setup", {
     large: "Show full screen",
     poster: "Print a poster",
     count: (count: number) => (count === 0 ? "No guests connected" : `${counted(count, "guest")} connected`),
-    secondPath: (count: number) => `${count} of them can keep submitting through another machine.`,
     also: (addresses: string) => `This machine is also reachable at ${addresses}.`,
     onlyHere: "This address works only on this machine. Connect it to everyone's network first.",
     plain: "The connection is not encrypted, so others on this network could read the traffic.",

@@ -1,11 +1,13 @@
 /** Standbys, the recovery key, and taking a contest over from a lost machine. */
 import { IF_STOPPED_TEXTS } from "../../../../protocol/model/if-stopped.ts";
+import { SECOND_PATH_TEXTS } from "../../../../protocol/model/second-paths.ts";
 import { counted } from "../../plural.ts";
 import { translated } from "../../translated.ts";
 
 export const standbyTexts = translated("organizer/standbys", {
   title: "If a machine fails",
   ifStopped: IF_STOPPED_TEXTS,
+  secondPaths: SECOND_PATH_TEXTS,
   poster: (address: string) => `If that address stops working, open ${address} and sign in with your password.`,
   step: "A second computer",
   stepMore:
@@ -22,6 +24,7 @@ export const standbyTexts = translated("organizer/standbys", {
     relay: (other: string) => `make ${other} reachable for the machines that connect only through this one`,
     address: (other: string) => `give ${other} a public address too`,
     "guests-address": (other: string) => `give ${other} a public address for guests too`,
+    "guests-path": (other: string) => `check that the firewall of ${other} lets guests open its link`,
   },
   states: { ready: "Ready", syncing: "Catching up", offline: "Offline" },
   add: "Add a standby",

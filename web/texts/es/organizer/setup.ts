@@ -321,7 +321,6 @@ export const setup: Translation<typeof setupTexts> = {
     poster: "Imprimir un cartel",
     count: (count) =>
       count === 0 ? "No hay invitados conectados" : counted(count, "invitado conectado", "invitados conectados"),
-    secondPath: (count) => `${count} de ellos pueden seguir enviando a través de otra máquina.`,
     also: (addresses) => `Esta máquina también es accesible en ${addresses}.`,
     onlyHere: "Esta dirección solo funciona en esta máquina. Conéctala a la red de los demás antes de repartirla.",
     plain: "La conexión no está cifrada, así que otros en esta red podrían leer el tráfico.",

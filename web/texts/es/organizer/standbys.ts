@@ -20,6 +20,14 @@ export const standbys: Translation<typeof standbyTexts> = {
       nodes: ", pero algunos nodos quedarían aislados",
       both: ", pero algunos navegadores y nodos quedarían aislados",
     },
+    untested: {
+      guests: "Aún no se ha comprobado si los navegadores podrían seguirla.",
+      "some-guests": "Para algunos navegadores aún no se ha comprobado.",
+    },
+  },
+  secondPaths: {
+    count: (withSecondPath, guests) =>
+      `Invitados que pueden seguir enviando a través de otra máquina: ${withSecondPath} de ${guests}.`,
   },
   poster: (address) => `Si esa dirección deja de funcionar, abre ${address} y entra con tu contraseña.`,
   step: "Un segundo ordenador",

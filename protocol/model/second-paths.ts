@@ -1,0 +1,48 @@
+/** What guests' pages have found out about their paths to other machines, and how the organizer is told. */
+
+/** Why a page has no channel, as far as it can tell. */
+export const CHANNEL_FAULTS = ["no-stun", "no-udp", "routers", "refused", "no-webrtc"] as const;
+export type ChannelFault = (typeof CHANNEL_FAULTS)[number];
+
+/** With `works`, the page has an open channel, or another machine has answered it at a web address. */
+export type SecondPath = "works" | "untested" | ChannelFault;
+
+export type PathFault = ChannelFault | "no-machine";
+
+export interface SecondPaths {
+  /** How many guests are at this machine now. */
+  readonly guests: number;
+  readonly withSecondPath: number;
+  /** How many have tried and have none, by cause. The rest are still trying. A running 0.10.0 omits it. */
+  readonly without?: Readonly<Partial<Record<PathFault, number>>>;
+}
+
+/** The page has these in each of its languages. */
+export const SECOND_PATH_TEXTS = {
+  count: (withSecondPath: number, guests: number): string =>
+    `Guests who can keep submitting through another machine: ${withSecondPath} of ${guests}.`,
+  without: (count: number, reason: string): string => `${count} cannot, because ${reason}`,
+  reasons: {
+    "no-machine": "no other machine takes browsers. A standby would help.",
+    "no-stun": "the contest has no STUN server for their network. Choosing one would help.",
+    "no-udp":
+      "no STUN server answers them. Their network may block UDP, or the server's UDP port may be closed. Opening UDP, or a standby with a public link, would help.",
+    routers:
+      "the routers between them and the other machines let no connection through. A standby with a link that they can open would help.",
+    refused: "the other machines are full or do not answer. Another standby would help.",
+    "no-webrtc":
+      "their browser has no WebRTC. Another browser, or a standby with a link that they can open, would help.",
+  },
+};
+
+/** One line with the count, and one for each cause. */
+export function secondPathLines(
+  { guests, withSecondPath, without = {} }: SecondPaths,
+  words = SECOND_PATH_TEXTS,
+): readonly string[] {
+  const faults = Object.entries(without) as readonly [PathFault, number][];
+  return [
+    words.count(withSecondPath, guests),
+    ...faults.map(([fault, count]) => words.without(count, words.reasons[fault])),
+  ];
+}

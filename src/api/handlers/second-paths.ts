@@ -1,0 +1,65 @@
+/** Counts the guests whose pages have seen a path to another machine work. An announced address proves nothing. */
+import type { ChannelFault, PathFault, SecondPath, SecondPaths } from "../../../protocol/model/second-paths.ts";
+import { offeredCarriers } from "./carriers.ts";
+import { offeredHosts } from "./guests.ts";
+import type { ServiceNode, ServiceOptions } from "./node-info.ts";
+import { spareAddressesAt } from "./spare-hosts.ts";
+
+type Options = Pick<ServiceOptions, "node" | "dataDirectory">;
+
+/** A service's guests that it has seen recently. */
+interface GuestCounts {
+  readonly secondPaths: readonly SecondPath[];
+}
+
+interface PathReport {
+  readonly spares?: number | undefined;
+  readonly channelFault?: ChannelFault | undefined;
+  readonly hasSpareAddress?: boolean | undefined;
+}
+
+const counts = new WeakMap<ServiceNode, GuestCounts>();
+
+export function setGuestCounts(node: ServiceNode, service: GuestCounts): void {
+  counts.set(node, service);
+}
+
+/** A page that gets no channel can still continue at another machine's web address, if that answers it. */
+export async function spareAddressToTest(
+  options: Options,
+  clientAddress: string,
+  { spares = 0, channelFault }: PathReport,
+): Promise<string | undefined> {
+  if (spares > 0 || offeredHosts(options.node).length === 0) return undefined;
+  const isStillTrying = channelFault === undefined && (await offeredCarriers(options)).length > 0;
+  if (isStillTrying) return undefined;
+
+  // Commands that import the service must not load libp2p.
+  const { scopeOf } = await import("../../node/network/index.ts");
+  const { nearby, outside } = await spareAddressesAt(options.node);
+  // A browser would ask its user before it lets a public page reach a private address.
+  return scopeOf(clientAddress) === "public" ? outside : nearby;
+}
+
+export function secondPathIn(report: PathReport, spareAddress: string | undefined): SecondPath {
+  const { spares = 0, channelFault = "untested", hasSpareAddress = false } = report;
+  return spares > 0 || (hasSpareAddress && spareAddress !== undefined) ? "works" : channelFault;
+}
+
+export interface CountedPaths extends Required<SecondPaths> {
+  /** Whether any other machine takes channels, or serves guests at an address. */
+  readonly hasOtherMachines: boolean;
+}
+
+export async function secondPathsAt(options: Options): Promise<CountedPaths> {
+  const hasCarriers = (await offeredCarriers(options)).length > 0;
+  const hasOtherMachines = hasCarriers || offeredHosts(options.node).length > 0;
+  const paths = (counts.get(options.node)?.secondPaths ?? []).map((path): SecondPath | PathFault =>
+    hasCarriers || (hasOtherMachines && path === "works") ? path : "no-machine",
+  );
+
+  const without: Partial<Record<PathFault, number>> = {};
+  for (const path of paths) if (path !== "works" && path !== "untested") without[path] = (without[path] ?? 0) + 1;
+  const withSecondPath = paths.filter((path) => path === "works").length;
+  return { guests: paths.length, withSecondPath, without, hasOtherMachines };
+}

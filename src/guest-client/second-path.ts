@@ -1,0 +1,46 @@
+/** What a page tells its host about its paths to other machines. It names only those that it has seen work. */
+import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
+import type { ChannelFault } from "../../protocol/model/second-paths.ts";
+import { HostConnection } from "./host.ts";
+import type { Hosts } from "./hosts.ts";
+
+/** A report without any of these says that the page is still trying. */
+export interface PathReport {
+  readonly spares?: number;
+  readonly channelFault?: ChannelFault;
+  readonly hasSpareAddress?: boolean;
+}
+
+interface AddressTest {
+  readonly address: string | undefined;
+  readonly atMs: number;
+  readonly hasAnswered: boolean;
+}
+
+/** A laptop may have moved to another network since. */
+const TEST_VALID_MS = 300_000;
+
+const addressTests = new WeakMap<Hosts, AddressTest>();
+
+export function pathReportOf(hosts: Hosts): PathReport {
+  const spares = hosts.spares?.nodes.peek().length ?? 0;
+  if (spares > 0) return { spares };
+  const channelFault = hosts.spares === undefined ? "no-webrtc" : hosts.spares.fault.peek();
+  const hasSpareAddress = addressTests.get(hosts)?.hasAnswered === true;
+  return { ...(channelFault && { channelFault }), ...(hasSpareAddress && { hasSpareAddress }) };
+}
+
+/** Tries the other machine that the host has named to a page without a channel. Returns whether that brought news. */
+export async function testSpareAddress(hosts: Hosts, contest: string, address: string | undefined): Promise<boolean> {
+  const last = addressTests.get(hosts);
+  if (last !== undefined && last.address === address && Date.now() - last.atMs < TEST_VALID_MS) return false;
+  const hadAnswered = last?.hasAnswered === true;
+  const test = { address, atMs: Date.now(), hasAnswered: hadAnswered };
+  addressTests.set(hosts, test);
+
+  const hasAnswered =
+    address !== undefined &&
+    (await HostConnection.isServedAt(address, contest).catch(logRoutine(FETCH_ERRORS, "try another host"))) === true;
+  test.hasAnswered = hasAnswered;
+  return hasAnswered !== hadAnswered;
+}
