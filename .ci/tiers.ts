@@ -60,6 +60,10 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
   ],
 
   // Commands, installation and networks
+  "test/internet/sleeping-laptop.long.test.ts": [
+    "test/internet/second-path.long.test.ts",
+    "test/web/guest-client/second-path.long.test.ts",
+  ],
   "test/bin/demo/story.long.test.ts": ["test/install/newcomer.long.test.ts"],
   "test/bin/false-verdicts.long.test.ts": ["test/sim/rules/confirmation.test.ts", "test/web/demo.long.test.ts"],
   "test/bin/rounds.long.test.ts": [

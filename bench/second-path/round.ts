@@ -1,4 +1,4 @@
-/** Plays the round. A short form of it is a test (`test/internet/second-path.long.test.ts`). */
+/** Plays the round. A short form of it is a test (`test/internet/sleeping-laptop.long.test.ts`). */
 import { loadavg } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { eventually } from "../../test/support/eventually.ts";

@@ -30,7 +30,7 @@ export function pathReportOf(hosts: Hosts): PathReport {
   return { ...(channelFault && { channelFault }), ...(hasSpareAddress && { hasSpareAddress }) };
 }
 
-/** Tries the other machine that the host has named to a page without a channel. Returns whether that brought news. */
+/** Tries the other machine that the host has named to a page without a channel. Returns true if the result is new. */
 export async function testSpareAddress(hosts: Hosts, contest: string, address: string | undefined): Promise<boolean> {
   const last = addressTests.get(hosts);
   if (last !== undefined && last.address === address && Date.now() - last.atMs < TEST_VALID_MS) return false;

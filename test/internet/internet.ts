@@ -67,6 +67,21 @@ export class Internet {
     });
   }
 
+  /** One network behind a router, whose machines can reach each other. The first has 192.168.1.10. */
+  room(names: readonly string[]): Machine[] {
+    const ip = this.#router("room", "192.168.1");
+    this.#masquerade("room", "");
+    return names.map((name, at) => this.#client("room", name, `192.168.1.${10 + at}`, ip));
+  }
+
+  /** Gives a machine the default firewall of Windows, ufw and firewalld: only replies and mDNS come in. */
+  admitOnlyReplies({ name }: Machine): void {
+    const admitted = ["iif lo", "ct state established,related", "meta l4proto { icmp, igmp }", "udp dport 5353"];
+    const rules = admitted.map((match) => `${match} accept;`).join(" ");
+    const table = `table inet wall { chain in { type filter hook input priority filter; policy drop; ${rules} }; }\n`;
+    this.#run(name, ["nft", "-f", "-"], table);
+  }
+
   /** Replaces the filter for what a home's router forwards; no rules let everything through. */
   filter({ name }: Machine, ...rules: readonly string[]): void {
     const added = rules.map((rule) => `add rule ip home through ${rule}`);

@@ -13,7 +13,7 @@ import type { Reach } from "./reach.ts";
 import { type RequestProtocol, sendRequest, serveRequests } from "./requests.ts";
 import { askStun, type StunServer } from "./stun.ts";
 
-/** Of each kind. A browser asks all of its servers for every channel. */
+/** The limit for the contest's machines, and again for other servers. A browser asks them all for every channel. */
 const SERVERS_MAX = 2;
 /** How long this machine's public address is remembered. */
 const PUBLIC_HOST_VALID_MS = 60_000;

@@ -67,7 +67,7 @@ test("if this machine stopped: another machine offers channels: only what browse
     [[{ spares: 1 }, { spares: 2 }], "carried", /2 of 2\./],
     [[{ spares: 1 }, blocked], "partly-stranded", /1 of 2\.\n1 cannot, because no STUN server answers.*would help/],
     [[{ channelFault: "routers" }, blocked], "stranded", /0 of 2\.\n1 cannot, because the routers.*\n1 cannot/],
-  ]) {
+  ] as const) {
     const seen = await report(...reports);
     assert.equal(seen.fate, fate);
     assert.match(seen.text, text);

@@ -32,7 +32,7 @@ for (const [situation, options, page, expected] of [
   ["a tunnel and --stun", { addresses: [ROOM, TUNNEL], configured: [OWN] }, "127.0.0.1", ["stun.example.org:3478"]],
   ["a private --stun", { configured: [{ host: "10.0.0.1", port: 3478 }] }, AT_HOME, []],
   ["a standby on a server", { addresses: [TUNNEL], standby: [TUNNEL, OPEN_PORT] }, AT_HOME, ["203.0.113.7:9000"]],
-])
+] as const)
   test(`STUN servers: ${situation}: a page gets those that can answer it`, async () => {
     assert.deepEqual(await laptop(options).forPage(page), expected);
   });
