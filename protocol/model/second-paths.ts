@@ -1,5 +1,8 @@
 /** What guests' pages have found out about their paths to other machines, and how the organizer is told. */
 
+/** A page reports this many of the latest periods in which it has worked through contestants' nodes. */
+export const CARRIED_PERIODS_MAX = 3;
+
 /** Why a page has no channel, as far as it can tell. */
 export const CHANNEL_FAULTS = ["no-stun", "no-udp", "routers", "refused", "no-webrtc"] as const;
 export type ChannelFault = (typeof CHANNEL_FAULTS)[number];

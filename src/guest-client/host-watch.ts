@@ -45,7 +45,13 @@ export function watchHost(
   let heardAt: number = connection.invitation.at;
   const poll = async (): Promise<void> => {
     const askedAt = Date.now();
-    const request = { clock: askedAt, ...work(), heardAt: Math.floor(heardAt), ...pathReportOf(hosts) };
+    const request = {
+      clock: askedAt,
+      ...work(),
+      heardAt: Math.floor(heardAt),
+      ...pathReportOf(hosts),
+      ...hosts.carriedPeriods.report(),
+    };
     const reply = await connection.ask("hosts", request);
     const { transfers = 0, carriers = 0 } = reply;
     hosts.spares?.onOffered(carriers);

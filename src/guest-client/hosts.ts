@@ -4,6 +4,7 @@ import { FETCH_ERRORS, handledElsewhere, logRoutine } from "../../system/errors/
 import type { GuestHost } from "../api/operations/guests.ts";
 import { NOT_CARRIED } from "../../protocol/model/channel-frames.ts";
 import { UNREACHABLE, isUnreachable, NodeError } from "./transport.ts";
+import { CarriedPeriods } from "./carried-periods.ts";
 import { asOutage, channelAddress, isCarrier, nodeOfChannel, onlyCarried } from "./carriers.ts";
 import { type ConnectionEvent, type ConnectionState, nextState, pathOf } from "./connection.ts";
 import { ENTER_MS_MAX, HostConnection } from "./host.ts";
@@ -38,6 +39,7 @@ export class Hosts {
     const hasSwitchedHost = state.name !== "connecting" && state.name !== "home";
     return { host: pathOf(state)?.host ?? null, others: this.#others.value, hasSwitchedHost };
   });
+  readonly carriedPeriods = new CarriedPeriods();
   /** Undefined without WebRTC. */
   spares: SparePaths | undefined;
   /** The host that served the page. */
@@ -346,6 +348,7 @@ export class Hosts {
     batch(() => {
       this.#state.value = nextState(this.#state.peek(), event);
       this.#others.value = others;
+      this.carriedPeriods.onState(this.#state.peek(), Date.now() + (this.#known?.offsetMs ?? 0));
     });
   }
 

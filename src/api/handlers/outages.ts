@@ -83,9 +83,11 @@ export function outageReportAt(node: ServiceNode): OutageReport | null {
       name: nameOf(node, id),
       visits: visitsOf(node, id),
       hasSubmitted: submissionsBy(ledger, id).length > 0,
+      loggedAt: submissionsBy(ledger, id).map(({ loggedAt }) => loggedAt),
     }));
   const dependsOnHost = basis.manifest.evaluators === "organizers";
-  return outageReport({ timeline: ledger.administration.timeline, outages, attendees, dependsOnHost });
+  const { timeline } = ledger.administration;
+  return outageReport({ timeline, outages, attendees, dependsOnHost, blockTimes: ledger.history.times });
 }
 
 /** Answers every outage that is open. @throws ApiError */

@@ -151,6 +151,7 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
     at,
     ...(formerHosts.length > 0 && { formerHosts }),
     ...(movedAt.length > 0 && { movedAt }),
+    ...(earlier?.carried && { carried: earlier.carried }),
     // A browser that first comes after its end, to read the results, holds nothing from before it.
     ...(doneAt !== undefined && { doneAt }),
     ...(hasLeft && { hasLeft }),

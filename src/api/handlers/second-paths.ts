@@ -1,8 +1,17 @@
 /** Counts the guests whose pages have seen a path to another machine work. An announced address proves nothing. */
-import type { ChannelFault, PathFault, SecondPath, SecondPaths } from "../../../protocol/model/second-paths.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import {
+  CARRIED_PERIODS_MAX,
+  type ChannelFault,
+  type PathFault,
+  type SecondPath,
+  type SecondPaths,
+} from "../../../protocol/model/second-paths.ts";
+import type { Period } from "../../classroom/rules/outages/index.ts";
 import { offeredCarriers } from "./carriers.ts";
 import { offeredHosts } from "./guests.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
+import { amendVisit, visitsOf, wasJustWritten } from "./presence.ts";
 import { spareAddressesAt } from "./spare-hosts.ts";
 
 type Options = Pick<ServiceOptions, "node" | "dataDirectory">;
@@ -44,6 +53,22 @@ export async function spareAddressToTest(
 export function secondPathIn(report: PathReport, spareAddress: string | undefined): SecondPath {
   const { spares = 0, channelFault = "untested", hasSpareAddress = false } = report;
   return spares > 0 || (hasSpareAddress && spareAddress !== undefined) ? "works" : channelFault;
+}
+
+/** The page repeats these periods with each poll. They can only reduce the time that its own team gets back. */
+export async function noteCarried(
+  node: ServiceNode,
+  team: NodeId,
+  device: string,
+  periods: readonly Period[] = [],
+): Promise<void> {
+  const visit = periods.length === 0 ? undefined : visitsOf(node, team).find((each) => each.device === device);
+  if (visit === undefined || wasJustWritten(node, team)) return;
+  const { carried = [] } = visit;
+  const lastEnd = carried.at(-1)?.until ?? 0;
+  const added = periods.filter(({ from, until }) => lastEnd <= from && from < until);
+  if (added.length > 0)
+    await amendVisit(node, team, { ...visit, carried: [...carried, ...added].slice(-CARRIED_PERIODS_MAX) });
 }
 
 export interface CountedPaths extends Required<SecondPaths> {

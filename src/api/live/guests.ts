@@ -39,7 +39,7 @@ import { isExam } from "../handlers/devices.ts";
 import { presentForAuthor } from "../handlers/delivery.ts";
 import { lastOutageEnd } from "../handlers/outages.ts";
 import { noteDelivered } from "../handlers/presence.ts";
-import { secondPathIn, spareAddressToTest } from "../handlers/second-paths.ts";
+import { noteCarried, secondPathIn, spareAddressToTest } from "../handlers/second-paths.ts";
 import { noteReport, POLL_MS_PER_GUEST } from "../handlers/unheard-guests.ts";
 
 /** A page tries the next one if a machine is full, or cannot be reached from there. */
@@ -77,6 +77,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
     if (state.live === null) node.command({ type: "guest-waiting" }, () => {});
     const note = async (): Promise<void> => {
+      await noteCarried(node, caller, device, report.carried);
       if (!report.hasUndelivered)
         await noteDelivered(node, caller, device, { since: lastOutageEnd(node), heardAt: report.heardAt });
       await noteReport(node, caller, device, report);

@@ -8,7 +8,7 @@ import type { Hash, Instant, NodeId, Problem } from "../../../protocol/model/ind
 import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
 import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../../protocol/model/guest-draft.ts";
 import { LOGIN_BYTES_MAX } from "../../../protocol/model/login.ts";
-import { CHANNEL_FAULTS } from "../../../protocol/model/second-paths.ts";
+import { CARRIED_PERIODS_MAX, CHANNEL_FAULTS } from "../../../protocol/model/second-paths.ts";
 import { CHANNEL_MESSAGE_BYTES_MAX } from "../../../protocol/model/messages/channels.ts";
 import type { LogReply } from "../handlers/guests.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
@@ -70,6 +70,7 @@ export const GUEST_OPERATIONS = {
    * A page that is being closed asks once more, with `isLeaving`. A pupil's page also does so when it is hidden, and
    * says with `hasEdits` whether it has a program that is not submitted. `spares` is the number of its open channels.
    * Without any, `channelFault` says why, and `hasSpareAddress` that the reply's `spareAddress` has answered it.
+   * `carried` has the periods in which the page has worked through contestants' nodes.
    */
   hosts: {
     request: v.object({
@@ -81,6 +82,9 @@ export const GUEST_OPERATIONS = {
       spares: v.optional(integer(0)),
       channelFault: v.optional(v.picklist(CHANNEL_FAULTS)),
       hasSpareAddress: v.optional(v.boolean()),
+      carried: v.optional(
+        v.pipe(v.array(v.object({ from: integer(0), until: integer(0) })), v.maxLength(CARRIED_PERIODS_MAX)),
+      ),
     }),
     /** `transfers` is the length of the invitation's `authorities` now. `waitMs` is the least time between polls. */
     reply: typed<{ type: "hosts"; transfers?: number; waitMs?: number; spareAddress?: string } & Hosts>(),

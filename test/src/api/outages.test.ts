@@ -5,6 +5,7 @@ import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tes
 import { holdsFinalTests, releaseFinalTests } from "../../../src/api/handlers/open-items/final-tests.ts";
 import { answerOutages, outagesAt } from "../../../src/api/handlers/outages.ts";
 import { amendVisit, noteDelivered, recordVisit, VISITS_PREFIX, visitsOf } from "../../../src/api/handlers/presence.ts";
+import { noteCarried } from "../../../src/api/handlers/second-paths.ts";
 import { noteReport } from "../../../src/api/handlers/unheard-guests.ts";
 import { superviseFinalTests } from "../../../src/host/final-tests.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
@@ -61,6 +62,16 @@ async function afterOutage(t, { isReadOnly = false } = {}) {
   const ask = async (command) => await settle(releaseFinalTests({ node, signal: t.signal }, command));
   return { ...laptop, ask, stopSupervising };
 }
+
+test("a page says when nodes have carried it: the visit keeps each period once, also when it is recorded again", async (t) => {
+  const { node, pass } = await afterOutage(t);
+  const periods = [{ from: 1000, until: 2000 }];
+  await noteCarried(node, ADA.id, "desk", periods);
+  await pass(2000);
+  await noteCarried(node, ADA.id, "desk", periods);
+  await recordVisit(node, ADA.id, "desk");
+  assert.deepEqual(visitsOf(node, ADA.id)[0].carried, periods);
+});
 
 test("a pupil's report from before an outage does not overwrite the visit", async (t) => {
   const { node } = await afterOutage(t);

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeMessage } from "../../../protocol/model/index.ts";
+import { CarriedPeriods } from "../../../src/guest-client/carried-periods.ts";
 import { HostConnection } from "../../../src/guest-client/host.ts";
 import { reportNow, watchHost } from "../../../src/guest-client/host-watch.ts";
 import { Hosts, isUnknown } from "../../../src/guest-client/hosts.ts";
@@ -208,6 +209,18 @@ test("watching a host: a page without a channel tries the address that it is giv
   spareAddress = "standby";
   await pollAfter(4000);
   assert.deepEqual([await reportAfter(2000), tried.mock.callCount()], [true, 2]);
+});
+
+test("carried periods: one ends when the page leaves the nodes, and only the last three are reported", () => {
+  const periods = new CarriedPeriods();
+  const states = ["home", "carried", "carried", "offline", "carried"];
+  for (const [at, name] of states.entries()) periods.onState({ name }, at);
+  assert.deepEqual(periods.report(), { carried: [{ from: 1, until: 3 }] });
+  for (let at = 5; at < 10; at += 1) periods.onState({ name: at % 2 === 1 ? "home" : "carried" }, at);
+  assert.deepEqual(
+    periods.report().carried.map(({ from }) => from),
+    [4, 6, 8],
+  );
 });
 
 test("watching a host: a lone one is polled every 4 to 30 s, as it asks, until the watch is stopped", async (t) => {

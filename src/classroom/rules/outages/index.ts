@@ -17,6 +17,8 @@ export interface Outage {
   readonly answer?: OutageAnswer | undefined;
 }
 
+export type Period = Pick<Outage, "from" | "until">;
+
 export const OUTAGE_ANSWERS = ["give-back", "accept"] as const;
 /** `decline` gives no time back. `accept` also stops waiting for those who have not been back. */
 export type OutageAnswer = (typeof OUTAGE_ANSWERS)[number] | "decline";
@@ -30,6 +32,8 @@ export interface Visit {
   readonly formerHosts?: readonly NodeId[];
   /** The last few times at which it arrived from another host. */
   readonly movedAt?: readonly number[];
+  /** The last few periods in which it worked through contestants' nodes, as it has reported them. */
+  readonly carried?: readonly Period[];
   /** When it reported after its end that it has nothing left to deliver. */
   readonly doneAt?: number;
   /** Its page was closed with nothing left to deliver, or the organizer stopped waiting. It has not reported since. */
@@ -49,6 +53,8 @@ export interface Attendee {
   readonly name: string;
   readonly visits: readonly Visit[];
   readonly hasSubmitted: boolean;
+  /** When the log took in its submissions. */
+  readonly loggedAt?: readonly number[];
 }
 
 export interface AffectedTeam {
@@ -56,7 +62,7 @@ export interface AffectedTeam {
   readonly name: string;
   /** The time that has been neither given back nor written off. */
   readonly lostMs: number;
-  /** It continued at another of the organizer's machines. */
+  /** It continued at a standby, or through contestants' nodes. */
   readonly reachedStandby?: true;
   /**
    * Why this team is not accounted for. With `not-back` and `other-device`, a browser may hold undelivered work. With
@@ -68,6 +74,8 @@ export interface AffectedTeam {
 export interface OutageReport {
   readonly outages: readonly Outage[];
   readonly teams: readonly AffectedTeam[];
+  /** Some guests continued elsewhere so soon that they lost no time. */
+  readonly hasUnharmed?: true;
 }
 
 export interface OutageFacts {
@@ -76,6 +84,8 @@ export interface OutageFacts {
   readonly attendees: readonly Attendee[];
   /** True if only the organizer's machines serve the contest, so that their outage also keeps newcomers out. */
   readonly dependsOnHost: boolean;
+  /** When the log's blocks were made. */
+  readonly blockTimes?: readonly number[];
 }
 
 /** Work from the last seconds before the end may still be on its way when the host fails. */
@@ -87,12 +97,17 @@ export function outageReport(facts: OutageFacts): OutageReport | null {
   // A standby that sleeps while the class works at another machine costs no one anything.
   const open = facts.outages.filter(({ by, answer }) => answer !== "accept" && (used.size === 0 || used.has(by)));
   const relevant = new Set<Outage>();
+  const unharmed = new Set<NodeId>();
+  const lastBlocks = new Map(
+    open.map((outage) => [outage, facts.blockTimes?.findLast((at) => at < outage.until) ?? 0]),
+  );
   const teams = facts.attendees.flatMap((attendee): readonly AffectedTeam[] => {
     let lostMs = 0;
     let reachedStandby: AffectedTeam["reachedStandby"];
     let absence: AffectedTeam["absence"];
     for (const outage of open) {
-      const effect = effectOf(outage, attendee, facts);
+      const effect = effectOf(outage, attendee, facts, lastBlocks.get(outage) ?? 0);
+      if (effect.isUnharmed === true) unharmed.add(attendee.team);
       if (effect.lostMs > 0 || effect.absence !== undefined) relevant.add(outage);
       lostMs += effect.lostMs;
       absence ??= effect.absence;
@@ -102,11 +117,18 @@ export function outageReport(facts: OutageFacts): OutageReport | null {
     const { team, name } = attendee;
     return [{ team, name, lostMs, ...(reachedStandby && { reachedStandby }), ...(absence && { absence }) }];
   });
-  return teams.length === 0 ? null : { outages: open.filter((outage) => relevant.has(outage)), teams };
+  if (teams.length === 0) return null;
+  return {
+    outages: open.filter((outage) => relevant.has(outage)),
+    teams,
+    ...(unharmed.size > 0 && { hasUnharmed: true }),
+  };
 }
 
 /** A busy host can stall this long, while everyone keeps typing. */
 const STALL_MS_MAX = 30_000;
+/** A page needs up to this long to notice that its host is asleep, and to continue elsewhere. */
+const SWITCH_MS_MAX = 45_000;
 /** Close to the end, even seconds can decide whether a correction is still in time. */
 const CLOSE_TO_END_MS = 5 * 60_000;
 
@@ -120,19 +142,21 @@ export function isMereStall({ outages, teams }: OutageReport, timeline: Timeline
   });
 }
 
-function effectOf(
-  outage: Outage,
-  { team, visits, hasSubmitted }: Attendee,
-  { timeline, outages, dependsOnHost }: OutageFacts,
-): Omit<AffectedTeam, "team" | "name"> {
+interface Effect extends Omit<AffectedTeam, "team" | "name"> {
+  readonly isUnharmed?: boolean;
+}
+
+function effectOf(outage: Outage, attendee: Attendee, facts: OutageFacts, lastBlockAt: number): Effect {
+  const { team, visits, hasSubmitted } = attendee;
+  const { timeline, outages, dependsOnHost } = facts;
   const own = ownTimeline(timeline, team);
   const [fromMs, untilMs] = [elapsedMs(own, outage.from), elapsedMs(own, outage.until)];
   if (outage.until <= own.startsAt || fromMs >= own.durationMs + DELIVERY_MS) return { lostMs: 0 };
   const working = visits.filter(({ at }) => at >= timeline.startsAt);
-  const moves = working.flatMap(({ movedAt = [] }) => movedAt.filter((at) => at >= outage.from));
-  const reachedAt = Math.min(outage.until, ...moves);
-  const lostMs = outage.answer === undefined ? unservedMs(own, outage, reachedAt, outages) : 0;
-  const lost = { lostMs, ...(lostMs > 0 && reachedAt < outage.until && { reachedStandby: true as const }) };
+  const served = [...atStandby(outage, working, outages), ...throughNodes(outage, attendee, lastBlockAt)];
+  const lost = outage.answer === undefined ? lossOf(own, outage, served) : { lostMs: 0 };
+  const { lostMs } = lost;
+
   if (awaitsStart(timeline, team) || (working.length === 0 && !hasSubmitted)) {
     // Someone who was kept out only for a while could still have come afterwards.
     const wasKeptOut = dependsOnHost && lostMs > 0 && untilMs >= own.durationMs;
@@ -145,16 +169,48 @@ function effectOf(
 }
 
 /** Once a browser has reached a standby, it loses only the time in which another machine was off too. */
-function unservedMs(timeline: Timeline, outage: Outage, reachedAt: number, all: readonly Outage[]): number {
-  const gaps = all
-    .map((other) => ({ ...other, from: Math.max(other.from, reachedAt), until: Math.min(other.until, outage.until) }))
-    .filter(({ by, from, until }) => by !== outage.by && from < until);
-  const sumMs = [{ ...outage, until: reachedAt }, ...gaps].reduce((sum, gap) => sum + overlapMs(timeline, gap), 0);
-  return Math.min(sumMs, overlapMs(timeline, outage));
+function atStandby(outage: Outage, visits: readonly Visit[], all: readonly Outage[]): readonly Period[] {
+  const moves = visits.flatMap(({ movedAt = [] }) => movedAt.filter((at) => at >= outage.from));
+  const others = all.filter(({ by }) => by !== outage.by);
+  return remainderOf({ from: Math.min(outage.until, ...moves), until: outage.until }, others);
+}
+
+/** The periods in which a team could submit through contestants' nodes. */
+function throughNodes(outage: Outage, { visits, loggedAt = [] }: Attendee, lastBlockAt: number): readonly Period[] {
+  // Two nodes carry a page too, but they are too few for a council, and give no receipts.
+  const reported = visits.flatMap(({ carried = [] }) => carried).filter(({ from }) => from <= lastBlockAt);
+  const hasMoved = visits.some(({ movedAt = [] }) => movedAt.some((at) => outage.from <= at && at < outage.until));
+  if (hasMoved || reported.some(({ until }) => until > outage.from)) return reported;
+
+  // Ann's page is closed before the laptop is back, and reports nothing. Her last receipt shows that she had a path.
+  const lastAt = loggedAt.findLast((at) => outage.from + DELIVERY_MS < at && at < outage.until);
+  return lastAt === undefined ? [] : [{ from: outage.from, until: lastAt }];
+}
+
+function lossOf(timeline: Timeline, outage: Outage, served: readonly Period[]): Effect {
+  const gaps = remainderOf(outage, served);
+  const lostMs = gaps.reduce((sum, gap) => sum + overlapMs(timeline, gap), 0);
+  if (lostMs >= overlapMs(timeline, outage)) return { lostMs: overlapMs(timeline, outage) };
+
+  const isEarly = ({ until }: Period): boolean => timeline.durationMs - elapsedMs(timeline, until) > CLOSE_TO_END_MS;
+  const costly = gaps.filter((gap) => overlapMs(timeline, gap) > 0);
+  const isMereSwitch = lostMs <= SWITCH_MS_MAX && costly.every(isEarly);
+  return isMereSwitch ? { lostMs: 0, isUnharmed: true } : { lostMs, reachedStandby: true };
+}
+
+/** What is left of the period without the others. */
+function remainderOf(period: Period, others: readonly Period[]): readonly Period[] {
+  const parts: Period[] = [];
+  let { from } = period;
+  for (const other of others.toSorted((a, b) => a.from - b.from)) {
+    parts.push({ from, until: Math.min(other.from, period.until) });
+    from = Math.max(from, other.until);
+  }
+  return [...parts, { from, until: period.until }].filter((part) => part.from < part.until);
 }
 
 /** A pause costs no time, so it does not count. */
-function overlapMs(timeline: Timeline, { from, until }: Outage): number {
+function overlapMs(timeline: Timeline, { from, until }: Period): number {
   const within = (at: number): number => Math.min(Math.max(0, elapsedMs(timeline, at)), timeline.durationMs);
   return Math.ceil(within(until) - within(from));
 }
@@ -168,17 +224,18 @@ export interface Compensation {
 
 /** Each team gets its lost time on top of what it has left. If its time is over, the lost time starts now. */
 export function compensationFor(
-  { outages, teams }: OutageReport,
+  { outages, teams, hasUnharmed }: OutageReport,
   timeline: Timeline,
   now: number,
   mayExtend: boolean,
 ): Compensation {
   const unanswered = outages.filter(({ answer }) => answer === undefined);
   const offMs = unanswered.reduce((sum, outage) => sum + overlapMs(timeline, outage), 0);
-  // If the contest continued at a standby, the few who did not get there must not move everyone's end.
+  // If the contest continued elsewhere, the few who did not get there must not move everyone's end.
   const served = timeline.windowMs === undefined ? teams.filter(({ reachedStandby }) => reachedStandby) : [];
   const mostLostMs = served.reduce((most, { lostMs }) => Math.max(most, lostMs), 0);
-  const sharedMs = served.length > 0 ? Math.min(offMs, mostLostMs) : offMs;
+  const hasContinued = served.length > 0 || (timeline.windowMs === undefined && hasUnharmed === true);
+  const sharedMs = hasContinued ? Math.min(offMs, mostLostMs) : offMs;
   const overdueMs = Math.max(0, Math.ceil(elapsedMs(timeline, now) - timeline.durationMs));
   // An extension does not lengthen individual windows. It only helps those who could not open theirs.
   const helps = timeline.windowMs === undefined || teams.some(({ absence }) => absence === "never-seen");

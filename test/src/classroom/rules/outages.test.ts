@@ -68,6 +68,35 @@ test("giving time back: a guest who did not reach the standby gets extra time, a
   assert.deepEqual(compensationFor(open, EXAM, 40 * MINUTE, true), { extensionMs: MINUTE, extraTimes });
 });
 
+const carried = (from, until) => ({ ...visit(31), carried: [{ from: from * MINUTE, until: until * MINUTE }] });
+const withNodes = (outage, attendees, blockAt = 25) =>
+  outageReport({ timeline: EXAM, outages: [outage], attendees, dependsOnHost: false, blockTimes: [blockAt * MINUTE] });
+
+for (const [situation, attendee, blockAt, lostMinutes] of [
+  ["was carried within half a minute", pupil("ada", carried(20.5, 30.2)), 25, undefined],
+  ["reached a standby within half a minute", pupil("ada", moved(20.5, 31)), 25, undefined],
+  ["lost her carriers too", pupil("ada", carried(20.5, 26)), 25, 4.5],
+  ["was carried by nodes that had no council", pupil("ada", carried(20.5, 30.2)), 20, 10],
+  ["was carried in an earlier outage", pupil("ada", carried(12, 15)), 25, 10],
+  ["got a receipt, and closed her page", { ...pupil("ada", visit(10)), loggedAt: [27 * MINUTE, 35 * MINUTE] }, 27, 3],
+] as const)
+  test(`outages: a guest ${situation}: she loses only the time in which she could not submit`, () => {
+    const [affected] = withNodes(off(20, 30), [attendee], blockAt)?.teams ?? [];
+    assert.equal(affected && affected.lostMs / MINUTE, lostMinutes);
+  });
+
+test("outages: a page changes to a carrier in the last minutes: even that short time is lost", () => {
+  const ada = pupil("ada", { ...carried(68.5, 76), at: 76 * MINUTE });
+  assert.equal(withNodes(off(68, 75), [ada], 69).teams[0].lostMs, MINUTE / 2);
+});
+
+test("giving time back: nodes carried all guests but one: only he is listed, and only he gets time", () => {
+  const open = withNodes(off(20, 30), [pupil("ada", carried(20.5, 30.2)), pupil("ben", visit(31))]);
+  assert.deepEqual(open.teams, [{ team: "ben", name: "ben", lostMs: 10 * MINUTE }]);
+  const extraTimes = [{ team: "ben", extraMs: 10 * MINUTE }];
+  assert.deepEqual(compensationFor(open, EXAM, 40 * MINUTE, true), { extensionMs: 0, extraTimes });
+});
+
 test("outages: the standby goes off too: the time without either machine is lost", () => {
   const outages = [off(20, 50), { ...off(23, 55), by: "standby" }];
   const ada = pupil("ada", { ...moved(21, 51), formerHosts: ["standby"] });
