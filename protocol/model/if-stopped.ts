@@ -66,8 +66,8 @@ export const IF_STOPPED_TEXTS = {
     both: ", but some browsers and nodes would be cut off",
   },
   untested: {
-    guests: "Whether browsers could follow is not tested yet.",
-    "some-guests": "For some browsers that is not tested yet.",
+    guests: "Whether browsers can reach another machine is not tested yet.",
+    "some-guests": "For some browsers, the path to another machine is not tested yet.",
   },
   stunOffer: `Browsers and machines in different homes need a STUN server to find each other, and this contest has none. Cloudflare runs a free one (${PUBLIC_STUN}).`,
   stunLearns:

@@ -26,15 +26,15 @@ export const SECOND_PATH_TEXTS = {
     `Guests who can keep submitting through another machine: ${withSecondPath} of ${guests}.`,
   without: (count: number, reason: string): string => `${count} cannot, because ${reason}`,
   reasons: {
-    "no-machine": "no other machine takes browsers. A standby would help.",
+    "no-machine": "no other machine takes browsers. A second computer would help.",
     "no-stun": "the contest has no STUN server for their network. Choosing one would help.",
     "no-udp":
-      "no STUN server answers them. Their network may block UDP, or the server's UDP port may be closed. Opening UDP, or a standby with a public link, would help.",
+      "no STUN server answers them. Their network may block UDP, or the server's UDP port may be closed. Opening UDP, or a second computer with a public link, would help.",
     routers:
-      "the routers between them and the other machines let no connection through. A standby with a link that they can open would help.",
-    refused: "the other machines are full or do not answer. Another standby would help.",
+      "the routers between them and the other machines let no connection through. A second computer with a link that they can open would help.",
+    refused: "the other machines are full or do not answer. Another computer would help.",
     "no-webrtc":
-      "their browser has no WebRTC. Another browser, or a standby with a link that they can open, would help.",
+      "their browser has no WebRTC. Another browser, or a second computer with a link that they can open, would help.",
   },
 };
 

@@ -25,7 +25,7 @@ export function IfStopped({ reply }: { readonly reply: ReplyOf<"standbys"> }) {
   const { ifStopped, secondPaths, needsStun = false } = reply;
   if (ifStopped === undefined) return null;
   return (
-    <div>
+    <div class="if-stopped">
       <p>{ifStoppedText(ifStopped, words.ifStopped)}</p>
       {secondPaths !== undefined && <p>{secondPathLines(secondPaths, words.secondPaths).join(" ")}</p>}
       {(needsStun || reply.stun?.isMissing === false) && <StunChoice />}

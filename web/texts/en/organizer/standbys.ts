@@ -7,7 +7,11 @@ import { translated } from "../../translated.ts";
 export const standbyTexts = translated("organizer/standbys", {
   title: "If a machine fails",
   ifStopped: IF_STOPPED_TEXTS,
-  secondPaths: SECOND_PATH_TEXTS,
+  secondPaths: {
+    ...SECOND_PATH_TEXTS,
+    count: (withSecondPath: number, guests: number) =>
+      `People who can keep submitting through another machine: ${withSecondPath} of ${guests}.`,
+  },
   poster: (address: string) => `If that address stops working, open ${address} and sign in with your password.`,
   step: "A second computer",
   stepMore:

@@ -21,13 +21,13 @@ export const standbys: Translation<typeof standbyTexts> = {
       both: ", pero algunos navegadores y nodos quedarían aislados",
     },
     untested: {
-      guests: "Aún no se ha comprobado si los navegadores podrían seguirla.",
+      guests: "Aún no se ha comprobado si los navegadores llegan a otra máquina.",
       "some-guests": "Para algunos navegadores aún no se ha comprobado.",
     },
   },
   secondPaths: {
     count: (withSecondPath, guests) =>
-      `Invitados que pueden seguir enviando a través de otra máquina: ${withSecondPath} de ${guests}.`,
+      `Personas que pueden seguir enviando a través de otra máquina: ${withSecondPath} de ${guests}.`,
   },
   poster: (address) => `Si esa dirección deja de funcionar, abre ${address} y entra con tu contraseña.`,
   step: "Un segundo ordenador",
