@@ -2,6 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import process from "node:process";
 import { type Command, Option } from "commander";
+import { currentTime } from "../../system/clock/index.ts";
 import { audienceText, type LinkView, tunnelAddressIn } from "../../src/api/views/index.ts";
 import { ask, withApi } from "../support/api.ts";
 import { positiveDuration } from "../support/durations.ts";
@@ -50,7 +51,7 @@ export function registerInvite(program: Command): void {
       if (options.stun !== undefined) await chooseStun(options.stun, options, showsLink);
       if (showsLink) return await showLink(options);
       if (options.stun !== undefined && options.qr !== true) return;
-      const untilMs = options.valid === undefined ? null : Date.now() + options.valid;
+      const untilMs = options.valid === undefined ? null : currentTime() + options.valid;
       const { invite, expires } = await ask(options, { type: "invite", untilMs });
       if (invite === null) {
         throw new CommandError("DIKAST_NO_SAGE", "this node is not a sage; ask the organizer for the invite");

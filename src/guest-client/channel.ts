@@ -1,4 +1,5 @@
 /** A WebRTC channel from a page to one node. It has the shape of `fetch`, so a session over it is like any other. */
+import { setTimeout } from "../../system/clock/index.ts";
 import {
   dataFrames,
   FRAME_BYTES_MAX,

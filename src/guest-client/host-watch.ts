@@ -1,4 +1,5 @@
 /** Polls the host in use. Each poll reports on this browser, and brings the other hosts and the contest's time. */
+import { currentTime, setTimeout } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { GuestReplyOf } from "../api/operations/guests.ts";
 import { isCarrier } from "./carriers.ts";
@@ -44,7 +45,7 @@ export function watchHost(
   let knownTransfers = connection.invitation.authorities.length;
   let heardAt: number = connection.invitation.at;
   const poll = async (): Promise<void> => {
-    const askedAt = Date.now();
+    const askedAt = currentTime();
     const request = {
       clock: askedAt,
       ...work(),

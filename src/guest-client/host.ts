@@ -1,4 +1,5 @@
 /** A guest's session with one host. */
+import { currentTime, setTimeout, timeoutSignal } from "../../system/clock/index.ts";
 import type { GuestOperations, GuestReplyOf, GuestRequestOf } from "../api/operations/guests.ts";
 import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
 import { type ContestId, type NodeId, parseHash } from "../../protocol/model/ids.ts";
@@ -94,17 +95,17 @@ export class HostConnection {
     send = overHttp,
   ): Promise<HostConnection> {
     const endpoint = { address, send, contest: wanted };
-    const timeout = AbortSignal.timeout(ENTER_MS_MAX);
+    const timeout = timeoutSignal(ENTER_MS_MAX);
     try {
-      const askedAt = Date.now();
+      const askedAt = currentTime();
       const known = earlier === undefined ? {} : { known: earlier.contest };
       const sent = await post(endpoint, "", "invitation", known, () => {}, timeout);
       const invitation = sent.manifest === "" ? { ...sent, manifest: earlier?.manifest ?? "" } : sent;
-      const offsetMs = invitation.at - (askedAt + Date.now()) / 2;
+      const offsetMs = invitation.at - (askedAt + currentTime()) / 2;
       const contest = contestOf(invitation);
       if (wanted !== null && contest.id !== wanted)
         throw new NodeError("DIKAST_GUEST_CONTEST", "that host serves another contest");
-      const at = Math.round(Date.now() + offsetMs);
+      const at = Math.round(currentTime() + offsetMs);
       const entry = toBase64(
         encodeMessage(
           entryTo({ key: keyFor(contest.id, invitation.replaces), contest: contest.id, at }, invitation.host.node),
@@ -127,7 +128,7 @@ export class HostConnection {
 
   /** Whether the contest answers at this address. It opens no session, so the guest is not seen there. @throws */
   static async isServedAt(address: string, contest: string): Promise<boolean> {
-    const [endpoint, timeout] = [{ address, send: overHttp, contest }, AbortSignal.timeout(ENTER_MS_MAX)];
+    const [endpoint, timeout] = [{ address, send: overHttp, contest }, timeoutSignal(ENTER_MS_MAX)];
     return (await post(endpoint, "", "invitation", { known: contest }, () => {}, timeout)).contest === contest;
   }
 
@@ -140,7 +141,7 @@ export class HostConnection {
   /** Corrects the offset by as much as this reading proves it wrong. Hosts of 0.3.0 send no time. */
   measureClock(askedAt: number, hostTime: number | undefined): void {
     if (hostTime !== undefined)
-      this.offsetMs = Math.min(Math.max(this.offsetMs, hostTime - Date.now()), hostTime - askedAt);
+      this.offsetMs = Math.min(Math.max(this.offsetMs, hostTime - currentTime()), hostTime - askedAt);
   }
 
   get #endpoint(): Endpoint {
@@ -186,7 +187,7 @@ export class HostConnection {
   }
 
   #confirm(id: string): void {
-    const body = JSON.stringify({ id, at: Date.now() });
+    const body = JSON.stringify({ id, at: currentTime() });
     this.#send(urlOf(this.#endpoint, "echo"), { method: "POST", body }).catch(
       logRoutine(FETCH_ERRORS, "confirm a probe"),
     );

@@ -1,5 +1,6 @@
 /** Owns a guest's paths: it chooses a host, fails over to the next one, and returns to the organizer's machines. */
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals-core";
+import { currentTime, setTimeout } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, handledElsewhere, logRoutine } from "../../system/errors/index.ts";
 import type { GuestHost } from "../api/operations/guests.ts";
 import { NOT_CARRIED } from "../../protocol/model/channel-frames.ts";
@@ -348,7 +349,7 @@ export class Hosts {
     batch(() => {
       this.#state.value = nextState(this.#state.peek(), event);
       this.#others.value = others;
-      this.carriedPeriods.onState(this.#state.peek(), Date.now() + (this.#known?.offsetMs ?? 0));
+      this.carriedPeriods.onState(this.#state.peek(), currentTime() + (this.#known?.offsetMs ?? 0));
     });
   }
 

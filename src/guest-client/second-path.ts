@@ -1,4 +1,5 @@
 /** What a page tells its host about its paths to other machines. It names only those that it has seen work. */
+import { currentTime } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { ChannelFault } from "../../protocol/model/second-paths.ts";
 import { HostConnection } from "./host.ts";
@@ -33,9 +34,9 @@ export function pathReportOf(hosts: Hosts): PathReport {
 /** Tries the other machine that the host has named to a page without a channel. Returns true if the result is new. */
 export async function testSpareAddress(hosts: Hosts, contest: string, address: string | undefined): Promise<boolean> {
   const last = addressTests.get(hosts);
-  if (last !== undefined && last.address === address && Date.now() - last.atMs < TEST_VALID_MS) return false;
+  if (last !== undefined && last.address === address && currentTime() - last.atMs < TEST_VALID_MS) return false;
   const hadAnswered = last?.hasAnswered === true;
-  const test = { address, atMs: Date.now(), hasAnswered: hadAnswered };
+  const test = { address, atMs: currentTime(), hasAnswered: hadAnswered };
   addressTests.set(hosts, test);
 
   const hasAnswered =

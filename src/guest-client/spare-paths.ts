@@ -1,5 +1,6 @@
 /** Keeps channels open to two other machines of the contest, before anything fails (guests.md, "Second paths"). */
 import { signal } from "@preact/signals-core";
+import { currentTime, timeoutSignal } from "../../system/clock/index.ts";
 import { BROWSER_ERRORS, FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import { fromBase64, toBase64 } from "../../protocol/model/base64.ts";
 import { decode, encode } from "../../protocol/model/codec.ts";
@@ -119,7 +120,7 @@ export class SparePaths {
     const host = await this.#options.connect();
     // A channel to the machine that answers at its address again is no second path.
     if (nodeOfChannel(host.address) === undefined && this.#channels.has(host.host)) this.#drop(host.host);
-    const reply = await host.ask("carriers", {}, undefined, AbortSignal.timeout(REQUEST_MS_MAX));
+    const reply = await host.ask("carriers", {}, undefined, timeoutSignal(REQUEST_MS_MAX));
     // A rival could name a third party's server.
     if (!isCarrier(host)) this.#stun = reply.stun;
     const readers = host.readers();
@@ -177,9 +178,9 @@ export class SparePaths {
   /** The host only passes the descriptions on. The node's signature binds its certificate to this very offer. */
   async #exchange(host: HostConnection, node: NodeId, description: Description): Promise<Description> {
     const contest = host.contest.id;
-    const body = encode(channelOffer, { node, at: Math.round(Date.now() + host.offsetMs), description });
+    const body = encode(channelOffer, { node, at: Math.round(currentTime() + host.offsetMs), description });
     const offer = toBase64(encodeMessage(signMessage(this.#options.key().signer, contest, CHANNEL_OFFER_KIND, body)));
-    const { answer } = await host.ask("open-channel", { offer }, undefined, AbortSignal.timeout(REQUEST_MS_MAX));
+    const { answer } = await host.ask("open-channel", { offer }, undefined, timeoutSignal(REQUEST_MS_MAX));
     const message = answer === null ? undefined : decodeMessage(fromBase64(answer), CHANNEL_MESSAGE_BYTES_MAX);
     const isSigned =
       message?.kind === CHANNEL_ANSWER_KIND &&

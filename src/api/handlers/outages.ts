@@ -1,5 +1,6 @@
 /** Tells the organizer what an outage has cost, and carries out their answer, which is kept on the organizers' desk. */
 import Mutex from "p-mutex";
+import { currentTime } from "../../../system/clock/index.ts";
 import { validateAdminCommand } from "../../../protocol/ledger/administration/orders.ts";
 import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
 import { submissionsBy } from "../../../protocol/ledger/submission-index.ts";
@@ -66,7 +67,7 @@ export function lastOutageEnd(node: ServiceNode): number {
 export function nextEndOf({ state }: ServiceNode): number | undefined {
   const timeline = state.live?.ledger.administration.timeline;
   const ends = timeline === undefined ? [] : [endOf(timeline), endOf(withOvertime(timeline))];
-  return ends.find((end) => end !== null && end > Date.now()) ?? undefined;
+  return ends.find((end) => end !== null && end > currentTime()) ?? undefined;
 }
 
 /** Null if there is nothing to report. Only the organizers' machines know who has been there. */

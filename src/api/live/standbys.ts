@@ -1,6 +1,7 @@
 /** Handlers for standbys and the recovery key. */
 import { statSync } from "node:fs";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { COUNCIL_MIN, presentCount } from "../../../protocol/ledger/clusters/attendance.ts";
 import { isTrustedJudge, keepsSecrets } from "../../../protocol/ledger/secrecy/judges.ts";
@@ -73,7 +74,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
   },
   "standby-invite": async ({ node, state }) => {
     const { contest, organized } = node;
-    const expiresAt = Date.now() + INVITE_VALID_MS;
+    const expiresAt = currentTime() + INVITE_VALID_MS;
     const token = node.escrow.inviteToken(expiresAt);
     if (token === undefined || organized === undefined || node.escrow.hasOutdatedKey) throw noKey(node);
     // A partner's sage must not see the token.

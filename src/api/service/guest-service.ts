@@ -3,6 +3,7 @@
  * loses nothing if this node fails, because the browser fails over to another host.
  */
 import Mutex from "p-mutex";
+import { currentTime } from "../../../system/clock/index.ts";
 import { DIKAST_ERRORS, logRoutine, whenRejected } from "../../../system/errors/index.ts";
 import type { ToolchainFiles } from "../../../sandbox/index.ts";
 import { guestNameOf, isClosed, isLastMinuteFor, seenBy, statusOf } from "../../../sessions/index.ts";
@@ -407,7 +408,7 @@ export class GuestService {
   /** Negative after the start, and undefined until the member list has fixed it. */
   get startsInMs(): number | undefined {
     const { live, clock } = this.#options.node.state;
-    return live === null ? undefined : live.basis.startsAt - Date.now() - clock.offsetMs;
+    return live === null ? undefined : live.basis.startsAt - currentTime() - clock.offsetMs;
   }
 
   /** Call this while pages or scoreboards wait long for the line. */

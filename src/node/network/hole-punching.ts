@@ -6,6 +6,7 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import type { Connection, Stream } from "@libp2p/interface";
 import type { IceUdpMuxListener } from "node-datachannel";
+import { monotonicTime, timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { hostAddress, hostAndPort, isOnOwnSubnet, ownInterfaces, scopeOf } from "./addresses.ts";
@@ -139,7 +140,7 @@ export class HolePunching {
     let channel: Channel<WireConnection> | undefined;
     try {
       channel = await this.#newChannel(peer, direction);
-      const { candidates } = await exchange(channel, AbortSignal.timeout(EXCHANGE_TIMEOUT_MS));
+      const { candidates } = await exchange(channel, timeoutSignal(EXCHANGE_TIMEOUT_MS));
       const raw = await channel.opened();
       const isNextDoor =
         candidates.some(({ host }) => isOnOwnSubnet(host)) &&
@@ -148,7 +149,7 @@ export class HolePunching {
       else if (isNextDoor && this.#isolated.size < PEERS_KNOWN_MAX) this.#isolated.add(peer);
       if (raw === undefined) throw new PeerError("no hole");
       const { upgrader } = this.#host.services.components();
-      const signal = AbortSignal.timeout(EXCHANGE_TIMEOUT_MS);
+      const signal = timeoutSignal(EXCHANGE_TIMEOUT_MS);
       const options = { signal, skipEncryption: true, remotePeer: peerIdOf(peer) } as const;
       await (direction === "inbound" ? upgrader.upgradeInbound(raw, options) : upgrader.upgradeOutbound(raw, options));
     } catch (error) {
@@ -214,8 +215,8 @@ export class HolePunching {
   async #stunServer(): Promise<StunServer | undefined> {
     const servers = this.#stunServers().slice(0, STUN_SERVERS_ASKED_MAX);
     const asked = servers.map(hostAndPort).join();
-    if (this.#stun?.asked !== asked || performance.now() - this.#stun.atMs > STUN_VALID_MS)
-      this.#stun = { atMs: performance.now(), asked, server: this.#findStunServer(servers) };
+    if (this.#stun?.asked !== asked || monotonicTime() - this.#stun.atMs > STUN_VALID_MS)
+      this.#stun = { atMs: monotonicTime(), asked, server: this.#findStunServer(servers) };
     return await this.#stun.server;
   }
 

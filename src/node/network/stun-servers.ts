@@ -3,6 +3,7 @@
  * organizer has chosen, which a sage names to each node (`/dikast/stun/1`).
  */
 import { isIP } from "node:net";
+import { monotonicTime } from "../../../system/clock/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import type { AddressBook } from "./address-book.ts";
 import { endpointOf, hostAndPort, isOnOwnSubnet, isPublic, ownInterfaces, scopeOf } from "./addresses.ts";
@@ -145,8 +146,8 @@ export class StunServers {
   async #askPublicHost(): Promise<string | undefined> {
     const servers = this.chosen().filter(isOnInternet);
     if (servers.length === 0) return undefined;
-    if (this.#publicHost === undefined || performance.now() - this.#publicHost.atMs > PUBLIC_HOST_VALID_MS)
-      this.#publicHost = { atMs: performance.now(), host: askStun(servers).then(([first]) => first?.mapped.host) };
+    if (this.#publicHost === undefined || monotonicTime() - this.#publicHost.atMs > PUBLIC_HOST_VALID_MS)
+      this.#publicHost = { atMs: monotonicTime(), host: askStun(servers).then(([first]) => first?.mapped.host) };
     return await this.#publicHost.host;
   }
 

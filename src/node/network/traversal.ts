@@ -1,5 +1,6 @@
 /** Everything that gets a node through routers and firewalls, behind one interface (docs/guides/networking.md). */
 import type { Connection } from "@libp2p/interface";
+import { currentTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { INTRODUCTION_MS } from "../../../sessions/peering/index.ts";
 import type { AddressBook, KnownPeer } from "./address-book.ts";
@@ -195,7 +196,9 @@ export class Traversal {
   clients(): readonly NodeId[] {
     const introducingMs = this.#role === "sage" && this.#book.isCrowd ? INTRODUCTION_MS : 0;
     return [...this.#relays.relayedPeers()]
-      .filter(([id, { sinceMs }]) => Date.now() - sinceMs >= introducingMs || this.relaysOf(id).join() === this.#self)
+      .filter(
+        ([id, { sinceMs }]) => currentTime() - sinceMs >= introducingMs || this.relaysOf(id).join() === this.#self,
+      )
       .map(([id]) => id);
   }
 
@@ -266,7 +269,7 @@ export class Traversal {
 
   #onMoved(): void {
     this.#liveness.checkAll();
-    this.#book.forgetFailures(Date.now());
+    this.#book.forgetFailures(currentTime());
     this.#directPaths.retrySoon();
   }
 }
