@@ -164,18 +164,18 @@ export interface Group {
   readonly files?: RegExp;
 }
 
-/** Where CI's processor time may go. A file belongs to the first group that matches it. */
+/** Where CI's 107 processor minutes may go. A file belongs to the first group that matches it. */
 export const GROUPS: readonly Group[] = [
   { name: "checks and builds", minutes: 9, files: /^\.ci\/run$/ },
-  { name: "quick tests", minutes: 10, files: /(?<!\.long)\.test\.ts$/ },
-  { name: "releases", minutes: 4, files: /^test\/(released\/|src\/\w+\/released\.)/ },
-  { name: "sandbox", minutes: 11, files: /^test\/(web\/)?sandbox\// },
+  { name: "quick tests", minutes: 12, files: /(?<!\.long)\.test\.ts$/ },
+  { name: "releases", minutes: 6, files: /^test\/(released\/|src\/\w+\/released\.)/ },
+  { name: "sandbox", minutes: 13, files: /^test\/(web\/)?sandbox\// },
   { name: "simulator", minutes: 7, files: /^test\/(sim|sessions|protocol)\// },
   { name: "pages", minutes: 8, files: /^test\/web\// },
-  { name: "networks", minutes: 6, files: /^test\/(internet|src\/node)\// },
-  { name: "commands and packages", minutes: 7, files: /^test\/(bin|docs|problems)\// },
-  { name: "host and API", minutes: 9, files: /^test\/src\// },
-  { name: "installation and tools", minutes: 4, files: /^test\// },
+  { name: "networks", minutes: 10, files: /^test\/(internet|src\/node)\// },
+  { name: "commands and packages", minutes: 12, files: /^test\/(bin|docs|problems)\// },
+  { name: "host and API", minutes: 12, files: /^test\/src\// },
+  { name: "installation and tools", minutes: 8, files: /^test\// },
   { name: "shared evaluator", minutes: 5 },
   { name: "shared browser", minutes: 5 },
 ];
