@@ -227,8 +227,15 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
     packages: "any",
     pure: false,
   },
+  // Runs a package's solutions and validators, for the commands and the problem editor.
+  "src/verification": {
+    folders: ["protocol/model", "problems/packages", "sandbox"],
+    packages: ["node:*"],
+    pure: false,
+  },
   "src/setup": {
     folders: [
+      "src/verification",
       "src/classroom/store",
       "src/classroom/lists",
       "src/classroom/rules",
@@ -408,6 +415,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
       "src/api",
       "src/servers",
       "src/setup",
+      "src/verification",
       "src/archive",
       "sessions",
       "sage",

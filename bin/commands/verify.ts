@@ -27,15 +27,16 @@ import {
 import { type SandboxKind, sandboxOption, withSandbox } from "./judging/sandbox-choice.ts";
 import { type Column, formatHeader, formatRow } from "../support/figures.ts";
 import {
+  mapInParallel,
   type Outcome,
+  proposeTimeFactors,
   type SettledPackage,
   settleTimeLimit,
   timeLimitComplaints,
   verifySubmission,
-} from "./judging/verification.ts";
+} from "../../src/verification/index.ts";
 import { generateAll } from "./judging/generation.ts";
-import { proposeTimeFactors } from "./judging/time-factors.ts";
-import { jobsFor, jobsOption, mapInParallel, type Turn, Workers } from "./judging/workers.ts";
+import { jobsFor, jobsOption, type Turn, Workers } from "./judging/workers.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { expandPatterns } from "../../system/platform/index.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { firstError } from "../../bin/support/compile-log.ts";
+import { firstError } from "../../src/verification/compile-log.ts";
 
 const LOGS = [
   [

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { settleContest } from "../../bin/commands/judging/verification.ts";
+import { settleContest } from "../../bin/commands/judging/contest-limits.ts";
 import { otherTerminal } from "../../bin/support/output.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { areAboutSubtasks, earlyStopFor, lacksRequiredVerdict } from "../../bin/commands/judging/deciding-tests.ts";
+import { areAboutSubtasks, earlyStopFor, lacksRequiredVerdict } from "../../src/verification/deciding-tests.ts";
 import { progressLine, Workers } from "../../bin/commands/judging/workers.ts";
 import { readPackage } from "../../problems/packages/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";

@@ -20,7 +20,7 @@ import { rosterDisclosure } from "./roster-findings.ts";
 import { jobsFor, jobsOption, Workers } from "../judging/workers.ts";
 import { printDistribution } from "./distribution.ts";
 import { checkRules } from "./rules.ts";
-import { verifyPackage } from "./verification.ts";
+import { verifyPackage } from "../../../src/verification/index.ts";
 import { secrecyReport } from "./secrecy.ts";
 import { rulesSummary } from "../../support/rules-summary.ts";
 import { LANGUAGES } from "../../../protocol/model/language.ts";

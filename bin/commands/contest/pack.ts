@@ -14,7 +14,7 @@ import { packBundle, planBundle } from "../../../problems/packages/bundle/index.
 import { checkFolder, judgingTable, printMistakes } from "./folder-check.ts";
 import { type Contest, packSettings, readContest, withPublicIds } from "../../../problems/packages/index.ts";
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
-import { settleContest } from "../judging/verification.ts";
+import { settleContest } from "../judging/contest-limits.ts";
 import { CommandError, counted, print, printJson, Progress } from "../../support/output.ts";
 import { exists, replaceFile } from "../../../system/files/index.ts";
 import { isSecretLevel } from "../../../protocol/model/secrecy.ts";

@@ -5,6 +5,7 @@ import type { JudgeOptions, Sandbox } from "../../../sandbox/index.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
 import type { ProblemPackage } from "../../../problems/packages/index.ts";
+import { type Judge, mapInParallel } from "../../../src/verification/index.ts";
 import { Progress } from "../../support/output.ts";
 import { positiveNumber, type SandboxKind } from "./sandbox-choice.ts";
 
@@ -17,9 +18,6 @@ const LOG_LINE_MS = 30_000;
 /** Before this, the time goes mostly into starting compilers. */
 const ESTIMATE_AFTER = { ms: 3_000, share: 0.03 };
 
-/** The part of a sandbox that verifying needs. `jobs` is how many calls it can carry out at once; the default is 1. */
-export type Judge = Pick<Sandbox, "profile" | "judge" | "run"> & { readonly jobs?: number };
-
 export function jobsOption(): Option {
   return new Option("--jobs <n>", "programs that run at the same time (default: one for each core)").argParser(
     positiveNumber,
@@ -30,25 +28,6 @@ export function jobsOption(): Option {
 export function jobsFor({ jobs, sandbox }: { readonly jobs?: number; readonly sandbox: SandboxKind }): number {
   const usual = sandbox === "docker" ? 1 : Math.min(availableParallelism(), totalmem() / BYTES_PER_JOB);
   return Math.max(1, Math.floor(Math.min(JOBS_MAX, jobs ?? usual)));
-}
-
-/** Like `map`, with at most `jobs` calls under way. After an error, no further call starts. */
-export async function mapInParallel<T, R>(
-  items: readonly T[],
-  jobs: number | undefined,
-  work: (item: T, index: number) => Promise<R>,
-): Promise<R[]> {
-  const results: R[] = [];
-  const rest = [...items.entries()].reverse();
-  const worker = async (): Promise<void> => {
-    for (let next = rest.pop(); next !== undefined; next = rest.pop())
-      results[next[0]] = await work(next[1], next[0]).catch((error: unknown) => {
-        rest.length = 0;
-        throw error;
-      });
-  };
-  await Promise.all(Array.from({ length: jobs ?? 1 }, worker));
-  return results;
 }
 
 /** What the verification of one package gets. */

@@ -26,7 +26,7 @@ import { keepCopy } from "../../../system/files/replaced/index.ts";
 import { CommandError, isTerminal, print, printable, printNote, styled } from "../../support/output.ts";
 import { rulesSummary } from "../../support/rules-summary.ts";
 import { checkedForSigning, judgingTable } from "../contest/folder-check.ts";
-import { settleContest } from "../judging/verification.ts";
+import { settleContest } from "../judging/contest-limits.ts";
 import { capacityLine } from "./capacity.ts";
 import { problemsText } from "./greeting.ts";
 import type { SageOptions } from "./options.ts";

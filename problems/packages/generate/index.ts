@@ -5,7 +5,9 @@
  * const written = await generateTests("contest/sums", { sandbox: async () => sandbox });
  * ```
  */
-export { GENERATION_RECORD, generateTests } from "./package-tests.ts";
+export { EXCLUDED_TESTS, withExcluded } from "./excluded.ts";
+export { type GenerationPlan, GENERATORS_YAML, type PlannedTest, TEST_FILES } from "./generators-yaml.ts";
+export { GENERATION_RECORD, generateTests, readPlan, recordTests } from "./package-tests.ts";
 export { shellWords } from "../scoring.ts";
 export { compileJudgingPrograms } from "./judging-programs.ts";
 export { Generation, type GenerationOptions, MAY_DIFFER } from "./runs.ts";

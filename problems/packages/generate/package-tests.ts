@@ -21,6 +21,7 @@ import {
   readGeneratorsYaml,
   TEST_FILES,
 } from "./generators-yaml.ts";
+import { isFileOfAny, readExcluded, withoutExcluded } from "./excluded.ts";
 import { cannotGenerate, filesNamedBy, folderOf, type GeneratorProgram, readGenerator } from "./programs.ts";
 import { Generation, type GenerationOptions, type ModelSolution } from "./runs.ts";
 import { packageIgnoresPrompts } from "../ignored-prompts.ts";
@@ -62,6 +63,8 @@ export async function generateTests(directory: string, options: GenerationOption
     warn({ file: GENERATORS_YAML, message: `is not used, and the tests stay as they are (${error.message})` });
     return 0;
   }
+  const excluded = await readExcluded(tree);
+  plan = withoutExcluded(plan, excluded);
   const planned = new Set([...plan.tests.map(({ id }) => id), ...plan.included.keys()]);
   const isComplete = [...planned].every(
     (id) => !JUDGED.test(id) || (tree.has(`data/${id}.in`) && tree.has(`data/${id}.ans`)),
@@ -74,7 +77,9 @@ export async function generateTests(directory: string, options: GenerationOption
   const needsAnswers =
     !yaml.interactive && !yaml.multiPass && (yaml.communication === undefined || tree.hasDirectory("output_validator"));
   const generation = new Generation({ ignoresPrompts: await packageIgnoresPrompts(directory), ...options }, warn);
-  const writer = new TestWriter(tree, plan, yaml.constants, generation, await readRecord(tree));
+  // An excluded test's files are the author's now, so they are neither renewed nor removed.
+  const record = new Map([...(await readRecord(tree))].filter(([path]) => !isFileOfAny(path, excluded)));
+  const writer = new TestWriter(tree, plan, yaml.constants, generation, record);
   const written = await writer.write(needsAnswers, yaml.interactive && !yaml.multiPass);
   for (const { id } of yaml.multiPass ? writer.unshownSamples() : [])
     warn({
@@ -82,6 +87,23 @@ export async function generateTests(directory: string, options: GenerationOption
       message: 'is shown as it is, because passes are not recorded; give the test an "interaction"',
     });
   return written;
+}
+
+/** The plan without its excluded tests. Undefined if the package has none. @throws PackageError */
+export async function readPlan(tree: PackageTree, constants: Constants = {}): Promise<GenerationPlan | undefined> {
+  if (!tree.has(GENERATORS_YAML)) return undefined;
+  const plan = readGeneratorsYaml(await tree.readText(GENERATORS_YAML, PLAN_BYTES_MAX), constants, () => {});
+  return withoutExcluded(plan, await readExcluded(tree));
+}
+
+/**
+ * Records that the planned tests, which the caller has generated already, are up to date. {@link generateTests} then
+ * renews them only when their generator or solution changes. @throws PackageError
+ */
+export async function recordTests(directory: string, options: GenerationOptions): Promise<void> {
+  const tree = await scanPackage(directory);
+  const plan = await readPlan(tree);
+  if (plan !== undefined) await new TestWriter(tree, plan, {}, new Generation(options), new Map()).adopt();
 }
 
 async function readRecord(tree: PackageTree): Promise<Written> {
@@ -149,18 +171,39 @@ class TestWriter {
       }
       throw error;
     } finally {
-      const entries = [...this.#record]
-        .map(([path, hashes]) => [path, hashes.join(" ")] as const)
-        .sort(([a], [b]) => (a < b ? -1 : 1));
-      const text = `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`;
-      if (this.#isRecordStale) await writeAtomic(await this.#placeOf(GENERATION_RECORD), text);
+      if (this.#isRecordStale) await this.#saveRecord();
     }
     return new Set([...this.#written].flatMap((path) => /^(.*)\.(?:in|ans)$/.exec(path)?.[1] ?? [])).size;
   }
 
-  /** Writes the files that the test's rule gives. Returns whether its answer is among them. */
-  async #input(test: PlannedTest): Promise<boolean> {
-    const { id, copy, written, command, seed, retries, links } = test;
+  /** Records the inputs and answers that are there as if this writer had made them. */
+  async adopt(): Promise<void> {
+    const signature = await this.#signature();
+    for (const test of this.#plan.tests) {
+      const submission = test.solution === null ? undefined : this.#solution(test.solution);
+      const recipes = {
+        in: (await this.#inputRule(test)).recipe,
+        ans: submission && (await this.#answerRecipe(test.id, submission, signature)),
+      };
+      for (const [extension, recipe] of Object.entries(recipes)) {
+        const bytes = await this.#read(`${test.id}.${extension}`);
+        if (recipe !== undefined && bytes !== undefined)
+          this.#record.set(`${test.id}.${extension}`, [recipe, hashOf(bytes)]);
+      }
+    }
+    await this.#saveRecord();
+  }
+
+  async #saveRecord(): Promise<void> {
+    const entries = [...this.#record]
+      .map(([path, hashes]) => [path, hashes.join(" ")] as const)
+      .sort(([a], [b]) => (a < b ? -1 : 1));
+    const text = `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`;
+    await writeAtomic(await this.#placeOf(GENERATION_RECORD), text);
+  }
+
+  /** What a test's input is made from, and the hash of all that. */
+  async #inputRule({ id, copy, written, command, seed, retries }: PlannedTest) {
     const given: Files = {};
     for (const extension of copy === undefined ? [] : [...TEST_FILES, "png", "jpg", "svg"]) {
       const path = `generators/${copy}.${extension}`;
@@ -178,7 +221,13 @@ class TestWriter {
       ...Object.entries({ ...files, ...given }).flat(),
       ...(program === undefined ? [] : [SANDBOX_VERSION, ...program.sources.map(({ bytes }) => bytes)]),
     ];
-    const recipe = hashOf(`${command} ${seed} ${retries}`, ...parts);
+    return { given, program, args, files, recipe: hashOf(`${command} ${seed} ${retries}`, ...parts) };
+  }
+
+  /** Writes the files that the test's rule gives. Returns whether its answer is among them. */
+  async #input(test: PlannedTest): Promise<boolean> {
+    const { id, links } = test;
+    const { given, program, args, files, recipe } = await this.#inputRule(test);
     const own = TEST_FILES.filter((extension) => this.#record.get(`${id}.${extension}`)?.[0] === recipe);
     const isPresent = (extension: string): boolean => this.#tree.has(`data/${id}.${extension}`);
     const isCurrent = isPresent("in") && (own.includes("in") || !this.#record.has(`${id}.in`)) && own.every(isPresent);
@@ -245,19 +294,14 @@ class TestWriter {
   async #answers(tests: readonly PlannedTest[], needsAnswers: boolean): Promise<void> {
     const stale: { readonly id: string; readonly recipe: string; readonly submission: ModelSolution["submission"] }[] =
       [];
-    // The same solution gives another answer if the function's types change.
-    const yaml = await this.#tree.readText("problem.yaml", YAML_BYTES_MAX);
-    const task = readProblemYaml(yaml, cannotGenerate, () => {}).function;
-    const signature = task === undefined ? [] : [JSON.stringify(task.signature)];
+    const signature = await this.#signature();
     for (const { id, solution } of tests) {
       const path = `${id}.ans`;
       if (!needsAnswers) await this.#put(path, "empty", NOTHING);
       if (!needsAnswers || solution === null || (this.#tree.has(`data/${path}`) && !this.#record.has(path))) continue;
       const submission =
         this.#solution(solution) ?? cannotGenerate("the answers need a solution in submissions/accepted", AT_PLAN);
-      const settings = this.#generation.ignoresPrompts ? ["ignore_prompts"] : [];
-      const sources = await this.#sourcesOf(submission.files);
-      const recipe = hashOf((await this.#read(`${id}.in`)) ?? NOTHING, ...sources, ...settings, ...signature);
+      const recipe = await this.#answerRecipe(id, submission, signature);
       this.#wanted.add(path);
       if (this.#tree.has(`data/${path}`) && this.#record.get(path)?.[0] === recipe) continue;
       stale.push({ id, recipe, submission });
@@ -272,6 +316,19 @@ class TestWriter {
         await this.#generation.answer({ problem, tree: this.#tree, submission }, input, id),
       );
     });
+  }
+
+  /** The same solution gives another answer if the function's types change. */
+  async #signature(): Promise<readonly string[]> {
+    const yaml = await this.#tree.readText("problem.yaml", YAML_BYTES_MAX);
+    const task = readProblemYaml(yaml, cannotGenerate, () => {}).function;
+    return task === undefined ? [] : [JSON.stringify(task.signature)];
+  }
+
+  async #answerRecipe(id: string, submission: FoundProgram, signature: readonly string[]): Promise<string> {
+    const settings = this.#generation.ignoresPrompts ? ["ignore_prompts"] : [];
+    const sources = await this.#sourcesOf(submission.files);
+    return hashOf((await this.#read(`${id}.in`)) ?? NOTHING, ...sources, ...settings, ...signature);
   }
 
   /** The solution at this path, or else the first accepted one. */

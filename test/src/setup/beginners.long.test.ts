@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { after, test } from "node:test";
-import { verifyPackage } from "../../../bin/commands/contest/verification.ts";
+import { verifyPackage } from "../../../src/verification/index.ts";
 import { hasLayout } from "../../../protocol/model/weak-tests.ts";
 import { readContest, readPackage, withContestPrompts } from "../../../problems/packages/index.ts";
 import { sharedSandbox } from "../../support/sandbox.ts";

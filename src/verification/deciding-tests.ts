@@ -1,8 +1,8 @@
 /** Which test results make it certain whether a package's submission gets its expected result. */
-import type { JudgeProfile, JudgeTask } from "../../../sandbox/index.ts";
-import { groupOf, type Problem, type TestCase, testsOf } from "../../../protocol/model/problem.ts";
-import type { JudgeResult, Verdict } from "../../../protocol/model/verdict.ts";
-import { brokenTestRule, globMatches, type PackageSubmission } from "../../../problems/packages/index.ts";
+import type { JudgeProfile, JudgeTask } from "../../sandbox/index.ts";
+import { groupOf, type Problem, type TestCase, testsOf } from "../../protocol/model/problem.ts";
+import type { JudgeResult, Verdict } from "../../protocol/model/verdict.ts";
+import { brokenTestRule, globMatches, type PackageSubmission } from "../../problems/packages/index.ts";
 
 /** A submission that has used less virtual time than this runs on, because its score is worth more than the wait. */
 const QUICK_MS = 500;

@@ -1,12 +1,12 @@
 /** Proposes a time factor for a language whose accepted solutions are too slow for the problem's time limit. */
-import { virtualMsMax } from "../../../sandbox/judging/index.ts";
-import { type Language, LANGUAGE_TABLE } from "../../../protocol/model/language-table.ts";
-import { TIME_FACTOR_MAX } from "../../../protocol/model/problem.ts";
-import type { JudgeResult } from "../../../protocol/model/verdict.ts";
-import type { PackageSubmission, ProblemPackage } from "../../../problems/packages/index.ts";
+import { virtualMsMax } from "../../sandbox/judging/index.ts";
+import { type Language, LANGUAGE_TABLE } from "../../protocol/model/language-table.ts";
+import { TIME_FACTOR_MAX } from "../../protocol/model/problem.ts";
+import type { JudgeResult } from "../../protocol/model/verdict.ts";
+import type { PackageSubmission, ProblemPackage } from "../../problems/packages/index.ts";
 import { FAILURES, stopAt } from "./deciding-tests.ts";
-import { type Outcome, taskOf } from "./verification.ts";
-import { type Judge, mapInParallel } from "./workers.ts";
+import { type Outcome, taskOf } from "./submissions.ts";
+import { type Judge, mapInParallel } from "./judge.ts";
 
 /** Limits are usually set for these, so a slow solution in them calls for another limit, not for a factor. */
 const REFERENCE_LANGUAGES: ReadonlySet<Language> = new Set(["c", "cpp"]);

@@ -1,5 +1,5 @@
 /** What `dikast contest check --verify` runs: example submissions and input validators. */
-import { REPLY, REPLY_MARK } from "../../../protocol/model/functions/grader-contract.ts";
+import { REPLY, REPLY_MARK } from "../../protocol/model/functions/grader-contract.ts";
 import {
   type Finding,
   type InputValidator,
@@ -9,13 +9,13 @@ import {
   readInputValidators,
   readValidationTests,
   type ValidationTest,
-} from "../../../problems/packages/check/index.ts";
-import type { ProblemPackage } from "../../../problems/packages/index.ts";
-import { PASS_FAIL_SCORING, type TestCase, testsOf } from "../../../protocol/model/problem.ts";
-import { firstError } from "../../support/compile-log.ts";
-import { proposeTimeFactors } from "../judging/time-factors.ts";
-import { settleTimeLimit, timeLimitComplaints, verifySubmission } from "../judging/verification.ts";
-import { type Judge, mapInParallel } from "../judging/workers.ts";
+} from "../../problems/packages/check/index.ts";
+import type { ProblemPackage } from "../../problems/packages/index.ts";
+import { PASS_FAIL_SCORING, type TestCase, testsOf } from "../../protocol/model/problem.ts";
+import { firstError } from "./compile-log.ts";
+import { proposeTimeFactors } from "./time-factors.ts";
+import { settleTimeLimit, timeLimitComplaints, verifySubmission } from "./submissions.ts";
+import { type Judge, mapInParallel } from "./judge.ts";
 
 export interface VerificationOptions {
   /** The prefix of findings' file names: the package's folder in the contest, or empty. */

@@ -1,28 +1,25 @@
 /** Judges one package's submissions, and compares the results with the expected ones. */
-import { monotonicTime } from "../../../system/clock/index.ts";
-import { firstError } from "../../support/compile-log.ts";
+import { monotonicTime } from "../../system/clock/index.ts";
+import { firstError } from "./compile-log.ts";
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { measuringTask, slowestAcceptedMs, virtualMsMax } from "../../../sandbox/judging/index.ts";
-import type { JudgeOptions, JudgeTask, SourceFile, TestReport } from "../../../sandbox/index.ts";
-import { constantsInFile } from "../../../protocol/model/constants.ts";
-import type { Language } from "../../../protocol/model/language.ts";
-import { toUtf8 } from "../../../protocol/model/text.ts";
-import { groupOf, type TestGroup, timeLimitMsFor } from "../../../protocol/model/problem.ts";
-import type { JudgeResult, Verdict } from "../../../protocol/model/verdict.ts";
+import { measuringTask, slowestAcceptedMs, virtualMsMax } from "../../sandbox/judging/index.ts";
+import type { JudgeOptions, JudgeTask, SourceFile, TestReport } from "../../sandbox/index.ts";
+import { constantsInFile } from "../../protocol/model/constants.ts";
+import type { Language } from "../../protocol/model/language.ts";
+import { toUtf8 } from "../../protocol/model/text.ts";
+import { groupOf, type TestGroup, timeLimitMsFor } from "../../protocol/model/problem.ts";
+import type { JudgeResult, Verdict } from "../../protocol/model/verdict.ts";
 import {
   brokenTestRule,
-  type Contest,
-  type ContestProblem,
   globMatches,
   type PackageSubmission,
   type ProblemPackage,
   timeLimitFrom,
-} from "../../../problems/packages/index.ts";
+} from "../../problems/packages/index.ts";
 import { areAboutSubtasks, earlyStopFor, lacksRequiredVerdict, stopAt } from "./deciding-tests.ts";
-import { type Judge, mapInParallel } from "./workers.ts";
-import { printable, printNote } from "../../support/output.ts";
-import { canJudgeIn } from "../../../protocol/model/language-table.ts";
+import { type Judge, mapInParallel } from "./judge.ts";
+import { canJudgeIn } from "../../protocol/model/language-table.ts";
 
 export interface SettledPackage {
   readonly package: ProblemPackage;
@@ -156,29 +153,6 @@ export async function timeLimitComplaints(
     return complaints;
   });
   return all.flat();
-}
-
-/** Measures the missing time limits of a contest, one problem at a time. `onMeasuring` is called before each. */
-export async function settleContest(
-  contest: Contest,
-  sandbox: Judge,
-  onMeasuring: (problem: ContestProblem) => void = () => {},
-): Promise<Contest> {
-  const problems: ContestProblem[] = [];
-  for (const problem of contest.problems) {
-    const measurable = problem.package.timeLimitSource === "default" && problem.package.submissions.length > 0;
-    if (measurable) onMeasuring(problem);
-    // Unlike `verify`, the callers do not judge the solutions afterwards, so nothing else would show the error.
-    const warn = ({ path }: PackageSubmission, reason: string): void => {
-      const effect = `the time limit of ${problem.id} may be too low, because ${path} could not be measured`;
-      printNote(`warning: ${printable(`${effect} (${reason})`)}; set a limit in its problem.yaml\n`);
-    };
-    const settled = measurable
-      ? (await settleTimeLimit(problem.package, sandbox, undefined, warn)).package
-      : problem.package;
-    problems.push({ ...problem, package: settled });
-  }
-  return { ...contest, problems };
 }
 
 export async function verifySubmission(

@@ -1,0 +1,18 @@
+/**
+ * Verifies a package by running it: its solutions, its input validators and its checker. The commands and the page's
+ * problem editor share it.
+ *
+ * ```ts
+ * await verifyPackage(await readPackage("spring/split"), { prefix: "", sandbox, signal, onFinding, onProgress });
+ * ```
+ */
+export { type Judge, mapInParallel } from "./judge.ts";
+export { verifyPackage } from "./package.ts";
+export {
+  type Outcome,
+  type SettledPackage,
+  settleTimeLimit,
+  timeLimitComplaints,
+  verifySubmission,
+} from "./submissions.ts";
+export { proposeTimeFactors } from "./time-factors.ts";
