@@ -46,10 +46,7 @@ interface FactorOptions {
  * of that one problem.
  * @throws ContestError or PackageError with a stable code; the message begins with file and line.
  */
-export async function readContest(
-  directory: string,
-  { defaultFactors = true, javascriptFactor }: FactorOptions = {},
-): Promise<Contest> {
+export async function readContest(directory: string, factors: FactorOptions = {}): Promise<Contest> {
   const root = await realpath(directory).catch((error: unknown) => {
     throw new ContestError("DIKAST_CONTEST_MISSING", "there is no such folder", { file: directory }, { cause: error });
   });
@@ -69,8 +66,7 @@ export async function readContest(
     const reason = unconverted?.message ?? "contains no problem package (a folder with problem.yaml)";
     throw new ContestError("DIKAST_CONTEST_NO_PROBLEMS", reason, { file: join(directory, unconverted?.file ?? "") });
   }
-  const libraries = yaml.libraries === undefined ? {} : { libraries: await readLibraries(root, yaml.libraries) };
-  const defaults = defaultFactors ? defaultTimeFactors(yaml.timeFactors, yaml.languages, javascriptFactor) : {};
+  const withJudgingSettings = await judgingSettingsOf(root, yaml, factors);
   const scoring = problems.filter((problem) => problem.package.problem.type === "scoring");
   const isImplied = yaml.stated.rules === undefined && scoring.length > 0 && scoring.length < problems.length;
   const id =
@@ -106,15 +102,7 @@ export async function readContest(
       ...(yaml.settings.interactiveSamples === "unless-secret"
         ? {}
         : { interactiveSamples: yaml.settings.interactiveSamples === "always" }),
-      package: {
-        ...problem.package,
-        problem: {
-          ...problem.package.problem,
-          ...mergeJudgingSettings(defaults, { timeFactors: yaml.timeFactors ?? {} }, problem.package.problem),
-          ...libraries,
-          ...(yaml.settings.ignorePrompts && { ignoresPrompts: true as const, endsWithInput: true as const }),
-        },
-      },
+      package: withJudgingSettings(problem.package),
     })),
     warnings: [
       ...warnings,
@@ -122,6 +110,30 @@ export async function readContest(
         warnings.map((warning) => ({ ...warning, file: `${id}/${warning.file}` })),
       ),
     ],
+  });
+}
+
+/** A package as the contest in `root` would judge it, although it is not one of its problems. @throws ContestError */
+export async function asJudgedIn(root: string, read: ProblemPackage, factors: FactorOptions): Promise<ProblemPackage> {
+  return (await judgingSettingsOf(root, await readContestSettings(root), factors))(read);
+}
+
+/** Returns a function that gives a package the contest's time factors, libraries and treatment of prompts. */
+async function judgingSettingsOf(
+  root: string,
+  yaml: ContestYaml,
+  { defaultFactors = true, javascriptFactor }: FactorOptions,
+): Promise<(read: ProblemPackage) => ProblemPackage> {
+  const libraries = yaml.libraries === undefined ? {} : { libraries: await readLibraries(root, yaml.libraries) };
+  const defaults = defaultFactors ? defaultTimeFactors(yaml.timeFactors, yaml.languages, javascriptFactor) : {};
+  return (read) => ({
+    ...read,
+    problem: {
+      ...read.problem,
+      ...mergeJudgingSettings(defaults, { timeFactors: yaml.timeFactors ?? {} }, read.problem),
+      ...libraries,
+      ...(yaml.settings.ignorePrompts && { ignoresPrompts: true as const, endsWithInput: true as const }),
+    },
   });
 }
 

@@ -12,7 +12,7 @@
  */
 export { dockerRefusal } from "./docker-support.ts";
 export { CONTEST_PROBLEMS_MAX } from "./bounds.ts";
-export { labelAt, readContest, readContestSettings } from "./contest.ts";
+export { asJudgedIn, labelAt, readContest, readContestSettings } from "./contest.ts";
 export { type AddedProblem, addToProblemList, currentProblems, lostLabels } from "./listing.ts";
 export { readContestFile } from "./contest-files.ts";
 export type { Contest, ContestNetwork, ContestPlan, ContestProblem, ContestStart } from "./contest-model.ts";

@@ -58,7 +58,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   "input-validator-missing": "no action needed; a validator in input_validators/ would find broken tests",
   "sample-missing": "press Replace tests and drop sample.in and sample.out, or tick a sample in the editor",
   "secret-missing": "put the tests into data/secret; Polygon: get the full package",
-  "verify-unexpected": "the solution is in the wrong folder, or a test or limit is wrong",
+  "verify-unexpected": "the solution is in the wrong folder, a test or limit is wrong, or a checker is missing",
   "verify-skipped": "no action needed; this program is skipped",
   "input-refused": "correct the test, or the validator that refuses it",
   "time-limit-multiplier": "use the proposed time limit",

@@ -74,6 +74,9 @@ export const EDITOR_HANDLERS: Handlers<typeof EDITOR_OPERATIONS, EditorContext> 
     type: "input",
     text: await folder.editor.input(request.generator, request.line),
   }),
+  "try-checker": async ({ folder }, request) => ({ type: "checked", ...(await folder.editor.tryChecker(request)) }),
+  "run-solutions": async ({ folder }, request) => ({ type: "invocations", ...(await folder.editor.run(request)) }),
+  "run-progress": ({ folder }, { stops }) => ({ type: "run-progress", text: folder.editor.progress(stops) }),
   "save-problem": async ({ folder }, request) => {
     const saved = await folder.saveProblem(request);
     return { type: "saved", ...(typeof saved === "string" ? { problem: saved, changesVerdicts: false } : saved) };

@@ -12,3 +12,8 @@ export function cannotFix(reason: string): SetupError {
   // tidy-allow: a released code.
   return new SetupError("DIKAST_MEND", reason);
 }
+
+/** The problem in the editor cannot be saved as it is. */
+export function incomplete(reason: string): SetupError {
+  return new SetupError("DIKAST_PROBLEM_INCOMPLETE", reason);
+}

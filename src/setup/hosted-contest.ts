@@ -1,18 +1,20 @@
 /** What an organizer can still do with a contest's folder while this node hosts the contest. */
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";
+import type * as v from "valibot";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { FROM_FOLDER, HOSTED_OPERATIONS } from "../api/operations/draft.ts";
-import { EDITOR_OPERATIONS, type SavedChange } from "../api/operations/editor.ts";
+import { type CORRECTION_OPERATIONS, EDITOR_OPERATIONS, type SavedChange } from "../api/operations/editor.ts";
 import type { TypesOf } from "../api/operations/operation.ts";
 import { implement, route, type Routes } from "../api/operations/router.ts";
-import type { ProblemBasics, TestChanges } from "../api/operations/setup.ts";
+import type { ProblemBasics, StoredTest, TestChanges } from "../api/operations/setup.ts";
 import type { ProblemPage } from "../api/operations/types.ts";
 import { type ShownFile, shownFiles } from "../../problems/packages/shown/index.ts";
 import { isFolder } from "../../system/files/index.ts";
 import { STATEMENT_ONLY } from "../../protocol/model/statement-only.ts";
 import { type Contest, type ProblemPackage, readContest } from "../../problems/packages/index.ts";
 import type { CopyOptions } from "./copy.ts";
+import { editTest, readTest, removeTest, saveOutput } from "./correct-test.ts";
 import { EDITOR_HANDLERS, type EditorTarget, type TestReplacement, UPLOAD_HANDLERS } from "./editor-operations.ts";
 import { SetupError } from "./errors.ts";
 import { copiedFolder } from "./folders.ts";
@@ -49,27 +51,39 @@ const ROUTES: Routes<{ folder: HostedContest }> = implement(HOSTED_OPERATIONS, {
   ...UPLOAD_HANDLERS,
   ...EDITOR_HANDLERS,
   "read-problem": async ({ folder }, { problem }) => ({ type: "preview", page: await folder.page(problem) }),
+  "read-test": async ({ folder }, { problem, test }) => ({
+    type: "stored-test",
+    ...(await folder.test(problem, test)),
+  }),
+  "correct-test": async ({ folder }, request) => ({ type: "saved", ...(await folder.correctTest(request)) }),
   "copy-hosted": async ({ folder }, request) => ({ type: "copied", folder: await folder.copy(request) }),
 });
 
 export type HostedOperations = TypesOf<typeof HOSTED_OPERATIONS>;
 
+type Correction = v.InferOutput<(typeof CORRECTION_OPERATIONS)["correct-test"]["request"]>;
+
+/** These are repeated while the organizer types or waits, and the folder has been read just before. */
+const FREQUENT: readonly string[] = ["preview-form", "run-progress"];
+
 export class HostedContest implements EditorTarget {
   readonly uploads: Uploads;
   readonly editor: ProblemEditor;
   readonly #tools: HostingTools;
+  readonly #sandbox: () => Promise<Sandbox>;
   #contest: Contest | undefined;
 
   constructor(tools: HostingTools) {
     this.#tools = tools;
     this.uploads = new Uploads(() => tools.directory);
     const none = new SetupError("DIKAST_MODEL_SOLUTION", "this machine cannot run the model solution");
+    this.#sandbox = tools.sandbox ?? (async () => await Promise.reject(none));
     this.editor = new ProblemEditor({
       uploads: this.uploads,
       contest: () => this.#contest,
       folder: async () => await this.#folder(),
       packageOf: (id) => this.#packageOf(id),
-      sandbox: tools.sandbox ?? (async () => await Promise.reject(none)),
+      sandbox: this.#sandbox,
     });
   }
 
@@ -79,8 +93,7 @@ export class HostedContest implements EditorTarget {
 
   /** `request` is untrusted. @throws an error with a `DIKAST_*` code */
   async call(name: keyof HostedOperations, request: unknown): Promise<unknown> {
-    // A preview follows every keystroke, and its form has been read just before.
-    if (Object.hasOwn(EDITOR_OPERATIONS, name) && (name !== "preview-form" || this.#contest === undefined))
+    if (Object.hasOwn(EDITOR_OPERATIONS, name) && (!FREQUENT.includes(name) || this.#contest === undefined))
       await this.refresh();
     return await route(ROUTES, name, request, { roles: ["organizer"], target: { folder: this } });
   }
@@ -151,10 +164,43 @@ export class HostedContest implements EditorTarget {
     return await this.#revise(id, async (folder, old, onUndo) => onUndo(await saveBasics(folder, old, basics)));
   }
 
+  async test(problem: string, test: string): Promise<StoredTest> {
+    await this.refresh();
+    return await readTest(this.#packageOf(problem), test);
+  }
+
+  async correctTest({ problem, test, change, reason }: Correction): Promise<SavedChange> {
+    await this.refresh();
+    const correct = async (folder: string, old: ProblemPackage): Promise<Undo> => {
+      if (change.type === "remove") return await removeTest(old, folder, test);
+      if (change.type === "edit")
+        return await this.uploads.consume(change.upload, async (upload) => {
+          const input = change.input === null ? {} : { input: upload.existingFile(change.input) };
+          const answer = change.answer === null ? {} : { answer: upload.existingFile(change.answer) };
+          return await editTest(old, folder, test, { ...input, ...answer });
+        });
+      const work = await mkdtemp(path.join(folder, ".work-"));
+      try {
+        const answer = path.join(work, "answer");
+        await saveOutput(old, test, change, await this.#sandbox(), answer);
+        return await editTest(old, folder, test, { answer });
+      } finally {
+        await rm(work, { recursive: true, force: true });
+      }
+    };
+    const usualReason = change.type === "remove" ? "a test was removed" : "a test was corrected";
+    return await this.#revise(
+      problem,
+      async (folder, old, onUndo) => onUndo(await correct(folder, old)),
+      reason || usualReason,
+    );
+  }
+
   /** Changes a package and gives it to the running contest. If either fails, the folder is as it was. */
   async #revise(
     id: string,
     change: (folder: string, old: ProblemPackage, onUndo: (undo: Undo) => void) => Promise<void>,
+    reason = "the problem was edited",
   ): Promise<SavedChange> {
     const [folder, old] = [await this.#folder(), this.#packageOf(id)];
     const digest = await judgingDigestOf(old);
@@ -166,7 +212,7 @@ export class HostedContest implements EditorTarget {
       if (now.problem.type !== old.problem.type || now.scoreRangeMicros?.max !== old.scoreRangeMicros?.max)
         throw new SetupError("DIKAST_TESTS", "the subtasks' points must add up as before while the contest runs");
       const changesVerdicts = (await judgingDigestOf(now)) !== digest;
-      await this.#tools.replacePackage(id, folder, changesVerdicts ? "the problem was edited" : STATEMENT_ONLY);
+      await this.#tools.replacePackage(id, folder, changesVerdicts ? reason : STATEMENT_ONLY);
       return { problem: id, changesVerdicts };
     } catch (error) {
       for (const undo of steps.toReversed()) await undo();

@@ -15,16 +15,20 @@ export async function judgingDigestOf({ directory, problem }: ProblemPackage): P
       ...(problem.communication ? [problem.communication] : []),
     ]),
   );
+  const digestOf = async (file: string): Promise<string> => {
+    const own = createHash("sha256");
+    for await (const chunk of createReadStream(path.join(directory, file))) own.update(chunk as Buffer);
+    return own.digest("hex");
+  };
+  for (const file of "program" in problem.validator ? problem.validator.program.files : [])
+    hash.update(await digestOf(file));
   const add = async ({ scoring, children }: TestGroup): Promise<void> => {
     hash.update(JSON.stringify([scoring, children.length]));
     for (const child of children) {
       if (child.type === "group") await add(child.group);
       else
-        for (const file of [child.test.inputFile, child.test.answerFile]) {
-          const own = createHash("sha256");
-          for await (const chunk of createReadStream(path.join(directory, file))) own.update(chunk as Buffer);
-          hash.update(JSON.stringify([own.digest("hex"), child.test.validatorArgs]));
-        }
+        for (const file of [child.test.inputFile, child.test.answerFile])
+          hash.update(JSON.stringify([await digestOf(file), child.test.validatorArgs]));
     }
   };
   await add(problem.root);

@@ -9,10 +9,11 @@ import { plainTestData } from "../../problems/packages/import/index.ts";
 import { DEFAULT_LIMITS, PackageError } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
 import type { FunctionTask } from "../../protocol/model/functions/grader-contract.ts";
+import { sourceFileName } from "./form-files.ts";
 import { checkTest } from "./function-problem.ts";
 
 /** Generous, because the time limit is usually derived from this solution later. */
-const LIMITS = { timeLimitMs: 20_000, memoryLimitMiB: 2048, outputLimitMiB: 64 };
+export const LIMITS = { timeLimitMs: 20_000, memoryLimitMiB: 2048, outputLimitMiB: 64 };
 /** A generated input travels to the page and back. */
 const INPUT_MIB_MAX = 32;
 const LOG_CHARACTERS_MAX = 2_000;
@@ -28,7 +29,7 @@ const FAILURES: Readonly<Record<string, string>> = {
 export type Answerer = (input: Uint8Array, number: number) => Promise<Uint8Array>;
 
 export function solutionFileName({ language }: ModelSolution): string {
-  return `${language === "java" ? "Main" : "solution"}.${LANGUAGE_TABLE[language].extensions[0]}`;
+  return sourceFileName("solution", language);
 }
 
 export function answererOf(
@@ -102,7 +103,7 @@ async function sandboxFor({ language }: ModelSolution, sandbox: () => Promise<Sa
 }
 
 export function generatorFileName({ language }: ModelSolution): string {
-  return `${language === "java" ? "Main" : "generator"}.${LANGUAGE_TABLE[language].extensions[0]}`;
+  return sourceFileName("generator", language);
 }
 
 const refuse = (reason: string): SetupError => new SetupError("DIKAST_GENERATOR", reason);

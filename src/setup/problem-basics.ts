@@ -1,4 +1,4 @@
-/** The statement, limits and tolerance of a package that the full editor cannot hold, such as one with a checker. */
+/** The statement, limits and tolerance of a package that the full editor cannot hold, such as an interactive one. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { SOURCE_CHARACTERS_MAX } from "../api/operations/editor.ts";

@@ -1,9 +1,10 @@
 /** Serves the page's problem editor: its form, the preview, generated answers, and the package that it saves. */
-import { readFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type {
+  Invocations,
   ModelSolution,
   ProblemBasics,
   ProblemForm,
@@ -12,6 +13,7 @@ import type {
 } from "../api/operations/types.ts";
 import { testsOf } from "../../protocol/model/problem.ts";
 import {
+  asJudgedIn,
   type Contest,
   DEFAULT_LIMITS,
   type ProblemPackage,
@@ -21,12 +23,14 @@ import {
 } from "../../problems/packages/index.ts";
 import { editableFiles } from "./editable-files.ts";
 import { renderProblem } from "../../problems/statements/index.ts";
-import { SetupError } from "./errors.ts";
+import { incomplete, SetupError } from "./errors.ts";
+import { checkTypedOutput, invocationsOf } from "./invocations.ts";
 import { type Answerer, answererOf, callerOf, generatedInput } from "./model-solution.ts";
 import { basicsOf } from "./problem-basics.ts";
 import { formOf, shownText, statementOf } from "./problem-form.ts";
 import type { Uploads } from "./uploads.ts";
-import { NEW_STATEMENT, writeProblem } from "./write-problem.ts";
+import { NEW_STATEMENT, writeProblem, type WrittenPackage } from "./write-problem.ts";
+import type { FormPrograms } from "./write-programs.ts";
 import type { FunctionTask } from "../../protocol/model/functions/grader-contract.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import { taskOf } from "./function-problem.ts";
@@ -60,11 +64,34 @@ interface Unanswered extends Sources {
   readonly tests: readonly { readonly number: number; readonly input: TestFileReference }[];
 }
 
-export interface SavedProblem extends Sources, Omit<ProblemForm, "tests"> {
+interface CheckerTrial extends Sources, Pick<ProblemForm, "checker" | "solution" | "signature"> {
+  readonly test: { readonly number: number } & Pick<SavedProblem["tests"][number], "input" | "answer">;
+  readonly output: string;
+}
+
+/** All that a package needs besides a test and a checker. */
+const BARE_FORM = {
+  name: "Trial",
+  statement: "Trial",
+  timeMs: null,
+  memoryMiB: null,
+  tolerance: null,
+  isCaseSensitive: false,
+  comparesLines: false,
+  order: "exact",
+  subtasks: [],
+  images: [],
+  solution: null,
+  starter: null,
+  generator: null,
+} as const;
+
+export interface SavedProblem extends Sources, Omit<ProblemForm, "tests" | keyof FormPrograms>, FormPrograms {
   readonly images: readonly { readonly name: string; readonly file: TestFileReference }[];
   readonly tests: readonly {
     readonly isSample: boolean;
     readonly subtask: number;
+    readonly arguments: string | null;
     readonly input: TestFileReference;
     readonly answer: TestFileReference | null;
   }[];
@@ -72,6 +99,8 @@ export interface SavedProblem extends Sources, Omit<ProblemForm, "tests"> {
 
 export class ProblemEditor {
   readonly #parts: EditorParts;
+  /** The latest run of the solutions. */
+  #run = { stopper: new AbortController(), progress: "" };
 
   constructor(parts: EditorParts) {
     this.#parts = parts;
@@ -143,14 +172,61 @@ export class ProblemEditor {
     return await generatedInput(generator, line, this.#parts.sandbox);
   }
 
+  async tryChecker({ checker, solution, signature, test, output, ...sources }: CheckerTrial) {
+    const locate = this.#locator(sources);
+    const answerer = solution && (await this.#answerer(solution, this.#taskOf(sources.problem, signature)));
+    if (test.answer === null && answerer === null)
+      throw incomplete(`test ${test.number} has no answer; type one first`);
+    const files = { input: locate(test.input), answer: test.answer && locate(test.answer) };
+    const tests = [{ isSample: false, subtask: 0, arguments: null, ...files }];
+    const answer: Answerer | null = answerer && (async (input) => await answerer(input, test.number));
+    return await this.#inWorkFolder(async (work) => {
+      const form = { ...BARE_FORM, signature, checker, tests };
+      const { read } = await writeProblem("trial", form, undefined, answer ?? undefined, work, this.#parts);
+      return await checkTypedOutput(read, output, await this.#parts.sandbox());
+    });
+  }
+
+  /** Nothing is saved. @throws SetupError, also if the run is stopped */
+  async run(form: SavedProblem): Promise<Invocations> {
+    this.progress(true);
+    const run = { stopper: new AbortController(), progress: "preparing the tests" };
+    this.#run = run;
+    return await this.#inWorkFolder(async (work) => {
+      const written = await this.#write("problem", form, work);
+      const sandbox = await this.#parts.sandbox();
+      const factors = { defaultFactors: sandbox.profile.sandbox !== "docker" };
+      const read = await asJudgedIn(await this.#parts.folder(), written.read, factors);
+      return await invocationsOf({ ...written, read }, sandbox, run.stopper.signal, (what) => (run.progress = what));
+    });
+  }
+
+  /** What {@link run} is doing. */
+  progress(stops: boolean): string {
+    if (stops) this.#run.stopper.abort(new SetupError("DIKAST_MODEL_SOLUTION", "the run was stopped"));
+    return this.#run.progress;
+  }
+
   /** Writes the package below `work` and returns its folder. */
-  async write(id: string, { problem, upload, ...form }: SavedProblem, work: string): Promise<string> {
+  async write(id: string, form: SavedProblem, work: string): Promise<string> {
+    return (await this.#write(id, form, work)).read.directory;
+  }
+
+  async #inWorkFolder<T>(use: (work: string) => Promise<T>): Promise<T> {
+    const work = await mkdtemp(path.join(await this.#parts.folder(), ".work-"));
+    try {
+      return await use(work);
+    } finally {
+      await rm(work, { recursive: true, force: true });
+    }
+  }
+
+  async #write(id: string, { problem, upload, ...form }: SavedProblem, work: string): Promise<WrittenPackage> {
     // This refuses a package of which saving would lose something.
     if (problem !== null) await this.form(problem);
     const locate = this.#locator({ problem, upload });
-    const tests = form.tests.map(({ isSample, subtask, input, answer }) => ({
-      isSample,
-      subtask,
+    const tests = form.tests.map(({ input, answer, ...test }) => ({
+      ...test,
       input: locate(input),
       answer: answer && locate(answer),
     }));
@@ -158,7 +234,9 @@ export class ProblemEditor {
     const answerer =
       form.solution === null ? undefined : await this.#answerer(form.solution, taskOf(form.signature, old));
     const images = form.images.map(({ name, file }) => ({ name, file: locate(file) }));
-    return await writeProblem(id, { ...form, tests, images }, old, answerer, work);
+    const ignoresPrompts = await contestIgnoresPrompts(await this.#parts.folder());
+    const generation = { sandbox: this.#parts.sandbox, ignoresPrompts };
+    return await writeProblem(id, { ...form, tests, images }, old, answerer, work, generation);
   }
 
   #taskOf(problem: string | null, signature: string | null): FunctionTask | undefined {

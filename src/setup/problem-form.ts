@@ -1,13 +1,12 @@
 /** Reads a package into the form of the page's problem editor. */
 import { FORM_TESTS_MAX, SOURCE_CHARACTERS_MAX, TYPED_BYTES_MAX } from "../api/operations/editor.ts";
-import type { ProblemForm, StoredTestFile } from "../api/operations/types.ts";
-import { languageOfFile } from "../../protocol/model/language.ts";
+import type { ModelSolution, ProblemForm, StoredTestFile } from "../api/operations/types.ts";
 import { type TestCase, type TestGroup, testsOf } from "../../protocol/model/problem.ts";
-import { starterLanguageOf } from "../../protocol/model/starter-code.ts";
 import { toUtf8 } from "../../protocol/model/text.ts";
 import { GENERATION_RECORD } from "../../problems/packages/generate/index.ts";
 import { DEFAULT_LIMITS, type ProblemPackage, scanPackage } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
+import { checkerOf, formFilesOf, type ProgramFile } from "./form-files.ts";
 import { RESULT_ORDERS } from "../../protocol/model/functions/comparison.ts";
 import { formatSignature } from "../../protocol/model/functions/signature.ts";
 import { utf8In } from "../../protocol/model/decoding.ts";
@@ -49,7 +48,7 @@ export function isEditable(read: ProblemPackage): boolean {
   return (
     format === "2025-09" &&
     (problem.type === "pass-fail" || subtasksOf(read).length > 0) &&
-    problem.validator.type === "default" &&
+    (problem.validator.type === "default" || checkerOf(read) !== undefined) &&
     (problem.fileIo ?? problem.includes ?? problem.outputOnly ?? problem.constants) === undefined &&
     (statements.length === 0 || statementOf(read) !== undefined) &&
     tests.length <= FORM_TESTS_MAX &&
@@ -80,31 +79,8 @@ function subtasksOf({ problem }: ProblemPackage): readonly { readonly id: string
   return fits ? groups.map((group) => ({ id: group.id, points: pointsOf(group) })) : [];
 }
 
-/** The editor shows the first starter code. Those of other languages are kept. */
-export async function starterOf({ directory }: ProblemPackage) {
-  const files = (await scanPackage(directory)).below("attachments").map((entry) => entry.path);
-  const file = files.find((each) => starterLanguageOf(each) !== undefined);
-  const language = starterLanguageOf(file ?? "");
-  return file === undefined || language === undefined ? undefined : { file, language };
-}
-
-export async function generatorOf({ directory }: ProblemPackage) {
-  const files = (await scanPackage(directory)).list("generators");
-  const file = files.find(({ name }) => /^(?:generator\.\w+|Main\.java)$/.test(name))?.path;
-  const language = languageOfFile(file ?? "");
-  return file === undefined || language === undefined ? undefined : { file, language };
-}
-
 export function statementOf({ statements }: ProblemPackage): string | undefined {
   return statements.length === 1 ? statements.find(({ file }) => file.endsWith(".md"))?.file : undefined;
-}
-
-export function solutionOf({ submissions }: ProblemPackage) {
-  const found = submissions.find(
-    ({ path, files, language }) => path.startsWith("accepted/") && files.length === 1 && language !== undefined,
-  );
-  const [file] = found?.files ?? [];
-  return file === undefined || found?.language === undefined ? undefined : { file, language: found.language };
 }
 
 /** @throws SetupError */
@@ -112,9 +88,11 @@ export async function formOf(read: ProblemPackage): Promise<Omit<ProblemForm, "n
   const tree = await scanPackage(read.directory);
   const tests = testsOf(read.problem.root);
   const used = new Set(tests.flatMap(({ inputFile, answerFile }) => [inputFile, answerFile]));
+  const parts = await formFilesOf(read);
   const extra = [
     ...tree.below("data"),
-    ...tree.list("generators").filter(({ path }) => path === GENERATION_RECORD),
+    // The commands would undo the changes to tests that they generate from a plan which the form cannot hold.
+    ...tree.list("generators").filter(({ path }) => path === GENERATION_RECORD && parts.plan === undefined),
   ].find((entry) => !used.has(entry.path) && entry.name !== "test_group.yaml");
   const comparison = tests[0] && comparisonOf(tests[0]);
   if (!isEditable(read) || comparison === undefined || extra !== undefined)
@@ -137,21 +115,32 @@ export async function formOf(read: ProblemPackage): Promise<Omit<ProblemForm, "n
       subtasks.findIndex((group) => id.startsWith(`${group.id}/`)),
     );
     const files = { input: await stored(inputFile), answer: await stored(answerFile) };
-    rows.push({ isSample: id.startsWith("sample/"), subtask, ...files });
+    rows.push({
+      isSample: id.startsWith("sample/"),
+      subtask,
+      arguments: parts.plan?.arguments.get(id) ?? null,
+      ...files,
+    });
   }
-  const [statement, solution, starter] = [statementOf(read), solutionOf(read), await starterOf(read)];
-  const generator = await generatorOf(read);
+  const programOf = async (program: ProgramFile | undefined): Promise<ModelSolution | null> =>
+    program === undefined ? null : { language: program.language, source: await readText(program.file) };
+  const solutions = [];
+  for (const { file, ...solution } of parts.solutions) solutions.push({ ...solution, source: await readText(file) });
+  const statement = statementOf(read);
   const { memoryMiB } = read.problem.limits;
   return {
     ...comparison,
     signature: read.problem.function === undefined ? null : formatSignature(read.problem.function.signature),
     memoryMiB: memoryMiB === DEFAULT_LIMITS.memoryMiB ? null : memoryMiB,
     subtasks: subtasks.map(({ points }) => points),
-    starter: starter === undefined ? null : { language: starter.language, source: await readText(starter.file) },
-    generator:
-      generator === undefined ? null : { language: generator.language, source: await readText(generator.file) },
+    starter: await programOf(parts.starter),
+    generator: await programOf(parts.generator),
+    checker: await programOf(parts.checker),
+    validator: await programOf(parts.validator),
     statement: statement === undefined ? "" : await readText(statement),
-    solution: solution === undefined ? null : { language: solution.language, source: await readText(solution.file) },
+    editorial: parts.editorial === undefined ? "" : await readText(parts.editorial),
+    solution: await programOf(parts.solution),
+    solutions,
     tests: rows,
   };
 }

@@ -3,13 +3,15 @@ import { hash } from "node:crypto";
 import { lstat, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { TestChanges } from "../api/operations/types.ts";
-import { ifMissing, move } from "../../system/files/index.ts";
+import { exists, ifMissing, move } from "../../system/files/index.ts";
 import { testsOf } from "../../protocol/model/problem.ts";
 import { isSampleName, pairFiles, testFileOf } from "../../protocol/model/test-file-names.ts";
 import { isZipFile, PACKAGE_ZIP, unpackZip } from "../../problems/packages/archive/index.ts";
+import { EXCLUDED_TESTS, GENERATORS_YAML, TEST_FILES, withExcluded } from "../../problems/packages/generate/index.ts";
 import { plainTestData } from "../../problems/packages/import/index.ts";
 import { type ProblemPackage, readPackage, scanPackage } from "../../problems/packages/index.ts";
 import { SetupError } from "./errors.ts";
+import { editFiles } from "./package-edits.ts";
 import { backupFolderIn } from "./replaced.ts";
 
 export { backupFolderIn };
@@ -64,6 +66,16 @@ export async function applyTests(
 ): Promise<() => Promise<void>> {
   if (deletesOthers && ![...tests.keys()].some((id) => !id.startsWith("sample/")))
     throw refused("this would delete all hidden tests");
+  return await changeTests(read, contest, tests, deletesOthers ? changes.others : []);
+}
+
+/** Gives tests new files, and removes others. Both are named by id. The result is as for {@link applyTests}. */
+export async function changeTests(
+  read: ProblemPackage,
+  contest: string,
+  tests: ReadonlyMap<string, Pick<DroppedTest, "input" | "answer">>,
+  removed: readonly string[],
+): Promise<() => Promise<void>> {
   const backup = await backupFolderIn(contest, read.problem.id);
   const steps: (() => Promise<void>)[] = [];
   const undo = async (): Promise<void> => {
@@ -91,9 +103,12 @@ export async function applyTests(
       await remove(`${id}.out`);
       await put(`${id}.ans`, answer);
     }
-    for (const id of deletesOthers ? changes.others : [])
-      for (const extension of ["in", "ans", "out", "yaml", "files"]) await remove(`${id}.${extension}`);
-    await readPackage(read.directory);
+    for (const id of removed) for (const extension of [...TEST_FILES, "files"]) await remove(`${id}.${extension}`);
+    // Otherwise the next check would generate the old tests again.
+    const exclude = (text: string): string => withExcluded(text, [...tests.keys(), ...removed]);
+    const hasPlan = await exists(path.join(read.directory, GENERATORS_YAML));
+    const edits = hasPlan ? [[path.join(read.directory, EXCLUDED_TESTS), exclude] as const] : [];
+    steps.push(await editFiles(edits, async () => await readPackage(read.directory)));
   } catch (error) {
     await undo();
     throw error;

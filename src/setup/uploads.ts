@@ -57,6 +57,13 @@ export class Upload {
     return this.#sizes.has(name) ? path.join(this.directory, name) : undefined;
   }
 
+  /** Like {@link fileAt}. @throws SetupError if there is no such file. */
+  existingFile(name: string): string {
+    const file = this.fileAt(name);
+    if (file === undefined) throw refused(`"${name.slice(0, 200)}" is missing; add it again`);
+    return file;
+  }
+
   async remove(): Promise<void> {
     await rm(this.directory, { recursive: true, force: true });
   }

@@ -2,26 +2,41 @@
 import { cp, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { ProblemForm } from "../api/operations/types.ts";
+import { exists } from "../../system/files/index.ts";
+import { testsOf } from "../../protocol/model/problem.ts";
+import { type GenerationOptions, GENERATORS_YAML, recordTests } from "../../problems/packages/generate/index.ts";
 import { Draft, type DraftTest, shortName, writeDraft } from "../../problems/packages/import/index.ts";
 import { type ProblemPackage, readPackage } from "../../problems/packages/index.ts";
-import { SetupError } from "./errors.ts";
-import { type Answerer, generatorFileName, solutionFileName } from "./model-solution.ts";
-import { generatorOf, solutionOf, starterOf, statementOf, validatorArgsOf } from "./problem-form.ts";
+import { incomplete } from "./errors.ts";
+import { formFilesOf } from "./form-files.ts";
+import { PLAN_FILES, writePlan } from "./generated-tests.ts";
+import type { Answerer } from "./model-solution.ts";
+import { statementOf, validatorArgsOf } from "./problem-form.ts";
+import { type FormPrograms, placePrograms } from "./write-programs.ts";
 import { editedYaml, entryIn, withValue } from "./yaml-edit.ts";
 import { formatSignature } from "../../protocol/model/functions/signature.ts";
 import { checkTest, taskOf } from "./function-problem.ts";
 
 export const NEW_STATEMENT = "statement/problem.en.md";
 
-export interface WrittenProblem extends Omit<ProblemForm, "tests"> {
+export interface WrittenProblem extends Omit<ProblemForm, "tests" | keyof FormPrograms>, FormPrograms {
   readonly images: readonly { readonly name: string; readonly file: string }[];
   /** Absolute paths. A missing answer is generated. */
   readonly tests: readonly {
     readonly isSample: boolean;
     readonly subtask: number;
+    readonly arguments: string | null;
     readonly input: string;
     readonly answer: string | null;
   }[];
+}
+
+export interface WrittenPackage {
+  readonly read: ProblemPackage;
+  /** Each test's position in the form, from 1, by its id. */
+  readonly numbers: ReadonlyMap<string, number>;
+  /** The model solution's file. */
+  readonly solution: string | undefined;
 }
 
 /** A short name for a new problem that none of the `taken` names has. */
@@ -34,7 +49,7 @@ export function freeId(name: string, taken: readonly string[]): string {
 }
 
 /**
- * Writes the package below `work` and returns its folder. Everything else that `old` contains is kept.
+ * Writes the package below `work`. Everything else that `old` contains is kept.
  * @throws SetupError, PackageError
  */
 export async function writeProblem(
@@ -43,9 +58,12 @@ export async function writeProblem(
   old: ProblemPackage | undefined,
   answerer: Answerer | undefined,
   work: string,
-): Promise<string> {
+  generation: GenerationOptions,
+): Promise<WrittenPackage> {
   if (form.statement.trim() === "") throw incomplete("the problem needs a statement");
   if (form.tests.length === 0) throw incomplete("the problem needs at least one test");
+  if (form.checker?.source.trim() === "")
+    throw incomplete('the checker is empty; write it, or untick "Several answers are right"');
   const draft = new Draft(id);
   draft.name = form.name;
   draft.timeMs = form.timeMs ?? undefined;
@@ -73,27 +91,58 @@ export async function writeProblem(
     return { name: "", points, scoring: "min", tests };
   });
   for (const { name, file } of form.images) draft.files.set(`statement/${name}`, await readFile(file));
-  if (form.starter !== null)
-    draft.files.set(`attachments/starter${path.extname(solutionFileName(form.starter))}`, form.starter.source);
-  if (form.generator !== null)
-    draft.files.set(`generators/${generatorFileName(form.generator)}`, form.generator.source);
   draft.files.set((old && statementOf(old)) ?? NEW_STATEMENT, form.statement);
-  const oldSolution = old && solutionOf(old);
-  if (form.solution !== null) {
-    const keepsFile = oldSolution?.language === form.solution.language;
-    const file = keepsFile ? oldSolution.file : `submissions/accepted/${solutionFileName(form.solution)}`;
-    draft.files.set(file, form.solution.source);
-  }
+
+  const oldFiles = old && (await formFilesOf(old));
+  const hasPlan = form.generator !== null && form.tests.some((test) => test.arguments !== null);
+  const hasForeignPlan =
+    old !== undefined && oldFiles?.plan === undefined && (await exists(path.join(old.directory, GENERATORS_YAML)));
+  if (hasPlan && hasForeignPlan)
+    throw incomplete(`the editor cannot add tests to this package's ${GENERATORS_YAML}; add them in that file`);
+  const { files, replaced, solution, generator } = placePrograms(form, oldFiles, hasPlan);
+  for (const [file, source] of files) draft.files.set(file, source);
   const { directory } = await writeDraft(draft, work);
-  if (old !== undefined) await keepRest(old, directory, { ...form, signature: draft.signature ?? null });
-  await readPackage(directory);
-  return directory;
+  if (old !== undefined) {
+    const rewritten = ["data", ...replaced, ...(hasForeignPlan ? [] : PLAN_FILES)];
+    await keepRest(old, directory, { ...form, signature: draft.signature ?? null }, rewritten);
+  }
+
+  const read = await readPackage(directory);
+  const numbers = numbersOf(read, form);
+  if (hasPlan && generator !== undefined) {
+    const lines = [...numbers].flatMap(([id, number]) => {
+      const line = form.tests[number - 1]?.arguments;
+      return line == null ? [] : [[id, line] as const];
+    });
+    await writePlan(directory, { generator, solution, arguments: new Map(lines) });
+    // Without a record, the commands leave the tests alone. They could not renew an answer that no solution gave.
+    if (solution !== undefined) await recordTests(directory, generation);
+  }
+  return { read, numbers, solution };
 }
 
+/** A package judges its samples first, and then one subtask after the other. */
+function numbersOf({ problem }: ProblemPackage, { tests, subtasks }: WrittenProblem): ReadonlyMap<string, number> {
+  const rows = tests.map(({ isSample, subtask }, index) => ({
+    isSample,
+    subtask: Math.min(subtask, subtasks.length - 1),
+    number: index + 1,
+  }));
+  const samples = rows.filter(({ isSample }) => isSample);
+  const hidden = rows.filter(({ isSample }) => !isSample).toSorted((a, b) => a.subtask - b.subtask);
+  const secretIds = testsOf(problem.root).flatMap(({ id }) => (id.startsWith("secret/") ? [id] : []));
+  return new Map([
+    ...samples.map(({ number }, index) => [`sample/${index + 1}`, number] as const),
+    ...(hidden.length > 0 ? hidden : samples).map(({ number }, index) => [secretIds[index] ?? "", number] as const),
+  ]);
+}
+
+/** `replaced` has the files and folders of `old` that are not kept. */
 async function keepRest(
   old: ProblemPackage,
   directory: string,
   { name, subtasks, signature }: WrittenProblem,
+  replaced: readonly string[],
 ): Promise<void> {
   const settings = path.join(directory, "problem.yaml");
   const limits = entryIn(await readFile(settings, "utf8"), ["limits"]) as Readonly<Record<string, number>>;
@@ -109,12 +158,7 @@ async function keepRest(
     if ((limits["output"] ?? 0) > old.problem.limits.outputMiB) entry.setIn([key, "output"], limits["output"]);
   });
   await writeFile(settings, text);
-  const replaced = ["data", solutionOf(old)?.file, (await starterOf(old))?.file, (await generatorOf(old))?.file];
-  const rewritten = new Set(replaced.map((file) => path.join(old.directory, file ?? "data")));
+  const rewritten = new Set(replaced.map((file) => path.join(old.directory, file)));
   const filter = (file: string): boolean => !rewritten.has(file);
   await cp(old.directory, directory, { recursive: true, force: false, verbatimSymlinks: true, filter });
-}
-
-function incomplete(reason: string): SetupError {
-  return new SetupError("DIKAST_PROBLEM_INCOMPLETE", reason);
 }

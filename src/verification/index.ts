@@ -7,11 +7,13 @@
  * ```
  */
 export { type Judge, mapInParallel } from "./judge.ts";
+export { judgeOutputFile } from "./output-file.ts";
 export { verifyPackage } from "./package.ts";
 export {
   type Outcome,
   type SettledPackage,
   settleTimeLimit,
+  type SubmissionLine,
   timeLimitComplaints,
   verifySubmission,
 } from "./submissions.ts";

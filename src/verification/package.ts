@@ -1,5 +1,5 @@
-/** What `dikast contest check --verify` runs: example submissions and input validators. */
-import { REPLY, REPLY_MARK } from "../../protocol/model/functions/grader-contract.ts";
+/** What `dikast contest check --verify` and the problem editor run: example submissions and input validators. */
+import type { TestReport } from "../../sandbox/index.ts";
 import {
   type Finding,
   type InputValidator,
@@ -12,9 +12,10 @@ import {
 } from "../../problems/packages/check/index.ts";
 import type { ProblemPackage } from "../../problems/packages/index.ts";
 import { PASS_FAIL_SCORING, type TestCase, testsOf } from "../../protocol/model/problem.ts";
+import { judgeOutputFile } from "./output-file.ts";
 import { firstError } from "./compile-log.ts";
 import { proposeTimeFactors } from "./time-factors.ts";
-import { settleTimeLimit, timeLimitComplaints, verifySubmission } from "./submissions.ts";
+import { settleTimeLimit, type SubmissionLine, timeLimitComplaints, verifySubmission } from "./submissions.ts";
 import { type Judge, mapInParallel } from "./judge.ts";
 
 export interface VerificationOptions {
@@ -24,6 +25,8 @@ export interface VerificationOptions {
   readonly signal: AbortSignal;
   readonly onFinding: (finding: Finding) => void;
   readonly onProgress: (what: string) => void;
+  /** With it, each submission runs on every test, and its reports are passed on with its result. */
+  readonly onSubmission?: (line: SubmissionLine, reports: readonly TestReport[]) => void;
 }
 
 /** Exit code of an input validator that accepts (format 2025-09, "Input validators"). */
@@ -43,7 +46,11 @@ export async function verifyPackage(read: ProblemPackage, options: VerificationO
   const settled = await settleTimeLimit(read, sandbox, signal);
   const outcomes = await mapInParallel(read.submissions, sandbox.jobs, async (submission) => {
     onProgress(`${id}: ${submission.path}`);
-    return await verifySubmission(settled, submission, sandbox, { signal });
+    const reports: TestReport[] = [];
+    const onEveryTest = options.onSubmission && ((report: TestReport): void => void reports.push(report));
+    const outcome = await verifySubmission(settled, submission, sandbox, { signal, onEveryTest });
+    options.onSubmission?.(outcome.line, reports);
+    return outcome;
   });
   for (const { line } of outcomes) {
     const file = `${prefix}submissions/${line.path}`;
@@ -176,9 +183,6 @@ async function refusalOf(
   return lastLine(new TextDecoder().decode(result.stderr)) || lastLine(new TextDecoder().decode(result.stdout));
 }
 
-/** Prints the file that it is given. */
-const PRINTER = 'process.stdout.write(require("fs").readFileSync(process.argv[2]));\n';
-
 /** Validates a file from `valid_output` or `invalid_output` as if a submission had printed it. */
 async function verifyOutput(
   { problem, directory }: ProblemPackage,
@@ -190,29 +194,7 @@ async function verifyOutput(
   if (outputFile === undefined) return warn("has no .out file beside it");
   if (problem.validator.type === "interactive" || problem.passesMax !== undefined)
     return warn("is not allowed in interactive and multi-pass problems");
-  const name = outputFile.slice(outputFile.lastIndexOf("/") + 1);
-  const { includes: _includes, fileIo: _fileIo, languages: _languages, ...rest } = problem;
-  // In a container a submission gets no files from a test, but it can read its own sources.
-  const asSource = sandbox.profile.sandbox === "docker" && {
-    name: "output",
-    bytes: await readInput(directory, outputFile),
-  };
-  const { extraFiles: _extraFiles, ...plain } = test;
-  const printed = asSource ? { ...plain, args: [asSource.name] } : { ...plain, args: [name], extraFiles: [outputFile] };
-  const limits = asSource ? { ...problem.limits, codeKiB: Number.MAX_SAFE_INTEGER } : problem.limits;
-  const root = { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "test", test: printed }] } as const;
-  const returner = problem.function && returnerOf(problem.function.signature.name);
-  const source = { name: returner ? "return.py" : "print.js", bytes: new TextEncoder().encode(returner ?? PRINTER) };
-  const result = await sandbox.judge(
-    {
-      language: returner ? "python3" : "javascript",
-      sources: [source, ...(asSource ? [asSource] : [])],
-      problem: { ...rest, limits, type: "pass-fail", root },
-      packageDirectory: directory,
-      tests: "all",
-    },
-    { signal },
-  );
+  const { result } = await judgeOutputFile({ problem, directory }, test, outputFile, sandbox, signal);
   const wanted = kind === "valid_output" ? "AC" : "WA";
   if (result.verdict === wanted) return;
   if (result.verdict !== "AC" && result.verdict !== "WA")
@@ -231,14 +213,4 @@ function lastLine(text: string): string {
     .map((line) => line.trim())
     .filter((line) => line !== "");
   return (lines.at(-1) ?? "").slice(0, MESSAGE_CHARACTERS_MAX);
-}
-
-/** A Python function that replies in its grader's place, so that the judge reads the file as it would an answer. */
-function returnerOf(name: string): string {
-  return `import sys
-def ${name}(*_):
-    text = open(sys.argv[1], "rb").read()
-    sys.stdout.buffer.write(bytes([${[...REPLY_MARK, REPLY.json].join(", ")}]) + len(text).to_bytes(4, "little") + text)
-    sys.exit()
-`;
 }

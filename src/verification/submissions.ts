@@ -155,11 +155,18 @@ export async function timeLimitComplaints(
   return all.flat();
 }
 
+interface SubmissionOptions extends JudgeOptions {
+  /** Goes on after the outcome is certain, as far as a contestant's submission would. */
+  readonly runsAllTests?: boolean;
+  /** With it, even the tests that judging would skip are run and reported. */
+  readonly onEveryTest?: ((report: TestReport) => void) | undefined;
+}
+
 export async function verifySubmission(
   settled: SettledPackage,
   submission: PackageSubmission,
   sandbox: Judge,
-  { runsAllTests = false, ...options }: JudgeOptions & { readonly runsAllTests?: boolean },
+  { runsAllTests = false, onEveryTest, ...options }: SubmissionOptions,
 ): Promise<Outcome> {
   const found = settled.package;
   const { language, expectation } = submission;
@@ -185,11 +192,16 @@ export async function verifySubmission(
   }
   const startMs = monotonicTime();
   const isByTest = expectation?.tests !== undefined;
-  const earlyStop = runsAllTests ? undefined : earlyStopFor(found.problem, submission, sandbox.profile);
-  const task = { ...(await taskOf(isByTest ? runningAllTests(found) : found, submission, language)), earlyStop };
+  const stopsEarly = !runsAllTests && onEveryTest === undefined;
+  const earlyStop = stopsEarly ? earlyStopFor(found.problem, submission, sandbox.profile) : undefined;
+  const judged = isByTest || onEveryTest !== undefined ? runningAllTests(found) : found;
+  const task = { ...(await taskOf(judged, submission, language)), earlyStop };
   const messages = new Map<string, string>();
-  const onTest = ({ id, judgeMessage = "" }: TestReport): void => void messages.set(id, judgeMessage);
-  const triesUsual = !isByTest || areAboutSubtasks(found.problem, expectation.tests);
+  const onTest = (report: TestReport): void => {
+    messages.set(report.id, report.judgeMessage ?? "");
+    onEveryTest?.(report);
+  };
+  const triesUsual = onEveryTest === undefined && (!isByTest || areAboutSubtasks(found.problem, expectation.tests));
   let result = triesUsual ? await sandbox.judge(task, options) : undefined;
   // A required verdict may be on a test that the usual judging skips.
   if (result === undefined || (isByTest && lacksRequiredVerdict(expectation.tests, result)))

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import { LANGUAGES } from "../../../protocol/model/language-table.ts";
 import { TIME_LIMIT_MS_MAX } from "../../../protocol/model/problem.ts";
 import type { Distribution, ProblemPage, RosterPreview } from "../views/index.ts";
-import { EDITOR_OPERATIONS, line, UPLOAD_OPERATIONS, whole } from "./editor.ts";
+import { CORRECTION_OPERATIONS, EDITOR_OPERATIONS, line, UPLOAD_OPERATIONS, whole } from "./editor.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { rosterUpload } from "./roster.ts";
 import { base64, flag } from "./schemas.ts";
@@ -160,6 +160,7 @@ export const FROM_FOLDER = "~";
 export const HOSTED_OPERATIONS = {
   ...UPLOAD_OPERATIONS,
   ...EDITOR_OPERATIONS,
+  ...CORRECTION_OPERATIONS,
   /** A problem as the contest's folder has it, which the organizer can read before the start. */
   "read-problem": {
     request: v.object({ problem: line }),

@@ -3,16 +3,27 @@ import * as v from "valibot";
 import type { Spreadsheet } from "../../archive/index.ts";
 import { TIME_LIMIT_MS_MAX } from "../../../protocol/model/problem.ts";
 import { STARTER_BYTES_MAX } from "../../../protocol/model/starter-code.ts";
+import type { Verdict } from "../../../protocol/model/verdict.ts";
 import type { ProblemPage } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { flag, integer, language, text } from "./schemas.ts";
-import type { ProblemBasics, ProblemForm, TestChanges } from "./setup.ts";
+import type { ExpectedResult, Invocations, ProblemBasics, ProblemForm, StoredTest, TestChanges } from "./setup.ts";
 import { RESULT_ORDERS } from "../../../protocol/model/functions/comparison.ts";
 
 export const FORM_TESTS_MAX = 500;
 /** A larger test is listed with its size, and can be replaced but not typed into. */
 export const TYPED_BYTES_MAX = 16 * 1024;
 export const SOURCE_CHARACTERS_MAX = 256 * 1024;
+export const ARGUMENTS_CHARACTERS_MAX = 1_000;
+export const SOLUTIONS_MAX = 30;
+export const SOLUTION_NAME = /^\w[\w.-]{0,99}$/;
+export const EXPECTED_RESULTS = [
+  "accepted",
+  "wrong_answer",
+  "time_limit_exceeded",
+  "run_time_error",
+  "rejected",
+] as const satisfies readonly ExpectedResult[];
 const PIECES_MAX = 5_000;
 const PREVIEWED_SAMPLES_MAX = 20;
 const IMAGES_MAX = 50;
@@ -45,6 +56,49 @@ const imageName = v.pipe(
 /** Null unless contestants write a function. */
 const signature = v.nullish(line, null);
 const typedTest = v.pipe(v.string(), v.maxLength(TYPED_BYTES_MAX));
+
+const otherSolution = v.object({
+  ...solution.entries,
+  name: v.pipe(text(100), v.regex(SOLUTION_NAME, "must consist of letters, digits, dots, hyphens and underscores")),
+  expected: v.picklist(EXPECTED_RESULTS),
+});
+
+const problemForm = v.object({
+  problem,
+  upload,
+  name: v.pipe(text(200), v.trim(), v.minLength(1)),
+  statement: source,
+  timeMs,
+  tolerance,
+  memoryMiB: v.nullish(integer(1, MEMORY_MIB_MAX), null),
+  subtasks: v.optional(v.pipe(v.array(integer(1, 1_000_000)), v.maxLength(SUBTASKS_MAX)), []),
+  starter: v.nullish(v.object({ language, source: text(STARTER_BYTES_MAX / 4) }), null),
+  generator: v.nullish(solution, null),
+  // Without one of these four fields, the package keeps what it has.
+  checker: v.optional(v.nullable(solution)),
+  validator: v.optional(v.nullable(solution)),
+  solutions: v.optional(v.pipe(v.array(otherSolution), v.maxLength(SOLUTIONS_MAX))),
+  editorial: v.optional(source),
+  /** New images. Those that the package has are kept. */
+  images: v.optional(v.pipe(v.array(v.object({ name: imageName, file: testFile })), v.maxLength(IMAGES_MAX)), []),
+  isCaseSensitive: flag,
+  signature,
+  order: v.optional(v.picklist(RESULT_ORDERS), "exact"),
+  comparesLines: flag,
+  solution: v.nullable(solution),
+  tests: v.pipe(
+    v.array(
+      v.object({
+        isSample: flag,
+        subtask: v.optional(integer(0), 0),
+        arguments: v.nullish(text(ARGUMENTS_CHARACTERS_MAX), null),
+        input: testFile,
+        answer: v.nullable(testFile),
+      }),
+    ),
+    v.maxLength(FORM_TESTS_MAX),
+  ),
+});
 
 export const UPLOAD_OPERATIONS = {
   /** Announces an upload's size. A new upload replaces an unfinished one. */
@@ -137,41 +191,71 @@ export const EDITOR_OPERATIONS = {
   },
   /** Runs the generator once. `line` has its arguments, separated by spaces. */
   "generate-input": {
-    request: v.object({ generator: solution, line: text(1_000) }),
+    request: v.object({ generator: solution, line: text(ARGUMENTS_CHARACTERS_MAX) }),
     reply: typed<{ type: "input"; text: string }>(),
+    allow: ["organizer"],
+  },
+  /** Judges a typed output with the unsaved checker. The model solution generates the answer if it is null. */
+  "try-checker": {
+    request: v.object({
+      problem,
+      upload,
+      checker: solution,
+      solution: v.nullable(solution),
+      signature,
+      test: v.object({ number: integer(1), input: testFile, answer: v.nullable(testFile) }),
+      output: source,
+    }),
+    reply: typed<{ type: "checked"; verdict: Verdict; message: string }>(),
+    allow: ["organizer"],
+  },
+  /** Verifies the unsaved problem as `dikast contest check --verify` would. It stops an earlier run. */
+  "run-solutions": {
+    request: problemForm,
+    reply: typed<{ type: "invocations" } & Invocations>(),
+    allow: ["organizer"],
+  },
+  /** What `run-solutions` is doing. With `stops`, it is cancelled. */
+  "run-progress": {
+    request: v.object({ stops: flag }),
+    reply: typed<{ type: "run-progress"; text: string }>(),
     allow: ["organizer"],
   },
   /** Writes a package and adds it to the contest. The model solution generates the answers that are null. */
   "save-problem": {
+    request: problemForm,
+    reply: typed<{ type: "saved" } & SavedChange>(),
+    allow: ["organizer"],
+  },
+} satisfies Contracts;
+
+const ofTest = { problem: line, test: text(1_000) };
+
+/** They work on any package, and only while the contest is hosted. */
+export const CORRECTION_OPERATIONS = {
+  /** A test as the contest's folder has it now. */
+  "read-test": {
+    request: v.object(ofTest),
+    reply: typed<{ type: "stored-test" } & StoredTest>(),
+    allow: ["organizer"],
+  },
+  /** Changes one test and its copies, and gives the package to the contest. */
+  "correct-test": {
     request: v.object({
-      problem,
-      upload,
-      name: v.pipe(text(200), v.trim(), v.minLength(1)),
-      statement: source,
-      timeMs,
-      tolerance,
-      memoryMiB: v.nullish(integer(1, MEMORY_MIB_MAX), null),
-      subtasks: v.optional(v.pipe(v.array(integer(1, 1_000_000)), v.maxLength(SUBTASKS_MAX)), []),
-      starter: v.nullish(v.object({ language, source: text(STARTER_BYTES_MAX / 4) }), null),
-      generator: v.nullish(solution, null),
-      /** New images. Those that the package has are kept. */
-      images: v.optional(v.pipe(v.array(v.object({ name: imageName, file: testFile })), v.maxLength(IMAGES_MAX)), []),
-      isCaseSensitive: flag,
-      signature,
-      order: v.optional(v.picklist(RESULT_ORDERS), "exact"),
-      comparesLines: flag,
-      solution: v.nullable(solution),
-      tests: v.pipe(
-        v.array(
-          v.object({
-            isSample: flag,
-            subtask: v.optional(integer(0), 0),
-            input: testFile,
-            answer: v.nullable(testFile),
-          }),
-        ),
-        v.maxLength(FORM_TESTS_MAX),
-      ),
+      ...ofTest,
+      reason: v.nullish(text(200), ""),
+      change: v.variant("type", [
+        v.object({ type: v.literal("remove") }),
+        /** `input` and `answer` are files of the upload. Null keeps what the test has. */
+        v.object({ type: v.literal("edit"), upload: line, input: v.nullable(line), answer: v.nullable(line) }),
+        /** The program runs again, because `shown` may be only the beginning of its output. */
+        v.object({
+          type: v.literal("use-output"),
+          language,
+          files: v.pipe(v.array(v.object({ name: line, source })), v.minLength(1), v.maxLength(100)),
+          shown: source,
+        }),
+      ]),
     }),
     reply: typed<{ type: "saved" } & SavedChange>(),
     allow: ["organizer"],

@@ -1,5 +1,6 @@
 /** What the page sees of a contest that is being set up. The operations are in `draft.ts` and `editor.ts`. */
 
+import type { Verdict } from "../../../protocol/model/verdict.ts";
 import type { ImportSummary } from "../../../protocol/model/problem-summary.ts";
 import type { Language } from "../../../protocol/model/index.ts";
 import type { ResultOrder } from "../../../protocol/model/functions/comparison.ts";
@@ -204,15 +205,78 @@ export interface ProblemForm {
   readonly starter: ModelSolution | null;
   /** A program that prints a test's input for its arguments. */
   readonly generator: ModelSolution | null;
+  /** A program that judges an output. Null compares it with the answer. */
+  readonly checker: ModelSolution | null;
+  /** A program that checks each test's input. */
+  readonly validator: ModelSolution | null;
+  /** The solutions besides the model solution. */
+  readonly solutions: readonly OtherSolution[];
+  /** In Markdown. Empty if there is none. */
+  readonly editorial: string;
   /** The points of each subtask, which a program gets if it passes all of its tests. Empty if there are none. */
   readonly subtasks: readonly number[];
   readonly tests: readonly {
     readonly isSample: boolean;
     /** An index into `subtasks`. */
     readonly subtask: number;
+    /** What the generator was called with. Null if the test was not generated. */
+    readonly arguments: string | null;
     readonly input: StoredTestFile;
     readonly answer: StoredTestFile;
   }[];
+}
+
+/** A folder of `submissions/`, whose name states the verdict that its solutions must get. */
+export type ExpectedResult = "accepted" | "wrong_answer" | "time_limit_exceeded" | "run_time_error" | "rejected";
+
+export interface OtherSolution extends ModelSolution {
+  /** Its file's name, without the extension. */
+  readonly name: string;
+  readonly expected: ExpectedResult;
+}
+
+/** One solution on one test. */
+export interface Invocation {
+  readonly verdict: Verdict;
+  readonly timeMs: number;
+  readonly memoryBytes: number;
+  /** The beginnings of what a failed run printed, and of what the checker or the run itself said about it. */
+  readonly output: string;
+  readonly message: string;
+}
+
+/** Every solution of an unsaved problem on every test. */
+export interface Invocations {
+  /** In the order in which they are judged. `number` is the position in the form, from 1. */
+  readonly tests: readonly { readonly number: number; readonly refusal: string | null }[];
+  /** The model solution comes first. */
+  readonly solutions: readonly {
+    /** Below `submissions/`. */
+    readonly path: string;
+    readonly isModel: boolean;
+    readonly expected: readonly Verdict[];
+    /** Null if it could not be run. `detail` then says why. */
+    readonly verdict: Verdict | null;
+    readonly score: number | null;
+    readonly asExpected: boolean;
+    readonly detail: string;
+    /** One for each of `tests`. Null where it did not run. */
+    readonly runs: readonly (Invocation | null)[];
+  }[];
+  /** The limit that they ran with. */
+  readonly timeMs: number;
+  /** Null if no solution could be measured. */
+  readonly suggestion: { readonly timeMs: number; readonly slowestMs: number } | null;
+  /** Whatever else the verification has found. */
+  readonly remarks: readonly { readonly isError: boolean; readonly text: string }[];
+}
+
+/** One test of any package. */
+export interface StoredTest {
+  readonly input: StoredTestFile & { readonly beginning: string };
+  readonly answer: StoredTestFile & { readonly beginning: string };
+  /** The other tests with the same input and answer. A correction applies to them too. */
+  readonly copies: readonly string[];
 }
 
 /** What the page can edit of any package. */

@@ -59,6 +59,7 @@ const RIGHTS = {
     rejudge-and-apply rejudgeable remove-standby reopen-time replace-recovery-key replace-tests roster roster-add
     roster-edit roster-file roster-preview roster-remove roster-reset roster-reset-all
     roster-undo run-final-tests save-basics
+    correct-test read-test run-progress run-solutions try-checker
     save-problem send-message set-login-addresses settle show-failed-tests standby-invite standbys start-conditions
     exposures results-review successors team-times time-records trust-clock upload-begin upload-pieces weight write-website`,
   "organizer socket": `ban confirmations open-contest`,

@@ -1,7 +1,7 @@
 /** One submission for the jury: its tests, with the first failed one open, and its source. */
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import type { ReplyOf, RequestOf } from "../../node.ts";
+import type { ReplyOf } from "../../node.ts";
 import { bytes, milliseconds } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
 import { duration } from "../../parts/time.tsx";
@@ -35,6 +35,7 @@ import { functionTexts } from "../../texts/en/functions.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 
 type Submission = ReplyOf<"jury-submission">["submission"];
+type Program = Pick<ReplyOf<"jury-submission">, "submission" | "files">;
 
 export function Details({ id }: { readonly id: string }) {
   return (
@@ -99,7 +100,13 @@ function SubmissionDetails({ id }: { readonly id: string }) {
       <OverrideNote submission={submission} />
       <TestValues submission={submission} />
       <Comments submission={id} />
-      {files.length > 0 ? <Tests submission={submission}>{source}</Tests> : source}
+      {files.length > 0 ? (
+        <Tests submission={submission} files={files}>
+          {source}
+        </Tests>
+      ) : (
+        source
+      )}
       {files.length > 0 && language !== "text" && <Similar to={{ submission: id }} />}
     </JuryPage>
   );
@@ -116,7 +123,7 @@ async function rejudge({ submission }: Submission): Promise<unknown> {
 }
 
 /** `children` come between the open test and the list of all tests, which may be long. */
-function Tests({ submission, children }: { readonly submission: Submission; readonly children: ComponentChildren }) {
+function Tests({ submission, files, children }: Program & { readonly children: ComponentChildren }) {
   const { value: rerun, fault } = useReply("jury-tests", { submission: submission.submission });
   const section = useRef<HTMLElement>(null);
   const [chosen, setChosen] = useState<string | null>(null);
@@ -148,8 +155,9 @@ function Tests({ submission, children }: { readonly submission: Submission; read
     <section class="results" ref={section}>
       {certified !== null && certified !== rerun.verdict && <p class="message tone-slow">{juryTexts().differs}</p>}
       {rerun.compileLog !== "" && <Output title={juryTexts().compiler} text={rerun.compileLog} />}
-      {open !== undefined && <Test key={open} submission={submission.submission} test={open} number={numberOf(open)} />}
-      {open !== undefined && <OwnProblemTools problem={submission.problem} />}
+      {open !== undefined && (
+        <Test key={open} submission={submission} files={files} test={open} number={numberOf(open)} />
+      )}
       {children}
       <h2 hidden={rerun.tests.length === 0}>{juryTexts().tests}</h2>
       <div class="card" hidden={rerun.tests.length === 0}>
@@ -190,21 +198,24 @@ function Tests({ submission, children }: { readonly submission: Submission; read
 }
 
 /** `number` is 0 for a test that did not run. */
-function Test({ number, ...request }: RequestOf<"jury-test"> & { readonly number: number }) {
-  const { value: reply, fault } = useReply("jury-test", { submission: request.submission, test: request.test });
+function Test({ submission, files, test, number }: Program & { readonly test: string; readonly number: number }) {
+  const { value: reply, fault } = useReply("jury-test", { submission: submission.submission, test });
   if (reply === null)
     return (
-      <p class="muted" role="status">
-        {fault ?? juryTexts().running}
-      </p>
+      <>
+        <p class="muted" role="status">
+          {fault ?? juryTexts().running}
+        </p>
+        {fault !== null && <OwnProblemTools problem={submission.problem} />}
+      </>
     );
-  const { test, verdict, input, output, expected, turns, checkerMessage, errors, truncated, call } = reply.detail;
+  const { verdict, input, output, expected, turns, checkerMessage, errors, truncated, call } = reply.detail;
   return (
     <>
       <h2>
         {juryTexts().test} {number > 0 ? `${number} (${test})` : test} <VerdictBadge verdict={verdict} />
       </h2>
-      <ExplainedTest operation="jury-test" submission={request.submission} detail={reply.detail} />
+      <ExplainedTest operation="jury-test" submission={submission.submission} detail={reply.detail} />
       <Output title={call ? t().problems.arguments : juryTexts().input} text={input} />
       {turns !== null ? (
         <Turns turns={turns} />
@@ -222,6 +233,7 @@ function Test({ number, ...request }: RequestOf<"jury-test"> & { readonly number
       {call?.printed && <Output title={functionTexts().printed} text={call.printed} />}
       {errors !== "" && <Output title={t().run.errors} text={errors} />}
       {truncated && <p class="muted small">{juryTexts().truncated}</p>}
+      <OwnProblemTools problem={submission.problem} test={{ submission, files, detail: reply.detail }} />
     </>
   );
 }

@@ -13,6 +13,7 @@ import { useUnsavedProblem } from "../setup/editor/unsaved.ts";
 import { Preview } from "../setup/problem-dialogs.tsx";
 import { ReplaceTests } from "../setup/replace-tests.tsx";
 import { withToast } from "../setup/state.ts";
+import { type JudgedTest, TestCorrections } from "./correct-test.tsx";
 
 const ProblemEditor = lazy(async () => (await import("../setup/editor/view.tsx")).ProblemEditor);
 
@@ -22,23 +23,23 @@ export function Editing({ children }: { readonly children: ComponentChildren }) 
   return form.value === null ? children : <ProblemEditor form={form.value} />;
 }
 
-/** For views that other machines and the jury's links show too. Only the contest's folder can be edited. */
-export function OwnProblemTools({ problem }: { readonly problem: string }) {
-  return isJuryLink.value ? null : <WithFolder problem={problem} />;
-}
-
-function WithFolder({ problem }: { readonly problem: string }) {
-  const hasFolder = useResource("contest-folder", {}).value?.folder != null;
-  return hasFolder && status.value?.final !== true ? <ProblemTools problem={problem} /> : null;
-}
-
-export function ProblemTools({
-  problem,
-  children,
-}: {
+interface OwnToolsProps {
   readonly problem: string;
-  readonly children?: ComponentChildren;
-}) {
+  /** The test under which the tools are shown. */
+  readonly test?: JudgedTest | undefined;
+}
+
+/** For views that other machines and the jury's links show too. Only the contest's folder can be edited. */
+export function OwnProblemTools(props: OwnToolsProps) {
+  return isJuryLink.value ? null : <WithFolder {...props} />;
+}
+
+function WithFolder({ problem, test }: OwnToolsProps) {
+  const hasFolder = useResource("contest-folder", {}).value?.folder != null;
+  return hasFolder && status.value?.final !== true ? <ProblemTools problem={problem} test={test} /> : null;
+}
+
+export function ProblemTools({ problem, test, children }: OwnToolsProps & { readonly children?: ComponentChildren }) {
   const [dialog, setDialog] = useState<"statement" | "tests" | "basics" | null>(null);
   const { label = "", name = "", state } = problems.value?.find(({ id }) => id === problem) ?? {};
   const chosen = { problem, title: `${label}. ${name}`, onClose: (): void => setDialog(null) };
@@ -60,8 +61,9 @@ export function ProblemTools({
   );
   return (
     <span class="setup-buttons problem-tools">
+      {test !== undefined && <TestCorrections {...test} />}
       {state !== "open" && button(setupTexts().problems.preview, () => setDialog("statement"), true)}
-      {button(setupTexts().problems.edit, () => void withToast(edit))}
+      {button(test === undefined ? setupTexts().problems.edit : editorTexts().edit, () => void withToast(edit))}
       {button(editorTexts().replace.button, () => setDialog("tests"))}
       {children}
       {dialog === "statement" && <Preview problem={problem} onClose={chosen.onClose} />}

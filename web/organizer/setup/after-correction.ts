@@ -17,9 +17,9 @@ export async function previewCorrection(problem: string, done: string, reason = 
 }
 
 /** @throws NodeError */
-export async function afterEdit({ problem, changesVerdicts }: ReplyOf<"save-basics">): Promise<void> {
+export async function afterEdit({ problem, changesVerdicts }: ReplyOf<"save-basics">, reason = ""): Promise<void> {
   const { saved, corrected } = editorTexts();
   if (hasLobby.peek()) toast(roundTexts().replaced, { tone: "good" });
-  else if (changesVerdicts) await previewCorrection(problem, corrected);
+  else if (changesVerdicts) await previewCorrection(problem, corrected, reason);
   else toast(saved, { tone: "good" });
 }

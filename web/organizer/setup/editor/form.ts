@@ -1,9 +1,14 @@
 /** The problem editor's form, and the requests that it makes. */
 import { signal } from "@preact/signals";
-import type { ProblemForm, StoredTestFile, TestFileReference } from "../../../../src/api/operations/index.ts";
+import type {
+  OtherSolution,
+  ProblemForm,
+  StoredTestFile,
+  TestFileReference,
+} from "../../../../src/api/operations/index.ts";
 import { isSampleName, pairFiles, testFileOf } from "../../../../protocol/model/test-file-names.ts";
 import { decodeText, withPlainLineEnds } from "../../../../protocol/model/text.ts";
-import { call } from "../../../node.ts";
+import { call, type ReplyOf } from "../../../node.ts";
 import { status } from "../../../state/contest.ts";
 import { afterEdit } from "../after-correction.ts";
 import { type Dropped, upload } from "../upload.ts";
@@ -11,6 +16,7 @@ import { type Dropped, upload } from "../upload.ts";
 /** These match the node's limits. A larger test is listed with its size. */
 export const TYPED_BYTES_MAX = 16 * 1024;
 export const TESTS_MAX = 500;
+export const SOLUTIONS_MAX = 30;
 
 /** A test's input or answer. */
 export type Data =
@@ -26,17 +32,27 @@ export interface TestRow {
   readonly subtask: number;
   readonly input: Data;
   readonly answer: Data;
+  /** Present if the generator made the input. It is stale once the generator or the arguments have changed. */
+  readonly generation?: { readonly line: string; readonly isStale: boolean } | undefined;
 }
 
-export interface Form extends Omit<ProblemForm, "tests" | "solution" | "starter" | "generator"> {
+export type Program = NonNullable<ProblemForm["solution"]>;
+export type ProgramKind = "solution" | "starter" | "generator" | "checker" | "validator";
+
+export interface SolutionRow extends OtherSolution {
+  readonly key: number;
+}
+
+export interface Form
+  extends Omit<ProblemForm, "tests" | "solutions" | ProgramKind>,
+    Readonly<Record<ProgramKind, Program>> {
   /** Null for a new problem. */
   readonly problem: string | null;
-  readonly solution: NonNullable<ProblemForm["solution"]>;
-  readonly starter: NonNullable<ProblemForm["starter"]>;
-  readonly generator: NonNullable<ProblemForm["generator"]>;
+  /** The checker's source stays in the form while it is turned off. */
+  readonly hasChecker: boolean;
+  readonly solutions: readonly SolutionRow[];
   /** Those that are not saved yet. `url` is for the preview. */
   readonly images: readonly { readonly name: string; readonly file: File; readonly url: string }[];
-  /** Whether a running contest's submissions are judged again if the change can affect them. */
   readonly tests: readonly TestRow[];
   readonly isChanged: boolean;
 }
@@ -47,6 +63,15 @@ const NO_SOLUTION = { language: "python3", source: "" } as const;
 /** Null while the editor is closed. It is kept here so that it survives a visit to another view. */
 export const form = signal<Form | null>(null);
 
+/** What a new problem starts with. A form that an earlier release kept in the browser lacks these fields. */
+export const OPTIONAL_PARTS = {
+  hasChecker: false,
+  checker: NO_SOLUTION,
+  validator: NO_SOLUTION,
+  solutions: [],
+  editorial: "",
+} as const;
+
 const UNCHANGED = { images: [], isChanged: false } as const;
 
 export function isRunning(): boolean {
@@ -55,9 +80,14 @@ export function isRunning(): boolean {
 
 let lastKey = 0;
 
-export function newRow(isSample: boolean, input = EMPTY, answer = EMPTY, subtask = 0): TestRow {
+/** The keys of rows are unique only within one page. */
+export function withNewKey<Row>(row: Row): Row & { readonly key: number } {
   lastKey += 1;
-  return { key: lastKey, isSample, subtask, input, answer };
+  return { ...row, key: lastKey };
+}
+
+export function newRow(isSample: boolean, input = EMPTY, answer = EMPTY, subtask = 0): TestRow {
+  return withNewKey({ isSample, subtask, input, answer });
 }
 
 export function edit(change: (old: Form) => Partial<Form>): void {
@@ -76,6 +106,7 @@ export function openNew(): void {
   form.value = {
     ...settings,
     ...UNCHANGED,
+    ...OPTIONAL_PARTS,
     problem: null,
     signature: null,
     order: "exact",
@@ -91,9 +122,10 @@ export function openNew(): void {
 /** @throws NodeError */
 export async function openSaved(problem: string): Promise<void> {
   const saved = (await call("problem-form", { problem })).form;
-  const tests = saved.tests.map(({ isSample, subtask, input, answer }) =>
-    newRow(isSample, { type: "stored", ...input }, { type: "stored", ...answer }, subtask),
-  );
+  const tests = saved.tests.map(({ isSample, subtask, input, answer, arguments: line }) => ({
+    ...newRow(isSample, { type: "stored", ...input }, { type: "stored", ...answer }, subtask),
+    generation: line === null ? undefined : { line, isStale: false },
+  }));
   const solution = saved.solution ?? NO_SOLUTION;
   form.value = {
     ...saved,
@@ -102,6 +134,10 @@ export async function openSaved(problem: string): Promise<void> {
     solution,
     starter: saved.starter ?? { ...solution, source: "" },
     generator: saved.generator ?? NO_SOLUTION,
+    hasChecker: saved.checker !== null,
+    checker: saved.checker ?? NO_SOLUTION,
+    validator: saved.validator ?? NO_SOLUTION,
+    solutions: saved.solutions.map(withNewKey),
     tests,
   };
 }
@@ -112,9 +148,20 @@ export function isBlank(data: Data): boolean {
 
 /** A generated answer is stale once its input or the solution changes. */
 export function withoutGenerated(row: TestRow): TestRow {
-  const { answer } = row;
-  const isGenerated = answer.type === "deferred" || (answer.type === "typed" && answer.isGenerated === true);
+  const { answer, generation } = row;
+  const isGenerated =
+    answer.type === "deferred" ||
+    (answer.type === "typed" && answer.isGenerated === true) ||
+    (answer.type === "stored" && generation !== undefined);
   return isGenerated ? { ...row, answer: EMPTY } : row;
+}
+
+export function withStaleInput(row: TestRow): TestRow {
+  return row.generation?.isStale === false ? { ...row, generation: { ...row.generation, isStale: true } } : row;
+}
+
+export function isWritten({ source }: Program): boolean {
+  return source.trim() !== "";
 }
 
 export async function readUploadedText(file: File): Promise<string | null> {
@@ -171,15 +218,45 @@ class Attachments {
   }
 }
 
-/** Adds the test that the generator prints for these arguments, to the last test's subtask. @throws NodeError */
-export async function generateTest(generator: Form["generator"], line: string): Promise<void> {
+/** `{seed}` becomes a number now, so that the same arguments always give the same test. */
+async function generated(generator: Program, typed: string): Promise<Pick<TestRow, "input" | "generation">> {
+  const line = typed.trim().replaceAll(/\{seed(?::\d+)?\}/g, () => String(Math.floor(Math.random() * 2 ** 31)));
   const { text } = await call("generate-input", { generator, line });
   const file = new File([text], "generated.txt");
   const input: Data = file.size > TYPED_BYTES_MAX ? { type: "dropped", text: null, file } : { type: "typed", text };
-  // An empty sample stays, because generated tests are hidden ones.
-  edit(({ tests }) => ({
-    tests: [...tests.filter((row) => isUsed(row) || row.isSample), newRow(false, input, EMPTY, tests.at(-1)?.subtask)],
-  }));
+  return { input, generation: { line, isStale: false } };
+}
+
+/** Adds the test that the generator prints for these arguments, to the last test's subtask. @throws NodeError */
+export async function generateTest(generator: Program, line: string): Promise<void> {
+  const made = await generated(generator, line);
+  edit((now) => {
+    const added = { ...newRow(false, EMPTY, EMPTY, now.tests.at(-1)?.subtask), ...made };
+    // An empty sample stays, because generated tests are hidden ones.
+    const kept = now.tests.filter((row) => isUsed(row) || row.isSample);
+    return { tests: [...kept, now.generator === generator ? added : withStaleInput(added)] };
+  });
+}
+
+/** The number of the test whose input is being generated again. */
+export const regenerating = signal<number | null>(null);
+
+/** Generates the stale inputs again, and returns the form as it is then. @throws NodeError */
+export async function withCurrentInputs(given: Form): Promise<Form> {
+  for (;;) {
+    const current = form.peek() ?? given;
+    const row = current.tests.find(({ generation }) => generation?.isStale === true);
+    if (row?.generation === undefined || !isWritten(current.generator) || form.peek() === null) return current;
+    regenerating.value = current.tests.indexOf(row) + 1;
+    const made = await generated(current.generator, row.generation.line).finally(() => (regenerating.value = null));
+    // An answer that was typed by hand is still right if its input is the same.
+    const isSame = made.input.text !== null && made.input.text === row.input.text;
+    const renewed = { ...row, ...made, answer: isSame ? row.answer : EMPTY };
+    // After an edit in the meantime, the test stays stale and is generated once more.
+    edit((now) =>
+      now.generator === current.generator ? { tests: now.tests.map((other) => (other === row ? renewed : other)) } : {},
+    );
+  }
 }
 
 /** Fills in the answers of these rows. @throws NodeError */
@@ -196,10 +273,10 @@ export async function generateAnswers(
     tests: wanted,
     upload: await files.send(),
   });
-  const generated = new Map(rows.map((row, at) => [row, answers[at] ?? null]));
+  const answersByRow = new Map(rows.map((row, at) => [row, answers[at] ?? null]));
   // Rows that were edited in the meantime are new objects, so they are left alone.
   const filled = (row: TestRow): TestRow => {
-    const text = generated.get(row);
+    const text = answersByRow.get(row);
     if (text === undefined) return row;
     return {
       ...row,
@@ -211,34 +288,68 @@ export async function generateAnswers(
   edit((now) => (now.solution === solution && now.signature === signature ? { tests: now.tests.map(filled) } : {}));
 }
 
-/** @throws NodeError */
-export async function save({
-  tests,
-  solution,
-  starter,
-  generator,
-  images,
-  isChanged: _isChanged,
-  ...rest
-}: Form): Promise<void> {
+function orNull(program: Program): Program | null {
+  return isWritten(program) ? program : null;
+}
+
+function addAnswer(files: Attachments, answer: Data): TestFileReference | null {
+  return isBlank(answer) || answer.type === "deferred" ? null : files.add(answer);
+}
+
+/** Uploads the form's files, and returns the request that names them. @throws NodeError */
+async function requestOf(given: Form) {
+  const { tests, images, solutions, hasChecker, isChanged: _isChanged, ...rest } = await withCurrentInputs(given);
   const files = new Attachments();
-  const used = usedTests({ tests, solution });
+  const used = usedTests({ tests, solution: rest.solution });
   // The node's messages number the tests that it gets.
-  edit(() => ({ tests: used.length > 0 ? used : tests }));
-  const saved = used.map(({ isSample, subtask, input, answer }) => ({
-    isSample,
-    subtask,
-    input: files.add(input),
-    answer: isBlank(answer) || answer.type === "deferred" ? null : files.add(answer),
-  }));
+  if (used.length > 0 && used.length < tests.length) edit(() => ({ tests: used }));
   const request = {
     ...rest,
-    solution: solution.source.trim() === "" ? null : solution,
-    starter: starter.source.trim() === "" ? null : starter,
-    generator: generator.source.trim() === "" ? null : generator,
+    solution: orNull(rest.solution),
+    starter: orNull(rest.starter),
+    generator: orNull(rest.generator),
+    validator: orNull(rest.validator),
+    checker: hasChecker ? rest.checker : null,
+    solutions: solutions.filter(isWritten).map(({ key: _key, ...solution }) => solution),
     images: images.map(({ name, file }) => ({ name, file: files.add({ type: "dropped", text: null, file }) })),
-    tests: saved,
+    tests: used.map(({ isSample, subtask, generation, input, answer }) => ({
+      isSample,
+      subtask,
+      arguments: generation?.line ?? null,
+      input: files.add(input),
+      answer: addAnswer(files, answer),
+    })),
   };
-  const reply = await call("save-problem", { ...request, upload: await files.send() });
+  return { ...request, upload: await files.send() };
+}
+
+/** @throws NodeError */
+export async function save(given: Form): Promise<void> {
+  const reply = await call("save-problem", await requestOf(given));
   if (isRunning()) await afterEdit(reply);
+}
+
+export interface SolutionRun {
+  readonly results: ReplyOf<"run-solutions">;
+  /** The form that they are about. */
+  readonly form: Form;
+}
+
+/** A name and a statement play no part in this, so they may still be missing. @throws NodeError */
+export async function runSolutions(given: Form): Promise<SolutionRun> {
+  const request = await requestOf(given);
+  const sent = form.peek() ?? given;
+  const results = await call("run-solutions", { ...request, name: "Problem", statement: "Statement" });
+  return { results, form: sent };
+}
+
+/** @throws NodeError */
+export async function tryChecker(given: Form, key: number, output: string): Promise<ReplyOf<"try-checker">> {
+  const { problem, signature, checker, solution, tests } = await withCurrentInputs(given);
+  const at = tests.findIndex((row) => row.key === key);
+  const { input = EMPTY, answer = EMPTY } = tests[at] ?? {};
+  const files = new Attachments();
+  const test = { number: at + 1, input: files.add(input), answer: addAnswer(files, answer) };
+  const request = { problem, signature, checker, solution: orNull(solution), test, output };
+  return await call("try-checker", { ...request, upload: await files.send() });
 }

@@ -12,7 +12,6 @@ import {
 import { USUAL_TOLERANCE } from "../../../../protocol/model/tolerance.ts";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { edit, type Form, withoutGenerated } from "./form.ts";
-import { Limits } from "./limits.tsx";
 
 /** Undefined unless the form has a valid one. */
 export function signatureOf({ signature }: Pick<Form, "signature">): Signature | undefined {
@@ -20,7 +19,7 @@ export function signatureOf({ signature }: Pick<Form, "signature">): Signature |
   return parsed instanceof NotationError ? undefined : parsed;
 }
 
-function returnsFloats(form: Pick<Form, "signature">): boolean {
+export function returnsFloats(form: Pick<Form, "signature">): boolean {
   const signature = signatureOf(form);
   return signature !== undefined && contains(signature.result, "float");
 }
@@ -74,34 +73,29 @@ export function KindChoice({ form: { signature } }: { readonly form: Form }) {
   );
 }
 
-export function FunctionJudging({ form }: { readonly form: Form }) {
+export function FunctionComparison({ form }: { readonly form: Form }) {
   const text = editorTexts();
   const result = signatureOf(form)?.result;
   const depth = result === undefined ? 0 : nestingOf(result);
   const orders = RESULT_ORDERS.filter((order, levels) => levels <= depth || order === form.order);
   return (
-    <section class="card padded setup-section">
-      <h2>{text.judging}</h2>
-      <p class="muted">{text.function.judgingMore}</p>
-      <Limits values={form} hasChecker={!returnsFloats(form)} onChange={(changed) => edit(() => changed)} />
-      {depth > 0 && (
-        <div class="setup-judging">
-          <label class="field">
-            {text.function.order}
-            <select
-              class="input"
-              value={form.order}
-              onChange={({ currentTarget: { value } }) => edit(() => ({ order: value as ResultOrder }))}
-            >
-              {orders.map((order) => (
-                <option key={order} value={order}>
-                  {text.function.orders[order]}
-                </option>
-              ))}
-            </select>
-          </label>
-        </div>
-      )}
-    </section>
+    depth > 0 && (
+      <div class="setup-judging">
+        <label class="field">
+          {text.function.order}
+          <select
+            class="input"
+            value={form.order}
+            onChange={({ currentTarget: { value } }) => edit(() => ({ order: value as ResultOrder }))}
+          >
+            {orders.map((order) => (
+              <option key={order} value={order}>
+                {text.function.orders[order]}
+              </option>
+            ))}
+          </select>
+        </label>
+      </div>
+    )
   );
 }

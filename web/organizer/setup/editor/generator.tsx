@@ -1,72 +1,76 @@
 /** The generator, and the arguments for which it adds tests. */
 import { useState } from "preact/hooks";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
-import { type Form, generateTest, TESTS_MAX } from "./form.ts";
+import { Folded } from "./folded.tsx";
+import {
+  edit,
+  type Form,
+  generateTest,
+  isWritten,
+  regenerating,
+  TESTS_MAX,
+  withCurrentInputs,
+  withStaleInput,
+} from "./form.ts";
 import { ProgramEditor } from "./solution.tsx";
-import { messageOf } from "../../../error-text.ts";
+import { useWork, WorkButton } from "./work.tsx";
 import { ErrorMessage } from "../../parts.tsx";
 
 export function GeneratorEditor({ form }: { readonly form: Form }) {
   const text = editorTexts().generator;
-  const [isOpen, setOpen] = useState(form.generator.source !== "");
   const [typed, setTyped] = useState("");
-  const [added, setAdded] = useState(0);
-  const [error, setError] = useState("");
-  const [isBusy, setBusy] = useState(false);
+  const [status, setStatus] = useState("");
+  const [adding, renewing] = [useWork(), useWork()];
   const lines = typed.split("\n").filter((line) => line.trim() !== "");
-  const generate = async (): Promise<void> => {
-    if (isBusy) return;
-    if (form.tests.length + lines.length > TESTS_MAX) return setError(editorTexts().tooMany(TESTS_MAX));
-    setBusy(true);
-    setError("");
-    setAdded(0);
-    try {
-      // A line leaves the list when its test is there, so that a second try adds no test twice.
-      for (const [index, line] of lines.entries()) {
-        await generateTest(form.generator, line);
-        setTyped(lines.slice(index + 1).join("\n"));
-        setAdded(index + 1);
-      }
-    } catch (failure) {
-      setError(messageOf(failure));
+  const generatedCount = form.tests.filter(({ generation }) => generation !== undefined).length;
+  const add = async (): Promise<void> => {
+    renewing.setError("");
+    if (form.tests.length + lines.length > TESTS_MAX) return adding.setError(editorTexts().tooMany(TESTS_MAX));
+    setStatus("");
+    // A line leaves the list when its test is there, so that a second try adds no test twice.
+    for (const [index, line] of lines.entries()) {
+      await generateTest(form.generator, line);
+      setTyped(lines.slice(index + 1).join("\n"));
+      setStatus(text.added(index + 1));
     }
-    setBusy(false);
+  };
+  const renew = async (): Promise<void> => {
+    adding.setError("");
+    setStatus("");
+    edit(({ tests }) => ({ tests: tests.map(withStaleInput) }));
+    await withCurrentInputs(form);
+    setStatus(text.renewed(generatedCount));
   };
   return (
-    <details open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)} class="class-folded">
-      <summary>{text.solution}</summary>
-      {isOpen && (
-        <ProgramEditor form={form} kind="generator">
-          <label class="field">
-            {text.lines}
-            <textarea
-              class="input"
-              rows={4}
-              spellcheck={false}
-              readOnly={isBusy}
-              placeholder={"10 1\n1000 2\n100000 3"}
-              value={typed}
-              onInput={(event) => setTyped(event.currentTarget.value)}
-            />
-          </label>
-          <div class="setup-buttons">
-            <button
-              type="button"
-              class="button"
-              disabled={!isBusy && (lines.length === 0 || form.generator.source.trim() === "")}
-              aria-busy={isBusy}
-              onClick={() => void generate()}
-            >
-              {isBusy && <span class="spinner" />}
-              {text.add}
-            </button>
-            <small class="muted" role="status">
-              {added > 0 && text.added(added)}
-            </small>
-          </div>
-          <ErrorMessage text={error} />
-        </ProgramEditor>
-      )}
-    </details>
+    <Folded title={text.solution} isUsed={isWritten(form.generator)}>
+      <ProgramEditor form={form} kind="generator">
+        <label class="field">
+          {text.lines}
+          <textarea
+            class="input"
+            rows={4}
+            spellcheck={false}
+            readOnly={adding.isBusy}
+            placeholder={"10 1\n1000 2\n100000 3"}
+            value={typed}
+            onInput={(event) => setTyped(event.currentTarget.value)}
+          />
+        </label>
+        <div class="setup-buttons">
+          <WorkButton work={adding} disabled={lines.length === 0 || !isWritten(form.generator)} task={add}>
+            {text.add}
+          </WorkButton>
+          {generatedCount > 0 && (
+            <WorkButton work={renewing} disabled={!isWritten(form.generator)} task={renew}>
+              {text.renew}
+            </WorkButton>
+          )}
+          <small class="muted" role="status">
+            {regenerating.value === null ? status : text.renewing(regenerating.value)}
+          </small>
+        </div>
+        <ErrorMessage text={adding.error || renewing.error} />
+      </ProgramEditor>
+    </Folded>
   );
 }

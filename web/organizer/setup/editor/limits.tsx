@@ -14,9 +14,15 @@ interface LimitsProps {
   readonly onChange: (changed: Partial<Values>) => void;
 }
 
+function timeMsIn(seconds: string): number | null {
+  return Math.round(Number(seconds.replace(",", ".")) * 1000) || null;
+}
+
 export function Limits({ values: { tolerance, timeMs, memoryMiB }, hasChecker = false, onChange }: LimitsProps) {
   const text = editorTexts();
-  const [seconds, setSeconds] = useState(timeMs === null ? "" : String(timeMs / 1000));
+  const [typed, setSeconds] = useState<string | null>(null);
+  // The limit can also be set from elsewhere, and then replaces what was typed.
+  const seconds = typed !== null && timeMsIn(typed) === timeMs ? typed : timeMs === null ? "" : String(timeMs / 1000);
   return (
     <div class="setup-judging">
       {!hasChecker && (
@@ -46,7 +52,7 @@ export function Limits({ values: { tolerance, timeMs, memoryMiB }, hasChecker = 
           value={seconds}
           onInput={({ currentTarget: { value } }) => {
             setSeconds(value);
-            onChange({ timeMs: Math.round(Number(value.replace(",", ".")) * 1000) || null });
+            onChange({ timeMs: timeMsIn(value) });
           }}
         />
       </label>

@@ -18,11 +18,13 @@ import {
   rowsOf,
   type TestRow,
   TESTS_MAX,
+  withCurrentInputs,
   withoutGenerated,
 } from "./form.ts";
 import { formatParameters, formatType, type Signature } from "../../../../protocol/model/functions/signature.ts";
 import { mistakeInArguments, mistakeInResult } from "../../../../protocol/model/functions/test-mistakes.ts";
 import { signatureOf } from "./function.tsx";
+import { useWork, WorkButton } from "./work.tsx";
 import { messageOf } from "../../../error-text.ts";
 import { ErrorMessage } from "../../parts.tsx";
 
@@ -31,21 +33,17 @@ const ROWS = { min: 2, max: 8 };
 
 export function TestsEditor({ form }: { readonly form: Form }) {
   const text = editorTexts();
-  const [error, setError] = useState("");
+  const work = useWork();
+  const { error, setError } = work;
   const [note, setNote] = useState("");
-  const [isBusy, setBusy] = useState(false);
   const used = usedTests(form);
   const signature = signatureOf(form);
   const unanswered = used.filter(({ answer }) => isBlank(answer));
   const obstacle = form.solution.source.trim() === "" ? text.needsSolution : used.length === 0 ? text.needsTests : null;
   const generate = async (): Promise<void> => {
-    if (isBusy) return;
-    setBusy(true);
-    setError("");
-    await generateAnswers(form, unanswered.length > 0 ? unanswered : used).catch((failure: unknown) =>
-      setError(messageOf(failure)),
-    );
-    setBusy(false);
+    const current = await withCurrentInputs(form);
+    const rows = usedTests(current);
+    await generateAnswers(current, unanswered.length > 0 ? rows.filter(({ answer }) => isBlank(answer)) : rows);
   };
   const add = async (dropped: Promise<readonly Dropped[]>): Promise<void> => {
     const { rows, unused } = await rowsOf(await dropped);
@@ -80,16 +78,9 @@ export function TestsEditor({ form }: { readonly form: Form }) {
           <Icon name="plus" />
           {text.addTest}
         </button>
-        <button
-          type="button"
-          class="button"
-          disabled={obstacle !== null}
-          aria-busy={isBusy}
-          onClick={() => void generate()}
-        >
-          {isBusy && <span class="spinner" />}
+        <WorkButton work={work} disabled={obstacle !== null} task={generate}>
           {unanswered.length === 0 && used.length > 0 ? text.regenerate : text.generate}
-        </button>
+        </WorkButton>
         {obstacle !== null && <small class="muted">{obstacle}</small>}
       </div>
       <ErrorMessage text={error} />
@@ -198,7 +189,7 @@ function Test({
         mistakeIn={(typed) => signature && mistakeInArguments(typed, signature)}
         title={title}
         data={row.input}
-        onChange={(input) => change(withoutGenerated({ ...row, input }))}
+        onChange={(input) => change({ ...withoutGenerated(row), input, generation: undefined })}
       />
       <Field
         name={signature ? t().problems.result : text.answer}
@@ -217,6 +208,20 @@ function Test({
       >
         <Icon name="close" />
       </button>
+      {row.generation !== undefined && (
+        <label class="setup-inline setup-arguments small">
+          {text.generator.arguments}
+          <input
+            class="input compact"
+            aria-label={`${title}: ${text.generator.arguments}`}
+            spellcheck={false}
+            maxLength={1000}
+            value={row.generation.line}
+            onInput={({ currentTarget: { value } }) => change({ ...row, generation: { line: value, isStale: true } })}
+          />
+          {row.generation.isStale && <span class="muted">{text.generator.stale}</span>}
+        </label>
+      )}
     </li>
   );
 }

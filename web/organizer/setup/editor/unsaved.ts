@@ -2,7 +2,7 @@
 import { useEffect } from "preact/hooks";
 import { LargeStorage } from "../../../sandbox/storage.ts";
 import { UNSAVED_PROBLEMS } from "../../../state/settings.ts";
-import { type Form, form, newRow } from "./form.ts";
+import { type Form, form, OPTIONAL_PARTS, withNewKey } from "./form.ts";
 
 /** A form can hold many megabytes of tests, so it is not written at every keystroke. */
 const SAVE_DELAY_MS = 300;
@@ -22,9 +22,8 @@ export function useUnsavedProblem(of: string | undefined): void {
     owner = of;
     void storage.get<Form>(of).then((kept) => {
       if (kept === undefined || owner !== of || form.peek() !== null) return;
-      // The rows' keys are unique only within one page.
-      const tests = kept.tests.map(({ isSample, input, answer, subtask }) => newRow(isSample, input, answer, subtask));
-      form.value = { ...kept, tests };
+      const restored = { ...OPTIONAL_PARTS, ...kept };
+      form.value = { ...restored, tests: kept.tests.map(withNewKey), solutions: restored.solutions.map(withNewKey) };
     });
   }, [of]);
 }

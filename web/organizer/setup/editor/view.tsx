@@ -1,18 +1,23 @@
 /** Writes a problem in the page and saves it as an ordinary package. */
 import { USUAL_TOLERANCE } from "../../../../protocol/model/tolerance.ts";
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect } from "preact/hooks";
 import { t } from "../../../texts/index.ts";
 import { ActionButton } from "../../action-button.tsx";
 import { attempt } from "../state.ts";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
-import { edit, type Form, form as openForm, save } from "./form.ts";
+import { edit, type Form, form as openForm, isWritten, save } from "./form.ts";
+import { CheckerChoice, CheckerEditor } from "./checker.tsx";
+import { Folded } from "./folded.tsx";
+import { SolutionRuns } from "./invocations.tsx";
+import { OtherSolutions } from "./other-solutions.tsx";
+import { isWorking, useWork } from "./work.tsx";
 import { GeneratorEditor } from "./generator.tsx";
 import { Limits } from "./limits.tsx";
 import { ProgramEditor } from "./solution.tsx";
 import { StatementEditor } from "./statement.tsx";
 import { TestsEditor } from "./tests.tsx";
 import { ComparisonWarnings } from "./comparison.tsx";
-import { FunctionJudging, KindChoice } from "./function.tsx";
+import { FunctionComparison, KindChoice, returnsFloats } from "./function.tsx";
 import { forgetUnsaved, isKept, keepSoon } from "./unsaved.ts";
 import { askBeforeClosing } from "../../../before-closing.ts";
 import { ErrorMessage } from "../../parts.tsx";
@@ -28,18 +33,12 @@ function close(): void {
 
 export function ProblemEditor({ form }: { readonly form: Form }) {
   const text = editorTexts();
-  const [error, setError] = useState("");
-  const [isBusy, setBusy] = useState(false);
-  const [hasStarter, setHasStarter] = useState(form.starter.source !== "");
+  const { isBusy, error, setError, start } = useWork();
   useEffect(() => scrollTo(0, 0), []);
   useEffect(() => askBeforeClosing(() => form.isChanged && !isKept()), [form.isChanged]);
   useLayoutEffect(keepSoon, [form]);
   const submit = async (): Promise<void> => {
-    if (isBusy) return;
-    setBusy(true);
-    setError("");
     const refused = await attempt(async () => await save(form));
-    setBusy(false);
     if (refused === null) close();
     else setError(refused);
   };
@@ -48,7 +47,7 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
       class="sheet wide setup setup-editor"
       onSubmit={(event) => {
         event.preventDefault();
-        void submit();
+        void start(submit);
       }}
     >
       <h1>{form.problem === null ? text.write : text.edit}</h1>
@@ -57,14 +56,22 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
       <ProgramEditor form={form} kind="solution" />
       <GeneratorEditor form={form} />
       <TestsEditor form={form} />
-      {form.signature === null ? <Judging form={form} /> : <FunctionJudging form={form} />}
-      <details open={hasStarter} onToggle={(event) => setHasStarter(event.currentTarget.open)} class="class-folded">
-        <summary>{text.starter.solution}</summary>
-        {hasStarter && <ProgramEditor form={form} kind="starter" />}
-      </details>
+      <Judging form={form} />
+      {form.hasChecker && <CheckerEditor form={form} />}
+      <OtherSolutions form={form} />
+      <Folded title={text.validator.solution} isUsed={isWritten(form.validator)}>
+        <ProgramEditor form={form} kind="validator" />
+      </Folded>
+      <Folded title={text.starter.solution} isUsed={isWritten(form.starter)}>
+        <ProgramEditor form={form} kind="starter" />
+      </Folded>
+      <Folded title={text.editorial} isUsed={form.editorial !== ""}>
+        <Editorial form={form} />
+      </Folded>
+      <SolutionRuns form={form} />
       <ErrorMessage text={error} />
       <div class="setup-buttons">
-        <button type="submit" class="button primary" aria-busy={isBusy}>
+        <button type="submit" class="button primary" disabled={isWorking.value && !isBusy} aria-busy={isBusy}>
           {isBusy && <span class="spinner" />}
           {text.save}
         </button>
@@ -79,13 +86,45 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
   );
 }
 
+function Editorial({ form }: { readonly form: Form }) {
+  const text = editorTexts();
+  return (
+    <section class="card padded setup-section">
+      <h2>{text.editorial}</h2>
+      <p class="muted">{text.editorialMore}</p>
+      <textarea
+        class="input"
+        aria-label={text.editorial}
+        rows={8}
+        value={form.editorial}
+        onInput={({ currentTarget: { value } }) => edit(() => ({ editorial: value }))}
+      />
+    </section>
+  );
+}
+
 function Judging({ form }: { readonly form: Form }) {
   const text = editorTexts();
-  const { tolerance, isCaseSensitive, comparesLines, tests } = form;
+  const { hasChecker, comparesLines, signature } = form;
+  const hasTolerance = !hasChecker && (signature === null || returnsFloats(form));
+  const comparison =
+    signature !== null ? text.function.judgingMore : comparesLines ? text.judgingLines : text.judgingMore;
   return (
     <section class="card padded setup-section">
       <h2>{text.judging}</h2>
-      <p class="muted">{comparesLines ? text.judgingLines : text.judgingMore}</p>
+      <p class="muted">{hasChecker ? text.checker.judgingMore : comparison}</p>
+      <Limits values={form} hasChecker={!hasTolerance} onChange={(changed) => edit(() => changed)} />
+      {!hasChecker && (signature === null ? <Comparison form={form} /> : <FunctionComparison form={form} />)}
+      <CheckerChoice form={form} />
+    </section>
+  );
+}
+
+function Comparison({ form }: { readonly form: Form }) {
+  const text = editorTexts();
+  const { tolerance, isCaseSensitive, comparesLines, tests } = form;
+  return (
+    <>
       <ComparisonWarnings form={form} />
       {tolerance === null && tests.some(({ answer }) => DECIMAL.test(answer.text ?? "")) && (
         <p class="message tone-slow">
@@ -95,7 +134,6 @@ function Judging({ form }: { readonly form: Form }) {
           </button>
         </p>
       )}
-      <Limits values={form} onChange={(changed) => edit(() => changed)} />
       <label class="setup-inline">
         <input
           type="checkbox"
@@ -112,6 +150,6 @@ function Judging({ form }: { readonly form: Form }) {
         />
         {text.compareLines}
       </label>
-    </section>
+    </>
   );
 }
