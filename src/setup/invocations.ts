@@ -7,7 +7,7 @@ import { testsOf } from "../../protocol/model/problem.ts";
 import type { Verdict } from "../../protocol/model/verdict.ts";
 import type { Finding } from "../../problems/packages/check/index.ts";
 import { plainTestData } from "../../problems/packages/import/index.ts";
-import type { ProblemPackage } from "../../problems/packages/index.ts";
+import { type ProblemPackage, scanPackage } from "../../problems/packages/index.ts";
 import {
   type Judge,
   judgeOutputFile,
@@ -69,9 +69,17 @@ export async function invocationsOf(
   const refusalOf = (id: string): string | null =>
     findings.find(({ rule, file }) => rule === "input-refused" && file === `data/${id}.in`)?.message ?? null;
   const isInTable = ({ rule, file }: Finding): boolean => rule === "input-refused" || file.startsWith("submissions/");
+  const tree = await scanPackage(read.directory);
+  const rows = [];
+  for (const [id, number] of tests) {
+    const input = await tree.readHead(`data/${id}.in`, SHOWN_CHARACTERS_MAX);
+    const answer = await tree.readHead(`data/${id}.ans`, SHOWN_CHARACTERS_MAX);
+    rows.push({ number, input, answer, refusal: refusalOf(id) });
+  }
+
   const { timeMs, slowestAcceptedMs } = measured;
   return {
-    tests: tests.map(([id, number]) => ({ number, refusal: refusalOf(id) })),
+    tests: rows,
     solutions: columns.toSorted((a, b) => Number(b.isModel) - Number(a.isModel)),
     timeMs: limited.problem.limits.timeMs,
     suggestion: slowestAcceptedMs === undefined ? null : { timeMs, slowestMs: slowestAcceptedMs },

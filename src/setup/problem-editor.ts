@@ -198,7 +198,7 @@ export class ProblemEditor {
       const factors = { defaultFactors: sandbox.profile.sandbox !== "docker" };
       const read = await asJudgedIn(await this.#parts.folder(), written.read, factors);
       return await invocationsOf({ ...written, read }, sandbox, run.stopper.signal, (what) => (run.progress = what));
-    });
+    }).finally(() => (run.progress = ""));
   }
 
   /** What {@link run} is doing. */

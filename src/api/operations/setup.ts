@@ -247,8 +247,16 @@ export interface Invocation {
 
 /** Every solution of an unsaved problem on every test. */
 export interface Invocations {
-  /** In the order in which they are judged. `number` is the position in the form, from 1. */
-  readonly tests: readonly { readonly number: number; readonly refusal: string | null }[];
+  /** In the order in which they are judged. */
+  readonly tests: readonly {
+    /** Its position in the form, from 1. */
+    readonly number: number;
+    /** Their beginnings. */
+    readonly input: string;
+    readonly answer: string;
+    /** Why an input validator refuses it. */
+    readonly refusal: string | null;
+  }[];
   /** The model solution comes first. */
   readonly solutions: readonly {
     /** Below `submissions/`. */

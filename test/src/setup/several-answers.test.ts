@@ -81,7 +81,11 @@ function hosting(home: string, folder: string) {
 }
 
 test("editor: a checker, a validator, more solutions and an editorial are saved, opened again and removed", async (t) => {
-  const { ask, problem, directory } = await saved(t);
+  const { ask, problem, directory, making } = await saved(t);
+  assert.deepEqual(
+    (await making()).problems[0].findings.filter(({ isStyle }) => !isStyle),
+    [],
+  );
   const read = await readPackage(directory);
   assert.deepEqual(read.problem.validator.program.files, ["output_validator/checker.py"]);
   assert.deepEqual(read.inputValidators, ["input_validators/validator.py"]);

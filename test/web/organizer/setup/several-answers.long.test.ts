@@ -78,6 +78,12 @@ test("a problem with several answers is written and corrected in the page", { sk
     await tryOutput("1 5", "Accepted");
     await tryOutput("1", "Wrong answer");
     await page.getByLabel("Language of the checker").selectOption("python3");
+    await type("Checker", "import sys\nint(input().split()[0])\nsys.exit(42)\n");
+    await tryOutput("x", "error");
+    await page.locator("pre", { hasText: "ValueError" }).waitFor();
+    await user.press("Run all tests");
+    await runs.getByText("checker.py: fails on an empty output").waitFor();
+    await runs.getByText("solution3.py passes every test").waitFor();
   }
   await type("Checker", CHECKER_TEMPLATES.python3.replace("if output != answer:", RULE));
   await tryOutput("3 5", "Accepted");
@@ -130,4 +136,20 @@ test("a problem with several answers is written and corrected in the page", { sk
   await user.press("Apply");
   await user.press("Apply", dialog);
   await ada.locator(".mine").getByText("Accepted").first().waitFor();
+  if (!IS_FULL) return;
+
+  await submit(ada, `${READ}print(1, a[0])\n`);
+  for (const [action, button] of [["Edit this test", "Save the test"], ["Remove this test", "Remove this test"]]) {
+    await go(user, "Submissions");
+    await page.getByRole("link", { name: "Wrong answer" }).first().click();
+    await user.press(action);
+    if (action === "Edit this test") await dialog.getByLabel("Input").fill("2\n9 9");
+    await look(action, dialog);
+    await user.press(button, dialog);
+    await page.getByText(/\d of 2 verdicts changed/).waitFor();
+    await user.press("Apply");
+    await user.press("Apply", dialog);
+    await dialog.waitFor({ state: "detached" });
+  }
+  await ada.locator(".mine").getByText("Accepted").nth(1).waitFor();
 });

@@ -85,7 +85,7 @@ function CheckerTrial({ form }: { readonly form: Form }) {
   };
   return (
     <>
-      <div class="setup-judging">
+      <div class="setup-judging setup-trial">
         <label class="field">
           {text.checker.test}
           <select class="input" value={test?.key} onChange={(event) => setKey(Number(event.currentTarget.value))}>

@@ -244,9 +244,10 @@ export const regenerating = signal<number | null>(null);
 /** Generates the stale inputs again, and returns the form as it is then. @throws NodeError */
 export async function withCurrentInputs(given: Form): Promise<Form> {
   for (;;) {
-    const current = form.peek() ?? given;
+    const current = form.peek();
+    if (current?.problem !== given.problem) throw new Error("the editor was closed");
     const row = current.tests.find(({ generation }) => generation?.isStale === true);
-    if (row?.generation === undefined || !isWritten(current.generator) || form.peek() === null) return current;
+    if (row?.generation === undefined || !isWritten(current.generator)) return current;
     regenerating.value = current.tests.indexOf(row) + 1;
     const made = await generated(current.generator, row.generation.line).finally(() => (regenerating.value = null));
     // An answer that was typed by hand is still right if its input is the same.

@@ -11,12 +11,13 @@ import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { t } from "../../../texts/index.ts";
 import { ErrorMessage } from "../../parts.tsx";
 import { CheckerSuggestion } from "./checker.tsx";
-import { edit, type Form, isWritten, regenerating, runSolutions, type SolutionRun, type TestRow } from "./form.ts";
+import { edit, type Form, isWritten, regenerating, runSolutions, type SolutionRun } from "./form.ts";
 import { useWork, WorkButton } from "./work.tsx";
 
 type Solution = Invocations["solutions"][number];
 
 const PROGRESS_INTERVAL_MS = 1_000;
+/** The node sends only this much of each text. */
 const SHOWN_CHARACTERS_MAX = 400;
 /** A change to any other field of the form outdates the table. */
 const UNJUDGED: readonly string[] = ["name", "statement", "images", "editorial", "starter", "isChanged"];
@@ -117,7 +118,7 @@ function Results({ run, form }: { readonly run: SolutionRun; readonly form: Form
       {suggestion !== null && (
         <p class="setup-buttons">
           <span>
-            {text.suggestion(suggestion.timeMs / 1000, milliseconds(suggestion.slowestMs))}
+            {text.suggestion(suggestion.timeMs / 1000)}
             {timeMs !== suggestion.timeMs && ` ${text.ranWith(timeMs / 1000)}`}
           </span>
           {form.timeMs !== suggestion.timeMs && (
@@ -165,7 +166,7 @@ function ResultTable({ run: { results, form } }: { readonly run: SolutionRun }) 
         </>
       );
     const title = `${nameOf(solution)}: ${text.test(number)}`;
-    const open = (): void => setOpened({ title, invocation, test: form.tests[number - 1] });
+    const open = (): void => setOpened({ title, invocation, test: tests[index] });
     return (
       <button type="button" class="button plain compact" title={title} onClick={open}>
         {badge} {time}
@@ -183,7 +184,7 @@ function ResultTable({ run: { results, form } }: { readonly run: SolutionRun }) 
             <th scope="row">
               {text.test(number)}
               <small>{form.tests[number - 1]?.isSample ? text.sample : form.tests[number - 1]?.generation?.line}</small>
-              {refusal !== null && <small class="setup-mistake">{refusal}</small>}
+              {refusal !== null && <small class="setup-mistake">{text.runs.refusal(refusal)}</small>}
             </th>
             {solutions.map((solution) => (
               <td key={solution.path}>{cell(solution, index, number)}</td>
@@ -214,7 +215,7 @@ function ResultTable({ run: { results, form } }: { readonly run: SolutionRun }) 
 interface FailureProps {
   readonly title: string;
   readonly invocation: Invocation;
-  readonly test: TestRow | undefined;
+  readonly test: Invocations["tests"][number] | undefined;
   readonly onClose: () => void;
 }
 
@@ -227,9 +228,9 @@ function Failure({
   const text = editorTexts();
   const parts = [
     [text.runs.message, message],
-    [text.input, test?.input.text?.slice(0, SHOWN_CHARACTERS_MAX)],
+    [text.input, test?.input],
     [text.runs.output, output],
-    [text.answer, test?.answer.text?.slice(0, SHOWN_CHARACTERS_MAX)],
+    [text.answer, test?.answer],
   ] as const;
   return (
     <Dialog title={title} onClose={onClose}>

@@ -216,6 +216,8 @@ function Test({
             aria-label={`${title}: ${text.generator.arguments}`}
             spellcheck={false}
             maxLength={1000}
+            // Enter would save the whole problem.
+            onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
             value={row.generation.line}
             onInput={({ currentTarget: { value } }) => change({ ...row, generation: { line: value, isStale: true } })}
           />

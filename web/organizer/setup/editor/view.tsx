@@ -58,6 +58,7 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
       <TestsEditor form={form} />
       <Judging form={form} />
       {form.hasChecker && <CheckerEditor form={form} />}
+      <div>
       <OtherSolutions form={form} />
       <Folded title={text.validator.solution} isUsed={isWritten(form.validator)}>
         <ProgramEditor form={form} kind="validator" />
@@ -68,6 +69,7 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
       <Folded title={text.editorial} isUsed={form.editorial !== ""}>
         <Editorial form={form} />
       </Folded>
+      </div>
       <SolutionRuns form={form} />
       <ErrorMessage text={error} />
       <div class="setup-buttons">

@@ -94,8 +94,8 @@ export const editorTexts = translated("organizer/editor", {
       `${solution} does not get its expected verdict: ${verdict} on test ${test}.`,
     passes: (solution: string) => `${solution} passes every test, although it should fail. Add a test that catches it.`,
     refused: (count: number) => `The input validator refuses ${counted(count, "test")}.`,
-    suggestion: (seconds: number, slowest: string) =>
-      `Suggested time limit: ${seconds} s. The slowest solution that must finish takes ${slowest}, without its language's extra time.`,
+    suggestion: (seconds: number) => `Suggested time limit: ${seconds} s, from the slowest solution that must finish.`,
+    refusal: (reason: string) => `The input ${reason}`,
     ranWith: (seconds: number) => `This run had a limit of ${seconds} s.`,
     useLimit: "Use this limit",
     result: "Result",
