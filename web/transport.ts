@@ -23,9 +23,7 @@ export type AllOperations = Operations &
   TypesOf<
     typeof GUEST_SERVING_OPERATIONS & typeof HELPER_OPERATIONS & typeof LINK_OPERATIONS & typeof SEALED_OPERATIONS
   > &
-  TypesOf<
-    typeof DRAFT_OPERATIONS & typeof HOSTED_OPERATIONS & typeof WEBSITE_OPERATIONS
-  > & {
+  TypesOf<typeof DRAFT_OPERATIONS & typeof HOSTED_OPERATIONS & typeof WEBSITE_OPERATIONS> & {
     /** Stops the program with all of its contests. */
     readonly quit: { readonly request: object; readonly reply: { readonly type: "stopping" } };
     /** Expires the page's cookie. */

@@ -134,7 +134,8 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   NOT_STARTED: "The contest, or your individual window, has not started.",
   ARCHIVED: "The page shows an archived contest, where this needs a network or an organizer.",
   NO_EDITOR: "No editor on this machine is listening for Competitive Companion's format.",
-  PROBLEM_INCOMPLETE: "The problem in the editor lacks a statement, a test or an answer, or two of its solutions have one name.",
+  PROBLEM_INCOMPLETE:
+    "The problem in the editor lacks a statement, a test or an answer, or two of its solutions have one name.",
   RESULTS: "An archive cannot be used for grades or combined standings.",
   TESTS: "The dropped files cannot be matched with the problem's tests.",
   TESTS_HIDDEN: "Tests and solutions are hidden until the contest, or your virtual participation, is over.",

@@ -49,7 +49,8 @@ export function isEditable(read: ProblemPackage): boolean {
     format === "2025-09" &&
     (problem.type === "pass-fail" || subtasksOf(read).length > 0) &&
     (problem.validator.type === "default" || checkerOf(read) !== undefined) &&
-    (problem.fileIo ?? problem.includes ?? problem.outputOnly ?? problem.constants ?? problem.optimization) === undefined &&
+    (problem.fileIo ?? problem.includes ?? problem.outputOnly ?? problem.constants ?? problem.optimization) ===
+      undefined &&
     (statements.length === 0 || statementOf(read) !== undefined) &&
     tests.length <= FORM_TESTS_MAX &&
     tests.every(isPlain)

@@ -139,7 +139,10 @@ test("a problem with several answers is written and corrected in the page", { sk
   if (!IS_FULL) return;
 
   await submit(ada, `${READ}print(1, a[0])\n`);
-  for (const [action, button] of [["Edit this test", "Save the test"], ["Remove this test", "Remove this test"]]) {
+  for (const [action, button] of [
+    ["Edit this test", "Save the test"],
+    ["Remove this test", "Remove this test"],
+  ]) {
     await go(user, "Submissions");
     await page.getByRole("link", { name: "Wrong answer" }).first().click();
     await user.press(action);

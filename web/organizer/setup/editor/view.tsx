@@ -59,16 +59,16 @@ export function ProblemEditor({ form }: { readonly form: Form }) {
       <Judging form={form} />
       {form.hasChecker && <CheckerEditor form={form} />}
       <div>
-      <OtherSolutions form={form} />
-      <Folded title={text.validator.solution} isUsed={isWritten(form.validator)}>
-        <ProgramEditor form={form} kind="validator" />
-      </Folded>
-      <Folded title={text.starter.solution} isUsed={isWritten(form.starter)}>
-        <ProgramEditor form={form} kind="starter" />
-      </Folded>
-      <Folded title={text.editorial} isUsed={form.editorial !== ""}>
-        <Editorial form={form} />
-      </Folded>
+        <OtherSolutions form={form} />
+        <Folded title={text.validator.solution} isUsed={isWritten(form.validator)}>
+          <ProgramEditor form={form} kind="validator" />
+        </Folded>
+        <Folded title={text.starter.solution} isUsed={isWritten(form.starter)}>
+          <ProgramEditor form={form} kind="starter" />
+        </Folded>
+        <Folded title={text.editorial} isUsed={form.editorial !== ""}>
+          <Editorial form={form} />
+        </Folded>
       </div>
       <SolutionRuns form={form} />
       <ErrorMessage text={error} />
