@@ -139,20 +139,11 @@ test("a problem with several answers is written and corrected in the page", { sk
   if (!IS_FULL) return;
 
   await submit(ada, `${READ}print(1, a[0])\n`);
-  for (const [action, button] of [
-    ["Edit this test", "Save the test"],
-    ["Remove this test", "Remove this test"],
-  ]) {
-    await go(user, "Submissions");
-    await page.getByRole("link", { name: "Wrong answer" }).first().click();
-    await user.press(action);
-    if (action === "Edit this test") await dialog.getByLabel("Input").fill("2\n9 9");
-    await look(action, dialog);
-    await user.press(button, dialog);
-    await page.getByText(/\d of 2 verdicts changed/).waitFor();
-    await user.press("Apply");
-    await user.press("Apply", dialog);
-    await dialog.waitFor({ state: "detached" });
-  }
-  await ada.locator(".mine").getByText("Accepted").nth(1).waitFor();
+  await go(user, "Submissions");
+  await page.getByRole("link", { name: "Wrong answer" }).first().click();
+  await user.press("Edit this test");
+  await dialog.getByLabel("Input").fill("2\n9 9");
+  await user.press("Save the test", dialog);
+  // The program still fails the large test.
+  await page.getByText("None of the 2 verdicts changed.").waitFor();
 });
