@@ -104,14 +104,17 @@ async function withCopies({ directory, problem }: ProblemPackage, test: TestCase
     const [a, b] = [path.join(directory, own), path.join(directory, other)];
     return (await stat(a)).size === (await stat(b)).size && (await readFile(a)).equals(await readFile(b));
   };
-  // Tests with the same input can still differ in what else a program gets.
-  const extrasOf = ({ args, extraFiles }: TestCase): string => JSON.stringify([args, extraFiles]);
   const ids = [];
   for (const other of testsOf(problem.root)) {
     if (extrasOf(other) !== extrasOf(test) || !(await isSame(test.answerFile, other.answerFile))) continue;
     if (await isSame(test.inputFile, other.inputFile)) ids.push(other.id);
   }
   return ids;
+}
+
+/** Tests with the same input can still differ in what else a program gets. */
+function extrasOf({ args, extraFiles }: TestCase): string {
+  return JSON.stringify([args, extraFiles]);
 }
 
 function testIn({ problem }: ProblemPackage, id: string): TestCase {

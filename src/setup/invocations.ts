@@ -68,7 +68,6 @@ export async function invocationsOf(
 
   const refusalOf = (id: string): string | null =>
     findings.find(({ rule, file }) => rule === "input-refused" && file === `data/${id}.in`)?.message ?? null;
-  const isInTable = ({ rule, file }: Finding): boolean => rule === "input-refused" || file.startsWith("submissions/");
   const tree = await scanPackage(read.directory);
   const rows = [];
   for (const [id, number] of tests) {
@@ -90,6 +89,10 @@ export async function invocationsOf(
         text: file === "problem.yaml" ? message : `${file}: ${message}`,
       })),
   };
+}
+
+function isInTable({ rule, file }: Finding): boolean {
+  return rule === "input-refused" || file.startsWith("submissions/");
 }
 
 /** A checker that crashes on a malformed output gives its contestant a judging error instead of Wrong answer. */

@@ -156,7 +156,7 @@ export async function timeLimitComplaints(
 }
 
 interface SubmissionOptions extends JudgeOptions {
-  /** Goes on after the outcome is certain, as far as a contestant's submission would. */
+  /** Continues after the outcome is certain, as far as a contestant's submission would. */
   readonly runsAllTests?: boolean;
   /** With it, even the tests that judging would skip are run and reported. */
   readonly onEveryTest?: ((report: TestReport) => void) | undefined;

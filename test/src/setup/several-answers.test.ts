@@ -127,11 +127,12 @@ test("editor: the commands renew a generated test only once its generator has ch
   assert.deepEqual(await testsIn(directory), ["1 2 = 3", "7 8 = 15", "99 1 = 100"]);
 });
 
+const plan = (more: string) =>
+  `solution: /submissions/accepted/low.py\ndata:\n  secret:\n    data:\n      - a: { in: "2" }\n      - b: pick.py 9 {seed}\n${more}`;
+
 test("editor: it opens a package with a plan and a checker that was made in a terminal", async (t) => {
   const { ask, making } = await setupRig(t);
   const directory = path.join((await making()).folder, "split");
-  const plan = (more: string) =>
-    `solution: /submissions/accepted/low.py\ndata:\n  secret:\n    data:\n      - a: { in: "2" }\n      - b: pick.py 9 {seed}\n${more}`;
   await writeTree(directory, {
     "problem.yaml": "problem_format_version: 2025-09\nname: Split\n",
     "statement/problem.en.md": "Split it.",
@@ -171,7 +172,9 @@ test("editor: every solution runs on every test, which keeps its number in the f
     ],
   );
   assert.deepEqual(
-    results.solutions.map((each) => `${each.path} ${each.runs.map(({ verdict }) => verdict)} ${each.asExpected}`),
+    results.solutions.map(
+      (each) => `${each.path} ${each.runs.map(({ verdict }) => verdict).join()} ${each.asExpected}`,
+    ),
     [
       "accepted/solution.py AC,AC,AC true",
       "accepted/another.py AC,AC,AC true",

@@ -1,4 +1,4 @@
-/** From the page alone: a problem with a checker, generated tests and a wrong solution, and a correction in the round. */
+/** In the page: a problem with a checker, generated tests and a wrong solution, and a correction in the round. */
 import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";

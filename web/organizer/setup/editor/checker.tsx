@@ -22,17 +22,18 @@ function turnOn(): void {
   });
 }
 
+function acceptSuggestion(): void {
+  turnOn();
+  const choice = document.querySelector<HTMLElement>(`#${CHOICE_ID}`);
+  choice?.focus();
+  choice?.scrollIntoView({ block: "center" });
+}
+
 export function CheckerSuggestion({ reason }: { readonly reason: string }) {
-  const accept = (): void => {
-    turnOn();
-    const choice = document.querySelector<HTMLElement>(`#${CHOICE_ID}`);
-    choice?.focus();
-    choice?.scrollIntoView({ block: "center" });
-  };
   return (
     <p class="message tone-slow">
       <span>{reason}</span>
-      <button type="button" class="button compact" onClick={accept}>
+      <button type="button" class="button compact" onClick={acceptSuggestion}>
         {editorTexts().checker.add}
       </button>
     </p>
