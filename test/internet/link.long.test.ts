@@ -209,6 +209,15 @@ test("link: a tunnel with Cloudflare's limits: a crowd gets in, and people follo
   await page.getByRole("button", { name: "Use this address" }).click();
   const link = await linkIn(page);
 
+  // A tunnel carries no UDP. The choice is taken back before anyone comes, so the server is never asked.
+  await page.getByRole("button", { name: "Add a second computer" }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByText(/this contest has none.*It learns the IP address/).waitFor();
+  await dialog.getByRole("button", { name: "Use Cloudflare's STUN server" }).click();
+  await dialog.getByRole("button", { name: "Stop using it" }).click();
+  await dialog.getByText(/this contest has none/).waitFor();
+  await page.keyboard.press("Escape");
+
   const count = sized(5, 100);
   const crowd = round.run(hall, [process.execPath, path.join(import.meta.dirname, "guests.ts"), link, `${count}`]);
   const says = (text) =>
