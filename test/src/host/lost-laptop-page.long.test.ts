@@ -45,10 +45,9 @@ test("page: a standby joins, the key recovers the contest, and a backup continue
   await page.keyboard.press("Escape");
   await openHome(spare);
   await other.locator(".join textarea").fill(invite);
-  await other.locator(".join input[required]").fill("Spare");
   await other.locator(".join [type=submit]").click();
-  await page.getByText("If this machine stopped now, Spare would take over").waitFor();
-  await page.locator(".standbys").getByText("Spare", { exact: true }).waitFor();
+  await page.getByText("If this machine stopped now, Standby would take over").waitFor();
+  await page.locator(".standbys").getByText("Standby", { exact: true }).waitFor();
   await page.locator('a[href$="/make"]').first().click();
   await page.getByRole("button", { name: "Show full screen" }).click();
   await page.getByText(/If that address stops working, open http:/).waitFor();

@@ -198,9 +198,8 @@ test("homework for one class runs during the lesson of another, and each gets it
     await lesson.page.keyboard.press("Escape");
     const spare = await commandOn("spare", "web");
     await spare.getByRole("textbox", { name: /invite/i }).fill(invite);
-    await spare.locator(".join input[required]").fill("Spare laptop");
     await spare.locator(".join [type=submit]").click();
-    await lesson.page.getByText("If this machine stopped now, Spare laptop would take over").waitFor();
+    await lesson.page.getByText("If this machine stopped now, Standby would take over").waitFor();
     await lesson.button().click();
     await lesson.confirm();
 
