@@ -162,7 +162,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     restoreAgreement(s, key, value);
     if (!key.startsWith(ADMISSION_KEY_PREFIX) && !key.startsWith(REMOVAL_KEY_PREFIX)) continue;
     const message = decodeMessage(value, REGISTER_BYTES_MAX);
-    if (message !== undefined) merge(s, message);
+    if (message !== undefined) merge(s, message, "own");
   }
   s.effects = [];
   return s;
@@ -177,7 +177,7 @@ export function handleSageEvent(state: SageState, event: SageEvent): StepResult<
   if (event.type === "message-received") validity = onMessage(s, event.message, event.from);
   else dispatch(s, event);
   openIfFull(s);
-  for (let message = s.local.shift(); message !== undefined; message = s.local.shift()) receive(s, message);
+  for (let message = s.local.shift(); message !== undefined; message = s.local.shift()) receive(s, message, "own");
   const { effects } = s;
   s.effects = [];
   return { effects, validity };

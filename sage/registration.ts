@@ -22,7 +22,6 @@ import {
   rule,
   type SignedMessage,
   STORED,
-  verifyMessage,
 } from "../protocol/model/index.ts";
 import { mayContinue } from "../protocol/model/judge-profile.ts";
 import { isValidTeamProof, type TeamProof } from "../protocol/model/messages/mandates.ts";
@@ -33,8 +32,10 @@ import {
   type Admitted,
   everybodyOf,
   forward,
+  isAuthentic,
   isSage,
   jitter,
+  type Origin,
   othersOf,
   presentOf,
   type Sage,
@@ -109,7 +110,7 @@ export const admissionTime = rule((s: Sage, known: Admitted | undefined): number
 
 function admit(s: Sage, value: Admission): void {
   const message = signed(s, ADMISSION_KIND, value);
-  merge(s, message);
+  merge(s, message, "own");
   for (const sage of othersOf(s)) send(s, sage, "admissions", { messages: [message] });
   const admitted = s.admitted.get(value.node);
   if (admitted !== undefined) greet(s, value.node, admitted);
@@ -239,7 +240,7 @@ export function enroll(s: Sage, teams: readonly { readonly id: NodeId; readonly 
     const { role, capabilities, region } = known === undefined || known.role === "guest" ? guest : known;
     const at = Math.max(s.now, (known?.at ?? 0) + 1);
     const message = signed(s, ADMISSION_KIND, { node, at, displayName, role, capabilities, region });
-    merge(s, message);
+    merge(s, message, "own");
     messages.push(message);
   }
   for (const sage of othersOf(s)) sendInParts(s, sage, messages);
@@ -325,9 +326,9 @@ export function keysMessage(s: Sage): SignedMessage {
 }
 
 /** Puts a signed admission or removal into the set; the order in which they come does not matter. */
-export function merge(s: Sage, message: SignedMessage): boolean {
-  if (message.kind === ADMISSION_KIND) return mergeAdmission(s, message);
-  if (message.kind === REMOVAL_KIND) return mergeRemoval(s, message);
+export function merge(s: Sage, message: SignedMessage, origin: Origin = "network"): boolean {
+  if (message.kind === ADMISSION_KIND) return mergeAdmission(s, message, origin);
+  if (message.kind === REMOVAL_KIND) return mergeRemoval(s, message, origin);
   return false;
 }
 
@@ -338,13 +339,12 @@ export function showOwn(s: Sage, messages: readonly SignedMessage[], signer: Nod
   if (codec.decode(admission, message.body, REGISTER_BYTES_MAX)?.node === signer) merge(s, message);
 }
 
-function mergeAdmission(s: Sage, message: SignedMessage): boolean {
+function mergeAdmission(s: Sage, message: SignedMessage, origin: Origin): boolean {
   const value = codec.decode(admission, message.body, REGISTER_BYTES_MAX);
   if (value === undefined || !s.seats.wasSage(message.signer)) return false;
   const known = s.admitted.get(value.node);
   if (known !== undefined && !isNewer(value, message, known)) return false;
-  // A message that this sage just signed, or checked before storing it, needs no second check.
-  if (message.signer !== s.self && !verifyMessage(s.config.verifier, s.contest, message)) return false;
+  if (!isAuthentic(s, message, origin)) return false;
   if (known !== undefined) freeName(s, known.admission);
   s.admitted.set(value.node, { admission: value, message });
   if (value.role === "guest") s.guests.add(value.node);
@@ -371,11 +371,11 @@ function isNewer(value: Admission, message: SignedMessage, known: Admitted): boo
   return hashOf(message.body) < hashOf(known.message.body);
 }
 
-function mergeRemoval(s: Sage, message: SignedMessage): boolean {
+function mergeRemoval(s: Sage, message: SignedMessage, origin: Origin): boolean {
   const value = codec.decode(removal, message.body, REGISTER_BYTES_MAX);
   if (value === undefined || s.removed.has(value.node)) return false;
   if (!s.seats.wasSage(message.signer) && message.signer !== value.node) return false;
-  if (message.signer !== s.self && !verifyMessage(s.config.verifier, s.contest, message)) return false;
+  if (!isAuthentic(s, message, origin)) return false;
   s.removed.set(value.node, { removal: value, message });
   const known = s.admitted.get(value.node);
   if (known !== undefined) freeName(s, known.admission);
@@ -389,7 +389,7 @@ export function ban(s: Sage, node: NodeId, reason: string): boolean {
   if (!s.admitted.has(node)) return false;
   const value: Removal = { node, at: s.now, reason: reason.slice(0, 200) };
   const message = signed(s, REMOVAL_KIND, value);
-  mergeRemoval(s, message);
+  mergeRemoval(s, message, "own");
   for (const sage of othersOf(s)) send(s, sage, "admissions", { messages: [message] });
   notifyRemoved(s, node);
   return true;

@@ -6,7 +6,6 @@ import {
   REMOVAL_KIND,
   MEMBER_LIST_VOTE_KIND,
   type SignedMessage,
-  verifyMessage,
   type BodyOf,
   decodeBody,
   isMessageKind,
@@ -18,7 +17,7 @@ import { answerContest, merge, showOwn, onRegister, sendAdmissions } from "./reg
 import { learnMemberList, onPrepare, onPromise, onProposal, onVote } from "./member-list-agreement.ts";
 import { onAuthorities } from "./authority.ts";
 import { scheduleContest } from "./schedule.ts";
-import { type Sage, signed } from "./state.ts";
+import { isAuthentic, type Origin, type Sage, signed } from "./state.ts";
 import { onGoodbye } from "./stopped.ts";
 
 interface SageRoute {
@@ -95,13 +94,17 @@ const ROUTES: Readonly<Partial<Record<string, SageRoute>>> = BY_KIND;
 /** The kinds of messages that belong to this machine; all others belong to the session machine of the same node. */
 export const SAGE_KINDS: ReadonlySet<string> = new Set(Object.keys(ROUTES));
 
-export function receive(s: Sage, message: SignedMessage): "ok" | "ignored" | "malformed" | "forged" | "not-a-sage" {
+export function receive(
+  s: Sage,
+  message: SignedMessage,
+  origin: Origin = "network",
+): "ok" | "ignored" | "malformed" | "forged" | "not-a-sage" {
   const found = ROUTES[message.kind];
   if (found === undefined) return "ignored";
   if (!isMessageKind(message.kind) || message.body.length > MESSAGES[message.kind].bytesMax) return "malformed";
   if (found.from === "sages" && s.seats.heldBy(message.signer).length === 0) return "not-a-sage";
   if (found.from === "past" && !s.seats.wasSage(message.signer)) return "not-a-sage";
-  if (message.signer !== s.self && !verifyMessage(s.config.verifier, s.contest, message)) return "forged";
+  if (!isAuthentic(s, message, origin)) return "forged";
   const before = s.certificate;
   const done = found.handle(s, message);
   if (before === null && s.certificate !== null) scheduleContest(s);

@@ -18,7 +18,7 @@ import type {
   SignedMessage,
   StoreWrite,
 } from "../protocol/model/index.ts";
-import { encodeBody, later, nextFraction, signMessage } from "../protocol/model/index.ts";
+import { encodeBody, later, nextFraction, signMessage, verifyMessage } from "../protocol/model/index.ts";
 import type { SageConfig, SageEffect, SageTiming } from "./types.ts";
 
 export interface Admitted {
@@ -133,6 +133,14 @@ export function forward(s: Sage, to: NodeId, message: SignedMessage): void {
 
 export function send<Kind extends MessageKind>(s: Sage, to: NodeId, kind: Kind, body: BodyOf<Kind>): void {
   forward(s, to, signed(s, kind, body));
+}
+
+/** A message is `own` if this sage has just signed it, or has read it from its store. */
+export type Origin = "own" | "network";
+
+/** Anyone can name this sage as a message's signer, so that name alone does not spare the check. */
+export function isAuthentic(s: Sage, message: SignedMessage, origin: Origin): boolean {
+  return (origin === "own" && message.signer === s.self) || verifyMessage(s.config.verifier, s.contest, message);
 }
 
 export function store(s: Sage, ...writes: readonly StoreWrite[]): void {
