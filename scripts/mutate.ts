@@ -23,11 +23,16 @@ interface Options {
 }
 
 const MUTANT_NAME = /^[0-9a-f]{10}$/;
+/** `FILE:12` or `FILE:12-30`. */
+const LINES = /^(.+):(\d+)(?:-(\d+))?$/;
 const EXCERPT_LENGTH = 110;
 
 const command = new Command("npm run mutate --")
   .description("Plants random faults, one at a time, and reports those that the quick tests do not catch.")
-  .argument("[target...]", `a part of a source's path, a mutant's name, or one of ${Object.keys(AREAS).join(", ")}`)
+  .argument(
+    "[target...]",
+    `a part of a source's path, FILE:FROM-TO, a mutant's name, or one of ${Object.keys(AREAS).join(", ")}`,
+  )
   .option("--count <n>", "how many mutants to draw", wholeNumber, 100)
   .option("--seed <text>", "repeat an earlier draw", String(randomInt(1_000_000)))
   .option("--skip <n>", "continue a draw after its first n mutants", wholeNumber, 0)
@@ -45,7 +50,7 @@ async function measure(targets: readonly string[], options: Options): Promise<vo
   const tiers = options.long ? { long: options.long } : { quick: true as const };
   const { files } = select({ ...tiers, parts: options.tests ?? [], not: [] }, readCosts(COST_TABLE));
   const sources = [...areasOfSources()].filter(([file, area]) =>
-    targets.some((target) => MUTANT_NAME.test(target) || matches({ file, area, name: "" }, target)),
+    targets.some((target) => MUTANT_NAME.test(target) || matches({ file, area }, target)),
   );
   const all = await mutantsOf(sources);
   for (const target of targets)
@@ -71,7 +76,11 @@ async function measure(targets: readonly string[], options: Options): Promise<vo
   console.log(`The tests caught ${caught} of ${sample.length} mutants.`);
 }
 
-function matches({ area, name, file }: Pick<Mutant, "area" | "name" | "file">, target: string): boolean {
+/** Without a name and a line, it tells whether any mutant of the file could match. */
+function matches({ area, name, file, line }: Pick<Mutant, "area" | "file"> & Partial<Mutant>, target: string): boolean {
+  const [, source, from, to = from] = LINES.exec(target) ?? [];
+  if (source !== undefined)
+    return file === source && (line === undefined || (line >= Number(from) && line <= Number(to)));
   if (Object.hasOwn(AREAS, target)) return area === target;
   return name === target || (existsSync(target) ? file.startsWith(target) : file.includes(target));
 }

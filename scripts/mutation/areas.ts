@@ -92,6 +92,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
     promises: ["Receipts", "Waiting submissions", "A lost machine", "Guests without the organizer's machine"],
     sources: [
       "src/guest-client/{connection,copies,courier,giving-back,hosts,key,log-checker,outbox,proof-checker,undelivered}.ts",
+      "src/host/carrying.ts",
     ],
     nearestTests: /guest/,
   },
@@ -104,6 +105,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
       "src/servers/guests/{addresses,contests,entry-code,listing,reach}.ts",
       "src/servers/helpers/{scoped,sealed}-backend.ts",
       "src/node/roster/logins.ts",
+      "src/node/{config/invite,enrollment/exchange}.ts",
     ],
     nearestTests: /^test\/src\/api\/|helper|reach|strangers/,
   },
