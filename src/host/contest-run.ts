@@ -39,7 +39,7 @@ import { keyOf } from "./key.ts";
 import { guardIfDeleted } from "./removal.ts";
 import type { ResourceMeter } from "./resource-meter.ts";
 import { isRestored, RESTORED } from "./restored.ts";
-import { saveSettings } from "./saved-settings.ts";
+import { saveSettings, switchGuestsOffIfAsked } from "./saved-settings.ts";
 import type { SharedSandboxes } from "./shared-sandboxes.ts";
 import { SummaryKeeper } from "./summary.ts";
 import { version } from "./version.ts";
@@ -331,7 +331,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
     await writeIn(directory, async () => {
       await keepSpareKey(root);
       await keepMembership(parts, node, settings, prepared, follow);
-      await saveSettings(settings);
+      await switchGuestsOffIfAsked(settings);
       await markLeft(directory, false);
     });
   parts.summary = new SummaryKeeper(node, service);
@@ -360,6 +360,8 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const isOfCommand = (): boolean => shared.isOfCommand(run);
   if (!isReadOnly) await startIntegrations(parts, { node, service, root, logger, isOfCommand }, settings);
   else if (isRestored(directory)) plan.onWarning?.(RESTORED);
+  // A setting with which the start has failed, such as a taken port, must not make the next start fail too.
+  if (!isReadOnly) await writeIn(directory, async () => await saveSettings(settings));
   // Participants see this among the checks after joining.
   if (!isReadOnly) await reportIsolation(settings, logger, prepared.organized && plan.onWarning);
   warnOfDamage(node, follow, plan.onDamage ?? plan.onWarning ?? ((text) => logger.warn(text)));

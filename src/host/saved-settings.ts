@@ -2,10 +2,30 @@
 import path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as v from "valibot";
+import { expectError, logFailure } from "../../system/errors/index.ts";
 import { stateFile } from "../../system/files/index.ts";
-import { dashed, GUESTS_PORT, hasAutomaticSlots, SETTINGS, type Settings } from "../node/config/index.ts";
+import {
+  dashed,
+  GUESTS_PORT,
+  hasAutomaticSlots,
+  ignoredSettingText,
+  isNodeAddress,
+  SETTINGS,
+  type Settings,
+} from "../node/config/index.ts";
 
 const FILE = stateFile("resume.json", v.record(v.string(), v.unknown()));
+const storedPlace = v.union([
+  v.object({ host: v.string(), port: v.number() }),
+  v.object({ address: v.nullable(v.string()), port: v.nullable(v.number()) }),
+]);
+/** The forms that {@link optionsFor} can write as text. */
+const storedValue = v.union([v.string(), v.number(), v.array(v.union([v.string(), storedPlace])), storedPlace]);
+
+function logIgnored(text: string): void {
+  logFailure("resume with every setting")(new Error(text));
+}
+
 /** The other settings belong to the process or the machine. */
 const OF_CONTEST = [
   "listen",
@@ -55,12 +75,12 @@ export function portable({ listen, relayLimit, ...rest }: Settings): Partial<Set
 
 export async function saveSettings(settings: Settings): Promise<void> {
   await FILE.write(settings.dataDirectory, chosenSettings(portable(settings)));
-  const declinesGuests = settings.guests === "off" && settings.explicit?.includes("guests") === true;
-  if (declinesGuests) await switchGuestsOff(settings.dataDirectory);
+  await switchGuestsOffIfAsked(settings);
 }
 
 /** The page turns this switch on, and so does becoming a standby. It would outrank `--guests off`. */
-async function switchGuestsOff(directory: string): Promise<void> {
+export async function switchGuestsOffIfAsked({ dataDirectory: directory, guests, explicit }: Settings): Promise<void> {
+  if (guests !== "off" || explicit?.includes("guests") !== true) return;
   const { loadGuests, saveGuests } = await import("../servers/guests/index.ts");
   const saved = await loadGuests(directory);
   if (saved.isOn) await saveGuests(directory, { ...saved, isOn: false });
@@ -72,13 +92,35 @@ export async function forgetListen(directory: string): Promise<void> {
   await FILE.write(directory, rest);
 }
 
-export async function savedSettings(directory: string): Promise<Partial<Settings>> {
-  return chosenSettings(FILE.read(directory) ?? {});
+/** Leaves out what the command line would refuse. Earlier releases stored some such values. */
+export async function savedSettings(directory: string, onIgnored = logIgnored): Promise<Partial<Settings>> {
+  const saved = { ...FILE.read(directory) };
+  for (const key of OF_CONTEST) {
+    if (saved[key] === undefined || isAccepted(key, saved[key])) continue;
+    onIgnored(ignoredSettingText(`--${dashed(key)}`, saved[key], SETTINGS[key].expected));
+    saved[key] = undefined;
+  }
+  return chosenSettings(saved);
+}
+
+/** Whether the setting's own validator gives this value, for the text that stands for it. */
+function isAccepted(key: (typeof OF_CONTEST)[number], value: unknown): boolean {
+  if (isDeepStrictEqual(value, SETTINGS[key].fallback)) return true;
+  if (key === "websocketUrl") return typeof value === "string" && isNodeAddress(value);
+  if (!v.is(storedValue, value)) return false;
+  // `--guests` alone stands for `on`, and `--internet` takes no text.
+  const [, text = "on"] = optionsFor({ [key]: value });
+  const read = SETTINGS[key].read(typeof value === "string" ? value : text);
+  return read !== undefined && typeof read === typeof value && Array.isArray(read) === Array.isArray(value);
 }
 
 /** The saved settings that `given` neither replaces nor makes pointless. */
-export async function keptSettings(directory: string, given: Settings): Promise<Partial<Settings>> {
-  const saved = await savedSettings(directory);
+export async function keptSettings(
+  directory: string,
+  given: Settings,
+  onIgnored = logIgnored,
+): Promise<Partial<Settings>> {
+  const saved = await savedSettings(directory, onIgnored);
   const dropped = new Set([...(given.explicit ?? []), ...Object.keys(chosenSettings(given))]);
   if (dropped.has("slots")) dropped.add("areSlotsAutomatic");
   if (dropped.has("tlsCert")) dropped.add("tlsKey");
@@ -86,7 +128,22 @@ export async function keptSettings(directory: string, given: Settings): Promise<
   const hadGuests = saved.guests !== undefined || saved.guestsUrl !== undefined;
   if (dropped.has("guests") ? given.guests === "off" : hadGuests && (await areGuestsSwitchedOff(directory)))
     dropped.add("guests").add("guestsUrl");
+  const hasSavedTls =
+    (saved.tlsCert ?? saved.tlsKey) !== undefined && !dropped.has("tlsCert") && !dropped.has("tlsKey");
+  if (hasSavedTls && !(await isTlsUsable({ ...given, ...saved }, onIgnored))) dropped.add("tlsCert").add("tlsKey");
   return Object.fromEntries(Object.entries(saved).filter(([key]) => !dropped.has(key)));
+}
+
+async function isTlsUsable(settings: Settings, onIgnored: typeof logIgnored): Promise<boolean> {
+  const { tlsOf } = await import("./guests.ts");
+  try {
+    await tlsOf(settings);
+    return true;
+  } catch (error) {
+    expectError(error, "DIKAST_TLS");
+    onIgnored(`ignored the saved certificate, so browsers are served without HTTPS: ${(error as Error).message}`);
+    return false;
+  }
 }
 
 async function areGuestsSwitchedOff(directory: string): Promise<boolean> {

@@ -1,7 +1,7 @@
 /** `dikast sage` and `dikast join` as data, so that the running process can carry them out. */
 import type { ContestPlan } from "../../../src/host/contest-run.ts";
 import { keptSettings, optionsFor } from "../../../src/host/saved-settings.ts";
-import { contestsIn, rootOf, type Settings } from "../../../src/node/config/index.ts";
+import { contestsIn, ignoredSettingText, rootOf, SETTINGS, type Settings } from "../../../src/node/config/index.ts";
 import { commandLine } from "../../../system/platform/index.ts";
 import { sendWaitingCommits } from "../../hook/sender.ts";
 import { followLink } from "../../support/link.ts";
@@ -31,8 +31,8 @@ export async function planOf(command: ContestCommand, onReady?: ContestPlan["onR
     command.name === "sage"
       ? await (await import("../sage/plan.ts")).planSage(command.options, command.settings)
       : await (await import("../join/plan.ts")).planJoin(command.invite, command.options, command.settings);
-  const { settings } = plan;
-  const kept = command.options.resetOptions === true ? {} : await keptSettings(settings.dataDirectory, settings);
+  const settings = withValidName(plan.settings);
+  const kept = command.options.resetOptions === true ? {} : await keptSettings(settings.dataDirectory, settings, warn);
   return {
     ...plan,
     settings: { ...settings, ...kept },
@@ -56,8 +56,19 @@ export async function planOf(command: ContestCommand, onReady?: ContestPlan["onR
       return await planOf(resuming(contest, { ...settings, ...kept }, command.options), onReady);
     },
     onSlowStop: (text) => printNote(`${text}\n`),
-    onWarning: (text) => printNote(`warning: ${text}\n`),
+    onWarning: warn,
   };
+}
+
+function warn(text: string): void {
+  printNote(`warning: ${text}\n`);
+}
+
+/** A returning node keeps its name, which an earlier release may have stored unchecked. */
+function withValidName(settings: Settings): Settings {
+  const name = settings.name === "" ? "" : SETTINGS.name.read(settings.name);
+  if (name === undefined) warn(ignoredSettingText("--name", settings.name, SETTINGS.name.expected));
+  return name === settings.name ? settings : { ...settings, name: name ?? "" };
 }
 
 /** True if the command names no contest, and so means all that are not over. */

@@ -46,6 +46,8 @@ export async function askMachine<Type extends Reply["type"]>(
   return await promise.finally(() => signal?.removeEventListener("abort", cancel));
 }
 
+const PROBLEM_ID_CHARACTERS_MAX = 60;
+
 /** With a leader, logging takes milliseconds. Without one, the node keeps retrying in the background. */
 const LOGGED_MS = 3_000;
 
@@ -68,7 +70,12 @@ export function problemId<Name extends string | null>(
   node: Pick<ServiceNode, "problemNamed">,
   name: Name,
 ): string | Name {
-  return name === null ? name : (node.problemNamed(name) ?? name);
+  if (name === null) return name;
+  const id = node.problemNamed(name) ?? name;
+  // An unknown name is passed on, but it must fit wherever an id does.
+  if (id.length > PROBLEM_ID_CHARACTERS_MAX)
+    throw new ApiError("DIKAST_UNKNOWN_PROBLEM", "the contest has no such problem");
+  return id;
 }
 
 /** @throws ApiError if the contest was opened only for reading */

@@ -4,7 +4,7 @@ import type { PastSubmission } from "../../../protocol/contest/index.ts";
 import type { KeptBackup } from "../../node/config/index.ts";
 import type { ListedContest } from "../../node/directory/index.ts";
 import { type Contracts, typed } from "./operation.ts";
-import { absolutePath, base64, flag, hash, integer, name, text } from "./schemas.ts";
+import { absolutePath, base64, displayName, flag, hash, integer, text } from "./schemas.ts";
 
 export type { KeptBackup };
 
@@ -95,7 +95,7 @@ export const FIRST_PAGE_OPERATIONS = {
     }>(),
     allow: ["owner"],
   },
-  join: { request: v.object({ text: invite, name }), reply: typed<Joined>(), allow: ["owner"] },
+  join: { request: v.object({ text: invite, name: displayName }), reply: typed<Joined>(), allow: ["owner"] },
   /** Lists this data directory's contests and, with `look`, those on the local network. */
   contests: { request: v.object({ look: flag }), reply: typed<ContestsReply>(), allow: ["owner"] },
   /** Downloads a contest directory and returns its verified entries. An empty `url` means the configured one. */

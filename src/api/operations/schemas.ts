@@ -1,6 +1,7 @@
 /** The field types that requests share, and the one place where a request is validated. */
 import * as v from "valibot";
 import { fromBase64 } from "../../../protocol/model/base64.ts";
+import { readDisplayName } from "../../../protocol/model/display-name.ts";
 import { type Hash, LANGUAGES, type NodeId, parseHash, parseNodeId } from "../../../protocol/model/index.ts";
 import { malformed } from "../client/errors.ts";
 import { SUBMISSION_LANGUAGES } from "../../../protocol/model/language-table.ts";
@@ -56,6 +57,13 @@ export function text(lengthMax: number) {
 /** A person's or a machine's name. */
 export const name = v.pipe(text(60), v.trim(), v.minLength(1));
 
+/** A name on the scoreboard, read as `--name` reads it. */
+export const displayName = v.pipe(
+  name,
+  v.check((value) => readDisplayName(value) !== undefined, "must be visible, and have no control characters"),
+  v.transform((value) => readDisplayName(value) as string),
+);
+
 export const hash = v.pipe(
   v.string(),
   v.check((value) => parseHash(value) !== undefined, "must be an id of 64 hex digits"),
@@ -97,5 +105,6 @@ export const ofSubmission = v.object({ submission: v.pipe(hash, v.description("T
 /** Only a node validates this field. Browsers load the file too, so it cannot import `node:path`. */
 export const absolutePath = v.pipe(
   text(4096),
+  v.excludes("\0", "must not contain a NUL character"),
   v.check((value) => process.getBuiltinModule("node:path").isAbsolute(value), "must be an absolute path"),
 );

@@ -31,6 +31,7 @@ export { ANY_CHANGE, likelyContests, type Phase, phaseOf, type Purpose } from ".
 export { isFinished, type Schedule, SCHEDULE_FILE, scheduleIn, type Stage, stageOf } from "./schedule.ts";
 export { dashed, dataDirectoryOf, loadSettings, LOG_FILE, type SettingsSources } from "./load-settings.ts";
 export { formatInvite, type Invite, parseInvite } from "./invite.ts";
+export { isNodeAddress } from "./node-address.ts";
 export { readGuestsUrl } from "./guests-url.ts";
 export { type Link, parseLink, withoutClosingPunctuation } from "./link.ts";
 export {

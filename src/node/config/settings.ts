@@ -1,9 +1,11 @@
 /** The settings of a node. This one table defines how each is read, and configuration.md is generated from it. */
 import { isIP } from "node:net";
+import { readDisplayName } from "../../../protocol/model/display-name.ts";
 import { expandHome } from "../../../system/platform/index.ts";
 import { hostAddress, websocketAddress } from "../network/addresses.ts";
 import { RELAY_MEGABITS_PER_SECOND } from "../network/limits.ts";
 import { readGuestsUrl, readOrigin, readProxies } from "./guests-url.ts";
+import { isNodeAddress } from "./node-address.ts";
 
 /** `SETTINGS` describes each field. An empty string means that the setting was not given. */
 export interface Settings {
@@ -109,7 +111,6 @@ export interface Setting<T> {
   readonly fallbackText?: string;
 }
 
-const nonEmptyText = (text: string): string | undefined => (text.trim() === "" ? undefined : text.trim());
 const listIn = (text: string): readonly string[] =>
   text
     .split(",")
@@ -119,9 +120,7 @@ const multiaddrs = (text: string): readonly string[] | undefined => {
   // Such a node dials others, and is reached through relays.
   if (text.trim() === "none") return [];
   const addresses = listIn(text);
-  return addresses.every((address) => /^\/(ip4|ip6|dns|dns4|dns6)\/[^/]+\/tcp\/\d+/.test(address))
-    ? addresses
-    : undefined;
+  return addresses.every(isNodeAddress) ? addresses : undefined;
 };
 /** A bare port means all of this machine's addresses. */
 const listenAt = (text: string): readonly string[] | undefined =>
@@ -150,6 +149,11 @@ function websocketPlace(text: string): HostAndPort | "off" | undefined {
   if (text === "off") return "off";
   const at = isPort(text) ? { host: "0.0.0.0", port: Number(text) } : hostAndPort(text);
   return at !== undefined && isIP(at.host) !== 0 ? at : undefined;
+}
+
+function websocketUrl(text: string): string | undefined {
+  const address = text === "" ? "" : websocketAddress(text);
+  return address && !isNodeAddress(address) ? undefined : address;
 }
 
 function stunServers(text: string): readonly HostAndPort[] | undefined {
@@ -231,7 +235,7 @@ export const SETTINGS: Table = {
   websocketUrl: {
     variable: "DIKAST_WEBSOCKET_URL",
     help: "the public URL at which a reverse proxy passes WebSocket connections on to this node",
-    read: (text) => (text === "" ? "" : websocketAddress(text)),
+    read: websocketUrl,
     expected: "a URL such as wss://contest.example.org/nodes",
     fallback: "",
   },
@@ -260,7 +264,7 @@ export const SETTINGS: Table = {
   name: {
     variable: "DIKAST_NAME",
     help: "your name on the scoreboard",
-    read: (text) => (text.trim().length <= 60 ? nonEmptyText(text) : undefined),
+    read: readDisplayName,
     expected: "1 to 60 characters",
     fallback: "",
     fallbackText: "derived from the node id",
@@ -268,7 +272,7 @@ export const SETTINGS: Table = {
   region: {
     variable: "DIKAST_REGION",
     help: "this machine's region, used to group nearby machines",
-    read: (text) => (text.length <= 32 ? text.trim() : undefined),
+    read: (text) => (text.length <= 32 && text.isWellFormed() ? text.trim() : undefined),
     expected: "at most 32 characters",
     fallback: "",
   },

@@ -28,6 +28,7 @@ import { slotsFor } from "./slots.ts";
 import { restored } from "./restoring.ts";
 import { testTiming } from "./test-timing.ts";
 import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
+import { ADDRESSES_MAX } from "../../../protocol/model/messages/registration.ts";
 import { versionOf } from "../../../protocol/model/protocol-versions.ts";
 import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
 import { isJudgeToken, keyAgreement } from "../../../protocol/model/secrecy.ts";
@@ -98,7 +99,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     token: options.token,
     region: settings.region,
     isUnofficial: settings.unofficial === "on",
-    addresses: settings.announce.length > 0 ? settings.announce : [],
+    addresses: settings.announce.slice(0, ADDRESSES_MAX),
     capabilities,
     sandbox: sandbox.profile.sandbox,
     takesTurns: sandbox.profile.sandbox === "wasm",

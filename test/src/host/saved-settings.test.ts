@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { keptSettings, optionsFor, saveSettings } from "../../../src/host/saved-settings.ts";
@@ -12,7 +14,7 @@ test("a restart keeps the options of the last run, except those that it replaces
     await loadSettings({ flags: { ...flags, dataDirectory }, environment: {}, workingDirectory: dataDirectory });
   const kept = async (before, now = {}) => {
     await saveSettings(await settingsOf(before));
-    return optionsFor(await keptSettings(dataDirectory, await settingsOf(now))).join(" ");
+    return optionsFor(await keptSettings(dataDirectory, await settingsOf(now), () => {})).join(" ");
   };
 
   for (const [before, now, expected] of [
@@ -26,7 +28,7 @@ test("a restart keeps the options of the last run, except those that it replaces
       {},
       "--listen none --relay-limit none --stun 127.0.0.1:3478",
     ],
-    [{ tlsCert: "a.pem" }, {}, `--tls-cert ${path.resolve("a.pem")}`],
+    [{ tlsCert: "missing.pem", tlsKey: "missing.key", slots: "4" }, {}, "--slots 4"],
     [{ tlsCert: "a.pem", tlsKey: "a.key" }, { tlsCert: "b.pem" }, ""],
     [{ guests: "on" }, { guests: "8081" }, ""],
     [{ guestsUrl: "https://example.org/a" }, { guests: "off" }, ""],
@@ -50,4 +52,17 @@ test("only --guests off turns off the switch that the page or a standby's invite
     await saveSettings(await loadSettings({ flags, environment: {}, workingDirectory: dataDirectory }));
     assert.partialDeepStrictEqual(await loadGuests(dataDirectory), { isOn, port: 8080 });
   }
+});
+
+const skip = existsSync("/usr/bin/openssl") ? false : "there is no openssl to make a certificate";
+
+test("a restart keeps a certificate that still works, whatever its working directory", { skip }, async (t) => {
+  const dataDirectory = await temporaryDirectory(t);
+  const [cert, key] = ["a.pem", "a.key"].map((name) => path.join(dataDirectory, name));
+  const request = "req -x509 -newkey ed25519 -nodes -subj /CN=test.example".split(" ");
+  execFileSync("openssl", [...request, "-keyout", key, "-out", cert], { stdio: "ignore" });
+  const settingsOf = async (flags) =>
+    await loadSettings({ flags: { ...flags, dataDirectory }, environment: {}, workingDirectory: dataDirectory });
+  await saveSettings(await settingsOf({ tlsCert: path.relative(".", cert), tlsKey: key }));
+  assert.deepEqual(await keptSettings(dataDirectory, await settingsOf({})), { tlsCert: cert, tlsKey: key });
 });

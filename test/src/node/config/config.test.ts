@@ -127,6 +127,21 @@ test("settings: a name that YAML cuts at its #: a warning says how to keep it", 
   assert.match((await fromFile(context, "name: Team #1\n")).warnings.join(), /in quotes: name: "Team #1"$/);
 });
 
+test("settings: a pasted name loses its invisible marks, and one that no registration can carry is refused", () => {
+  const names = [
+    "\u200fAda\u200b",
+    "Ada\tL.\r\n",
+    "می\u200cخواهم",
+    "a".repeat(60),
+    "a".repeat(61),
+    "\u200b",
+    "a\0",
+    "\ud83d",
+  ];
+  const accepted = names.map(SETTINGS.name.read).filter((name) => name !== undefined);
+  assert.deepEqual(accepted, ["Ada", "Ada L.", names[2], names[3]]);
+});
+
 async function read(flags: Record<string, string>) {
   return await loadSettings({ flags, environment: {}, workingDirectory: "/nowhere" });
 }
