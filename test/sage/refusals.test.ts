@@ -34,7 +34,7 @@ function pretendAdmitted(sage, size) {
 for (const [who, requestOf, refusal] of [
   ["a node", () => ({}), "full: the contest is full"],
   ["a team's node", (sage) => forTeam(sage, bea, ada), "no answer"],
-])
+] as const)
   test(`refusals: ${who} gets the last place, and none beyond it or beyond the member list's bytes`, () => {
     const sage = sageWith();
     enroll(sage, ada);
@@ -122,6 +122,10 @@ test("expiring tokens: the form that releases have handed out is still made and 
 });
 
 test("refusals: a name is taken for everyone but its holder, and a look-alike names the holder", () => {
+  const byToken = sageWith(BY_TOKEN);
+  byToken.register(ada, { token: "secret" });
+  assert.match(answerTo(byToken, bea, { token: "secret", displayName: "ada" }), /^name-taken/);
+
   const sage = sageWith();
   sage.register(ada, { displayName: "Bill" });
   sage.now += 1;

@@ -88,7 +88,9 @@ export function signEntry(signer: Signer, verifier: Verifier, source: EntrySourc
   const { manifest, invite, startsAt, authorities = [] } = source;
   const contest = contestIdOf(manifest);
   const signature = signMessage(signer, contest, LISTING_KIND, encode(listing, { invite, startsAt }));
-  const body = source.details && encode(details, { ...source.details, listing: hashOf(signature.body) });
+  const described = source.details && { ...source.details, listing: hashOf(signature.body) };
+  if (described && !details.accepts(described)) return "its duration or another detail exceeds a limit";
+  const body = described && encode(details, described);
   const signed = body && signMessage(signer, contest, DETAILS_KIND, body);
   const opened = open(verifier, contest, {
     manifest,

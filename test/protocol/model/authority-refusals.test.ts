@@ -68,7 +68,7 @@ const CASES = [
   ["a transfer, in a contest without a recovery key", [SAGE, ANN, {}], true, { recoveryKey: undefined }],
   ["a transfer, by a partner", [PARTNER, ANN, {}], false],
   ["a transfer that skips a serial", [SAGE, ANN, { serial: 2 }], false],
-];
+] as const;
 
 for (const [index, [what, parts, expected, manifest]] of CASES.entries())
   test(`authority: case ${index}, ${what}: ${expected ? "taken" : "refused"}`, () => {
@@ -106,7 +106,7 @@ for (const [what, parts, limit] of [
   ["a transfer", [PARTNER, ANN, OF_PARTNER], 192],
   ["a claim", [KEY, ANN, { serial: 2_000 }], 256],
   ["a partner's reclaim", [PARTNER, PARTNER, { serial: 1_000, ...OF_PARTNER }], 256],
-])
+] as const)
   test(`authority: ${what} can be message ${limit} of the chain, but no later one`, () => {
     for (const length of [limit - 1, limit]) {
       const { takes, fillTo } = newSeats();

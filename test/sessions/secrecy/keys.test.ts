@@ -120,6 +120,14 @@ test("approval: a sage orders it once, for the holder of the invite, unless that
   assert.deepEqual(older.actions(), [trust(JUDGE)]);
 });
 
+test("approval: before the start it is planned, but not by a node that does not know the seats yet", () => {
+  const { m } = sageWithKeys();
+  m.live = null;
+  assert.deepEqual([apply(m, JUDGE), apply(m, JUDGE)], ["ok", "known"]);
+  m.joining.seats = null;
+  assert.equal(apply(m, LOGIN), "not-a-sage");
+});
+
 test("approval: a standby puts it off for the first seconds, and forgets applicants that have gone", () => {
   const { m, log, actions, notices } = sageWithKeys(secretLevel(), STANDBY);
   log.addStandby();

@@ -215,7 +215,7 @@ test("inputs: an earlier release has stored settings that fail: each is named, a
 
   await using sage = await startRun("sage", directory, LOCAL, { contest });
   const named = Array.from(sage.output().matchAll(/^warning: ignored the saved (?:--)?(\w+)/gm), ([, name]) => name);
-  assert.deepEqual(named.sort(), ["announce", "certificate", "guests", "slots", "stun"]);
+  assert.deepEqual(named, ["announce", "stun", "slots", "guests", "certificate"]);
   assert.equal(sage.run.plan.settings.region, "north");
 });
 
