@@ -41,7 +41,7 @@ export function registerCheck(contest: Command): void {
     .command("check")
     .summary("check a contest's settings and problem packages")
     .description(
-      `Check contest.yaml and every problem package, and run an accepted solution on the samples. A warning means that
+      `Check contest.yaml and every problem package, and run each accepted solution on the samples. A warning means that
 contestants would notice; anything else is advice. The exit code is 1 if there are errors, and 0 if there are only warnings. Missing or outdated tests from generators/generators.yaml are generated first.`,
     )
     .argument("<dir>", "the folder of a contest or of one problem package, or a .zip of it")
