@@ -6,6 +6,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, test } from "node:test";
+import { SHARED_EVALUATOR } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
 import { MAIN } from "../support/main.ts";
 import { isShown, stepsOf } from "./transcript.ts";
@@ -39,6 +40,8 @@ class Reader {
       stdio: ["pipe", "pipe", "ignore"],
       env: {
         ...process.env,
+        // The newcomer's nodes start evaluators of their own.
+        ...SHARED_EVALUATOR,
         TUTORIAL_NODE: process.execPath,
         TUTORIAL_MAIN: MAIN,
         NO_COLOR: "1",
