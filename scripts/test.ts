@@ -9,7 +9,7 @@ import { print, showProgress } from "./testing/progress.ts";
 import { Report } from "./testing/report.ts";
 import { FILES_AT_ONCE, isLong } from "./testing/schedule.ts";
 import { parseOptions, select, USAGE } from "./testing/selection.ts";
-import { flagsForName, QUICK_FLAGS, TEST_ENVIRONMENT, TestProcess } from "./testing/test-process.ts";
+import { CLANG_FLAGS, flagsForName, QUICK_FLAGS, TEST_ENVIRONMENT, TestProcess } from "./testing/test-process.ts";
 import { watchTests } from "./testing/watch.ts";
 
 /** A test file that takes longer than this is assumed to hang. */
@@ -155,7 +155,9 @@ function timeoutMsOf(file: string): number {
 function processFor(file: string): TestProcess {
   // The sandbox's tests measure memory under V8's defaults.
   const isSandbox = isLong(file) && file.includes("/sandbox/");
-  const flags = [...(isSandbox ? [] : QUICK_FLAGS), ...flagsForName(options.name)];
+  const runsClang = isSandbox && file.includes("/clang/") && !options.full;
+  const engineFlags = runsClang ? CLANG_FLAGS : [];
+  const flags = [...(isSandbox ? engineFlags : QUICK_FLAGS), ...flagsForName(options.name)];
   return new TestProcess((from, message) => report.add(from, message), flags);
 }
 

@@ -13,6 +13,14 @@ export type Listener = (file: string, message: Message) => void;
 /** Simulations make much short-lived garbage, which is cheaper to collect in a large young generation. */
 export const QUICK_FLAGS = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 
+/** For a file that runs clang in its own process, too briefly for V8's usual optimization to pay off. */
+export const CLANG_FLAGS = [
+  "--wasm-tiering-budget=100000000",
+  "--no-wasm-inlining",
+  "--no-wasm-loop-unrolling",
+  "--no-wasm-loop-peeling",
+];
+
 /** Makes Node run only the tests whose name, or whose suite's name, contains the text in any case. */
 export function flagsForName(text: string | undefined): readonly string[] {
   if (text === undefined) return [];
