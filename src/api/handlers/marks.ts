@@ -7,7 +7,7 @@ import { ApiError, malformed } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { changesOnlyStatement } from "../../../protocol/model/statement-only.ts";
 import { lastOutageEnd, OUTAGE_PREFIX } from "./outages.ts";
-import { VISITS_PREFIX } from "./presence.ts";
+import { PAGES_PREFIX, VISITS_PREFIX } from "./presence.ts";
 import { DRAFT_PREFIX } from "./draft-scores.ts";
 import { CLOSED_PREFIX } from "./open-items/closed.ts";
 
@@ -118,7 +118,9 @@ export async function eraseNotes({ organizing: { desk } }: ServiceNode, teams: r
     .entries()
     .filter(({ key }) =>
       teams.some((team) =>
-        [PREFIX, VISITS_PREFIX, DRAFT_PREFIX, "device/", "refused/"].some((prefix) => key.startsWith(prefix + team)),
+        [PREFIX, VISITS_PREFIX, PAGES_PREFIX, DRAFT_PREFIX, "device/", "refused/"].some((prefix) =>
+          key.startsWith(prefix + team),
+        ),
       ),
     );
   await writeTracked(desk, new Map(own.map(({ key }) => [key, ""])));
@@ -141,6 +143,7 @@ function affectsGrades(key: string): boolean {
     EDIT_PREFIX,
     OUTAGE_PREFIX,
     VISITS_PREFIX,
+    PAGES_PREFIX,
     DRAFT_PREFIX,
     CLOSED_PREFIX,
     "team/",

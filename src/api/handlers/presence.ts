@@ -1,4 +1,4 @@
-/** Which guests are at this host now, and which browsers they have used. The latter is on the organizers' desk. */
+/** Which guests are online now, and which browsers they have used. The latter is on the organizers' desk. */
 import { logFailure } from "../../../system/errors/index.ts";
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
 import { hostsOf, type Visit } from "../../classroom/rules/outages/index.ts";
@@ -7,8 +7,8 @@ import type { ServiceNode } from "./node-info.ts";
 import { isOverFor } from "../../../protocol/contest/index.ts";
 
 export const VISITS_PREFIX = "visits/";
-/** An open page asks its host for something more often than this. */
-const ONLINE_MS = 120_000;
+/** Whether each browser's page is closed, and its last report. These change too often for the escrow. */
+export const PAGES_PREFIX = "pages/";
 /** For each team. The oldest is dropped. */
 const DEVICES_MAX = 8;
 const FORMER_HOSTS_MAX = 2;
@@ -19,7 +19,9 @@ const WRITE_INTERVAL_MS = 1_000;
 const DEVICE_CHARACTERS = 32;
 
 const lastLeft = new WeakMap<object, Map<NodeId, number>>();
-const lastSeen = new WeakMap<object, Map<NodeId, number>>();
+
+/** It belongs to the visit with the same device and time. */
+type PageState = Pick<Visit, "device" | "at" | "hasLeft" | "contact">;
 
 /** What stands for a browser in sessions and visits. Empty if the client has named no device. */
 export function deviceIdOf(contest: string, device: string): string {
@@ -27,29 +29,49 @@ export function deviceIdOf(contest: string, device: string): string {
 }
 
 /** Only registered guests may be noted, which bounds the list. */
-export function noteSeen(node: object, guest: NodeId): void {
-  lastSeen.set(node, (lastSeen.get(node) ?? new Map<NodeId, number>()).set(guest, performance.now()));
+export function noteSeen(node: ServiceNode, guest: NodeId): void {
+  node.organizing.presence.note(guest);
 }
 
-export function presenceAt(node: ServiceNode): {
+/** On an organizer's machine, it includes the guests of her other machines. */
+export function presenceAt({ organizing: { desk, presence } }: ServiceNode): {
   readonly seen: readonly NodeId[];
   readonly online: readonly NodeId[];
 } {
-  const recent = [...(lastSeen.get(node) ?? [])];
-  const since = performance.now() - ONLINE_MS;
-  const recorded = node.organizing.desk
+  const recorded = desk
     .entries()
     .filter(({ key, value }) => key.startsWith(VISITS_PREFIX) && value !== "")
     .map(({ key }) => key.slice(VISITS_PREFIX.length) as NodeId);
-  return {
-    seen: [...new Set([...recorded, ...recent.map(([guest]) => guest)])],
-    online: recent.filter(([, at]) => at >= since).map(([guest]) => guest),
-  };
+  return { seen: [...new Set([...recorded, ...presence.seen()])], online: presence.online() };
 }
 
 /** Oldest first. An erased entry is empty. */
 export function visitsOf({ organizing: { desk } }: ServiceNode, team: NodeId): readonly Visit[] {
-  return JSON.parse(desk.get(VISITS_PREFIX + team)?.value || "[]") as readonly Visit[];
+  const visits = JSON.parse(desk.get(VISITS_PREFIX + team)?.value || "[]") as readonly Visit[];
+  const pages = JSON.parse(desk.get(PAGES_PREFIX + team)?.value || "[]") as readonly PageState[];
+  // Releases up to 0.10.0 write the page's state into the visit.
+  return visits.map((visit) => ({
+    ...pages.find(({ device, at }) => device === visit.device && at === visit.at),
+    ...visit,
+  }));
+}
+
+/** The entries of the desk that have to change. */
+function entriesFor({ organizing: { desk } }: ServiceNode, team: NodeId, visits: readonly Visit[]): [string, string][] {
+  const pages = visits.flatMap(({ device, at, hasLeft, contact }): PageState[] =>
+    hasLeft === true || contact !== undefined
+      ? [{ device, at, ...(hasLeft && { hasLeft }), ...(contact && { contact }) }]
+      : [],
+  );
+  const entries: [string, string][] = [
+    [VISITS_PREFIX + team, textOf(visits.map(({ hasLeft: _left, contact: _contact, ...visit }) => visit))],
+    [PAGES_PREFIX + team, pages.length === 0 ? "" : JSON.stringify(pages)],
+  ];
+  return entries.filter(([key, value]) => (desk.get(key)?.value ?? "") !== value);
+}
+
+async function writeVisits(node: ServiceNode, team: NodeId, visits: readonly Visit[]): Promise<void> {
+  await node.organizing.desk.writeAll(new Map(entriesFor(node, team, visits)), "");
 }
 
 /** Drops the oldest visits if the desk cannot hold them all. */
@@ -95,7 +117,8 @@ function isTimeOver(node: ServiceNode, team: NodeId): boolean {
 }
 
 export function wasJustWritten({ organizing: { desk } }: ServiceNode, team: NodeId): boolean {
-  return Math.abs(Date.now() - (desk.get(VISITS_PREFIX + team)?.at ?? 0)) < WRITE_INTERVAL_MS;
+  const times = [VISITS_PREFIX, PAGES_PREFIX].map((prefix) => desk.get(prefix + team)?.at ?? 0);
+  return times.some((at) => Math.abs(Date.now() - at) < WRITE_INTERVAL_MS);
 }
 
 async function recordGuest(node: ServiceNode, team: NodeId, device: string): Promise<void> {
@@ -117,7 +140,7 @@ function isLeavingAgain(node: ServiceNode, team: NodeId): boolean {
 export async function writeOffVisits(node: ServiceNode, teams: readonly NodeId[]): Promise<void> {
   const entries = teams.flatMap((team) => {
     const visits = visitsOf(node, team).map((visit) => ({ ...visit, doneAt: node.stateNow().now, hasLeft: true }));
-    return visits.length === 0 ? [] : [[VISITS_PREFIX + team, textOf(visits)] as const];
+    return visits.length === 0 ? [] : entriesFor(node, team, visits);
   });
   await node.organizing.desk.writeAll(new Map(entries), "");
 }
@@ -127,7 +150,7 @@ export async function amendVisit(node: ServiceNode, team: NodeId, visit: Visit):
   if (!node.organizing.isOrganizer || node.isReadOnly) return;
   if (visit.hasLeft === true && isLeavingAgain(node, team)) return;
   const visits = visitsOf(node, team).map((each) => (each.device === visit.device ? visit : each));
-  await node.organizing.desk.write(VISITS_PREFIX + team, textOf(visits), "").catch(logFailure("record a visit"));
+  await writeVisits(node, team, visits).catch(logFailure("record a visit"));
 }
 
 /** @throws RangeError if the desk is full */
@@ -158,5 +181,5 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
     ...(missedTime && { missedTime }),
   };
   const visits = [...visitsOf(node, team).filter((each) => each.device !== device), visit].slice(-DEVICES_MAX);
-  await node.organizing.desk.write(VISITS_PREFIX + team, textOf(visits), "");
+  await writeVisits(node, team, visits);
 }

@@ -18,13 +18,7 @@ import {
   type Settings,
 } from "../../node/config/index.ts";
 import { LwwMap } from "../../node/desk/index.ts";
-import {
-  type EscrowContents,
-  type EscrowCopy,
-  fetchEscrow,
-  openEscrow,
-  requestRecoverySecret,
-} from "../../node/escrow/index.ts";
+import { type OpenedEscrow, readEscrow, requestRecoverySecret } from "../../node/escrow/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
 import { endpointOf, hostAddress, withoutPeer } from "../../node/network/index.ts";
 import { PortMapper } from "../../node/network/port-mapping/index.ts";
@@ -57,9 +51,8 @@ export interface Recovering {
   readonly onListening?: (addresses: readonly string[]) => void;
 }
 
-interface Found extends EscrowCopy {
+interface Found extends OpenedEscrow {
   readonly secret: Uint8Array;
-  readonly contents: EscrowContents;
   readonly name: string;
   readonly peer: NodeId;
   readonly address: string | undefined;
@@ -203,12 +196,11 @@ async function refuseIfHere(root: string, secret: Uint8Array): Promise<void> {
 }
 
 export async function escrowAt(connection: Connection, peer: NodeId, secret: Uint8Array): Promise<Found | undefined> {
-  const copy = await fetchEscrow(connection);
-  const contents = copy?.box == null ? undefined : openEscrow(secret, copy.box);
-  if (copy === undefined || contents === undefined) return undefined;
-  const manifest = openManifest(fastVerifier, contents.contest as ContestId, copy.manifest);
+  const copy = await readEscrow(connection, secret);
+  if (copy === undefined) return undefined;
+  const manifest = openManifest(fastVerifier, copy.contents.contest as ContestId, copy.manifest);
   const address = connection.direction === "outbound" ? withoutPeer(connection.remoteAddr.toString()) : undefined;
-  return manifest && { ...copy, secret, contents, name: manifest.name, peer, address };
+  return manifest && { ...copy, secret, name: manifest.name, peer, address };
 }
 
 export async function setUp(

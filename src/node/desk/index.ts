@@ -6,6 +6,8 @@
  * desk.get("balloon/16Uiu…/sum")?.by;
  * ```
  */
+export { Follower } from "./follower.ts";
+export type { Presence } from "./presence.ts";
 export { LwwMap, AUTHOR_CHARACTERS_MAX, VALUE_CHARACTERS_MAX, type LwwEntry } from "./lww-map.ts";
 export { LwwMapSync } from "./sync.ts";
 export { conflictsIn, EDIT_PREFIX, writeTracked } from "./tracked-edits.ts";

@@ -3,20 +3,21 @@
  * locations, and the roster with its logins. Machines converge after a partition. What affects results counts only once
  * it is in the log.
  */
+import { randomBytes } from "node:crypto";
 import { codec, type Hash } from "../../../protocol/model/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
 import { Buckets } from "./buckets.ts";
 import { type Change, Journal } from "./journal.ts";
 
-/** A full roster with a place for each team, and as much again for resets and balloons. */
-export const LWW_ENTRIES_MAX = 100_000;
+/** A login, visits, pages and a device for each of the most people that a contest can have. */
+export const LWW_ENTRIES_MAX = 400_000;
 const KEY_CHARACTERS_MAX = 140;
 /** A team of the roster is the longest value. */
 export const VALUE_CHARACTERS_MAX = 3_000;
 export const AUTHOR_CHARACTERS_MAX = 60;
 const AT_MAX = 8_640_000_000_000_000;
 
-const entryShape = codec.struct({
+export const entryShape = codec.struct({
   key: codec.text(KEY_CHARACTERS_MAX, /\S/),
   value: codec.text(VALUE_CHARACTERS_MAX),
   /** Milliseconds since 1970 by the writer's clock, and always later than the entry that it replaces. */
@@ -27,22 +28,29 @@ const entryShape = codec.struct({
 export type LwwEntry = codec.ShapeOf<typeof entryShape>;
 export const lwwEntriesShape = codec.list(entryShape, LWW_ENTRIES_MAX);
 export const LWW_BYTES_MAX = 48 * 1024 * 1024;
-const ENTRY_BYTES_MAX = 10_240;
+export const ENTRY_BYTES_MAX = 10_240;
 
 export class LwwMap {
-  readonly #store: Store;
+  /** Differs after each restart, when the revisions begin again. */
+  readonly run = randomBytes(8).toString("hex");
+  readonly #store: Pick<Store, "read" | "write">;
   readonly #onChanged: () => void;
   readonly #now: () => number;
   readonly #entries = new Map<string, LwwEntry>();
   readonly #journal = new Journal();
   /** The revision of the last change, by the keys' first part. */
   readonly #sectionRevisions = new Map<string, number>();
-  readonly buckets = new Buckets(this.#journal, (key) => codec.encode(entryShape, this.get(key) as LwwEntry));
+  readonly buckets = new Buckets(this.#journal, (key) => this.bytesOf(key));
 
-  constructor(store: Store, onChanged: () => void, now: () => number = Date.now) {
+  constructor(store: Pick<Store, "read" | "write">, onChanged: () => void, now: () => number = Date.now) {
     this.#store = store;
     this.#onChanged = onChanged;
     this.#now = now;
+  }
+
+  /** A map that lasts only as long as the process. */
+  static unstored(): LwwMap {
+    return new LwwMap({ read: async () => [], write: async () => {} }, () => {});
   }
 
   /** Call this once, before any other method. */
@@ -55,6 +63,11 @@ export class LwwMap {
 
   get(key: string): LwwEntry | undefined {
     return this.#entries.get(key);
+  }
+
+  /** The encoding of an entry that exists. */
+  bytesOf(key: string): Uint8Array {
+    return codec.encode(entryShape, this.get(key) as LwwEntry);
   }
 
   entries(): readonly LwwEntry[] {
@@ -101,10 +114,10 @@ export class LwwMap {
 
   /** Merges the entries of another organizer's machine. `source` names it, so that it is not sent them again. */
   async merge(entries: readonly LwwEntry[], source?: string): Promise<void> {
-    await this.#take(
-      entries.filter((entry) => wins(entry, this.#entries.get(entry.key))),
-      source,
-    );
+    const winners = new Map<string, LwwEntry>();
+    for (const entry of entries)
+      if (wins(entry, winners.get(entry.key) ?? this.#entries.get(entry.key))) winners.set(entry.key, entry);
+    await this.#take([...winners.values()], source);
   }
 
   async #take(entries: readonly LwwEntry[], source?: string): Promise<void> {

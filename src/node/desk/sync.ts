@@ -1,8 +1,10 @@
-/** Synchronizes the organizers' shared map: each machine compares digests with the others and fetches newer entries. */
-import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
+/** Each of the organizer's machines asks the others what has changed on their desks, and who is online there. */
+import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import type { Host } from "../network/host.ts";
-import { requestSharedNotes, requestSharedNotesDigest } from "../sages/index.ts";
+import { serveChanges } from "./exchange.ts";
+import { Follower } from "./follower.ts";
 import type { LwwMap } from "./lww-map.ts";
+import { Presence } from "./presence.ts";
 
 /** While a page is open, one organizer's change reaches the others within a second. */
 const WATCHED_INTERVAL_MS = 300;
@@ -10,6 +12,8 @@ const WATCHED_INTERVAL_MS = 300;
 const IDLE_INTERVAL_MS = 10_000;
 /** A machine that has never answered runs an older version, or does not know of its authority. */
 const SILENT_MS = 15_000;
+/** The organizer's page reads who is online every few seconds. */
+const ONLINE_INTERVAL_MS = 2_000;
 
 export interface LwwMapSyncOptions {
   readonly desk: LwwMap;
@@ -19,19 +23,34 @@ export interface LwwMapSyncOptions {
   readonly others: () => readonly NodeId[];
 }
 
+interface Peer {
+  readonly desk: Follower;
+  readonly online: Follower;
+  hasAnswered: boolean;
+  /** When to ask again for its desk, and for who is online. */
+  dueMs: number;
+  onlineDueMs: number;
+}
+
 export class LwwMapSync {
+  readonly presence = new Presence(() => this.#options.others().flatMap((id) => this.#peers.get(id)?.online.map ?? []));
   readonly #options: LwwMapSyncOptions;
-  /** Machines that did not answer, and when to try them again. */
-  readonly #silent = new Map<NodeId, number>();
-  /** The digest last fetched from each machine. A full map may never match it, so it is fetched only once. */
-  readonly #taken = new Map<NodeId, Hash>();
-  readonly #answered = new Set<NodeId>();
+  readonly #peers = new Map<NodeId, Peer>();
   #watchers = 0;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
   constructor(options: LwwMapSyncOptions) {
     this.#options = options;
+  }
+
+  /** Answers the machines that `isEntitled` accepts. */
+  async serve(isEntitled: (client: NodeId) => boolean): Promise<void> {
+    const { host, contest, desk } = this.#options;
+    await serveChanges(host, contest, (client, name) => {
+      if (!isEntitled(client)) return undefined;
+      return name === "desk" ? desk : this.presence.here;
+    });
   }
 
   start(): void {
@@ -60,25 +79,37 @@ export class LwwMapSync {
   }
 
   async #syncWithPeers(): Promise<void> {
-    const nowMs = performance.now();
-    const asked = this.#options.others().filter((id) => (this.#silent.get(id) ?? 0) <= nowMs);
     // One unreachable machine does not stop the others from being asked.
-    await Promise.allSettled(asked.map(async (id) => await this.#ask(id)));
+    await Promise.allSettled(this.#options.others().map(async (id) => await this.#ask(this.#peerOf(id))));
     this.#schedule();
   }
 
-  async #ask(id: NodeId): Promise<void> {
+  #peerOf(id: NodeId): Peer {
     const { desk, host, contest } = this.#options;
-    const digest = await requestSharedNotesDigest(host, contest, id);
-    if (digest === undefined) {
-      if (!this.#answered.has(id)) this.#silent.set(id, performance.now() + SILENT_MS);
-      return;
+    const followed = { host, contest, peer: id };
+    const peer = this.#peers.get(id) ?? {
+      desk: new Follower(followed, desk),
+      online: new Follower(followed),
+      hasAnswered: false,
+      dueMs: 0,
+      onlineDueMs: 0,
+    };
+    this.#peers.set(id, peer);
+    return peer;
+  }
+
+  async #ask(peer: Peer): Promise<void> {
+    if (performance.now() < peer.dueMs) return;
+    // A page that opens starts another round at once, and two must not read from the same place.
+    peer.dueMs = Number.POSITIVE_INFINITY;
+    try {
+      if (!(await peer.desk.catchUp())) return;
+      peer.hasAnswered = true;
+      if (performance.now() < peer.onlineDueMs) return;
+      peer.onlineDueMs = performance.now() + ONLINE_INTERVAL_MS;
+      await peer.online.catchUp();
+    } finally {
+      peer.dueMs = peer.hasAnswered ? 0 : performance.now() + SILENT_MS;
     }
-    this.#answered.add(id);
-    if (digest === desk.digest() || digest === this.#taken.get(id)) return;
-    const entries = await requestSharedNotes(host, contest, id);
-    if (entries === undefined) return;
-    await desk.merge(entries);
-    this.#taken.set(id, digest);
   }
 }

@@ -1,5 +1,6 @@
 /** Stores a node's copy of the escrow. On the organizer's machines it also keeps the other nodes' copies current. */
 import type { Connection } from "@libp2p/interface";
+import Mutex from "p-mutex";
 import { expiringToken, expiryOf } from "../../../sage/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { type Hash, hashOf, type NodeId, toHex } from "../../../protocol/model/index.ts";
@@ -9,10 +10,15 @@ import type { Libp2pNetwork } from "../network/index.ts";
 import { bestConnection, directConnection } from "../network/paths.ts";
 import { appearanceIn } from "../organizer/appearance.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
-import { KEY_END, type Store } from "../store/index.ts";
-import { openEscrow, sealEscrow } from "./contents.ts";
-import { type EscrowCopy, type EscrowSource, fetchEscrow, requestDigest, serveEscrow } from "./exchange.ts";
-import { fetchFromNeighbour, isWorthSharing } from "./neighbours.ts";
+import type { Store } from "../store/index.ts";
+import type { EscrowHead } from "./contents.ts";
+import { Deliveries, DELIVERY_INTERVAL_MS } from "./deliveries.ts";
+import { type EscrowCopy, type EscrowSource, fetchEscrow, serveEscrow } from "./exchange.ts";
+import { HeldCopy, type WholeCopy } from "./held-copy.ts";
+import { fetchFromNeighbour } from "./neighbours.ts";
+import { OwnCopy } from "./own-copy.ts";
+import { type Pull, type RecordSource, requestSummary, serveRecords, type SignedContest } from "./record-exchange.ts";
+import type { EscrowRecord, Records } from "./records.ts";
 
 export interface EscrowOptions {
   readonly machine: NodeMachine;
@@ -26,37 +32,25 @@ export interface EscrowOptions {
   readonly onError: (error: unknown) => void;
 }
 
-/** A changed login reaches the other machines this soon. */
-const DELIVERY_INTERVAL_MS = 500;
-const RETRY_MS_MAX = 60_000;
-/** The organizer's uplink also carries the contest. */
-const DELIVERIES_MAX = 8;
-const MERGED_MAX = 10_000;
-/** Balloons and printouts change all the time, and the jury's links must not open with a lost recovery key. */
-const LEFT_OUT = /^(?:balloon|print|jury-(?:host|link)\/)/;
-
-interface Delivery {
-  digest: Hash | null;
-  failures: number;
-  /** Infinite while a delivery is under way. */
-  notBeforeMs: number;
-  /** The peer has shown a copy that does not open, so no more are downloaded from it. */
-  isUnreliable: boolean;
+interface Own {
+  readonly copy: OwnCopy;
+  readonly deliveries: Deliveries;
+  readonly secret: string;
+  /** What the head was made from. */
+  headSource: string;
 }
 
-export class Escrow implements EscrowSource {
+export class Escrow implements EscrowSource, RecordSource {
   readonly #options: EscrowOptions;
-  readonly #deliveries = new Map<NodeId, Delivery>();
-  /** The copies whose notes this machine already has. */
-  readonly #merged = new Set<Hash>();
-  #held: { readonly box: Uint8Array; readonly digest: Hash } | undefined;
-  /** What the held copy was made from. */
-  #sealedFrom = "";
-  #underWay = 0;
+  readonly #held: HeldCopy;
+  readonly #headLock = new Mutex();
+  #own: Own | undefined;
+  #isDelivering = false;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: EscrowOptions) {
     this.#options = options;
+    this.#held = new HeldCopy(options.store);
   }
 
   get #secret(): Uint8Array | undefined {
@@ -75,12 +69,11 @@ export class Escrow implements EscrowSource {
 
   /** Call this after the shared notes are loaded. */
   async start(): Promise<void> {
-    const { store, network, onError } = this.#options;
-    const [stored] = await store.read({ from: "", to: KEY_END });
-    if (stored !== undefined) this.#held = { box: stored.value, digest: hashOf(stored.value) };
+    const { network, onError } = this.#options;
+    await this.#held.load();
     await serveEscrow(network.host, this);
+    await serveRecords(network.host, this);
     if (this.#secret === undefined) return;
-    await this.#seal();
     this.#timer = setInterval(() => void this.#deliverToAll().catch(onError), DELIVERY_INTERVAL_MS).unref();
   }
 
@@ -90,8 +83,7 @@ export class Escrow implements EscrowSource {
 
   /** How many connected machines have the current copy. */
   async copies(): Promise<number> {
-    await this.#seal();
-    return [...this.#deliveries.values()].filter(({ digest }) => digest === this.#held?.digest).length;
+    return (await this.#current())?.deliveries.copies ?? 0;
   }
 
   /** Undefined unless this machine has the recovery key. */
@@ -109,141 +101,142 @@ export class Escrow implements EscrowSource {
     return Date.now() < expiry ? secret : null;
   }
 
-  digest(): Hash | null {
-    return this.#held?.digest ?? null;
+  contest(): SignedContest | undefined {
+    const { machine } = this.#options;
+    const { manifestMessage: manifest } = machine.participant;
+    return manifest === null ? undefined : { manifest, chain: machine.seats()?.chain ?? [] };
+  }
+
+  async records(): Promise<Records | undefined> {
+    return (await this.#current())?.copy.records ?? this.#held.records;
+  }
+
+  storedBoxDigest(): Hash | null {
+    return this.#secret === undefined ? (this.#held.whole?.digest ?? null) : null;
+  }
+
+  async takePush(client: NodeId, keyId: Hash, records: readonly EscrowRecord[]): Promise<boolean> {
+    if (!this.#mayDeliver(client)) return false;
+    if (this.#secret === undefined) return await this.#held.takeChanges(keyId, records);
+    return (await (await this.#current())?.copy.mergeRecords(records, client)) === true;
+  }
+
+  async pullRecords(client: NodeId, { isShared, mergedBox }: Pull): Promise<boolean> {
+    const sage = this.#connectionFrom(client);
+    if (sage === undefined) return false;
+    if (this.#secret === undefined) {
+      const isStored = await this.#held.pull(sage, isShared ? this.#neighbours() : [], mergedBox);
+      if (isStored) this.#options.onStored();
+      return isStored;
+    }
+
+    const [own, offered] = [(await this.#current())?.copy, await requestSummary(sage)];
+    if (own === undefined || typeof offered !== "object" || offered.keyId !== own.records.keyId) return false;
+    return (await own.mergeFrom(sage, client, offered)) === "merged";
+  }
+
+  async digest(): Promise<Hash | null> {
+    return (await this.#whole())?.digest ?? null;
   }
 
   async copy(): Promise<EscrowCopy | undefined> {
-    const { machine } = this.#options;
-    const { manifestMessage: manifest } = machine.participant;
-    await this.#seal();
-    return manifest === null
-      ? undefined
-      : { manifest, chain: machine.seats()?.chain ?? [], box: this.#held?.box ?? null };
+    const signed = this.contest();
+    return signed && { ...signed, box: (await this.#whole())?.box ?? null };
   }
 
   async pullFrom(client: NodeId, shared = ""): Promise<Hash | null> {
-    const { machine, network, store, onStored } = this.#options;
-    const seat = machine.manifest()?.organizer;
-    // A partner's sage must not be able to replace the organizer's copy.
-    const isEntitled = seat !== undefined && machine.seats()?.heldBy(client).includes(seat) === true;
-    const connection = isEntitled ? bestConnection(network.host, client) : undefined;
-    const box = connection && (await this.#fetch(connection, shared));
+    const sage = this.#connectionFrom(client);
+    const box = sage && (await this.#fetchWhole(sage, shared));
     if (box == null) return null;
-    const digest = hashOf(box);
-    if (this.#secret !== undefined) return (await this.#merge(box)) ? digest : null;
-    await store.write([{ key: "box", value: box }]);
-    this.#held = { box, digest };
-    onStored();
-    return digest;
+    if (this.#secret !== undefined) return (await (await this.#current())?.copy.mergeBox(box)) ? hashOf(box) : null;
+    await this.#held.keepWhole(box);
+    this.#options.onStored();
+    return hashOf(box);
   }
 
-  async #fetch(sage: Connection, shared: string): Promise<Uint8Array | null | undefined> {
+  async #whole(): Promise<WholeCopy | undefined> {
+    const own = await this.#current();
+    return own === undefined ? this.#held.whole : own.copy.whole();
+  }
+
+  async #fetchWhole(sage: Connection, shared: string): Promise<Uint8Array | null | undefined> {
     // A standby must have a change at once.
     if (shared === "" || this.#secret !== undefined) return (await fetchEscrow(sage))?.box;
+    return (await fetchFromNeighbour(this.#neighbours(), shared)) ?? (await fetchEscrow(sage, shared))?.box;
+  }
+
+  /** A partner's sage must not be able to replace the organizer's copy. */
+  #mayDeliver(client: NodeId): boolean {
+    const { machine } = this.#options;
+    const seat = machine.manifest()?.organizer;
+    return seat !== undefined && machine.seats()?.heldBy(client).includes(seat) === true;
+  }
+
+  #connectionFrom(client: NodeId): Connection | undefined {
+    return this.#mayDeliver(client) ? bestConnection(this.#options.network.host, client) : undefined;
+  }
+
+  #neighbours(): readonly Connection[] {
     const { network } = this.#options;
-    const neighbours = network
+    return network
       .peers()
       .filter(({ id, connected }) => connected && !this.#isHolder(id))
       .flatMap(({ id }) => directConnection(network.host, id) ?? []);
-    return (await fetchFromNeighbour(neighbours, shared)) ?? (await fetchEscrow(sage, shared))?.box;
   }
 
   #isHolder(node: NodeId): boolean {
     return this.#options.machine.seats()?.isHolder(node) === true;
   }
 
-  async #seal(): Promise<void> {
-    const { desk, dataDirectory, machine } = this.#options;
+  /** This machine's own copy with the latest changes, if it has the recovery key. */
+  async #current(): Promise<Own | undefined> {
+    // Anyone can fetch the copy, and a thief of the replaced key could read the new logins in it.
+    if (this.hasOutdatedKey) return undefined;
+    const own = await this.#headLock.withLock(async () => await this.#withHead());
+    await own?.copy.update();
+    return own;
+  }
+
+  async #withHead(): Promise<Own | undefined> {
+    const { desk, machine, network, onError } = this.#options;
     const organized = this.#options.organized();
+    if (organized?.recoverySecret === undefined) return undefined;
+    const { recoverySecret, formerRecoveryKeys } = organized;
     const hasGuests = machine.participant.guests.pages.length > 0;
-    const source = (): string => `${desk.digest()} ${hasGuests} ${organized?.formerRecoveryKeys?.length}`;
-    if (organized?.recoverySecret === undefined || source() === this.#sealedFrom) return;
-    // Anyone can fetch the copy, and a thief could read the new logins in it.
-    if (this.hasOutdatedKey) return;
-    const {
-      contest,
-      problemKeys: keys,
-      secret: beaconSecret,
-      token,
-      medals,
-      recoverySecret,
-      formerRecoveryKeys,
-    } = organized;
-    const looks = JSON.stringify({ medals, appearance: await appearanceIn(dataDirectory) });
-    const notes = desk.entries().filter(({ key }) => !LEFT_OUT.test(key));
-    notes.sort((a, b) => (a.key < b.key ? -1 : 1));
-    const box = sealEscrow(recoverySecret, {
-      contest,
-      keys,
-      beaconSecret,
-      token,
-      hasGuests,
-      looks,
-      notes,
-      ...(formerRecoveryKeys && { formerRecoveryKeys }),
-    });
-    this.#sealedFrom = source();
-    this.#held = { box, digest: hashOf(box) };
-    this.#remember(this.#held.digest);
+    const [secret, headSource] = [toHex(recoverySecret), `${hasGuests} ${formerRecoveryKeys?.length}`];
+
+    if (this.#own?.secret !== secret) {
+      const copy = new OwnCopy(recoverySecret, await this.#headOf(organized, hasGuests), desk);
+      const deliveries = new Deliveries(copy, {
+        connectionTo: (peer) => bestConnection(network.host, peer),
+        isHolder: (peer) => this.#isHolder(peer),
+        onError,
+      });
+      this.#own = { copy, deliveries, secret, headSource };
+    } else if (this.#own.headSource !== headSource) {
+      this.#own.copy.setHead(await this.#headOf(organized, hasGuests));
+      this.#own.headSource = headSource;
+    }
+    return this.#own;
   }
 
-  #remember(digest: Hash): void {
-    if (this.#merged.size >= MERGED_MAX) this.#merged.clear();
-    this.#merged.add(digest);
-  }
-
-  async #merge(box: Uint8Array): Promise<boolean> {
-    const contents = this.#secret && openEscrow(this.#secret, box);
-    if (contents === undefined) return false;
-    await this.#options.desk.merge(contents.notes);
-    this.#remember(hashOf(box));
-    return true;
+  async #headOf(organized: OrganizedContest, hasGuests: boolean): Promise<EscrowHead> {
+    const { contest, problemKeys: keys, secret: beaconSecret, token, medals, formerRecoveryKeys } = organized;
+    const looks = JSON.stringify({ medals, appearance: await appearanceIn(this.#options.dataDirectory) });
+    return { contest, keys, beaconSecret, token, hasGuests, looks, ...(formerRecoveryKeys && { formerRecoveryKeys }) };
   }
 
   async #deliverToAll(): Promise<void> {
-    const { network, onError } = this.#options;
-    // Each guest who joins changes the notes, and encrypting them all is wasted if there is no node to take them.
-    if (network.peers().some(({ connected }) => connected)) await this.#seal();
-    if (!this.#isHolder(network.id) || this.hasOutdatedKey) return;
+    const { network } = this.#options;
+    if (this.#isDelivering || !this.#isHolder(network.id)) return;
     const peers = new Set(network.peers().flatMap(({ id, connected }) => (connected ? [id] : [])));
-    for (const peer of this.#deliveries.keys()) if (!peers.has(peer)) this.#deliveries.delete(peer);
-    for (const peer of peers) {
-      const delivery = this.#deliveries.get(peer) ?? { digest: null, failures: 0, notBeforeMs: 0, isUnreliable: false };
-      this.#deliveries.set(peer, delivery);
-      const hasRoom = this.#underWay < DELIVERIES_MAX || this.#isHolder(peer);
-      const isCurrent = delivery.digest === this.digest();
-      const isWaiting = performance.now() < delivery.notBeforeMs;
-      if (!hasRoom || isCurrent || isWaiting) continue;
-      const connection = bestConnection(network.host, peer);
-      if (connection !== undefined) void this.#deliver(connection, delivery).catch(onError);
-    }
-  }
-
-  async #deliver(peer: Connection, delivery: Delivery): Promise<void> {
-    this.#underWay += 1;
-    delivery.notBeforeMs = Number.POSITIVE_INFINITY;
+    // Encrypting the notes is wasted if there is no node to take them.
+    if (peers.size === 0) return this.#own?.deliveries.deliverTo(peers);
+    this.#isDelivering = true;
     try {
-      delivery.digest = await this.#exchange(peer, delivery);
+      (await this.#current())?.deliveries.deliverTo(peers);
     } finally {
-      this.#underWay -= 1;
-      delivery.failures = delivery.digest === this.digest() ? 0 : delivery.failures + 1;
-      delivery.notBeforeMs =
-        performance.now() + Math.min(RETRY_MS_MAX, DELIVERY_INTERVAL_MS * (2 ** delivery.failures - 1));
+      this.#isDelivering = false;
     }
-  }
-
-  /** A peer's copy may be newer than a restored machine's, so it is merged before it is replaced. */
-  async #exchange(peer: Connection, delivery: Delivery): Promise<Hash | null> {
-    const theirs = await requestDigest(peer, "digest");
-    if (theirs === undefined || theirs === this.digest()) return theirs ?? null;
-    if (theirs !== null && !this.#merged.has(theirs) && !delivery.isUnreliable) {
-      const box = (await fetchEscrow(peer))?.box;
-      if (box == null) return null;
-      delivery.isUnreliable = !(await this.#merge(box));
-    }
-    const held = this.#held;
-    const shared = held !== undefined && isWorthSharing(held.box.length, this.#deliveries.size) ? held.digest : "";
-    return (await requestDigest(peer, "pull", shared)) ?? null;
   }
 }

@@ -1,4 +1,7 @@
-/** `/dikast/escrow/1`. Requests name no contest, because a machine that has only the recovery key knows none. */
+/**
+ * `/dikast/escrow/1`: the recovery key for a new standby, and whole copies for releases up to 0.10.0. Requests name no
+ * contest, because a machine that has only the recovery key knows none.
+ */
 import type { Connection } from "@libp2p/interface";
 import {
   AUTHORITIES_BYTES_MAX,
@@ -39,7 +42,7 @@ export type EscrowCopy = codec.ShapeOf<typeof copy>;
 const COPY_BYTES_MAX = ESCROW_BYTES_MAX + MANIFEST_BYTES_MAX + AUTHORITIES_BYTES_MAX;
 
 export interface EscrowSource {
-  digest(): Hash | null;
+  digest(): Promise<Hash | null>;
   copy(): Promise<EscrowCopy | undefined>;
   /** Returns the digest of what it has stored, or null. */
   pullFrom(client: NodeId, shared?: string): Promise<Hash | null>;
@@ -49,7 +52,7 @@ export interface EscrowSource {
 
 export async function serveEscrow(host: Host, source: EscrowSource): Promise<void> {
   await serveRequests(host, PROTOCOL, async ({ ask, proof = "" }, client) => {
-    if (ask === "digest") return codec.encode(digest, source.digest());
+    if (ask === "digest") return codec.encode(digest, await source.digest());
     if (ask === "pull") return codec.encode(digest, await source.pullFrom(client, proof));
     if (ask === "secret") return codec.encode(secret, source.secretFor(proof));
     const found = await source.copy();

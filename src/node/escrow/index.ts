@@ -4,4 +4,5 @@
  */
 export { type EscrowContents, openEscrow } from "./contents.ts";
 export { Escrow } from "./escrow.ts";
+export { type OpenedEscrow, readEscrow } from "./recovery.ts";
 export { type EscrowCopy, fetchEscrow, requestRecoverySecret } from "./exchange.ts";

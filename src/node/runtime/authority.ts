@@ -18,7 +18,7 @@ import {
   type Signer,
   supports,
 } from "../../../protocol/model/index.ts";
-import type { LwwMap } from "../desk/index.ts";
+import { Follower, type LwwMap } from "../desk/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import type { Host } from "../network/host.ts";
 import {
@@ -27,7 +27,6 @@ import {
   askToGiveBack,
   type Credentials,
   type MachineCondition,
-  requestSharedNotes,
   type SageSource,
   type SageStatus,
 } from "../sages/index.ts";
@@ -256,8 +255,7 @@ export class Authority implements SageSource {
           const found = await askForCredentials(host, contest, peer);
           if (found === undefined) continue;
           // The former holder stops soon, and its desk has the logins and the forum's address.
-          const notes = machine.seats()?.wasRemoved(peer) === true ? [] : await requestSharedNotes(host, contest, peer);
-          await desk.merge(notes ?? []);
+          if (machine.seats()?.wasRemoved(peer) !== true) await new Follower({ host, contest, peer }, desk).catchUp();
           return await this.#attach(found);
         }
         await delay(PAUSE_MS);

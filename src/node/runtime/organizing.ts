@@ -3,7 +3,7 @@ import { hostname } from "node:os";
 import { logFailure, logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
-import { LwwMap, LwwMapSync } from "../desk/index.ts";
+import { LwwMap, LwwMapSync, type Presence } from "../desk/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
 import { type OtherMachine, OtherMachines } from "../readiness/others.ts";
@@ -107,6 +107,10 @@ export class Organizing {
     });
   }
 
+  get presence(): Presence {
+    return this.#sharing.presence;
+  }
+
   /** The nodes that may issue admin commands, possibly including this one. */
   organizers(): readonly NodeId[] {
     const { machine } = this.#options;
@@ -139,6 +143,7 @@ export class Organizing {
   async start(): Promise<void> {
     await this.desk.load();
     await this.logins.serve();
+    await this.#sharing.serve((client) => speaksForContest(this.#options.machine, client));
     this.#sharing.start();
   }
 

@@ -128,7 +128,7 @@ export async function askForName(host: Host, contest: ContestId, sage: NodeId): 
   return await ask(host, contest, sage, "name", nameAnswer);
 }
 
-/** A digest of another organizer's shared notes, to compare with this node's (`src/node/desk`). */
+/** Changes with the shared notes of another organizer's machine. Releases up to 0.10.0 can only send all of them. */
 export async function requestSharedNotesDigest(
   host: Host,
   contest: ContestId,

@@ -7,6 +7,7 @@ import { standbyProofIn } from "../../../../protocol/model/recovery-key.ts";
 import { sealEscrow } from "../../../../src/node/escrow/contents.ts";
 import { requestDigest } from "../../../../src/node/escrow/exchange.ts";
 import { fetchEscrow, openEscrow, requestRecoverySecret } from "../../../../src/node/escrow/index.ts";
+import { pushRecords, requestPull } from "../../../../src/node/escrow/record-exchange.ts";
 import { signKeyReplacement, signStandby, signTakeover } from "../../../../sage/index.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
 import { hall, idOf, SECRET } from "./hall.ts";
@@ -51,7 +52,7 @@ test("escrow: it has the logins but not the jury's links, and its size hides the
   const { formerRecoveryKeys: _keys, ...own } = organized;
   const laptop = await start("laptop", { own });
   const { box: empty } = await laptop.escrow.copy();
-  for (const key of ["team/print", "balloon/1", "print/1", "jury-link/1", "jury-host/1", "mark/1", "z"])
+  for (const key of ["team/print", "balloon/1", "print/1", "pages/1", "jury-link/1", "jury-host/1", "mark/1", "z"])
     await laptop.desk.write(key, "value", "");
   assert.deepEqual(await notesAt(laptop), ["mark/1", "team/print", "z"]);
   assert.equal((await laptop.escrow.copy()).box.length, empty.length);
@@ -66,44 +67,56 @@ test("escrow: it has the logins but not the jury's links, and its size hides the
   assert.deepEqual(openEscrow(SECRET, sealEscrow(SECRET, large)), large);
 });
 
+const PULL = { isShared: false, mergedBox: null };
+
+async function everyRecordAt({ escrow }) {
+  const records = await escrow.records();
+  return [records.keyId, Array.from(records.slots(), (slot) => records.get(slot))];
+}
+
 test("escrow: a member takes it only from the organizer's machines, and a standby merges it", async (t) => {
   t.mock.timers.enable({ apis: ["setInterval"] });
-  const { start, organized, apply, appointmentOf } = await hall(t);
+  const { start, organized, apply, appointmentOf, recoverFrom } = await hall(t);
   apply(signStandby(appointmentOf("standby"), true));
   const laptop = await start("laptop", { own: organized });
   const member = await start("member");
-  const partner = await start("partner", { store: await storeWith(new Uint8Array(99)) });
-  assert.deepEqual([await requestDigest(await partner.dial(member), "pull"), member.escrow.digest()], [null, null]);
-  assert.equal(await requestDigest(await laptop.dial(member), "pull"), laptop.escrow.digest());
-  assert.deepEqual(
-    [hashOf(member.store.records.get("box")), member.onStored.mock.callCount()],
-    [laptop.escrow.digest(), 1],
-  );
+  const partner = await start("partner", { own: organized });
+  const [fromPartner, fromLaptop] = [await partner.dial(member), await laptop.dial(member)];
+  assert.deepEqual([await requestPull(fromPartner, PULL), await requestDigest(fromPartner, "pull")], [false, null]);
+  assert.equal(await pushRecords(fromLaptop, ...(await everyRecordAt(laptop))), false, "changes alone are no copy");
+  assert.equal(member.store.records.size, 0);
+  assert.deepEqual([await requestPull(fromLaptop, PULL), member.onStored.mock.callCount()], [true, 1]);
+  await partner.desk.write("a", "forged", "");
+  assert.equal(await pushRecords(fromPartner, ...(await everyRecordAt(partner))), false);
+  assert.partialDeepStrictEqual(await recoverFrom(member), { token: "token" });
+  assert.deepEqual((await recoverFrom(member)).notes, {});
 
   const own = { ...organized };
   const standby = await start("standby", { own });
   await laptop.desk.write("a", "value", "");
   await standby.desk.write("b", "value", "");
   const connection = await laptop.dial(standby);
-  assert.equal(await requestDigest(connection, "pull"), laptop.escrow.digest());
+  assert.equal(await requestPull(connection, PULL), true);
   assert.deepEqual([await notesAt(standby), standby.store.records.size], [["a", "b"], 0]);
   own.recoverySecret = new Uint8Array(16);
-  assert.equal(await requestDigest(connection, "pull"), null);
+  assert.deepEqual([await requestPull(connection, PULL), await requestDigest(connection, "pull")], [false, null]);
 });
 
 test("escrow: a peer's newer copy is merged before it is replaced, and every change is delivered", async (t) => {
   t.mock.timers.enable({ apis: ["setInterval"] });
-  const { start, organized } = await hall(t);
+  const { start, organized, recoverFrom } = await hall(t);
   const laptop = await start("laptop", { own: organized });
   const newer = sealEscrow(SECRET, {
     ...(await contentsAt(laptop)),
     notes: [{ key: "a", value: "new", at: 1, by: "" }],
   });
   const member = await start("member", { store: await storeWith(newer) });
+  assert.deepEqual((await recoverFrom(member)).notes, { a: "new" }, "what 0.10.0 has stored opens");
   const ruined = await start("ruined", { store: await storeWith(new Uint8Array(99)) });
-  const empty = await start("empty");
-  const downloads = [member, ruined, empty].map(({ escrow }) => t.mock.method(escrow, "copy").mock);
-  for (const [index, peer] of [member, ruined, empty].entries()) {
+  const released = await start("released", { isReleased: true });
+  const peers = [member, ruined, released];
+  const downloads = peers.map(({ escrow }) => t.mock.method(escrow, "copy").mock);
+  for (const [index, peer] of peers.entries()) {
     await laptop.dial(peer);
     await deliverUntil(t, async () => (await laptop.escrow.copies()) === index + 1);
   }
@@ -116,20 +129,65 @@ test("escrow: a peer's newer copy is merged before it is replaced, and every cha
     downloads.map((each) => each.callCount()),
     [1, 1, 0],
   );
-  for (const peer of [member, ruined, empty]) assert.deepEqual(await notesAt(peer), ["a", "b", "c", "d"]);
+  const all = { a: "new", b: "value", c: "value", d: "value" };
+  for (const peer of peers) assert.deepEqual((await recoverFrom(peer)).notes, all);
+  assert.deepEqual(
+    peers.map(({ store }) => store.records.has("box")),
+    [false, false, true],
+  );
+  assert.equal(hashOf(released.store.records.get("box")), await laptop.escrow.digest());
 
-  const connection = await laptop.dial(member);
-  const questions = t.mock.method(member.escrow, "digest").mock;
-  await empty.host.stop();
+  const questions = ["records", "takePush"].map((name) => t.mock.method(member.escrow, name).mock);
+  await released.host.stop();
   await deliverUntil(t, async () => (await laptop.escrow.copies()) === 2);
-  await requestDigest(connection, "digest");
-  assert.equal(questions.callCount(), 1, "a peer with the current copy is left in peace");
+  await requestDigest(await laptop.dial(member), "digest");
+  assert.equal(questions[0].callCount() + questions[1].callCount(), 0, "a peer with the current copy is left in peace");
+});
+
+test("escrow: a restored laptop: it gets newer notes back from a member that has restarted", async (t) => {
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  const { start, organized, recoverFrom } = await hall(t);
+  const [laptop, before] = [await start("laptop", { own: organized }), await start("member")];
+  await laptop.desk.write("team/1", "old password", "");
+  const [backup, delayed] = [laptop.desk.entries(), await everyRecordAt(laptop)];
+  const connection = await laptop.dial(before);
+  for (const value of ["old password", "new password"]) {
+    await laptop.desk.write("team/1", value, "");
+    await deliverUntil(t, async () => (await laptop.escrow.copies()) === 1);
+  }
+  assert.equal(await pushRecords(connection, ...delayed), true);
+  await Promise.all([laptop.host.stop(), before.host.stop()]);
+
+  const member = await start("member", { store: before.store });
+  assert.deepEqual((await recoverFrom(member)).notes, { "team/1": "new password" });
+  const restored = await start("laptop", { own: organized });
+  await restored.desk.merge(backup);
+  await restored.dial(member);
+  await deliverUntil(t, async () => (await restored.escrow.copies()) === 1);
+  assert.equal(restored.desk.get("team/1").value, "new password");
+});
+
+test("escrow: the recovery key is replaced: a member keeps nothing that the old one opens", async (t) => {
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  const { start, organized, recoverFrom } = await hall(t);
+  const own = { ...organized };
+  const [laptop, member] = [await start("laptop", { own }), await start("member")];
+  await laptop.desk.write("team/1", "password", "");
+  await laptop.dial(member);
+  await deliverUntil(t, async () => (await laptop.escrow.copies()) === 1);
+  const stored = member.store.records.size;
+
+  own.recoverySecret = new Uint8Array(16).fill(8);
+  await deliverUntil(t, async () => (await laptop.escrow.copies()) === 1);
+  assert.deepEqual([await recoverFrom(member), member.store.records.size], [undefined, stored]);
+  assert.deepEqual((await recoverFrom(member, own.recoverySecret)).notes, { "team/1": "password" });
 });
 
 test("escrow: a machine in charge has only the replaced key: it encrypts nothing more with that key", async (t) => {
-  const { start, organized, apply, appointmentOf } = await hall(t);
+  const { start, organized, apply, appointmentOf, recoverFrom } = await hall(t);
   const laptop = await start("laptop", { own: { ...organized, formerRecoveryKeys: [] } });
+  assert.deepEqual((await recoverFrom(laptop)).notes, {});
   apply(signKeyReplacement(appointmentOf("laptop"), idOf("new key")));
   await laptop.desk.write("team/new-login", "value", "");
-  assert.deepEqual(await notesAt(laptop), []);
+  assert.deepEqual([await recoverFrom(laptop), (await laptop.escrow.copy()).box], [undefined, null]);
 });

@@ -7,7 +7,7 @@ import { seatsIn } from "../../../../src/host/takeover/appoint.ts";
 import { contestIdOf, signManifest, toHex } from "../../../../protocol/model/index.ts";
 import { recoveryKeyFor } from "../../../../protocol/model/recovery-key.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
-import { Escrow } from "../../../../src/node/escrow/index.ts";
+import { Escrow, readEscrow } from "../../../../src/node/escrow/index.ts";
 import { fastSigner, fastVerifier } from "../../../../src/node/identity/index.ts";
 import { createHost } from "../../../../src/node/network/host.ts";
 import { nodeIdOf } from "../../../../src/node/network/peer-ids.ts";
@@ -62,8 +62,8 @@ export async function hall(t) {
     return directory;
   }
 
-  /** `own` is what the machine knows as one of the organizer's. */
-  async function start(name, { own, store = new MemoryStore() } = {}) {
+  /** `own` is what the machine knows as one of the organizer's. A released one knows only whole copies. */
+  async function start(name, { own, store = new MemoryStore(), isReleased = false } = {}) {
     const addresses = [await withFixedPort(LOOPBACK)];
     const host = await createHost({
       privateKey: libp2pPrivateKey(secretKeyFor(name)),
@@ -92,6 +92,7 @@ export async function hall(t) {
       await host.stop();
     });
     await escrow.start();
+    if (isReleased) await host.unhandle("/dikast/escrow/2");
     return {
       ...options,
       id,
@@ -103,7 +104,20 @@ export async function hall(t) {
     };
   }
 
+  let reader;
+  /** What the recovery key gets from this machine alone. The notes are a map of keys to values. */
+  async function recoverFrom(machine, secret = SECRET) {
+    reader ??= await start("reader");
+    const connection = await reader.dial(machine);
+    const contents = (await readEscrow(connection, secret))?.contents;
+    await connection.close();
+    const desk = LwwMap.unstored();
+    await desk.merge(contents?.notes ?? []);
+    return contents && { ...contents, notes: Object.fromEntries(desk.entries().map(({ key, value }) => [key, value])) };
+  }
+
   return {
+    recoverFrom,
     contest,
     organized,
     seats,

@@ -4,20 +4,45 @@ import { test } from "node:test";
 import { eventually } from "../../../support/eventually.ts";
 import { hall } from "./hall.ts";
 
-test("escrow: a large copy comes from a neighbour, and from the sage if the neighbour's is false", async (t) => {
+async function crowd(t, options) {
   t.mock.timers.enable({ apis: ["setInterval"] });
-  const { start, organized } = await hall(t);
+  const { start, organized, recoverFrom } = await hall(t);
   const laptop = await start("laptop", { own: { ...organized, medals: "x".repeat(130_000) } });
-  const uploads = t.mock.method(laptop.escrow, "copy");
+  let joined = 0;
   async function join(name, ...neighbours) {
-    const node = await start(name);
+    const node = await start(name, options);
     for (const other of [...neighbours, laptop]) await node.dial(other);
-    await eventually("it has the copy", () => {
+    joined += 1;
+    await eventually("it has the copy", async () => {
       t.mock.timers.tick(500);
-      return node.escrow.digest() === laptop.escrow.digest();
+      return (await laptop.escrow.copies()) === joined;
     });
     return node;
   }
+  return { laptop, join, recoverFrom };
+}
+
+test("escrow: a large copy comes from a neighbour, and from the sage if the neighbour's is false", async (t) => {
+  const { laptop, join, recoverFrom } = await crowd(t);
+  const ann = await join("ann");
+  const relayed = await ann.escrow.records();
+  const reads = t.mock.method(relayed, "in").mock;
+  const bo = await join("bo", ann);
+  const [head] = reads.calls[0].result;
+  // The sage reads a bucket once to learn its size, and once more if it has to send it.
+  const uploads = t.mock.method(await laptop.escrow.records(), "in").mock;
+  await join("cy", bo);
+  assert.equal(uploads.callCount(), 1);
+
+  reads.mockImplementation(() => [{ ...head, box: Uint8Array.of(1) }]);
+  const di = await join("di", ann);
+  assert.deepEqual([uploads.callCount(), di.onStored.mock.callCount()], [3, 1]);
+  assert.equal((await recoverFrom(di)).token, "token");
+});
+
+test("escrow: nodes of 0.10.0 pass a whole copy on in the same way", async (t) => {
+  const { laptop, join } = await crowd(t, { isReleased: true });
+  const uploads = t.mock.method(laptop.escrow, "copy");
   const ann = await join("ann");
   await join("bo", ann);
   assert.equal(uploads.mock.callCount(), 1);

@@ -53,7 +53,7 @@ test("desk: it is there after a restart; what is too long is refused", async () 
 
 const contest = hashOf(new TextEncoder().encode("desk")) as ContestId;
 
-/** `entitled` has the nodes that it answers. */
+/** A machine that answers only as 0.10.0 does. `entitled` has the nodes that it answers. */
 async function organizer(name: string, entitled: Set<NodeId>) {
   const network = await createLibp2pNetwork({
     secretKey: secretKeyFor(name),
@@ -76,7 +76,7 @@ async function organizer(name: string, entitled: Set<NodeId>) {
   return { network, own, sharing, told: told.promise };
 }
 
-test("desk: other organizers see a change, and other nodes see nothing", async (t) => {
+test("desk: a machine of 0.10.0: other organizers see its change, and other nodes see nothing", async (t) => {
   const entitled = new Set<NodeId>();
   const [laura, ivo, mallory] = await Promise.all(
     ["desk laura", "desk ivo", "desk mallory"].map(async (name) => await organizer(name, entitled)),

@@ -1,0 +1,72 @@
+/** Keeps a map up to date with that of one other machine. */
+import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
+import type { Host } from "../network/host.ts";
+import { requestSharedNotes, requestSharedNotesDigest } from "../sages/index.ts";
+import { type MapName, requestChanges } from "./exchange.ts";
+import { LwwMap } from "./lww-map.ts";
+
+/** Twice what the largest desk takes. A machine that keeps sending must not hold up the others for ever. */
+const PAGES_MAX = 2_000;
+
+export interface Followed {
+  readonly host: Host;
+  readonly contest: ContestId;
+  readonly peer: NodeId;
+}
+
+export class Follower {
+  readonly #followed: Followed;
+  readonly #name: MapName;
+  #map: LwwMap;
+  #run = "";
+  #after = 0;
+  #hasCaughtUp = false;
+  /** The digest of the whole desk that a machine of an earlier release has last sent. */
+  #wholeDigest: Hash | undefined;
+
+  /** Without a desk, it follows who is online there. */
+  constructor(followed: Followed, desk?: LwwMap) {
+    this.#followed = followed;
+    this.#name = desk === undefined ? "online" : "desk";
+    this.#map = desk ?? LwwMap.unstored();
+  }
+
+  get map(): LwwMap {
+    return this.#map;
+  }
+
+  /** Returns false if the machine did not answer. */
+  async catchUp(): Promise<boolean> {
+    const { host, contest, peer } = this.#followed;
+    for (let pages = 0; pages < PAGES_MAX; pages += 1) {
+      const summary = this.#hasCaughtUp ? null : this.#map.buckets.summary();
+      const asked = { contest, map: this.#name, run: this.#run, after: this.#after, summary };
+      const page = await requestChanges(host, peer, asked);
+      if (page === "unsupported") return this.#name === "desk" && (await this.#fetchWhole());
+      if (page === undefined) return false;
+
+      // A machine that has restarted has forgotten its guests, so it will never say that they have left.
+      if (this.#name === "online" && this.#run !== "" && page.run !== this.#run) {
+        [this.#map, this.#run, this.#hasCaughtUp] = [LwwMap.unstored(), "", false];
+        continue;
+      }
+      await this.#map.merge(page.entries, peer);
+      this.#hasCaughtUp = !page.isCut || (this.#hasCaughtUp && page.run === this.#run);
+      [this.#run, this.#after] = [page.run, page.until];
+      if (!page.isCut) break;
+    }
+    return true;
+  }
+
+  async #fetchWhole(): Promise<boolean> {
+    const { host, contest, peer } = this.#followed;
+    const digest = await requestSharedNotesDigest(host, contest, peer);
+    if (digest === undefined) return false;
+    const entries = digest === this.#wholeDigest ? undefined : await requestSharedNotes(host, contest, peer);
+    if (entries !== undefined) {
+      await this.#map.merge(entries, peer);
+      this.#wholeDigest = digest;
+    }
+    return true;
+  }
+}

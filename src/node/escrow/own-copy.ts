@@ -1,0 +1,132 @@
+/** The escrow on a machine that has the recovery key. It is made from the desk, and is not stored. */
+import { setImmediate } from "node:timers/promises";
+import type { Connection } from "@libp2p/interface";
+import Mutex from "p-mutex";
+import { type Hash, hashOf, type NodeId } from "../../../protocol/model/index.ts";
+import { differingBuckets } from "../desk/buckets.ts";
+import type { LwwEntry, LwwMap } from "../desk/index.ts";
+import { type EscrowHead, openEscrow, RecordKey, sealEscrow } from "./contents.ts";
+import { fetchEscrow } from "./exchange.ts";
+import type { WholeCopy } from "./held-copy.ts";
+import { readBuckets, type Summary } from "./record-exchange.ts";
+import { type EscrowRecord, Records } from "./records.ts";
+
+/**
+ * Balloons, printouts and pages that open and close change all the time, and the jury's links must not open with a lost
+ * recovery key.
+ */
+const LEFT_OUT = /^(?:balloon|print|pages\/|jury-(?:host|link)\/)/;
+/** Encrypting this many notes does not stall the node noticeably. */
+const SEALED_AT_ONCE = 200;
+const MERGED_MAX = 100_000;
+/** Releases up to 0.10.0 take no more. */
+const WHOLE_NOTES_MAX = 100_000;
+
+/** `unreadable`: the peer has shown something that this key does not open. */
+export type Merge = "merged" | "unreadable" | "unanswered";
+
+export class OwnCopy {
+  readonly records: Records;
+  readonly #secret: Uint8Array;
+  readonly #key: RecordKey;
+  readonly #desk: LwwMap;
+  readonly #sealLock = new Mutex();
+  /** The digests of the buckets and whole copies whose notes this machine already has. */
+  readonly #merged = new Set<string>();
+  #head: EscrowHead;
+  #deskRevision = 0;
+  #whole: { readonly revision: number; readonly copy: WholeCopy | undefined } | undefined;
+
+  constructor(secret: Uint8Array, head: EscrowHead, desk: LwwMap) {
+    this.#secret = secret;
+    this.#desk = desk;
+    this.#head = head;
+    this.#key = new RecordKey(secret, head.contest);
+    this.records = new Records(this.#key.id);
+    this.records.set(this.#key.sealHead(head));
+  }
+
+  setHead(head: EscrowHead): void {
+    this.#head = head;
+    this.records.set(this.#key.sealHead(head));
+  }
+
+  /** Encrypts the notes that have changed. */
+  async update(): Promise<void> {
+    await this.#sealLock.withLock(async () => {
+      if (this.#deskRevision === this.#desk.revision) return;
+      while (!this.#sealSome()) await setImmediate();
+      for (const digest of this.records.buckets.digests().values()) this.#remember(digest);
+    });
+  }
+
+  /** Returns whether that was all. */
+  #sealSome(): boolean {
+    let count = 0;
+    for (const { key, revision, source } of this.#desk.changesSince(this.#deskRevision)) {
+      this.#deskRevision = revision;
+      if (LEFT_OUT.test(key)) continue;
+      this.records.set(this.#key.sealNote(this.#desk.get(key) as LwwEntry), source);
+      count += 1;
+      if (count === SEALED_AT_ONCE) return false;
+    }
+    return true;
+  }
+
+  /** The same in one piece, for machines of earlier releases. Undefined if it is more than they take. */
+  whole(): WholeCopy | undefined {
+    const { revision } = this.records.journal;
+    if (this.#whole?.revision === revision) return this.#whole.copy;
+
+    const notes = this.#desk.entries().filter(({ key }) => !LEFT_OUT.test(key));
+    notes.sort((a, b) => (a.key < b.key ? -1 : 1));
+    const box = notes.length > WHOLE_NOTES_MAX ? undefined : sealEscrow(this.#secret, { ...this.#head, notes });
+    const copy = box && { box, digest: hashOf(box) };
+    if (copy !== undefined) this.#remember(copy.digest);
+    this.#whole = { revision, copy };
+    return copy;
+  }
+
+  /** Returns false, and merges nothing, if a record does not open. */
+  async mergeRecords(records: readonly EscrowRecord[], source: NodeId): Promise<boolean> {
+    const notes = this.#key.open(records)?.notes;
+    if (notes !== undefined) await this.#desk.merge(notes, source);
+    return notes !== undefined;
+  }
+
+  async mergeBox(box: Uint8Array): Promise<boolean> {
+    const contents = openEscrow(this.#secret, box);
+    if (contents === undefined) return false;
+    await this.#desk.merge(contents.notes);
+    this.#remember(hashOf(box));
+    return true;
+  }
+
+  /** Takes whatever is newer in a peer's copy. */
+  async mergeFrom(peer: Connection, id: NodeId, { keyId, digests, box }: Summary): Promise<Merge> {
+    const ofBox = box === null ? "merged" : await this.mergeWholeFrom(peer, box);
+    if (ofBox === "unanswered" || keyId !== this.records.keyId) return ofBox;
+
+    const differing = differingBuckets(digests, this.records.buckets.digests());
+    const buckets = differing.filter((bucket) => !this.#merged.has(digests.get(bucket) as string));
+    let isReadable = true;
+    const isComplete = await readBuckets(peer, { keyId, buckets, isBulk: false }, async (records) => {
+      isReadable = await this.mergeRecords(records, id);
+      return isReadable;
+    });
+    if (!isReadable) return "unreadable";
+    return isComplete ? ofBox : "unanswered";
+  }
+
+  async mergeWholeFrom(peer: Connection, digest: Hash): Promise<Merge> {
+    if (this.#merged.has(digest)) return "merged";
+    const box = (await fetchEscrow(peer))?.box;
+    if (box == null) return "unanswered";
+    return (await this.mergeBox(box)) ? "merged" : "unreadable";
+  }
+
+  #remember(digest: string): void {
+    if (this.#merged.size >= MERGED_MAX) this.#merged.clear();
+    this.#merged.add(digest);
+  }
+}

@@ -1,0 +1,53 @@
+/** Reads a node's whole escrow with the recovery key. */
+import type { Connection } from "@libp2p/interface";
+import { contestIdOf } from "../../../protocol/model/index.ts";
+import type { LwwEntry } from "../desk/index.ts";
+import { type EscrowContents, type EscrowHead, openEscrow, RecordKey } from "./contents.ts";
+import { fetchEscrow } from "./exchange.ts";
+import { readBuckets, requestContest, requestSummary, type SignedContest, type Summary } from "./record-exchange.ts";
+import { bytesOf, COPY_BYTES_MAX } from "./records.ts";
+
+export interface OpenedEscrow extends SignedContest {
+  /** Its notes may have several versions of a key, which merging them into a desk sorts out. */
+  readonly contents: EscrowContents;
+}
+
+/** Undefined if the node does not answer, or holds nothing that this key opens. */
+export async function readEscrow(peer: Connection, secret: Uint8Array): Promise<OpenedEscrow | undefined> {
+  const summary = await requestSummary(peer);
+  if (summary === undefined) return undefined;
+  if (summary === "unsupported") return await readWhole(peer, secret);
+
+  // In a contest with machines of earlier releases, either form may have the newest notes.
+  const whole = summary.box === null ? undefined : await readWhole(peer, secret);
+  const signed = await requestContest(peer);
+  if (signed === undefined) return undefined;
+  const key = new RecordKey(secret, contestIdOf(signed.manifest));
+  if (summary.keyId !== key.id) return whole;
+
+  const contents = await readRecords(peer, key, summary);
+  const notes = [...(whole?.contents.notes ?? []), ...(contents?.notes ?? [])];
+  return contents && { ...signed, contents: { ...contents, notes } };
+}
+
+async function readWhole(peer: Connection, secret: Uint8Array): Promise<OpenedEscrow | undefined> {
+  const copy = await fetchEscrow(peer);
+  const contents = copy?.box == null ? undefined : openEscrow(secret, copy.box);
+  return copy && contents && { manifest: copy.manifest, chain: copy.chain, contents };
+}
+
+async function readRecords(peer: Connection, key: RecordKey, summary: Summary): Promise<EscrowContents | undefined> {
+  const pages: (readonly LwwEntry[])[] = [];
+  let head: EscrowHead | undefined;
+  let bytes = 0;
+  const reading = { keyId: key.id, buckets: [...summary.digests.keys()], isBulk: false };
+  const isComplete = await readBuckets(peer, reading, (records) => {
+    const opened = key.open(records);
+    if (opened === undefined) return false;
+    head ??= opened.head;
+    pages.push(opened.notes);
+    bytes += bytesOf(records);
+    return bytes <= COPY_BYTES_MAX;
+  });
+  return isComplete && head !== undefined ? { ...head, notes: pages.flat() } : undefined;
+}
