@@ -8,6 +8,7 @@ import { sealEscrow } from "../../../../src/node/escrow/contents.ts";
 import { requestDigest } from "../../../../src/node/escrow/exchange.ts";
 import { fetchEscrow, openEscrow, requestRecoverySecret } from "../../../../src/node/escrow/index.ts";
 import { pushRecords, requestPull } from "../../../../src/node/escrow/record-exchange.ts";
+import { bytesOf } from "../../../../src/node/escrow/records.ts";
 import { signKeyReplacement, signStandby, signTakeover } from "../../../../sage/index.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
 import { hall, idOf, SECRET } from "./hall.ts";
@@ -142,6 +143,30 @@ test("escrow: a peer's newer copy is merged before it is replaced, and every cha
   await deliverUntil(t, async () => (await laptop.escrow.copies()) === 2);
   await requestDigest(await laptop.dial(member), "digest");
   assert.equal(questions[0].callCount() + questions[1].callCount(), 0, "a peer with the current copy is left in peace");
+});
+
+test("escrow: one more login is one small record for a member and a standby, however many there are", async (t) => {
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  const { start, organized, apply, appointmentOf, recoverFrom } = await hall(t);
+  apply(signStandby(appointmentOf("standby"), true));
+  const laptop = await start("laptop", { own: organized });
+  const peers = [await start("member"), await start("standby", { own: organized })];
+  for (const peer of peers) await laptop.dial(peer);
+  const mocksOf = (name) => peers.map(({ escrow }) => t.mock.method(escrow, name).mock);
+  const [pushes, pulls] = [mocksOf("takePush"), mocksOf("pullRecords")];
+  async function write(keys) {
+    for (const mock of [...pushes, ...pulls]) mock.resetCalls();
+    await laptop.desk.writeAll(new Map(keys.map((key) => [`joined/${key}`, "x".repeat(250)])), "");
+    await deliverUntil(t, async () => (await laptop.escrow.copies()) === 2);
+  }
+
+  for (const size of [10, 600]) {
+    await write(Array.from({ length: size }, (_, index) => index));
+    await write([`after ${size}`]);
+    for (const { calls } of pushes) assert.ok(calls.length === 1 && bytesOf(calls[0].arguments[2]) < 1000);
+    for (const { calls } of pulls) assert.equal(calls.length, 0);
+  }
+  for (const peer of peers) assert.equal(Object.keys((await recoverFrom(peer)).notes).length, 602);
 });
 
 test("escrow: a restored laptop: it gets newer notes back from a member that has restarted", async (t) => {

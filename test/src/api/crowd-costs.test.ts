@@ -1,0 +1,104 @@
+/** One person costs a host the same in any crowd. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { toBase64 } from "../../../protocol/model/base64.ts";
+import { hashOfText, sealPayload } from "../../../protocol/model/index.ts";
+import { generatePassword, passwordOfKey } from "../../../protocol/model/login.ts";
+import { newKey, secretBytes } from "../../../src/guest-client/key.ts";
+import { depositKey, unlockKey } from "../../../src/guest-client/login.ts";
+import { defaultDetails, idOfKey, TeamStore } from "../../../src/node/roster/index.ts";
+import { guestNamed, memoryNode } from "../../support/memory-node.ts";
+
+const [SMALL, LARGE] = [10, 410];
+
+/** All lists of people are maps or sets, so any pass over them shows as steps of their iterators. */
+async function stepsOf(work) {
+  const iterators = [new Map(), new Set()].map((collection) => Object.getPrototypeOf(collection.keys()));
+  const originals = iterators.map(({ next }) => next);
+  let steps = 0;
+  for (const [index, iterator] of iterators.entries())
+    iterator.next = function () {
+      steps += 1;
+      return originals[index].call(this);
+    };
+  try {
+    await work();
+  } finally {
+    for (const [index, iterator] of iterators.entries()) iterator.next = originals[index];
+  }
+  return steps;
+}
+
+/** Half of them are on the roster, and the others have joined by name. */
+async function addCrowd({ node, settle }, size) {
+  const store = new TeamStore(node.organizing.desk);
+  const teams = Array.from({ length: size }, (_, index) => {
+    const [name, key] = [`Team ${index}`, hashOfText(`crowd ${index}`)];
+    const login = { username: name, password: generatePassword(secretBytes), isGenerated: false, key, loginKey: null };
+    return { id: idOfKey(key), name, ...defaultDetails(name, null), login };
+  });
+  node.command({ type: "enroll", teams: teams.map(({ id, name }) => ({ id, displayName: name })) }, () => {});
+  await settle(store.write(teams.slice(size / 2)));
+  const joined = teams.slice(0, size / 2);
+  await settle(
+    Promise.all(joined.map(({ id, login }) => store.writeSelfMadeLogin(id, { ...login, isSelfMade: true }))),
+  );
+}
+
+async function costsAmong(t, size) {
+  const room = await memoryNode(t, "name: Club\nproblems: [sum]\nevaluators: organizers\nregistration: open\n");
+  const { node, browserOf, pass } = room;
+  await addCrowd(room, size);
+  const { call } = await browserOf(guestNamed("visitor"));
+  const sealed = (bytes) => toBase64(sealPayload(node.id, bytes, secretBytes));
+  const host = { contest: { id: node.contest }, readers: () => [node.id], sealed, ask: call };
+
+  async function costsOf(name) {
+    const key = newKey();
+    const signIn = async (password) => await unlockKey(host, newKey(), name, password);
+    let browser;
+    const events = {
+      async registration() {
+        await call("invitation");
+        browser = await browserOf({ ...key.signer, secret: key.secret });
+        await browser.register(name);
+        await depositKey(host, key);
+      },
+      "sign-in": async () => await signIn(passwordOfKey(node.contest, key.secret)),
+      "wrong password": async () => await assert.rejects(signIn("aaaa-bbbb-cccc"), { code: "DIKAST_WRONG_LOGIN" }),
+      async visit() {
+        if (node.status().phase === "running") await browser.call("problem-page", { problem: "sum" });
+        await browser.call("hosts", { hasUndelivered: false, heardAt: Date.now(), isLeaving: true });
+      },
+    };
+    const costs = {};
+    // The time that passes covers what the node does in the background.
+    for (const [event, work] of Object.entries(events))
+      costs[event] = await stepsOf(async () => await work().then(async () => await pass(500)));
+    return costs;
+  }
+
+  // The first person of each stage pays for building the indexes.
+  await pass(1000);
+  await costsOf("Ann");
+  const early = await costsOf("Bob");
+  await room.start();
+  await pass(2000);
+  await costsOf("Cat");
+  const late = await costsOf("Dan");
+  assert.equal(node.status().guests, size + 4);
+  return { "before the start": early, "after the start": late };
+}
+
+test("a crowd: a registration, a sign-in, a wrong password and a visit do not read the others", async (t) => {
+  const costs = new Map();
+  for (const size of [SMALL, LARGE])
+    await t.test(`among ${size}`, async (each) => void costs.set(size, await costsAmong(each, size)));
+  for (const [stage, events] of Object.entries(costs.get(LARGE)))
+    for (const [event, steps] of Object.entries(events)) {
+      const usual = costs.get(SMALL)[stage][event];
+      console.log("STEPS", stage, event, usual, steps);
+      // A single pass over half of the crowd would take twice this margin.
+      assert.ok(steps - usual < (LARGE - SMALL) / 4, `${event} ${stage}: ${usual} steps have become ${steps}`);
+    }
+});
