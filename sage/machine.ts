@@ -28,7 +28,6 @@ import {
   ENROLLED,
   merge,
   REMOVAL_KEY_PREFIX,
-  sendAdmissions,
   sendAuthorities,
 } from "./registration.ts";
 import {
@@ -53,6 +52,7 @@ import {
   restoreAuthorities,
   transfer,
 } from "./authority.ts";
+import { compareAdmissions } from "./comparing.ts";
 import {
   KEYS_TIMER,
   OPEN_TIMER,
@@ -132,6 +132,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     guests: new Set(),
     space: new MemberListSpace(),
     removed: new Map(),
+    comparing: new Set(),
     teamNodes: new Map(),
     names: new Map(),
     addresses: new Map(),
@@ -269,7 +270,7 @@ function onTimer(s: Sage, timer: string): void {
       else if (s.certificate === null && s.closed) propose(s);
       return;
     case SYNC_TIMER:
-      for (const sage of othersOf(s)) if (!s.closed) sendAdmissions(s, sage);
+      if (!s.closed) compareAdmissions(s);
       if (s.admitted.size === 0) askForAdmissions(s);
       publishAuthorities(s);
       if (s.certificate === null) for (const sage of othersOf(s)) askForMemberList(s, sage);

@@ -411,7 +411,7 @@ export function sendAdmissions(s: Sage, to: NodeId): void {
   );
 }
 
-function sendInParts(s: Sage, to: NodeId, all: readonly SignedMessage[]): void {
+export function sendInParts(s: Sage, to: NodeId, all: readonly SignedMessage[]): void {
   for (let from = 0; from < all.length; from += ADMISSIONS_GOSSIPED_MAX) {
     send(s, to, "admissions", { messages: all.slice(from, from + ADMISSIONS_GOSSIPED_MAX) });
   }

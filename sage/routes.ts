@@ -16,6 +16,7 @@ import { missingIn } from "../protocol/model/messages/contest-request.ts";
 import { answerContest, merge, showOwn, onRegister, sendAdmissions } from "./registration.ts";
 import { learnMemberList, onPrepare, onPromise, onProposal, onVote } from "./member-list-agreement.ts";
 import { onAuthorities } from "./authority.ts";
+import { answerSummary } from "./comparing.ts";
 import { scheduleContest } from "./schedule.ts";
 import { isAuthentic, type Origin, type Sage, signed } from "./state.ts";
 import { onGoodbye } from "./stopped.ts";
@@ -72,6 +73,7 @@ const BY_KIND = {
     // Those who registered with a removed machine keep their places, but it can no longer ban or rename anyone.
     const isRemoved = s.seats.wasRemoved(signer);
     for (const message of messages) if (!isRemoved || admitsNewcomer(s, message)) merge(s, message);
+    if (!isRemoved && messages[0] !== undefined) answerSummary(s, messages[0], signer);
   }),
   "roster-prepare": route("roster-prepare", "sages", onPrepare),
   "roster-promise": route("roster-promise", "sages", onPromise),

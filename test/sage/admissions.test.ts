@@ -148,6 +148,37 @@ test("admissions: a sage passes them on in parts of 500", () => {
   assert.deepEqual(sizes(), [500, 1]);
 });
 
+test("admissions: a long list: two sages repair a loss by its bucket, and then send each other only summaries", () => {
+  const [one, other] = [A, B].map((self) => new LoneSage({ self, sages: [A, B] }));
+  const sentBy = (sage) => sage.effects.flatMap(({ message }) => (message?.kind === "admissions" ? [message] : []));
+  /** Returns how many admissions and removals have travelled. */
+  function deliver(from, to) {
+    let count = 0;
+    for (const message of sentBy(from)) {
+      count += decodeBody("admissions", message.body).messages.filter(({ kind }) => !kind.endsWith("summary")).length;
+      to.receive(message);
+      count += deliver(to, from);
+    }
+    return count;
+  }
+  function repair() {
+    for (const sage of [one, other]) sage.now += 10_000;
+    one.fire("sync");
+    const count = deliver(one, other);
+    other.fire("sync");
+    return count + deliver(other, one);
+  }
+  const teams = Array.from({ length: 600 }, (_, index) => ({ id: stranger(index).id, displayName: `${index}` }));
+  one.command({ type: "enroll", teams });
+  assert.deepEqual([repair(), repair()], [600, 0]);
+
+  one.register(ada);
+  ban(other, teams[0]);
+  const repaired = repair();
+  assert.ok(repaired < 30, `${repaired} were sent`);
+  assert.deepEqual([namesOf(other).at(-1), one.registrations()[0].removed, repair()], ["ada: ada", true, 0]);
+});
+
 test("bans: the node is told at once, and again whenever it asks", () => {
   const sage = new LoneSage({ sages: [A, B] });
   assert.deepEqual(ban(sage, ada), []);
