@@ -14,6 +14,7 @@ const gossip = (sage, from, ...messages) => sage.hear(from, "admissions", { mess
 const ban = (sage, { id }, reason = "") => sage.command({ type: "ban", node: id, reason });
 const enroll = (sage, { id }, displayName = "team") => sage.command({ type: "enroll", teams: [{ id, displayName }] });
 const signIn = (sage, node, team) => sage.register(node, { team: proveTeamNode(sage.contest, node.id, team) });
+const sentBy = (sage) => sage.effects.flatMap(({ message }) => (message?.kind === "admissions" ? [message] : []));
 const removalOf = (sage, signer, { id }) => sage.sign(signer, "removal", { node: id, at: sage.now, reason: "why" });
 
 /** "admitted", or the reason for the refusal. */
@@ -150,7 +151,6 @@ test("admissions: a sage passes them on in parts of 500", () => {
 
 test("admissions: a long list: two sages repair a loss by its bucket, and then send each other only summaries", () => {
   const [one, other] = [A, B].map((self) => new LoneSage({ self, sages: [A, B] }));
-  const sentBy = (sage) => sage.effects.flatMap(({ message }) => (message?.kind === "admissions" ? [message] : []));
   /** Returns how many admissions and removals have travelled. */
   function deliver(from, to) {
     let count = 0;

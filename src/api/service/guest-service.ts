@@ -346,7 +346,9 @@ export class GuestService {
     this.#noteVisit(guest, origin);
     const stop = this.#events.listen(guest, isPaged ? (event) => this.#paged.deliver(guest, send, event) : send);
     const leave = this.#options.activity?.begin();
+    const closePage = this.#options.node.organizing.presence.keep(guest);
     return () => {
+      closePage();
       leave?.();
       stop();
       unwatch();

@@ -97,8 +97,7 @@ test("a crowd: a registration, a sign-in, a wrong password and a visit do not re
   for (const [stage, events] of Object.entries(costs.get(LARGE)))
     for (const [event, steps] of Object.entries(events)) {
       const usual = costs.get(SMALL)[stage][event];
-      console.log("STEPS", stage, event, usual, steps);
       // A single pass over half of the crowd would take twice this margin.
-      assert.ok(steps - usual < (LARGE - SMALL) / 4, `${event} ${stage}: ${usual} steps have become ${steps}`);
+      assert.ok(steps - usual < (LARGE - SMALL) / 4, `${event} ${stage}: ${steps - usual} more steps`);
     }
 });
