@@ -1,5 +1,6 @@
 /** `dikast verify PACKAGE…`: checks that every example submission gets the verdict that its folder or tag names. */
 import type { Command } from "commander";
+import { monotonicTime } from "../../system/clock/index.ts";
 import { isFile, statOf } from "../../system/files/index.ts";
 import { formatBytes, formatMs, formatPoints } from "../../protocol/model/format.ts";
 import {
@@ -92,7 +93,7 @@ async function verify(
 ): Promise<number> {
   await using archives = new Unpacked();
   const unpacked = (file: string): Promise<string> => archives.add(file);
-  const startMs = performance.now();
+  const startMs = monotonicTime();
   const tally: Tally = { packages: 0, submissions: 0, asExpected: 0, unexpected: 0, skipped: 0, unreadable: 0 };
   const packages: ProblemPackage[] = [];
   for (const folder of folders) packages.push(...(await packagesIn(folder, unpacked, options, signal, tally)));
@@ -101,7 +102,7 @@ async function verify(
     signal.throwIfAborted();
     await verifyPackage(found, options, turn, signal, tally);
   });
-  const wallMs = Math.round(performance.now() - startMs);
+  const wallMs = Math.round(monotonicTime() - startMs);
   const good = tally.unexpected === 0 && tally.unreadable === 0 && tally.asExpected > 0;
   if (options.json === true)
     printJson({ type: "summary", ...tally, sandbox: sandbox.profile.sandbox, profile: sandbox.profile.hash, wallMs });

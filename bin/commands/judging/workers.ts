@@ -1,6 +1,7 @@
 /** Verifies several packages on all cores, and shows how far that has come. */
 import { availableParallelism, totalmem } from "node:os";
 import { Option } from "commander";
+import { monotonicTime, setInterval } from "../../../system/clock/index.ts";
 import type { JudgeOptions, Sandbox } from "../../../sandbox/index.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
@@ -74,13 +75,13 @@ export class Workers {
         if (!share.hasEnded) return;
       }
     };
-    const startMs = performance.now();
+    const startMs = monotonicTime();
     const { isTTY } = process.stderr;
     const show = (): void => {
       const current = turns.find(({ share }) => !share.hasEnded)?.found.problem.id ?? "";
       const line = `${current}: ${progressLine(
         turns.map(({ share }) => share),
-        performance.now() - startMs,
+        monotonicTime() - startMs,
       )}`;
       if (isTTY) this.#status.show(line);
       else process.stderr.write(`${line}\n`);

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { readdir, rename, rm } from "node:fs/promises";
 import path from "node:path";
+import { currentTime } from "../../../system/clock/index.ts";
 import type { Manifest } from "../../../protocol/model/index.ts";
 import { LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
 import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
@@ -139,7 +140,7 @@ async function organizeFrom(
     deterministic: profile.sandbox !== "docker",
     listen: settings.listen,
     announce: settings.announce,
-    nowMs: Date.now(),
+    nowMs: currentTime(),
     replaced: old && (await loadOrganized(old.directory)),
     overrides: { ...overridesOf(options), ...untilDue },
   });
