@@ -1,4 +1,5 @@
 /** Which guests are online now, and which browsers they have used. The latter is on the organizers' desk. */
+import { currentTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
 import { hostsOf, type Visit } from "../../classroom/rules/outages/index.ts";
@@ -118,7 +119,7 @@ function isTimeOver(node: ServiceNode, team: NodeId): boolean {
 
 export function wasJustWritten({ organizing: { desk } }: ServiceNode, team: NodeId): boolean {
   const times = [VISITS_PREFIX, PAGES_PREFIX].map((prefix) => desk.get(prefix + team)?.at ?? 0);
-  return times.some((at) => Math.abs(Date.now() - at) < WRITE_INTERVAL_MS);
+  return times.some((at) => Math.abs(currentTime() - at) < WRITE_INTERVAL_MS);
 }
 
 async function recordGuest(node: ServiceNode, team: NodeId, device: string): Promise<void> {

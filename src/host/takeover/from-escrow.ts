@@ -2,6 +2,7 @@
 import { mkdir, rm } from "node:fs/promises";
 import path from "node:path";
 import type { Connection } from "@libp2p/interface";
+import { currentTime, setTimeout, timeoutSignal } from "../../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../../system/errors/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import type { Appearance, Medals } from "../../../protocol/contest/index.ts";
@@ -82,7 +83,7 @@ export async function becomeStandby(
   const listens = settings.internet === "on" && !canResume && onWaiting !== undefined;
   await using door = listens ? await openPort(machine, settings) : undefined;
   const hint = door && setTimeout(() => onWaiting?.(door.addresses), RESTART_WAIT_MS);
-  const signal = AbortSignal.timeout(canResume ? RESTART_WAIT_MS : listens ? CALL_WAIT_MS : INVITE_WAIT_MS);
+  const signal = timeoutSignal(canResume ? RESTART_WAIT_MS : listens ? CALL_WAIT_MS : INVITE_WAIT_MS);
   const listen = listens ? machine.listen : [];
   const found = await askAround(
     { contest: invite.contest, secretKey: machine.secretKey, peers: invite.sages, listen, signal },
@@ -177,7 +178,7 @@ async function holderAnswers({ manifest, peer }: Found, seats: Seats, { secretKe
   const search = {
     secretKey,
     peers: [{ id, addresses: seats.addressesOf(id) }],
-    signal: AbortSignal.timeout(HOLDER_WAIT_MS),
+    signal: timeoutSignal(HOLDER_WAIT_MS),
   };
   return (await askAround(search, async (_connection, other) => other === id || undefined)) === true;
 }
@@ -258,7 +259,7 @@ export async function setUp(
     sages: [],
     token: null,
     name,
-    usedAt: Date.now(),
+    usedAt: currentTime(),
   });
   await rm(path.join(directory, READ_ONLY_FILE), { force: true });
 }

@@ -4,6 +4,7 @@
  * it is in the log.
  */
 import { randomBytes } from "node:crypto";
+import { currentTime } from "../../../system/clock/index.ts";
 import { codec, type Hash } from "../../../protocol/model/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
 import { Buckets } from "./buckets.ts";
@@ -42,7 +43,7 @@ export class LwwMap {
   readonly #sectionRevisions = new Map<string, number>();
   readonly buckets = new Buckets(this.#journal, (key) => this.bytesOf(key));
 
-  constructor(store: Pick<Store, "read" | "write">, onChanged: () => void, now: () => number = Date.now) {
+  constructor(store: Pick<Store, "read" | "write">, onChanged: () => void, now: () => number = currentTime) {
     this.#store = store;
     this.#onChanged = onChanged;
     this.#now = now;

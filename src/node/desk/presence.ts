@@ -1,4 +1,5 @@
 /** Which guests are online at the organizer's machines. It is never stored, and only arrivals and departures travel. */
+import { monotonicTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { LwwMap } from "./lww-map.ts";
@@ -23,7 +24,7 @@ export class Presence {
   /** Only registered guests may be noted, which bounds the list. */
   note(guest: NodeId): void {
     if (!this.#seenAtMs.delete(guest)) this.#set(guest, ONLINE);
-    this.#seenAtMs.set(guest, performance.now());
+    this.#seenAtMs.set(guest, monotonicTime());
   }
 
   /** Keeps a guest who has been noted online until the returned function is called. A quiet page asks for nothing. */
@@ -40,7 +41,7 @@ export class Presence {
   }
 
   get here(): LwwMap {
-    const since = performance.now() - ONLINE_MS;
+    const since = monotonicTime() - ONLINE_MS;
     for (const [guest, atMs] of this.#seenAtMs) {
       if (atMs >= since) break;
       if (this.#openPages.has(guest)) this.note(guest);

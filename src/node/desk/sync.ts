@@ -1,4 +1,5 @@
 /** Each of the organizer's machines asks the others what has changed on their desks, and who is online there. */
+import { monotonicTime, setTimeout } from "../../../system/clock/index.ts";
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import type { Host } from "../network/host.ts";
 import { serveChanges } from "./exchange.ts";
@@ -99,17 +100,17 @@ export class LwwMapSync {
   }
 
   async #ask(peer: Peer): Promise<void> {
-    if (performance.now() < peer.dueMs) return;
+    if (monotonicTime() < peer.dueMs) return;
     // A page that opens starts another round at once, and two must not read from the same place.
     peer.dueMs = Number.POSITIVE_INFINITY;
     try {
       if (!(await peer.desk.catchUp())) return;
       peer.hasAnswered = true;
-      if (performance.now() < peer.onlineDueMs) return;
-      peer.onlineDueMs = performance.now() + ONLINE_INTERVAL_MS;
+      if (monotonicTime() < peer.onlineDueMs) return;
+      peer.onlineDueMs = monotonicTime() + ONLINE_INTERVAL_MS;
       await peer.online.catchUp();
     } finally {
-      peer.dueMs = peer.hasAnswered ? 0 : performance.now() + SILENT_MS;
+      peer.dueMs = peer.hasAnswered ? 0 : monotonicTime() + SILENT_MS;
     }
   }
 }

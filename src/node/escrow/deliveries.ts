@@ -1,5 +1,6 @@
 /** Keeps the escrow current on every connected node. After a first comparison, a node gets only what changes. */
 import type { Connection } from "@libp2p/interface";
+import { monotonicTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { differingBuckets } from "../desk/buckets.ts";
 import { requestDigest } from "./exchange.ts";
@@ -64,7 +65,7 @@ export class Deliveries {
     const queue = [...this.#deliveries.values()];
     for (const delivery of queue) {
       const hasRoom = this.#underWay < DELIVERIES_MAX || isHolder(delivery.peer);
-      if (!hasRoom || this.#isCurrent(delivery) || performance.now() < delivery.notBeforeMs) continue;
+      if (!hasRoom || this.#isCurrent(delivery) || monotonicTime() < delivery.notBeforeMs) continue;
       const connection = connectionTo(delivery.peer);
       if (connection === undefined) continue;
       // It goes to the back of the queue. While guests keep joining, the first eight would otherwise get every turn.
@@ -89,7 +90,7 @@ export class Deliveries {
       delivery.revision = revision;
       delivery.failures = revision === null ? delivery.failures + 1 : 0;
       const retryMs = Math.min(RETRY_MS_MAX, DELIVERY_INTERVAL_MS * (2 ** delivery.failures - 1));
-      delivery.notBeforeMs = performance.now() + retryMs + (delivery.wholeBytes ?? 0) / WHOLE_BYTES_PER_MS;
+      delivery.notBeforeMs = monotonicTime() + retryMs + (delivery.wholeBytes ?? 0) / WHOLE_BYTES_PER_MS;
     }
   }
 

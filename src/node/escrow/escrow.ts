@@ -1,6 +1,7 @@
 /** Stores a node's copy of the escrow. On the organizer's machines it also keeps the other nodes' copies current. */
 import type { Connection } from "@libp2p/interface";
 import Mutex from "p-mutex";
+import { currentTime, setInterval } from "../../../system/clock/index.ts";
 import { expiringToken, expiryOf } from "../../../sage/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { type Hash, hashOf, type NodeId, toHex } from "../../../protocol/model/index.ts";
@@ -98,7 +99,7 @@ export class Escrow implements EscrowSource, RecordSource {
     if (!this.#isHolder(this.#options.network.id)) return null;
     const expiry = expiryOf(toHex(recoveryKeyFor(secret, "invite")), proof) ?? 0;
     // An old invite that turns up in a mailbox must not give the contest away.
-    return Date.now() < expiry ? secret : null;
+    return currentTime() < expiry ? secret : null;
   }
 
   contest(): SignedContest | undefined {

@@ -1,6 +1,6 @@
 /** A logo or a long roster makes the escrow too large for a sage to send to everyone, so nodes pass it on. */
-import { setTimeout as delay } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
+import { delay } from "../../../system/clock/index.ts";
 import { codec, type Hash, hashOf } from "../../../protocol/model/index.ts";
 import { bucketDigestOf, bucketOf, digestOf, type Digests } from "../desk/buckets.ts";
 import { shuffled } from "../network/shuffled.ts";

@@ -1,5 +1,6 @@
 /** Protocols with one request and at most one reply per stream. Noise authenticates the client. */
 import type { Connection, Stream } from "@libp2p/interface";
+import { timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { writeInTurn } from "./direct-messages.ts";
@@ -26,7 +27,7 @@ export async function serveRequests<Request>(
 ): Promise<void> {
   const handle = async (stream: Stream, connection: Connection): Promise<void> => {
     try {
-      const signal = AbortSignal.timeout(protocol.timeoutMs);
+      const signal = timeoutSignal(protocol.timeoutMs);
       const frames = framesOf(stream, { maxDataLength: protocol.requestBytesMax });
       const bytes = (await frames.read({ signal })).subarray();
       const request = codec.decode(protocol.request, bytes, protocol.requestBytesMax);
@@ -57,7 +58,7 @@ export async function sendRequest<Request, Reply>(
 ): Promise<Reply | undefined> {
   let stream: Stream | undefined;
   try {
-    const signal = AbortSignal.timeout(protocol.timeoutMs);
+    const signal = timeoutSignal(protocol.timeoutMs);
     stream = await open(protocol.name, { signal, runOnLimitedConnection: true });
     const frames = framesOf(stream, { maxDataLength: reply.bytesMax });
     await frames.write(codec.encode(protocol.request, request), { signal });

@@ -3,7 +3,7 @@
  * and secrets are sent through `src/node/sages`.
  */
 import { randomBytes } from "node:crypto";
-import { setTimeout as delay } from "node:timers/promises";
+import { currentTime, delay, monotonicTime } from "../../../system/clock/index.ts";
 import { type SageConfig, type SageReply, signKeyReplacement, signStandby, signTakeover } from "../../../sage/index.ts";
 import { holdRecoverySecret } from "../../../sessions/index.ts";
 import {
@@ -91,7 +91,7 @@ export class Authority implements SageSource {
   #organized: OrganizedContest | undefined;
   #takingOver = false;
   #isReplacingKey = false;
-  readonly #startedMs = performance.now();
+  readonly #startedMs = monotonicTime();
   #stopped = false;
 
   constructor(options: AuthorityOptions, organized: OrganizedContest | undefined) {
@@ -124,7 +124,11 @@ export class Authority implements SageSource {
     const holds = this.#options.machine.seats()?.holderOf(this.#options.signer.id) === to;
     if (reply.type !== "transferred" && !holds) return reply;
     const done: AuthorityReply = reply.type === "transferred" ? reply : { type: "transferred", to, seats: [] };
-    for (const endMs = Date.now() + HAND_OVER_MS_MAX; Date.now() < endMs && !this.#stopped; await delay(PAUSE_MS)) {
+    for (
+      const endMs = currentTime() + HAND_OVER_MS_MAX;
+      currentTime() < endMs && !this.#stopped;
+      await delay(PAUSE_MS)
+    ) {
       const status = await askForStatus(host, contest, to);
       if (status?.serves === true && status.registered >= (this.#options.machine.sage()?.registered ?? 0)) return done;
     }
@@ -158,7 +162,7 @@ export class Authority implements SageSource {
     if (holder === signer.id)
       return { type: "failed", code: "no-authority", reason: "this node already has its authority" };
     const waitMs = force ? ASKED_FIRST_MS : HAND_OVER_MS_MAX;
-    for (const endMs = Date.now() + waitMs; Date.now() < endMs && !this.#stopped; await delay(PAUSE_MS)) {
+    for (const endMs = currentTime() + waitMs; currentTime() < endMs && !this.#stopped; await delay(PAUSE_MS)) {
       const chain = await askToGiveBack(host, contest, holder);
       if (chain !== undefined) this.#deliver(chain);
       // If the reply is lost, the holder cannot sign again, but the hand-over still arrives by gossip.
@@ -187,11 +191,12 @@ export class Authority implements SageSource {
     const seats = machine.seats();
     if (recoverySecret === undefined || seat === undefined || seats?.heldBy(node).includes(seat) !== true) return false;
     const key = fastSigner(recoveryKeyFor(recoverySecret, "sign"));
-    const appointment = { key, contest, seats, seat, addresses: [], now: Date.now(), ...this.#removal() };
+    const appointment = { key, contest, seats, seat, addresses: [], now: currentTime(), ...this.#removal() };
     const takeover = seats.holderOf(seat) === node ? signTakeover({ ...appointment, to: signer.id }, null) : [];
     // A holder that began as a standby would otherwise become one again.
     this.#deliver([...takeover, signStandby({ ...appointment, to: node }, false)]);
-    for (const endMs = Date.now() + ASKED_FIRST_MS; Date.now() < endMs && seats.isHolder(node); ) await delay(PAUSE_MS);
+    for (const endMs = currentTime() + ASKED_FIRST_MS; currentTime() < endMs && seats.isHolder(node); )
+      await delay(PAUSE_MS);
     return !seats.heldBy(node).includes(seat);
   }
 
@@ -215,7 +220,7 @@ export class Authority implements SageSource {
     const recoverySecret = new Uint8Array(randomBytes(RECOVERY_SECRET_BYTES));
     const next = publicIdOf(recoveryKeyFor(recoverySecret, "sign"));
     const appointment = { key: fastSigner(former), contest, seats, seat, to: signer.id, addresses: ownAddresses() };
-    const message = signKeyReplacement({ ...appointment, now: Date.now(), ...this.#removal() }, next);
+    const message = signKeyReplacement({ ...appointment, now: currentTime(), ...this.#removal() }, next);
     if (!seats.awaits(message)) return false;
     this.#isReplacingKey = true;
     try {
@@ -229,7 +234,7 @@ export class Authority implements SageSource {
       });
       holdRecoverySecret(machine.participant, recoverySecret);
       this.#deliver([message]);
-      for (const endMs = Date.now() + HAND_OVER_MS_MAX; Date.now() < endMs && seats.awaits(message); )
+      for (const endMs = currentTime() + HAND_OVER_MS_MAX; currentTime() < endMs && seats.awaits(message); )
         await delay(PAUSE_MS);
       return seats.recoveryKey === next;
     } finally {
@@ -333,11 +338,11 @@ export class Authority implements SageSource {
     const { machine, signer } = this.#options;
     const { live, now } = machine.participant;
     if (this.#organized?.authorities === undefined) return false;
-    if (live === null) return performance.now() - this.#startedMs < ASKED_FIRST_MS;
+    if (live === null) return monotonicTime() - this.#startedMs < ASKED_FIRST_MS;
     if (now < live.basis.startsAt) return false;
     const { catchUp, chain, ledger, uncollected } = live;
     if (catchUp.target > chain.committed.head.index + BLOCKS_BEHIND_MAX) return true;
-    const startedAt = now - (performance.now() - this.#startedMs);
+    const startedAt = now - (monotonicTime() - this.#startedMs);
     const isAwaited = ([id, attempts]: [Hash, number]): boolean =>
       attempts <= SOURCE_ATTEMPTS && (ledger.submissions.get(id)?.at ?? now) < startedAt;
     return !ledger.administration.seats.isHolder(signer.id) || [...uncollected].some(isAwaited);
