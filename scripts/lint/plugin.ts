@@ -41,9 +41,44 @@ const noCurrentDate: Rule = {
   }),
 };
 
+const SYSTEM_TIME = new Set(["Date.now", "performance.now", "AbortSignal.timeout"]);
+const TIMERS = new Set(["setTimeout", "setInterval"]);
+const OWN_CLOCK = "A test cannot move the system's clock. Import the time and the timers from system/clock.";
+
+const noSystemClock: Rule = {
+  create: (context) => {
+    const imported = new Set<string>();
+    const report = (node: Parameters<typeof context.report>[0]["node"] & object): void =>
+      context.report({ node, message: OWN_CLOCK });
+    return {
+      ImportDeclaration({ source, specifiers }) {
+        for (const specifier of specifiers) {
+          imported.add(specifier.local.name);
+          const isTimer =
+            "imported" in specifier && "name" in specifier.imported && TIMERS.has(specifier.imported.name);
+          if (isTimer && source.value.startsWith("node:timers")) report(specifier);
+        }
+      },
+      MemberExpression(node) {
+        const { object, property } = node;
+        if (object.type !== "Identifier" || property.type !== "Identifier") return;
+        if (SYSTEM_TIME.has(`${object.name}.${property.name}`)) report(node);
+      },
+      CallExpression({ callee }) {
+        if (callee.type === "Identifier" && TIMERS.has(callee.name) && !imported.has(callee.name)) report(callee);
+      },
+      NewExpression(node) {
+        if (node.callee.type === "Identifier" && node.callee.name === "Date" && node.arguments.length === 0)
+          report(node);
+      },
+    };
+  },
+};
+
 const rules: Readonly<Record<string, object>> = {
   "no-swallowed-error": noSwallowedError,
   "no-current-date": noCurrentDate,
+  "no-system-clock": noSystemClock,
 };
 
 // oxlint-disable-next-line import/no-default-export -- oxlint loads the default export.

@@ -32,6 +32,8 @@ function purityRules({ pure }: FolderRule): Rules {
     ],
     "oxc/no-async-await": level,
     "dikast/no-current-date": level,
+    // Pure code may read no clock at all.
+    ...(pure && { "dikast/no-system-clock": "off" }),
   };
 }
 
@@ -49,15 +51,23 @@ function packageRules(folder: string, { packages, pure }: FolderRule): Rules {
 /** A later override wins, so a folder comes before the folders inside it. */
 const FOLDERS = Object.entries(RULES).sort(([a], [b]) => a.length - b.length);
 
+/** The folders that take their time and timers from system/clock. */
+const ON_OWN_CLOCK = ["src", "bin"];
+
 export const PRODUCT_RULES: OxlintOverride[] = [
   {
     files: [...Object.keys(RULES), "compat"].map((folder) => `${folder}/**`),
     rules: { "dikast/no-swallowed-error": "error", "import/no-cycle": ["error", { ignoreTypes: false }] },
   },
+  { files: ON_OWN_CLOCK.map((folder) => `${folder}/**`), rules: { "dikast/no-system-clock": "error" } },
   ...FOLDERS.map(([folder, rule]) => ({
     files: [`${folder}/**`],
     rules: { ...purityRules(rule), ...packageRules(folder, rule) },
   })),
+  // The launcher runs on Node 18, which cannot load the clock's TypeScript.
+  { files: ["bin/launch/**"], rules: { "dikast/no-system-clock": "off" } },
+  // These two still read the system's clock.
+  { files: ["src/api/live/organizer.ts", "src/api/service/audiences.ts"], rules: { "dikast/no-system-clock": "off" } },
   { files: ["src/node/network/frames.ts"], rules: { "no-restricted-imports": "off" } },
   // Its one handler abstains from judging. Any edit there makes every machine build its Java pack again.
   { files: ["sandbox/wasm/jvm/instance.ts"], rules: { "dikast/no-swallowed-error": "off" } },
