@@ -3,7 +3,7 @@
  * solution, under any heading and in any language. So after the output section, only the usual sections count.
  */
 import { SOLUTION_WORD } from "../statement-names.ts";
-import { isInputHeading, isOutputHeading, isStatementHeading } from "./pdf/headings.ts";
+import { isDataHeading, isInputHeading, isOutputHeading, isStatementHeading } from "./pdf/headings.ts";
 import { type Page, usualSize } from "./pdf/model.ts";
 import { headingsOf } from "./pdf/sections.ts";
 
@@ -17,7 +17,7 @@ export interface Recognized {
 
 /** A heading, or something else that could begin a new part. */
 interface Opening {
-  /** Without markup. It is empty for a rule or a program. */
+  /** Without markup. It is empty for a rule, a comment or a program. */
   readonly words: string;
   readonly line: string;
   readonly offset: number;
@@ -48,6 +48,8 @@ const BULLET = /^(?:[-*+]|\d{1,2}[.)]) +/;
 const EMPHASIZED =
   /^(?:[*_]{1,3}([^*_\s][^*_]*)[*_]|<(?:b|strong|em|i|u)>(.+?)<\/|\\(?:textbf|textit|emph)\{([^{}]+)|\[!(\w+)\]|【(.+?)】)/i;
 const BEFORE_COLON = /^(\p{L}[\p{L}\p{M}\d'’-]*(?: [\p{L}\p{M}\d#'’()-]+){0,3}) ?[:：]/u;
+/** `Solution in O(n log n):` */
+const LONG_LEAD_IN = /^(\p{L}+)[^:：.]{0,60}(?=[:：])/u;
 /** `Idea. Sort them`, or a few words that stand alone. */
 const SHORT_OPENING = /^(\p{Lu}\p{L}+(?: [\p{L}\d]+)?)(?:\.| [-–—])(?: |$)|^(\p{L}[\p{L}\p{M}\d'’/#() -]{0,40})\??$/u;
 const FORMULA = /[$<>=≤≥]/;
@@ -95,7 +97,9 @@ function partsOf(
   return { rest: openings.slice(end).find(isUnfamiliar), storyHeading: headings.find(isUnfamiliar)?.line };
 }
 
-function isUnfamiliar({ words }: Opening): boolean {
+function isUnfamiliar({ words, isHeading }: Opening): boolean {
+  // In a lead-in, such a letter is a variable. As a heading it is more likely a language, such as "C++" or "JS".
+  if (isHeading && /^\P{L}*[a-z]{1,2}\P{L}*$/iu.test(words)) return true;
   return !/[\p{L}\d]/u.test(words) || !isStatementHeading(words);
 }
 
@@ -133,10 +137,12 @@ function openingAt(line: Line, { above, next, heading }: Surroundings): Opening 
 
   const code = CODE_START.exec(text);
   if (code !== null) {
-    // People mark samples with any language, but a program that follows no heading is not a sample.
-    const isData = DATA_LANGUAGE.test(code[2]?.trim() ?? "") || heading !== undefined;
+    // People mark samples with any language, but a program that follows no sample's heading is not a sample.
+    const isData = DATA_LANGUAGE.test(code[2]?.trim() ?? "") || (heading !== undefined && isDataHeading(heading.words));
     return isData ? undefined : opening("");
   }
+  // The page hides a comment, but contestants get the file.
+  if (text.startsWith("<!--")) return opening("");
   // A rule above a heading is decoration. Above other text, it stands for a heading.
   if (RULE.test(text)) {
     const isDecoration = next === undefined || RULE.test(next.text) || beginsWithMarkup(next.text);
@@ -178,6 +184,8 @@ function leadInOf({ text, beginsParagraph }: Line, continuesList: boolean): stri
   const beforeColon = BEFORE_COLON.exec(plain)?.[1];
   // Within a paragraph, a line may begin in the middle of a sentence.
   if (beforeColon !== undefined && (beginsParagraph || !/^\p{Ll}/u.test(plain))) return beforeColon;
+  const [longLeadIn, firstWord = ""] = LONG_LEAD_IN.exec(plain) ?? [];
+  if (beginsParagraph && SOLUTION_WORD.test(firstWord)) return longLeadIn;
   if (isInputHeading(plain) || isOutputHeading(plain)) return plain;
   const short = SHORT_OPENING.exec(plain)?.slice(1).join("");
   return beginsParagraph && short !== undefined && short.split(" ").length <= 4 ? short : undefined;

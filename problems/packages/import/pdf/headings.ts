@@ -4,6 +4,8 @@ const INPUT = `input interaction eingabe entrée entrada ingresso invoer indata 
   входные входных ввод ввода вхідні вхідних 输入 輸入 交互 互動 入力 입력`;
 const OUTPUT = `output ausgabe sortie salida saída uscita uitvoer utdata ieșire wyjście výstup kimenet
   выходные выходных вывод вихідні вихідних 输出 輸出 出力 출력`;
+const SAMPLE = `sample example test case beispiel exemple ejemplo exemplo esempi voorbeeld exempel exemplu przykład příklad
+  példa пример приклад 例 測資 예제`;
 const OTHERS = `problem task description statement background output format file data sample example test case note
   explanation figure constraint restriction limit technical specification protocol scoring subtask group point time memory second
   first third megabyte mb mib standard and of for the s this page is intentionally left almost blank
@@ -25,11 +27,17 @@ function anyOf(words: string): string {
 
 const INPUT_WORD = new RegExp(anyOf(INPUT));
 const OUTPUT_WORD = new RegExp(anyOf(OUTPUT));
+const DATA_WORD = new RegExp(anyOf(`${INPUT} ${OUTPUT} ${SAMPLE} format protocol`));
 const KNOWN_WORD = new RegExp(anyOf(`${INPUT} ${OTHERS}`), "g");
 
 export function isStatementHeading(text: string): boolean {
   // A single letter is a variable or a label.
   return /^[a-z]?$/.test(lettersOf(text).replaceAll(KNOWN_WORD, ""));
+}
+
+/** Whether a block of code below this heading shows input or output. Samples may have only a number. */
+export function isDataHeading(text: string): boolean {
+  return lettersOf(text) === "" || DATA_WORD.test(lettersOf(text));
 }
 
 export function isInputHeading(text: string): boolean {

@@ -21,6 +21,10 @@ for (const ending of [
   "<summary>Click me</summary>SPOILED",
   "---\n\nIt is all SPOILED by this sentence.",
   "```cpp\nint SPOILED;\n```",
+  "## C++\n\n```\nint SPOILED;\n```",
+  "### JS\n\nIt is all SPOILED by this sentence.",
+  "Solution in O(n log n): it is SPOILED.",
+  "<!-- It is SPOILED. -->",
 ])
   test(`README: ${JSON.stringify(ending)} stays behind`, () => {
     const { text, restBegins } = statementInText(`${STATEMENT}\n${ending}\n`);
@@ -30,12 +34,18 @@ for (const ending of [
 for (const ending of [
   "## Constraints\n\n- **1 ≤ a, b ≤ 100**\n- Easy: a is 1\n- Hard: anything\n\n---\n\n## Notes\n\nIn the first sample, 1 + 2 = 3.",
   "### Sample Input 1\n\n```bash\n# Idea\nname: x\n```\n\n### Sample Output 1\n\nYES\n\n**Explanation:** it is so.",
+  "## Samples\n\n### 1\n\n```cpp\n1 2\n```\n\n**N** is 1 in this sample.\n\nSolutions that are slow get half of the points.",
   "Examples\n--------\n\nInput:\n\n    add one\n\nOutput:\n\n    done",
 ])
   test(`README: ${JSON.stringify(ending)} is part of the statement`, () => {
     const whole = `${STATEMENT}\n${ending}\n`;
     assert.deepEqual(statementInText(whole), { text: whole, restBegins: undefined, storyHeading: undefined });
   });
+
+test("README: a program below a usual heading or its language's name stays behind", () => {
+  for (const heading of ["## Notes", "**C++17**"])
+    assert.equal(statementInText(`${STATEMENT}\n${heading}\n\n\`\`\`cpp\nint a;\n\`\`\`\n`).restBegins, "```cpp");
+});
 
 test("README: HTML and LaTeX are cut too, and keep what the statement needs from their end", () => {
   const html = "<h2>Input</h2><p>Two.</p><h2>Output</h2><pre>3</pre>";
