@@ -2,6 +2,7 @@
 import { currentTime } from "../../system/clock/index.ts";
 import { FILE_ERRORS, handledElsewhere, logFailure, logRoutine } from "../../system/errors/index.ts";
 import { contestPath } from "../../protocol/model/contest-path.ts";
+import { isRoomPreset, presetIn, presetOfFolder } from "../api/service/index.ts";
 import {
   contestsIn,
   hasLeft,
@@ -15,6 +16,7 @@ import {
 import { connectionNameOf } from "../node/network/index.ts";
 import type { StoredContests } from "../servers/guests/index.ts";
 import type { ContestPlan, ContestRun } from "./contest-run.ts";
+import { keptInRoom, opensToOthers, wasPublic } from "./own-reach.ts";
 import { onFreePorts, storedPlan, whileReading } from "./reading.ts";
 import { isRestored } from "./restored.ts";
 import { besideOthers, keptSettings, savedSettings } from "./saved-settings.ts";
@@ -67,6 +69,16 @@ export class Opener {
   settings(): Settings {
     const { options, runs } = this.#host;
     return runs.length === 0 ? options.settings : this.#besideOthers();
+  }
+
+  /** A lesson or an exam takes over the command's public address only beside another one, as in a remote course. */
+  async settingsFor(folder: string): Promise<Settings> {
+    const { options, runs } = this.#host;
+    const settings = this.settings();
+    if (options.isKept || !opensToOthers(settings) || !isRoomPreset(await presetOfFolder(folder))) return settings;
+    for (const { directory } of runs)
+      if ((await wasPublic(directory)) && isRoomPreset(await presetIn(directory))) return settings;
+    return keptInRoom(settings);
   }
 
   /** The API of `dikast web` is for all contests, but that of another command only for its own. */
@@ -183,6 +195,7 @@ export class Opener {
         this.contests()
           .filter(({ directory }) => isFinished(directory) && !staysOffline(directory))
           .map(({ contest, name, directory }) => ({ contest, name: name ?? "", directory })),
+      wasPublic,
       open: async (contest) => {
         const known = this.at(contestPath(contest));
         if (known !== undefined) await this.open(known, true);
@@ -213,8 +226,9 @@ export class Opener {
     const hasRivals = this.contests().some(
       (other) => other.contest !== known.contest && isStillOn(other, currentTime()),
     );
-    const given = hasRivals ? this.#besideOthers() : this.settings();
+    const ofCommand = hasRivals ? this.#besideOthers() : this.settings();
     // The options of `dikast web` are meant for every contest, but those of `dikast sage` only for its own.
+    const given = isKept || (await wasPublic(known.directory)) ? ofCommand : keptInRoom(ofCommand);
     const saved = await (isKept ? keptSettings(known.directory, given) : savedSettings(known.directory));
     const settings = { ...given, ...saved, ...(!isKept && { explicit: [] }) };
     if (hasLeft(known.directory)) return await this.start(await storedPlan(known, settings, true));

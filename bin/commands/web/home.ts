@@ -28,9 +28,9 @@ export function homeOf(host: PageHost, output: Pick<SharedOptions, "json">): Hom
     }
     const resolved = choice.type === "join" ? { ...choice, text: await resolveLink(choice.text) } : choice;
     const old = resolved.type === "serve" && !resolved.isNew ? redraftedFrom(resolved.folder) : undefined;
-    if (old === undefined) return await run(commandFor(resolved, host, output));
+    if (old === undefined) return await run(await commandFor(resolved, host, output));
 
-    const { options, settings: given } = commandFor(resolved, host, output);
+    const { options, settings: given } = await commandFor(resolved, host, output);
     const kept = await keptSettings(old.directory, given);
     const staged = await stageReplacement(old, { options, settings: { ...given, ...kept } });
     return await replaceByDraft(host, old, async () => {
@@ -76,12 +76,12 @@ function describeInvite(text: string): ReturnType<FirstPageOptions["open"]> {
 }
 
 /** What is entered in the page overrides the process's settings. */
-function commandFor(
+async function commandFor(
   choice: Exclude<Choice, { readonly type: "continue" }>,
   { opener }: PageHost,
   output: Pick<SharedOptions, "json">,
-): ContestCommand {
-  const given = opener.settings();
+): Promise<ContestCommand> {
+  const given = choice.type === "join" ? opener.settings() : await opener.settingsFor(choice.folder);
   if (choice.type === "join")
     return { name: "join", invite: choice.text.trim(), options: output, settings: { ...given, name: choice.name } };
   const { folder, port, announce, isNew } = choice;

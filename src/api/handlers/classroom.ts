@@ -101,10 +101,18 @@ export async function presetIn(dataDirectory: string): Promise<Preset | undefine
   return (await readFolder(dataDirectory).catch(logRoutine(FILE_ERRORS, "read the contest's folder")))?.preset;
 }
 
+/** The preset of a contest that is about to be created from this folder. */
+export async function presetOfFolder(source: string): Promise<Preset | undefined> {
+  return (await readSource(source).catch(logRoutine(FILE_ERRORS, "read the contest's folder")))?.preset;
+}
+
 /** Only the organizer's machine has the contest's folder. */
 async function readFolder(dataDirectory: string): Promise<FolderFacts | undefined> {
   const source = membershipIn(dataDirectory)?.source;
-  if (source == null) return undefined;
+  return source == null ? undefined : await readSource(source);
+}
+
+async function readSource(source: string): Promise<FolderFacts> {
   const { hasPointsPerTest, readContest, withPublicIds } = await import("../../../problems/packages/index.ts");
   const { settings, problems } = withPublicIds(await readContest(source));
   const models = problems

@@ -11,7 +11,7 @@ export { NodeService, type ProblemFile } from "./service.ts";
 export { distributionOf } from "../../node/packing/index.ts";
 export { readFolderRoster } from "../../node/roster/index.ts";
 export { previewOf, readUpload, type RosterUpload, rowsToImport } from "../handlers/roster.ts";
-export { isHeldInRoom, isRoomPreset, presetIn } from "../handlers/classroom.ts";
+export { isHeldInRoom, isRoomPreset, presetIn, presetOfFolder } from "../handlers/classroom.ts";
 export { askMachine } from "../handlers/machine.ts";
 export { nodeAddresses } from "../handlers/addresses.ts";
 export { precautionsOf } from "../live/standbys.ts";

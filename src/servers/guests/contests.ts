@@ -43,6 +43,8 @@ export interface ClosedContest {
   readonly name: string;
   /** True if it reached other networks. */
   readonly isPublic?: boolean;
+  /** The machine's own URLs, at which it is served once it is open. */
+  readonly addresses?: readonly string[];
 }
 
 export interface ClosedContests {
@@ -74,7 +76,10 @@ export class ReachedContests {
   async closed(): Promise<readonly ClosedContest[]> {
     const served = new Set(Array.from(this.#served, ({ desk }) => desk.contest));
     const stored = (await this.#closed?.list()) ?? [];
-    return stored.filter(({ contest, isPublic }) => !served.has(contest) && (!this.isFromOutside || isPublic === true));
+    // The address of a public one is known only once it is open.
+    const isReached = ({ isPublic = false, addresses = [] }: ClosedContest): boolean =>
+      isPublic || this.#arrival.reaches({ isPublic, addresses });
+    return stored.filter((each) => !served.has(each.contest) && isReached(each));
   }
 
   /** The nodes that can check a login. A machine has one key for all its contests, so this tells nothing of them. */

@@ -251,7 +251,7 @@ export class Guests extends OrganizerBackend {
     };
     const reach = (): Reach => ({ isPublic: this.#isPublic, addresses: desk.addresses });
     this.#attachment = await this.#servers.attach(
-      { desk, token, publicOrigin: () => this.#givenOrigin(), link: this.#keeper, reach },
+      { desk, token, publicOrigin: () => this.#givenOrigin(), link: this.#keeper, reach, formerPort: this.#saved.port },
       limits === undefined ? listening : { ...listening, limits },
       port === null ? ports : [port],
     );

@@ -1,6 +1,7 @@
 /** The guests' servers of a process. Contests share one, unless a contest needs another port. */
 import Mutex from "p-mutex";
 import { currentTime } from "../../../system/clock/index.ts";
+import { addressesOf } from "./addresses.ts";
 import type { ClosedContest, ClosedContests, Desk, ServedContest } from "./contests.ts";
 import { loadGuests } from "./saved.ts";
 import { GuestServer, type GuestServerOptions } from "./server.ts";
@@ -8,6 +9,8 @@ import { GuestServer, type GuestServerOptions } from "./server.ts";
 /** The finished contests of the data directory. */
 export interface StoredContests {
   list(): readonly { readonly contest: string; readonly name: string; readonly directory: string }[];
+  /** Whether it answered other networks when it was last served. */
+  wasPublic(directory: string): Promise<boolean>;
   open(contest: string): Promise<void>;
 }
 
@@ -22,6 +25,8 @@ export interface Guested {
   readonly publicOrigin: () => string | undefined;
   readonly link?: ServedContest["link"];
   readonly reach?: ServedContest["reach"];
+  /** The port in the links that it has handed out. */
+  readonly formerPort?: number;
 }
 
 export interface Attachment {
@@ -30,8 +35,8 @@ export interface Attachment {
 }
 
 export class GuestServers {
-  /** Each server, and the kind of listener that it is. Only contests that ask for the same kind can share it. */
-  readonly #servers = new Map<GuestServer, string>();
+  /** Each server, and the kind of listener that it is. Contests that ask for the same kind share it. */
+  readonly #servers = new Map<GuestServer, Listening>();
   readonly #stored: StoredContests | undefined;
   readonly #lock = new Mutex();
 
@@ -45,7 +50,7 @@ export class GuestServers {
    */
   async attach(contest: Guested, listening: Listening, ports: readonly (number | "shared")[]): Promise<Attachment> {
     return await this.#lock.withLock(async () => {
-      const server = await this.#serverFor(listening, ports);
+      const server = await this.#serverFor(listening, ports, contest.formerPort);
       const remove = server.add(contest.desk, contest.token, contest.publicOrigin, contest.link, contest.reach);
       const detach = async (): Promise<void> => {
         remove();
@@ -55,9 +60,19 @@ export class GuestServers {
     });
   }
 
-  async #serverFor(listening: Listening, ports: readonly (number | "shared")[]): Promise<GuestServer> {
-    const kind = JSON.stringify([listening.address, listening.url, listening.tls?.cert, listening.trustedProxies]);
-    const alike = [...this.#servers].filter(([, each]) => each === kind).map(([server]) => server);
+  async #serverFor(
+    listening: Listening,
+    ports: readonly (number | "shared")[],
+    formerPort?: number,
+  ): Promise<GuestServer> {
+    // A contest for the room keeps its links, even if another contest's proxy leads to that port by now.
+    const hasProxy = listening.url !== undefined || (listening.trustedProxies ?? "") !== "";
+    const suits = (server: GuestServer, its: Listening): boolean => {
+      if (its.address !== listening.address || its.tls?.cert !== listening.tls?.cert) return false;
+      const hasSameProxy = its.url === listening.url && its.trustedProxies === listening.trustedProxies;
+      return hasSameProxy || (!hasProxy && server.port === formerPort);
+    };
+    const alike = [...this.#servers].filter(([server, its]) => suits(server, its)).map(([server]) => server);
     let failure: unknown;
     for (const port of ports) {
       const running = alike.find((server) => port === "shared" || port === 0 || server.port === port);
@@ -65,10 +80,10 @@ export class GuestServers {
       if (port === "shared") continue;
       try {
         // Requests arrive before `listen` resolves, so the server must have its name by then.
-        const closed = this.#closedAt(() => server.port, listening.url !== undefined);
+        const closed = this.#closedAt(() => server.port, listening);
         const server: GuestServer = new GuestServer({ ...listening, port, closed });
         await server.listen();
-        this.#servers.set(server, kind);
+        this.#servers.set(server, listening);
         return server;
       } catch (error) {
         failure = error;
@@ -77,22 +92,20 @@ export class GuestServers {
     throw failure;
   }
 
-  #closedAt(port: () => number, hasUrl: boolean): ClosedContests | undefined {
+  #closedAt(port: () => number, { address, tls }: Listening): ClosedContests | undefined {
     const stored = this.#stored;
     if (stored === undefined) return undefined;
     // Anyone can ask for the list, so the disk is read at most once in a while.
     let listed: ReturnType<ClosedContests["list"]> = Promise.resolve([]);
     let listedAt = 0;
     const read = async (): Promise<readonly ClosedContest[]> => {
-      const all = stored.list();
-      const saved = await Promise.all(all.map(async ({ directory }) => await loadGuests(directory)));
-      return all.flatMap(({ contest, name }, index) => {
-        const guests = saved[index];
-        if (guests?.port !== port() || guests.isRefused) return [];
-        // 0.10.0 did not store what the command line asked for, but a server with a URL has only such contests.
-        const isPublic = guests.isPublic ?? (hasUrl || guests.isElsewhere || guests.publicAddress !== null);
-        return [{ contest, name, isPublic }];
+      const addresses = addressesOf(address ?? null, port(), tls?.cert);
+      const rows = stored.list().map(async ({ contest, name, directory }) => {
+        const guests = await loadGuests(directory);
+        if (guests.port !== port() || guests.isRefused) return [];
+        return [{ contest, name, addresses, isPublic: await stored.wasPublic(directory) }];
       });
+      return (await Promise.all(rows)).flat();
     };
     return {
       list: async () => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { test } from "node:test";
-import { Guests, loadGuests, saveGuests } from "../../../src/servers/guests/index.ts";
+import { Guests, GuestServers, loadGuests, saveGuests } from "../../../src/servers/guests/index.ts";
 import { tunnelTo } from "../../internet/tunnel.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { freePort } from "../../support/ports.ts";
@@ -45,6 +45,9 @@ async function tunnel(t, port) {
   return Object.assign(opened, { address: `http://127.0.0.1:${server.address().port}` });
 }
 
+const statusAt = async (origin) =>
+  (await fetch(`${origin}/guest/invitation?contest=${CONTEST}`, { method: "POST", body: "{}" })).status;
+
 test("link: --guests-url alone: the link is tested before anyone can show it", async (t) => {
   const port = await freePort();
   const { guests, tested } = await host(t, port, { url: (await tunnel(t, port)).address });
@@ -82,6 +85,19 @@ test("link: a new round takes over the last one's address and says so, unless it
   await round.guests.call("serve-guests", { isOn: true, isElsewhere: false }, {});
   assert.equal(await statusInTunnel(), 503);
   assert.deepEqual([earlier[0].isPublic, (await loadGuests(round.directory)).isPublic], [true, false]);
+});
+
+test("link: a contest for the room returns to its port beside a tunnel's contest, and stays out of the tunnel", async (t) => {
+  const [port, servers] = [await freePort(), new GuestServers()];
+  const { address } = await tunnel(t, port);
+  const lesson = await host(t, port);
+  await lesson.guests.close();
+  const desk = { contest: "d".repeat(64), addresses: [], others: () => [], open: ignore, close: ignore };
+  await host(t, port, { servers, url: address, desk });
+  await assert.rejects(host(t, port, { servers }), { code: "EADDRINUSE" });
+
+  await host(t, port, { servers, directory: lesson.directory });
+  assert.deepEqual([await statusAt(`http://127.0.0.1:${port}`), await statusAt(address)], [200, 503]);
 });
 
 test("link: an address is pasted, and another is given at a restart: the later one counts", async (t) => {

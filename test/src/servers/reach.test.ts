@@ -235,3 +235,11 @@ test("reach: a wrong login opens the latest finished contests that the browser d
   assert.deepEqual(await openedFor([], [idOf("2")]), ["1", "3"]);
   assert.deepEqual(await openedFor([servedAs("1", "finished")]), ["2", "3"]);
 });
+
+test("reach: a finished contest on a machine with a public address opens for a guest who returns there", async () => {
+  const closed = { list: async () => [{ contest: idOf("1"), isPublic: false, addresses: [`http://${SERVER}:8080`] }] };
+  const countFor = async (request) => (await new ReachedContests(new Set(), closed, arrival(request)).closed()).length;
+  assert.equal(await countFor({ peer: VISITOR, own: SERVER, host: `${SERVER}:8080` }), 1);
+  assert.equal(await countFor({ peer: VISITOR, host: `${SERVER}:8080` }), 0);
+  assert.equal(await countFor({ ...onLoopback, host: NAME, "x-forwarded-for": VISITOR }), 0);
+});

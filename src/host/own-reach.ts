@@ -1,0 +1,35 @@
+/** Keeps the tunnel or the forwarded port of one contest's command from opening the other contests of its process. */
+import type { Settings } from "../node/config/index.ts";
+import { savedSettings } from "./saved-settings.ts";
+
+const IN_ROOM = { guestsUrl: "", internet: "off", trustedProxies: "" } as const;
+
+/** Whether a contest with these settings answers other networks. */
+export function opensToOthers(settings: Partial<Settings>): boolean {
+  return settings.internet === "on" || hasProxy(settings);
+}
+
+function hasProxy({ guestsUrl = "", trustedProxies = "" }: Partial<Settings>): boolean {
+  return guestsUrl !== "" || !["", "none"].includes(trustedProxies);
+}
+
+/** The settings for a contest that serves only this network, beside the one that they were given for. */
+export function keptInRoom(settings: Settings): Settings {
+  if (!opensToOthers(settings)) return settings;
+  const { guests, guestsUrl } = settings;
+  const explicit = settings.explicit?.filter((key) => !(key in IN_ROOM)) ?? [];
+  if (!hasProxy(settings)) return { ...settings, internet: "off", explicit };
+
+  // The port belongs to the server behind the proxy, so this contest takes any that is free.
+  const anyPort = { address: guests === "off" ? null : guests.address, port: null };
+  const isServed = guests !== "off" || guestsUrl !== "";
+  return { ...settings, ...IN_ROOM, guests: isServed ? anyPort : "off", explicit };
+}
+
+/** Whether the contest in this directory answered other networks when it was last served. */
+export async function wasPublic(directory: string): Promise<boolean> {
+  const { loadGuests } = await import("../servers/guests/index.ts");
+  const { isPublic, isElsewhere, publicAddress } = await loadGuests(directory);
+  // 0.10.0 and earlier releases stored only the choices that lead to the answer.
+  return isPublic ?? (isElsewhere || publicAddress !== null || opensToOthers(await savedSettings(directory)));
+}
