@@ -2,7 +2,7 @@
 import { createSecureContext } from "node:tls";
 import { delay, setInterval } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
-import { ApiError } from "../../api/client/index.ts";
+import { ApiError, malformed } from "../../api/client/index.ts";
 import { implement, type Routes } from "../../api/operations/router.ts";
 import { GUEST_SERVING_OPERATIONS, type GuestsReply } from "../../api/operations/serving.ts";
 import type { GuestService } from "../../api/service/index.ts";
@@ -48,6 +48,8 @@ export interface GuestsOptions
 /** How soon a new public address is noticed. */
 const REFRESH_MS = 2_000;
 const TEST_POLL_MS = 100;
+const OPENED_BY_OPTION =
+  "this contest was started with --guests-url or --trusted-proxies, which opens it to other networks; to keep it on this one, start it again without them, and with --reset-options";
 
 /** Adds the switch to the node's page. Any machine can be a second host, so its owner need not be an organizer. */
 export class Guests extends OrganizerBackend {
@@ -70,6 +72,7 @@ export class Guests extends OrganizerBackend {
       return { type: "link" as const, ...this.link };
     },
     "serve-guests": async (_, { isOn, publicAddress: entered, tls: given, isElsewhere }) => {
+      if (isOn && isElsewhere === false && this.#hasProxyOption) throw malformed(OPENED_BY_OPTION);
       const isNew = this.#previous !== undefined;
       const kept = isNew && isElsewhere === false ? null : this.#saved.publicAddress;
       const publicAddress = entered === undefined ? kept : readPublicAddress(entered);
@@ -175,8 +178,13 @@ export class Guests extends OrganizerBackend {
 
   /** Whether the organizer has opened this very contest to other networks, or has named its proxy. */
   get #isPublic(): boolean {
-    const { trustedProxies = "" } = this.#options;
-    return this.#isElsewhere || this.#named !== undefined || !["", "none"].includes(trustedProxies);
+    return this.#isElsewhere || this.#named !== undefined || this.#hasProxyOption;
+  }
+
+  /** The server was built with these options, so they hold until it is started again. */
+  get #hasProxyOption(): boolean {
+    const { url, trustedProxies = "" } = this.#options;
+    return url !== undefined || !["", "none"].includes(trustedProxies);
   }
 
   get #needsTest(): boolean {

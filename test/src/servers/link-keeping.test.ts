@@ -100,6 +100,22 @@ test("link: a contest for the room returns to its port beside a tunnel's contest
   assert.deepEqual([await statusAt(`http://127.0.0.1:${port}`), await statusAt(address)], [200, 503]);
 });
 
+test("link: a contest that an option has opened does not pretend to return to the room", async (t) => {
+  const port = await freePort();
+  const { address } = await tunnel(t, port);
+  for (const [options, isOpened] of [
+    [{ url: address }, true],
+    [{ trustedProxies: "127.0.0.1" }, true],
+    [{ trustedProxies: "none" }, false],
+  ]) {
+    const { guests } = await host(t, port, options);
+    const choosing = guests.call("serve-guests", { isOn: true, isElsewhere: false, publicAddress: null }, {});
+    await (isOpened ? assert.rejects(choosing, /start it again without them/) : choosing);
+    assert.equal(await statusAt(address), isOpened ? 200 : 503);
+    await guests.close();
+  }
+});
+
 test("link: an address is pasted, and another is given at a restart: the later one counts", async (t) => {
   const port = await freePort();
   const [first, second, third] = await Promise.all([1, 2, 3].map(async () => (await tunnel(t, port)).address));

@@ -29,7 +29,7 @@ export function Where(): JSX.Element | null {
   const view = usePolled(link, POLL_INTERVAL_MS);
   if (view === null) return null;
   const given = guests.value?.publicAddress ?? null;
-  const isElsewhere = chosen ?? (view.isElsewhere || given !== null);
+  const isElsewhere = chosen ?? (view.isElsewhere || view.needsTest || given !== null);
   const choose = async (settings: Change & { readonly isElsewhere: boolean }): Promise<void> => {
     setChosen(settings.isElsewhere);
     await withToast(async () => await change(settings));
