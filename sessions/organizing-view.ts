@@ -156,7 +156,7 @@ export function readableQuestionsOf(m: Machine): readonly QuestionView[] {
 }
 
 /** Null before the member list is known. */
-export function membersOf({ live }: Machine): readonly MemberView[] | null {
+export function membersOf({ live }: Machine, only?: readonly NodeId[]): readonly MemberView[] | null {
   if (live === null) return null;
   const { judgeProfile } = live.basis.manifest;
   const { maps, administration } = live.ledger;
@@ -168,7 +168,9 @@ export function membersOf({ live }: Machine): readonly MemberView[] | null {
     const capabilities = maps.members.get(id)?.capabilities;
     return capabilities !== undefined && capabilities.slots > 0 && capabilities.judgeProfile === judgeProfile;
   };
-  const ownNodes = [...maps.members.values()].filter(({ team }) => team === undefined);
+  const among = <T>(all: ReadonlyMap<NodeId, T>): readonly T[] =>
+    only?.flatMap((id) => all.get(id) ?? []) ?? [...all.values()];
+  const ownNodes = among(maps.members).filter(({ team }) => team === undefined);
   const members = ownNodes.map(({ id, displayName, role }) => ({
     node: id,
     displayName,
@@ -177,7 +179,7 @@ export function membersOf({ live }: Machine): readonly MemberView[] | null {
     disqualified: administration.disqualified.get(id) ?? null,
     ...work(id),
   }));
-  const guests = [...maps.guests.values()].map(({ id, displayName }) => {
+  const guests = among(maps.guests).map(({ id, displayName }) => {
     const machine = nodeOf(live.ledger, id);
     return {
       node: id,

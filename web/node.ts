@@ -12,12 +12,16 @@ import type { Name, ProgressOf, ReplyOf, RequestOf, Transport } from "./transpor
 export { isUnreachable, NodeError, UNREACHABLE } from "../src/guest-client/transport.ts";
 export type { AllOperations, Name, ProgressOf, ReplyOf, RequestOf, Transport } from "./transport.ts";
 
-const ownNode: Transport = { ask: askNode, listen: listenToNode };
+export const ownNode: Transport = { ask: askNode, listen: listenToNode };
 let transport = ownNode;
 
 /** Call this before the first request. */
 export function useTransport(other: Transport): void {
   transport = other;
+}
+
+export function isAtOwnNode(): boolean {
+  return transport === ownNode;
 }
 
 export function listenOnce(onEvent: (event: PageEvent) => void, onLost: () => void): () => void {

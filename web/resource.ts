@@ -25,12 +25,25 @@ export interface Resource<T> {
   close(): void;
 }
 
+interface Options {
+  /** If it changes while no view shows it, it is dropped instead of being read again. */
+  readonly isLarge?: boolean;
+}
+
 /** Other people's actions change these, and a guest's hidden tab reads them only when it is shown again. */
 const ONLY_IF_VISIBLE = /^(board|standings|peers|disputes)/;
 
 /** `const peers = resource("peers", {})`, then `peers.value?.peers` in a component. */
-export function resource<N extends Name>(name: N, request: RequestOf<N> | (() => RequestOf<N>)): Resource<ReplyOf<N>> {
-  const answer = signal<ReplyOf<N> | null>(null);
+export function resource<N extends Name>(
+  name: N,
+  request: RequestOf<N> | (() => RequestOf<N>),
+  { isLarge = false }: Options = {},
+): Resource<ReplyOf<N>> {
+  let isShown = false;
+  const answer = signal<ReplyOf<N> | null>(null, {
+    watched: () => (isShown = true),
+    unwatched: () => (isShown = false),
+  });
   const fault = signal<string | null>(null);
   /** Events that arrived while a reply was in flight. */
   let missed: ((value: ReplyOf<N>) => ReplyOf<N>)[] = [];
@@ -91,7 +104,9 @@ export function resource<N extends Name>(name: N, request: RequestOf<N> | (() =>
       (event.type === "hello" && event.state !== "starting") ||
       (event.type === "changed" && (event.what as readonly Name[]).includes(name))
     ) {
-      if (guest.peek() !== null && document.hidden && ONLY_IF_VISIBLE.test(name))
+      const isUnused = isLarge && !isShown && reading === undefined && answer.peek() !== null;
+      if (isUnused) [isNeeded, answer.value] = [false, null];
+      else if (guest.peek() !== null && document.hidden && ONLY_IF_VISIBLE.test(name))
         document.addEventListener("visibilitychange", onShown, { once: true, signal: closed.signal });
       else void reload();
     }

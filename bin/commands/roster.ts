@@ -62,7 +62,11 @@ export function registerRoster(program: Command): void {
 
 export function addRosterCommands(parent: Command): void {
   const command = (name: string, isDefault = false): Command => withSharedOptions(parent.command(name, { isDefault }));
-  command("list", true).description("list all teams").option("--passwords", "show the passwords too").action(list);
+  command("list", true)
+    .description("list all teams")
+    .option("--passwords", "show the passwords too")
+    .option("--search <text>", "only teams with this in their name, username, category, organization or members")
+    .action(list);
   const importing = command("import")
     .description("import a class list (CSV, xlsx, ods) or DOMjudge's TSV and JSON files")
     .argument("<files...>", "a list, or files that belong together, such as teams.tsv and accounts.tsv")
@@ -254,13 +258,17 @@ function cellsOf(
   };
 }
 
-async function list(options: SharedOptions & { readonly passwords?: boolean }): Promise<void> {
-  const reply = await withApi(options, async (api) => await api.call("roster", {}));
+async function list(
+  options: SharedOptions & { readonly passwords?: boolean; readonly search?: string },
+): Promise<void> {
+  const { search } = options;
+  const reply = await withApi(options, async (api) => await api.call("roster", search === undefined ? {} : { search }));
   const teams = reply.teams.map(({ guestPassword, ...team }) => ({
     ...team,
     password: options.passwords === true ? (team.password ?? guestPassword ?? null) : null,
   }));
   if (options.json === true) return printJson({ type: "roster", teams });
+  if (teams.length === 0 && search !== undefined) return print("No team matches.");
   if (teams.length === 0) return print(hinted("There are no teams yet. Import a list with: dikast team import FILE"));
   printTable(teams.map((team) => ({ ...cellsOf(team), "looks like": team.lookAlike ?? "" })));
 }

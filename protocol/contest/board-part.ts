@@ -46,7 +46,18 @@ export function partOfRanking(
   };
 }
 
-/** The same for a page that has the whole scoreboard. */
+/** The totals, and the first rows of each division without their cells. */
+export function leadersOf(ranking: Ranking, count: number): BoardPart {
+  const part = partOfRanking(ranking, null, undefined, 0, 0);
+  const starts = part.divisions?.map(({ place }) => place) ?? [0];
+  const rows = starts
+    .flatMap((from, index) => ranking.rows.slice(from, Math.min(from + count, starts[index + 1] ?? Infinity)))
+    .slice(0, PART_ROWS_MAX)
+    .map((row) => ({ ...rankedRow(ranking, row), cells: [] }));
+  return { ...part, board: { ...part.board, rows } };
+}
+
+/** Like {@link partOfRanking}, for a page that has the whole scoreboard. */
 export function partOf(board: Board, viewer: string | null, filter?: RowFilter, from = 0, count = Infinity): BoardPart {
   const test = rowTestOf(filter, viewer);
   const rows = test === undefined ? board.rows : board.rows.filter((row) => matches(test, row));

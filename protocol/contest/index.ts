@@ -24,7 +24,7 @@ export {
   type Medals,
   medalsIn,
 } from "./awards.ts";
-export { type Balloon, balloonsIn } from "./balloons.ts";
+export { type Balloon, balloonsIn, compareSolves, type Solve, solvesOf } from "./balloons.ts";
 export { countedSubmissions } from "./counted.ts";
 export {
   boardOfDivision,
@@ -104,11 +104,13 @@ export {
   filterChoicesIn,
   filterChoicesOf,
   PART_ROWS_MAX,
+  leadersOf,
   partOf,
   partOfRanking,
   type RowFilter,
 } from "./board-part.ts";
 export { placeOfTeam, rankedRow, type Ranking, wholeBoardOf } from "./ranking.ts";
+export { compareText, countBefore, replaceIn } from "./sorted.ts";
 export { countsLast } from "./cell.ts";
 export {
   changesText,

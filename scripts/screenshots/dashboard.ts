@@ -1,6 +1,7 @@
 /** Fake dashboard data for the screenshots, with pending requests and warnings. */
 import { balloonsIn, newStandings, record } from "../../protocol/contest/index.ts";
 import type { MachineView, RosterTeam } from "../../src/api/operations/index.ts";
+import { bucketsOf } from "../../src/api/views/index.ts";
 import type { Instant } from "../../protocol/model/index.ts";
 import { hashOf, fakeContest, nodeOf } from "../../test/web/contest.ts";
 import { answer, type Answers, openStage, type Stage } from "../../test/web/stage.ts";
@@ -65,6 +66,7 @@ export async function openDashboard(more: Answers = {}): Promise<Stage & { reado
     isHidden: false,
     brought: index < all.length * BROUGHT_PART ? { by: "Mia", at: balloon.at + 2 * MINUTE_MS } : null,
   }));
+  const waiting = balloons.filter(({ brought }) => brought === null);
   const now = Date.now() as Instant;
   const question = (index: number, problem: string | null, text: string, minutesAgo: number) => ({
     id: hashOf(9_000 + index),
@@ -92,7 +94,35 @@ export async function openDashboard(more: Answers = {}): Promise<Stage & { reado
         diskWarning: null,
       }),
       roster: answer("roster", { type: "roster", teams: machines.map(loginOf), addresses: [] }),
-      balloons: answer("balloons", { type: "balloons", balloons }),
+      people: answer("people", {
+        type: "people",
+        people: machines.map((machine, index) => ({
+          id: machine.node,
+          name: machine.displayName,
+          team: loginOf(machine, index),
+          machine,
+        })),
+        matching: TEAMS,
+        total: TEAMS,
+        teams: TEAMS,
+        logins: TEAMS,
+        groups: { category: [], organization: [], division: [], room: [] },
+      }),
+      statistics: answer("statistics", {
+        type: "statistics",
+        problems: rules.problems.map(({ id }) => {
+          const own = submissions.filter(({ problem }) => problem === id);
+          const teamsAmong = (some: typeof own): number => new Set(some.map(({ submitter }) => submitter)).size;
+          const buckets = bucketsOf(own, (at) => at - rules.startsAt, rules.durationMs, 30);
+          const solved = teamsAmong(own.filter(({ verdict }) => verdict === "AC"));
+          return { problem: id, buckets, submissions: own.length, tried: teamsAmong(own), solved, first: null };
+        }),
+      }),
+      balloons: answer("balloons", {
+        type: "balloons",
+        balloons: waiting,
+        counts: { waiting: waiting.length, hidden: 0, brought: balloons.length - waiting.length, colours: {} },
+      }),
       prints: answer("prints", {
         type: "prints",
         prints: [

@@ -1,6 +1,10 @@
 /** Generates a node's replies for a fake contest of any size from a seed. */
+import type { Operations } from "../../src/api/operations/index.ts";
 import {
   boardOf,
+  leadersOf,
+  partOf,
+  rankingOf,
   type JudgedSubmission,
   newStandings,
   packed,
@@ -174,6 +178,25 @@ export function fakeContest(options: ContestOptions): FakeContest {
       type: "board",
       board: { ...board, rows: board.rows.slice(0, top) },
     }),
+    "board-part": ({ filter, from, count }: Operations["board-part"]["request"]) => ({
+      type: "board-part",
+      part: partOf(board, own, filter, from, count),
+    }),
+    "board-filters": { type: "board-filters", choices: { category: [], organization: [] } },
+    activity: {
+      type: "activity",
+      latest: shown
+        .slice(-8)
+        .toReversed()
+        .map((each) => ({
+          ...each,
+          displayName: fold.teams.get(each.submitter)?.displayName,
+          elapsedMs: each.at - startsAt,
+        })),
+      hiddenFrom,
+      waitingSince: null,
+      leaders: leadersOf(rankingOf(fold, hiddenFrom), 5),
+    },
     standings: answer("standings", {
       type: "standings",
       standings: null,

@@ -9,7 +9,7 @@ import {
 } from "../../protocol/contest/index.ts";
 import { type Instant, LETTER_CHARACTERS_MAX } from "../../protocol/model/index.ts";
 import type { MachineView } from "../../src/api/operations/index.ts";
-import { bucketsOf } from "../../web/organizer/dashboard/buckets.ts";
+import { bucketsOf } from "../../src/api/views/buckets.ts";
 import { warningsOf } from "../../web/organizer/dashboard/warnings.ts";
 import { hashOf, nodeOf } from "./contest.ts";
 

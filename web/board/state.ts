@@ -54,7 +54,7 @@ export const hasPainted = signal(false);
 const isPast = computed(() => moment.value !== null);
 effect(() => void (isPast.value && refreshStandings()));
 
-/** A guest loads all submissions only to look at the past. */
+/** A paged scoreboard loads all submissions only to look at the past. */
 const whole = computed(() => {
   if (hello.value === null) return null;
   const isWanted = isPaged.value ? isPast.value : isStandingsKnown() || hasPainted.value || top.fault !== null;
@@ -121,6 +121,7 @@ const request = computed(() => ({
   from: firstRow.value,
   count: Math.min(PART_ROWS_MAX, lastRow.value - firstRow.value),
   filter: filter.value,
+  ...(showsUnfrozen.value && { full: true }),
 }));
 const received = signal<BoardPart | null>(null);
 const part = computed(() => (board.value === null ? received.value : partOf(board.value, ownTeam.value, filter.value)));

@@ -47,9 +47,16 @@ export function calendarTime(at: number): string {
 const SITTING_MS_MAX = 12 * HOUR_MS;
 
 /** Shows contest time such as `0:42:10`. In homework, and while the start is unknown, it shows the date and time. */
-export function ContestTime({ at, team }: { readonly at: number; readonly team?: NodeId }) {
+interface ContestTimeProps {
+  readonly at: number;
+  readonly team?: NodeId;
+  /** The team's contest time, if the node has sent it. */
+  readonly elapsedMs?: number;
+}
+
+export function ContestTime({ at, team, elapsedMs }: ContestTimeProps) {
   const isLong = !isArchived.value && (timeline.value?.durationMs ?? 0) > SITTING_MS_MAX;
-  const elapsed = contestTimeOf(at, team);
+  const elapsed = elapsedMs ?? contestTimeOf(at, team);
   return (
     <time dateTime={new Date(at).toISOString()} title={wallTime(at)}>
       {isLong

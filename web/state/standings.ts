@@ -11,7 +11,7 @@ import {
 import { onEvent } from "../events.ts";
 import type { ReplyOf } from "../node.ts";
 import { type Resource, resource } from "../resource.ts";
-import { hello } from "./contest.ts";
+import { hello, isArchived } from "./contest.ts";
 
 export interface KnownStandings {
   /** `record` mutates this. A new {@link KnownStandings} object notifies the views. */
@@ -22,10 +22,17 @@ export interface KnownStandings {
   readonly blocks: number;
 }
 
-/** A guest's page gets only its own submissions, and the rows that it shows (`board-part.ts`). */
-export const isPaged = computed(() => hello.value?.isPaged === true);
+/** A guest's or an organizer's page reads only its own submissions, and the rows that it shows (`board-part.ts`). */
+export const isPaged = computed(
+  () => hello.value?.isPaged === true || (hello.value?.organizes === true && !isArchived.value),
+);
 
-const whole = resource("standings", { packed: true });
+/** A guest's stream leaves out the other teams' submissions. */
+export const hasPagedStream = (): boolean => hello.peek()?.isPaged === true;
+
+const whole = resource("standings", () => ({ packed: true, ...(hasPagedStream() && { isHistory: true }) }), {
+  isLarge: true,
+});
 
 /** Null until loaded. The first read triggers the request. On a paged stream, other teams stay as they were read. */
 export const standings = followed(whole);
@@ -42,7 +49,7 @@ export function isStandingsKnown(): boolean {
 
 /** Call this when a view that needs all teams opens. */
 export function refreshStandings(): void {
-  if (isPaged.peek() && whole.isKnown) void whole.reload();
+  if (hasPagedStream() && whole.isKnown) void whole.reload();
 }
 
 /** The standings can be megabytes, so they are prefetched while the page is idle. */
@@ -51,7 +58,8 @@ const QUIET_MS = 1_500;
 let isPrepared = false;
 
 onEvent((event) => {
-  if (event.type !== "hello" || event.node === null || event.isPaged === true || isPrepared) return;
+  if (event.type !== "hello" || event.node === null || event.isPaged === true || event.organizes === true || isPrepared)
+    return;
   isPrepared = true;
   setTimeout(() => effect(() => void (whole.value !== null && setTimeout(prepare, 0))), QUIET_MS);
 });

@@ -1,40 +1,155 @@
 /** Balloons follow from the standings. The organizers' shared map stores their colours and deliveries. */
-import { standingsView } from "../../../sessions/index.ts";
-import { balloonsIn, newStandings, record } from "../../../protocol/contest/index.ts";
+import { logOf } from "../../../sessions/index.ts";
+import {
+  type Balloon,
+  balloonsIn,
+  compareSolves,
+  compareText,
+  countBefore,
+  type Ranking,
+  rankingOf,
+  replaceIn,
+  type Solve,
+  solvesOf,
+  type Standings,
+} from "../../../protocol/contest/index.ts";
+import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { BALLOON_COLOUR } from "../../../protocol/model/messages/manifest.ts";
-import type { BalloonView } from "../views/index.ts";
+import type { BalloonPage, BalloonView } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { identifiersOf, placeOf } from "./machines.ts";
 
 const BROUGHT = "brought";
+const TICK_PREFIX = "balloon/";
 
-export async function balloonViews(node: ServiceNode): Promise<readonly BalloonView[]> {
-  const standings = standingsView(node.state);
-  if (standings === null) return [];
-  const { desk } = node.organizing;
-  // The colours in contest.yaml apply until an organizer chooses others.
-  const { problems = {} } = (await node.archived.appearance()) ?? {};
-  const teams = new Map(standings.teams.map((team) => [team.id, team]));
-  const labels = new Map(standings.rules.problems.map(({ id, label }) => [id, label]));
-  const fold = newStandings(standings.rules, standings.teams);
-  for (const submission of standings.submissions) record(fold, submission);
-  return balloonsIn(fold).map(({ team, problem, at, isFirst }) => {
-    const tick = desk.get(tickKey(team, problem));
-    return {
-      team,
-      displayName: teams.get(team)?.displayName ?? "",
-      place: placeOf(node, team),
-      ...identifiersOf(node, team),
-      problem,
-      label: labels.get(problem) ?? problem,
-      colour: colourOf(desk.get(colourKey(problem))?.value ?? problems[problem]?.rgb ?? problems[problem]?.color),
-      at,
-      isFirst,
-      isHidden: standings.hiddenFrom !== null && at >= standings.hiddenFrom,
-      brought: tick?.value === BROUGHT ? { by: tick.by, at: tick.at } : null,
-    };
+export interface BalloonRequest {
+  readonly limit?: number | undefined;
+  readonly isBrought: boolean;
+  readonly withoutHidden: boolean;
+}
+
+export async function balloonsAt(
+  node: ServiceNode,
+  { limit, isBrought, withoutHidden }: BalloonRequest,
+): Promise<BalloonPage> {
+  const colours = await coloursAt(node);
+  const state = node.stateNow();
+  const ledger = logOf(state)?.ledger;
+  if (ledger === undefined)
+    return { balloons: [], ...(limit !== undefined && { counts: { waiting: 0, hidden: 0, brought: 0, colours } }) };
+
+  const { standings } = ledger;
+  const freezeAt = hiddenFrom(ledger, state.now) ?? Infinity;
+  const labelOf = (problem: string): string =>
+    standings.rules.problems.find(({ id }) => id === problem)?.label ?? problem;
+  const viewOf = ({ team, problem, at, isFirst }: Balloon): BalloonView => ({
+    team,
+    displayName: standings.teams.get(team)?.displayName ?? "",
+    place: placeOf(node, team),
+    ...identifiersOf(node, team),
+    problem,
+    label: labelOf(problem),
+    colour: colours[problem] ?? null,
+    at,
+    isFirst,
+    isHidden: at >= freezeAt,
+    brought: deliveryOf(node, team, problem),
   });
+  const isShown = ({ at }: Balloon): boolean => !withoutHidden || at < freezeAt;
+  if (limit === undefined) return { balloons: balloonsIn(standings).filter(isShown).map(viewOf) };
+
+  const { waiting, brought, ofTeam } = queueOf(node, standings);
+  const shownIn = (list: readonly Entry[]): number => countBefore(list, ({ balloon }) => isShown(balloon));
+  const counts = { waiting: shownIn(waiting), brought: shownIn(brought), colours };
+  const hidden = counts.waiting - countBefore(waiting, ({ balloon }) => balloon.at < freezeAt);
+  const listed = isBrought
+    ? brought.slice(Math.max(0, counts.brought - limit), counts.brought).reverse()
+    : waiting.slice(0, Math.min(limit, counts.waiting));
+  const balloons = listed.map((entry) => {
+    const others = ofTeam
+      .get(entry.balloon.team)
+      ?.filter((other) => other !== entry && other.isBrought && isShown(other.balloon));
+    return { ...viewOf(entry.balloon), has: others?.map(({ balloon }) => labelOf(balloon.problem)) ?? [] };
+  });
+  return { balloons, counts: { ...counts, hidden } };
+}
+
+interface Entry extends Solve {
+  readonly isBrought: boolean;
+}
+
+/** All balloons in the order of the solves. It follows the scoreboard's rows and the desk. */
+interface Queue {
+  readonly waiting: Entry[];
+  readonly brought: Entry[];
+  readonly ofTeam: Map<NodeId, readonly Entry[]>;
+  readonly staleTeams: Set<NodeId>;
+  deskRevision: number;
+}
+
+const queues = new WeakMap<Ranking, Queue>();
+
+function queueOf(node: ServiceNode, standings: Standings): Queue {
+  const { desk } = node.organizing;
+  const ranking = rankingOf(standings, null);
+  const queue = queues.get(ranking) ?? newQueue(ranking, desk.revision);
+  const { waiting, brought, ofTeam, staleTeams } = queue;
+  for (const { key } of desk.changesSince(queue.deskRevision))
+    if (key.startsWith(TICK_PREFIX)) staleTeams.add(key.split("/")[1] as NodeId);
+  queue.deskRevision = desk.revision;
+
+  const removed = [...staleTeams].flatMap((team) => ofTeam.get(team) ?? []);
+  const added = [...staleTeams].flatMap((team) => {
+    const row = ranking.rowOfTeam.get(team);
+    const solves = row === undefined ? [] : solvesOf(standings, row).sort(compareSolves);
+    const entries = solves.map((solve) => ({
+      ...solve,
+      isBrought: deliveryOf(node, team, solve.balloon.problem) !== null,
+    }));
+    if (entries.length === 0) ofTeam.delete(team);
+    else ofTeam.set(team, entries);
+    return entries;
+  });
+  staleTeams.clear();
+
+  const order = (a: Entry, b: Entry): number => compareSolves(a, b) || compareText(a.balloon.team, b.balloon.team);
+  replaceIn(
+    waiting,
+    removed,
+    added.filter(({ isBrought }) => !isBrought),
+    order,
+  );
+  replaceIn(
+    brought,
+    removed,
+    added.filter(({ isBrought }) => isBrought),
+    order,
+  );
+  return queue;
+}
+
+function newQueue(ranking: Ranking, deskRevision: number): Queue {
+  const staleTeams = new Set(ranking.rowOfTeam.keys());
+  const queue = { waiting: [], brought: [], ofTeam: new Map(), staleTeams, deskRevision };
+  ranking.followers.push(staleTeams);
+  queues.set(ranking, queue);
+  return queue;
+}
+
+function deliveryOf({ organizing }: ServiceNode, team: NodeId, problem: string): BalloonView["brought"] {
+  const tick = organizing.desk.get(tickKey(team, problem));
+  return tick?.value === BROUGHT ? { by: tick.by, at: tick.at } : null;
+}
+
+/** By problem. The colours in contest.yaml apply until an organizer chooses others. */
+async function coloursAt(node: ServiceNode): Promise<Readonly<Record<string, string>>> {
+  const { problems = {} } = (await node.archived.appearance()) ?? {};
+  const colours = (node.manifest()?.problems ?? []).flatMap(({ id }) => {
+    const colour = colourOf(node.organizing.desk.get(colourKey(id))?.value ?? problems[id]?.rgb ?? problems[id]?.color);
+    return colour === null ? [] : [[id, colour] as const];
+  });
+  return Object.fromEntries(colours);
 }
 
 export async function setDelivered(
@@ -60,7 +175,7 @@ function colourOf(value: string | null = null): string | null {
 }
 
 function tickKey(team: NodeId, problem: string): string {
-  return `balloon/${team}/${problem}`;
+  return `${TICK_PREFIX}${team}/${problem}`;
 }
 
 function colourKey(problem: string): string {

@@ -1,34 +1,17 @@
 /** The jury's page for a team and for a problem. Both look behind the freeze. */
 import { logFailure } from "../../../system/errors/index.ts";
-import { boardOf } from "../../../sessions/index.ts";
-import {
-  type BoardCell,
-  type BoardRow,
-  currentStart,
-  endOf,
-  ownTimeline,
-  type Timeline,
-} from "../../../protocol/contest/index.ts";
+import { rankingOf } from "../../../sessions/index.ts";
+import { type BoardCell, type BoardRow, rankedRow } from "../../../protocol/contest/index.ts";
 import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
-import type { Instant, NodeId } from "../../../protocol/model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { findNamed } from "../../../protocol/model/find-named.ts";
 import { ApiError } from "../client/errors.ts";
 import { loggedSubmissions, nameOf, verdictOf } from "./jury.ts";
 import type { ServiceNode } from "./node-info.ts";
-
-export interface TeamTime {
-  /** Null until the team presses Start. */
-  readonly startedAt: Instant | null;
-  /** Null until then, and during a pause. */
-  readonly endsAt: Instant | null;
-  readonly extraMs: number;
-}
-
-export function timeOf(timeline: Timeline, team: NodeId): TeamTime {
-  const startedAt = timeline.windowMs === undefined ? timeline.startsAt : (currentStart(timeline, team) ?? null);
-  const endsAt = startedAt === null ? null : endOf(ownTimeline(timeline, team));
-  return { startedAt, endsAt, extraMs: timeline.extraMs?.[team] ?? 0 };
-}
+import { timeOf } from "./team-times.ts";
+import type { TeamTime } from "../views/index.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
+import { submissionsBy } from "../../../protocol/ledger/submission-index.ts";
 
 export interface TeamSummary extends TeamTime {
   readonly team: NodeId;
@@ -43,13 +26,12 @@ export interface TeamSummary extends TeamTime {
 
 /** `named` is a node id, a team's name or username, or a part of only one team's name. @throws ApiError */
 export async function teamSummary(node: ServiceNode, named: string): Promise<TeamSummary> {
-  // Only a sage has the logins.
-  const roster = await node.organizing.roster.teams().catch(logFailure("read the teams' usernames", []));
-  const usernames = new Map(roster.map(({ id, login }) => [id, login?.username]));
   const ledger = node.state.live?.ledger;
   if (ledger === undefined) throw new ApiError("DIKAST_NOT_FOUND", "the contest has not started");
-  const teams = rankedOf(ledger.maps).map(({ id }) => ({ id, name: nameOf(node, id), username: usernames.get(id) }));
-  const found = findNamed(teams, named, { noun: "team", allowsPart: true, refuse: (...why) => new ApiError(...why) });
+  const id = named as NodeId;
+  const found = ledger.standings.teams.has(id) ? { id, name: nameOf(node, id) } : await teamNamed(node, ledger, named);
+  const ranking = rankingOf(node.state, true);
+  const row = ranking?.rowOfTeam.get(found.id);
   const { timeline, disqualified } = ledger.administration;
   return {
     team: found.id,
@@ -57,9 +39,17 @@ export async function teamSummary(node: ServiceNode, named: string): Promise<Tea
     ...timeOf(timeline, found.id),
     disqualified: disqualified.get(found.id) ?? null,
     rules: ledger.basis.manifest.rules.type,
-    row: boardOf(node.state, true)?.rows.find(({ team }) => team === found.id) ?? null,
-    submissions: loggedSubmissions(node).filter(({ submitter }) => submitter === found.id).length,
+    row: ranking && row ? rankedRow(ranking, row) : null,
+    submissions: submissionsBy(ledger, found.id).length,
   };
+}
+
+async function teamNamed(node: ServiceNode, ledger: Ledger, named: string): Promise<{ id: NodeId; name: string }> {
+  // Only a sage has the logins.
+  const roster = await node.organizing.roster.teams().catch(logFailure("read the teams' usernames", []));
+  const usernames = new Map(roster.map(({ id, login }) => [id, login?.username]));
+  const teams = rankedOf(ledger.maps).map(({ id }) => ({ id, name: nameOf(node, id), username: usernames.get(id) }));
+  return findNamed(teams, named, { noun: "team", allowsPart: true, refuse: (...why) => new ApiError(...why) });
 }
 
 export interface ProblemSummary {
@@ -83,8 +73,8 @@ export function problemSummary(node: ServiceNode, problem: string): ProblemSumma
   const entry = problems[column];
   if (entry === undefined) throw new ApiError("DIKAST_UNKNOWN_PROBLEM", "the contest has no such problem");
   const made = loggedSubmissions(node).filter((each) => each.problem === problem && !each.practice);
-  const rows = boardOf(node.state, true)?.rows ?? [];
-  const cellOf = (row: BoardRow): BoardCell | undefined => row.cells[column];
+  const rows = rankingOf(node.state, true)?.rows ?? [];
+  const cellOf = (row: Pick<BoardRow, "cells">): BoardCell | undefined => row.cells[column];
   const first = rows.find((row) => cellOf(row)?.first);
   return {
     problem,

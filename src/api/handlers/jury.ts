@@ -5,10 +5,12 @@ import { isFull, ownElapsedMs, pointsOf } from "../../../protocol/contest/index.
 import { displayNameOf } from "../../../protocol/ledger/clusters/history.ts";
 import { currentRevision, judgedRevision, testsAt } from "../../../protocol/ledger/secrecy/tests.ts";
 import { judged, type LedgerSubmission } from "../../../protocol/ledger/submission.ts";
+import { submissionsBy } from "../../../protocol/ledger/submission-index.ts";
 import type { Hash, Language, NodeId, Verdict } from "../../../protocol/model/index.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
 import { inspectTest, type TestDetail } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
+import { startedContest } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { sourceFiles, sourceOf, type SourceReply, waitForSource } from "./source.ts";
 import { withStoredDetails } from "./stored-details.ts";
@@ -38,16 +40,28 @@ export function listSubmissions(
 ): { total: number; submissions: readonly JurySubmission[] } {
   const { team, problem, language, verdict, id = "", offset, limit } = filter;
   const ofTeam = team === undefined ? undefined : teamsMatching(node, team);
-  const matching = loggedSubmissions(node).filter(
-    (each) =>
-      each.id.startsWith(id) &&
-      (problem === undefined || each.problem === problem) &&
-      (language === undefined || each.language === language) &&
-      (ofTeam === undefined || ofTeam.has(each.submitter)) &&
-      (verdict === undefined || hasResult(node, each, verdict)),
-  );
-  const page = matching.reverse().slice(offset, offset + limit);
+  const { live } = node.state;
+  const readable = logOf(node.state)?.ledger.submissions;
+  if (live === null || readable === undefined) return { total: 0, submissions: [] };
+
+  const all = submissionsBy(live.ledger, null);
+  const isWanted = (each: LedgerSubmission): boolean =>
+    each.id.startsWith(id) &&
+    (problem === undefined || each.problem === problem) &&
+    (language === undefined || each.language === language) &&
+    (ofTeam === undefined || ofTeam.has(each.submitter)) &&
+    (verdict === undefined || hasResult(node, readable.get(each.id) ?? each, verdict));
+  const isFiltered = id !== "" || (team ?? problem ?? language ?? verdict) !== undefined;
+  const matching = isFiltered ? all.filter(isWanted) : all;
+  const end = Math.max(0, matching.length - offset);
+  const page = matching.slice(Math.max(0, end - limit), end).reverse();
   return { total: matching.length, submissions: page.map((each) => viewOf(node, each)) };
+}
+
+/** An empty list of tests still says that they are known, so that a list can name the failed one by its number. */
+export function briefly(view: JurySubmission): JurySubmission {
+  const { groupScoresMicros: _groups, testValues: _values, ...rest } = view;
+  return { ...rest, tests: view.verdict === null ? null : [], compileLog: null, voters: [] };
 }
 
 function hasResult(node: ServiceNode, submission: LedgerSubmission, result: JuryFilter["verdict"]): boolean {
@@ -97,9 +111,8 @@ const CHANGED_LINES_MAX = 1_000;
 export async function detailsOf(node: ServiceNode, id: Hash): Promise<JuryDetails> {
   await waitForSource(node, id);
   const found = logged(node, id);
-  const before = loggedSubmissions(node).findLast(
-    ({ submitter, problem, index }) =>
-      submitter === found.submitter && problem === found.problem && index < found.index,
+  const before = submissionsBy(startedContest(node.state).ledger, found.submitter).findLast(
+    ({ problem, index }) => problem === found.problem && index < found.index,
   );
   const filesOf = async (each: Hash): Promise<SourceReply["files"]> =>
     (await sourceOf(node, each, null).catch(ifError(["ApiError"])))?.files ?? [];

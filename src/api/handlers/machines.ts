@@ -3,14 +3,28 @@ import { ifError } from "../../../system/errors/index.ts";
 import type { RegistrationView } from "../../../sage/index.ts";
 import { membersOf, peersOf, type PeerView, sageTitleOf } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { MachineView, OrganizerView, TeamIdentifiers } from "../views/index.ts";
+import {
+  type GuestCounts,
+  LIST_ROWS_MAX,
+  type MachineView,
+  type OrganizerView,
+  type TeamIdentifiers,
+} from "../views/index.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
+import { presenceAt } from "./presence.ts";
 
-export async function machinesOf(node: ServiceNode): Promise<readonly MachineView[]> {
-  const all = await registrationsOf(node);
-  const registrations = all.filter(({ team }) => team === undefined);
-  const members = membersOf(node.state);
+/** Someone who has just joined looks for their own name among these. */
+const NEWEST_SHOWN = 12;
+
+/** Everyone, or `only` these. */
+export async function machinesOf(node: ServiceNode, only?: readonly NodeId[]): Promise<readonly MachineView[]> {
+  // Before the start, only the registrations say on which node a team has signed in.
+  const all = await registrationsOf(node, node.state.live === null ? undefined : only);
+  const wanted = only && new Set(only);
+  const registrations = all.filter(({ node: id, team }) => team === undefined && wanted?.has(id) !== false);
+  const members = membersOf(node.state, only);
+  const memberOf = new Map(members?.map((member) => [member.node, member]));
   const peers = new Map(peersOf(node.state).map((peer) => [peer.peer, peer]));
   const connected = new Set(node.peers().flatMap((peer) => (peer.connected ? [peer.id] : [])));
   const reports = node.organizing.machines();
@@ -19,10 +33,9 @@ export async function machinesOf(node: ServiceNode): Promise<readonly MachineVie
     ...(members ?? registrations).map(({ node: id, displayName, role }) => ({ id, displayName, role })),
     // Participants who were removed before the start are not in the roster.
     ...registrations.flatMap(({ node: id, displayName, role, removed }) =>
-      members !== null && removed && !members.some((member) => member.node === id) ? [{ id, displayName, role }] : [],
+      members !== null && removed && !memberOf.has(id) ? [{ id, displayName, role }] : [],
     ),
   ];
-  const memberOf = new Map(members?.map((member) => [member.node, member]));
   const teamNodes = new Map(all.map(({ team, node: id }) => [team, id]));
   return known.map(({ id, displayName, role }) => {
     // A team that has signed in on a node is shown with that node's state.
@@ -55,9 +68,49 @@ export async function machinesOf(node: ServiceNode): Promise<readonly MachineVie
   });
 }
 
+/** The participants that run a node, and only the number of the others. */
+export async function nodesAndGuestCounts(
+  node: ServiceNode,
+): Promise<{ machines: readonly MachineView[]; guests: GuestCounts }> {
+  const { onNodes, guestCount, isGuest } = await participantsOf(node);
+  const machines = (await machinesOf(node, onNodes)).filter(({ role }) => role !== "guest");
+  const listed = new Set(machines.map((machine) => machine.node));
+  const online = presenceAt(node).online.filter((id) => isGuest(id) && !listed.has(id));
+  // The list is in the order of the guests' first requests, so its end has those who have just registered.
+  const newestOnline = (await machinesOf(node, online.slice(-LIST_ROWS_MAX)))
+    .map(({ displayName, registeredAt }) => ({ displayName, registeredAt }))
+    .sort((a, b) => (b.registeredAt ?? 0) - (a.registeredAt ?? 0))
+    .slice(0, NEWEST_SHOWN);
+  const count = guestCount - [...listed].filter(isGuest).length;
+  return { machines, guests: { count, online: online.length, newestOnline } };
+}
+
+interface Participants {
+  /** Includes the teams that have signed in on a node, which also count as guests. */
+  readonly onNodes: readonly NodeId[];
+  readonly guestCount: number;
+  readonly isGuest: (id: NodeId) => boolean;
+}
+
+async function participantsOf(node: ServiceNode): Promise<Participants> {
+  const ledger = node.state.live?.ledger;
+  if (ledger !== undefined) {
+    const { members, guests } = ledger.maps;
+    const onNodes = [...members.keys(), ...ledger.attendance.mandates.keys()];
+    return { onNodes, guestCount: guests.size, isGuest: (id) => guests.has(id) };
+  }
+
+  const all = await registrationsOf(node);
+  const guests = new Set(all.filter(({ role, removed }) => role === "guest" && !removed).map(({ node: id }) => id));
+  const onNodes = all.filter(({ role }) => role !== "guest").map(({ node: id, team }) => team ?? id);
+  return { onNodes, guestCount: guests.size, isGuest: (id) => guests.has(id) };
+}
+
 /** Empty on an organizer's node that is not a sage. */
-async function registrationsOf(node: ServiceNode): Promise<readonly RegistrationView[]> {
-  const reply = await askMachine<"registrations">({ node }, { type: "registrations" }).catch(ifError(["ApiError"]));
+async function registrationsOf(node: ServiceNode, nodes?: readonly NodeId[]): Promise<readonly RegistrationView[]> {
+  const reply = await askMachine<"registrations">({ node }, { type: "registrations", nodes }).catch(
+    ifError(["ApiError"]),
+  );
   // A reset before the start replaces a team's key, and the old one is of no interest.
   return reply?.registrations.filter((each) => !each.removed || !node.organizing.roster.hasDropped(each.node)) ?? [];
 }

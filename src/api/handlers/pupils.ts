@@ -11,7 +11,7 @@ import { contestGradesOf, isMarked } from "../../classroom/rules/grades/index.ts
 import type { OutageReport } from "../../classroom/rules/outages/index.ts";
 import { resultsIn } from "../../classroom/rules/results/index.ts";
 import { type LastContact, type Pupil, pupilStateOf } from "../views/index.ts";
-import { timeOf } from "./jury-summaries.ts";
+import { timeOf } from "./team-times.ts";
 import { startedContest } from "./machine.ts";
 import { marksAt } from "./marks.ts";
 import type { ServiceNode } from "./node-info.ts";

@@ -88,11 +88,12 @@ function officialView(team: OfficialDetails): ReturnType<typeof officialOf> {
 }
 
 export async function rosterView(node: ServiceNode): Promise<readonly RosterTeam[]> {
-  const roster = rosterOf(node);
-  return teamViews(await roster.teams()).map((team) => {
-    const login = roster.selfMadeLoginOf(team.id);
-    return login === null ? team : { ...team, guestPassword: login.password };
-  });
+  return teamViews(await rosterOf(node).teams()).map((team) => withGuestPassword(node, team));
+}
+
+export function withGuestPassword(node: ServiceNode, team: RosterTeam): RosterTeam {
+  const login = rosterOf(node).selfMadeLoginOf(team.id);
+  return login === null ? team : { ...team, guestPassword: login.password };
 }
 
 /** The teams of the roster, and the guests who joined by name and were given a password. */

@@ -2,15 +2,13 @@
 import { finalTestsOrder, logOf, confirmationProgress } from "../../../sessions/index.ts";
 import { extraTimeFromNow } from "../../../protocol/contest/index.ts";
 import { hasFallback } from "../../../protocol/ledger/clusters/attendance.ts";
-import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
 import { DURATION_MS_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { keptBackupIn, rootOf } from "../../node/config/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { classroomOf, failedTestOf, setFailedTests } from "../handlers/classroom.ts";
 import { awaitImminentEnd, boardWith, judgeWaiting, resultsAt } from "../handlers/grades.ts";
-import { timeOf } from "../handlers/jury-summaries.ts";
-import { nameOf } from "../handlers/jury.ts";
+import { teamTimesAt } from "../handlers/team-times.ts";
 import { askMachine, problemId, sendToLog, startedContest } from "../handlers/machine.ts";
 import { presenceAt } from "../handlers/presence.ts";
 import { rejudgeAndApply } from "../handlers/rejudging.ts";
@@ -89,15 +87,5 @@ export const CLASSROOM_HANDLERS: Handlers<Omit<typeof CLASSROOM_OPERATIONS, "cav
       throw new ApiError("DIKAST_OVER", "this contestant's time ended too long ago to be reopened");
     await sendToLog(node, orderOf({ type: "extra-time", node: team, extraMs, reason }));
   },
-  "team-times": ({ node, state: { live, manifest } }) => {
-    const windowMs = manifest?.windowMs ?? null;
-    if (live === null) return { type: "team-times", windowMs, teams: [] };
-    const { timeline } = live.ledger.administration;
-    const teams = rankedOf(live.ledger.maps).map(({ id }) => ({
-      team: id,
-      displayName: nameOf(node, id),
-      ...timeOf(timeline, id),
-    }));
-    return { type: "team-times", windowMs, teams };
-  },
+  "team-times": ({ node }, { limit }) => ({ type: "team-times", ...teamTimesAt(node, limit) }),
 };

@@ -12,7 +12,8 @@ import {
   standingsView,
   statusOf,
 } from "../../../sessions/index.ts";
-import { filterChoicesIn, packed, partOfRanking } from "../../../protocol/contest/index.ts";
+import { filterChoicesIn, packed, partOf, partOfRanking, wholeBoardOf } from "../../../protocol/contest/index.ts";
+import { sharedHistory } from "../handlers/board-history.ts";
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
 import { guestFolderOf, languagesOf, renderPage } from "../handlers/problem-page.ts";
 import { notesFor } from "../handlers/results-review.ts";
@@ -100,14 +101,23 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
       guest === null ? teamLogin?.team?.unsent : [],
     )),
   }),
-  standings: ({ state }, request) => {
+  standings: ({ node, state, guest }, request) => {
+    const mayShare = guest !== null && request.isHistory && request.packed && request.of === undefined;
+    const history = mayShare && !isClosed(state) ? sharedHistory(node) : undefined;
+    if (history !== undefined) return { type: "standings", standings: null, packed: history };
     const standings = standingsView(state, request.of);
     if (!request.packed) return { type: "standings", standings };
     return { type: "standings", standings: null, packed: standings && packed(standings) };
   },
-  "board-part": ({ state, guest }, { from, count, filter }) => {
-    const ranking = rankingOf(state);
-    return { type: "board-part", part: ranking && partOfRanking(ranking, guest, filter, from, count) };
+  "board-part": ({ node, state, guest }, { from, count, filter, full }) => {
+    const ranking = rankingOf(state, full && guest === null);
+    if (ranking === null) return { type: "board-part", part: null };
+    // A teacher searches for real names, and the log has only pseudonyms.
+    const needsNames = guest === null && Boolean(filter?.search) && node.organizing.classLink.record !== undefined;
+    const part = needsNames
+      ? partOf(node.named(wholeBoardOf(ranking)), node.id, filter, from, count)
+      : partOfRanking(ranking, guest ?? node.id, filter, from, count);
+    return { type: "board-part", part };
   },
   "board-filters": ({ state }) => {
     const ranking = rankingOf(state);

@@ -7,6 +7,7 @@ import type { Context } from "./context.ts";
 import { JURY_HANDLERS } from "./jury.ts";
 import { NODE_HANDLERS } from "./node.ts";
 import { ORGANIZER_HANDLERS } from "./organizer.ts";
+import { OVERVIEW_HANDLERS } from "./overview.ts";
 import { ROSTER_HANDLERS } from "./roster.ts";
 import { ROUND_HANDLERS } from "./rounds.ts";
 import { STANDBY_HANDLERS } from "./standbys.ts";
@@ -31,5 +32,6 @@ export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...ROUND_HANDLERS,
   ...STANDBY_HANDLERS,
   ...SUBMISSION_HANDLERS,
+  ...OVERVIEW_HANDLERS,
   ...VENUE_HANDLERS,
 });

@@ -2,7 +2,7 @@
 import { malformed } from "../client/errors.ts";
 import { similarIn, similarTo } from "../handlers/jury-similar.ts";
 import { problemSummary, teamSummary } from "../handlers/jury-summaries.ts";
-import { detailsOf, listSubmissions, rerun, testOf } from "../handlers/jury.ts";
+import { briefly, detailsOf, listSubmissions, rerun, testOf } from "../handlers/jury.ts";
 import { problemId } from "../handlers/machine.ts";
 import { allWithStoredDetails } from "../handlers/stored-details.ts";
 import type { JURY_OPERATIONS } from "../operations/jury.ts";
@@ -16,7 +16,13 @@ export const JURY_HANDLERS: Handlers<typeof JURY_OPERATIONS, Context> = {
       ...filter,
       problem: filter.problem && problemId(node, filter.problem),
     });
-    return { type: "jury-submissions", total, submissions: await allWithStoredDetails(node, node.state, submissions) };
+    return {
+      type: "jury-submissions",
+      total,
+      submissions: filter.isBrief
+        ? submissions.map(briefly)
+        : await allWithStoredDetails(node, node.state, submissions),
+    };
   },
   "jury-submission": async ({ node }, { submission }) => ({
     type: "jury-submission",

@@ -12,10 +12,11 @@ import { type NodeId, protocolOf, toHex } from "../../../protocol/model/index.ts
 import { formatInvite, membershipIn } from "../../node/config/index.ts";
 import { ApiError, refused } from "../client/errors.ts";
 import { askMachine, problemId } from "../handlers/machine.ts";
-import { machinesOf, nameOf, organizersOf } from "../handlers/machines.ts";
+import { machinesOf, nameOf, nodesAndGuestCounts, organizersOf } from "../handlers/machines.ts";
 import { inviteOf, type ServiceNode } from "../handlers/node-info.ts";
 import { type ORGANIZER_OPERATIONS, REASON_LENGTH_MAX } from "../operations/organizer.ts";
 import type { Handlers } from "../operations/router.ts";
+import { movementsIn, shortPreview } from "../views/index.ts";
 import type { Context } from "./context.ts";
 import { announce } from "../handlers/announcing.ts";
 import { auditLogOf } from "../handlers/authors.ts";
@@ -50,9 +51,9 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
     expires: node.organized?.token != null,
   }),
   registrations: async (context) => await askMachine<"registrations">(context, { type: "registrations" }),
-  machines: async ({ node }) => ({
+  machines: async ({ node }, { withoutGuests }) => ({
     type: "machines",
-    machines: await machinesOf(node),
+    ...(withoutGuests ? await nodesAndGuestCounts(node) : { machines: await machinesOf(node) }),
     organizers: organizersOf(node),
     diskWarning: node.diskWarning(),
     ...(node.load.warnings.length > 0 && { loadWarnings: node.load.warnings }),
@@ -85,7 +86,11 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
   },
   orders: ({ node }) => ({ type: "orders", orders: auditLogOf(node) }),
   rejudgings: async (context) => await askMachine<"rejudgings">(context, { type: "rejudgings" }),
-  rejudging: async (context, request) => await askMachine<"rejudging">(context, { type: "rejudging", ...request }),
+  rejudging: async (context, { rejudging, limit }) => {
+    const reply = await askMachine<"rejudging">(context, { type: "rejudging", rejudging });
+    if (limit === undefined) return reply;
+    return { ...reply, rejudging: shortPreview(reply.rejudging, limit), movements: movementsIn(reply.rejudging) };
+  },
   rejudgeable: ({ state }) => {
     const log = logOf(state);
     return { type: "rejudgeable", groups: log === null ? [] : rejudgeable(log.ledger) };

@@ -11,14 +11,17 @@ import {
   teamsWithLogins,
   teamView,
 } from "../handlers/roster.ts";
+import { teamsMatching } from "../handlers/people.ts";
 import type { ROSTER_OPERATIONS } from "../operations/roster.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 
 export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
-  roster: async ({ node }) => ({
+  roster: async ({ node }, filter) => ({
     type: "roster",
-    teams: await rosterView(node),
+    teams: Object.values(filter).some((value) => value !== undefined)
+      ? await teamsMatching(node, filter)
+      : await rosterView(node),
     addresses: node.state.guests.pages,
   }),
   "roster-file": async ({ node }) => ({ type: "roster-file", text: await rosterOf(node).file() }),

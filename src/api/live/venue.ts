@@ -1,16 +1,23 @@
 /** Handlers for an on-site contest: seats, balloons and printing. */
-import { balloonViews, setBalloonColour, setDelivered } from "../handlers/balloons.ts";
+import { balloonsAt, setBalloonColour, setDelivered } from "../handlers/balloons.ts";
 import { problemId } from "../handlers/machine.ts";
 import { nameOf, placeKeyOf } from "../handlers/machines.ts";
 import { sendMessage } from "../handlers/messages.ts";
 import { markPrinted, pagesOf, printsOf } from "../handlers/printing.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { VENUE_OPERATIONS } from "../operations/venue.ts";
+import { devicesPage } from "../views/index.ts";
 import type { Context } from "./context.ts";
 import { Devices } from "../handlers/devices.ts";
 
 export const VENUE_HANDLERS: Handlers<typeof VENUE_OPERATIONS, Context> = {
-  devices: ({ node }) => ({ type: "devices", ...new Devices(node).view() }),
+  devices: ({ node, state }, { search, limit }) => {
+    const view = new Devices(node).view();
+    return {
+      type: "devices",
+      ...(limit === undefined ? view : devicesPage(node.named(view), search, limit, state.now)),
+    };
+  },
   "move-team": async ({ node }, { team, device }) => await new Devices(node).move(team, device),
   "set-login-addresses": async ({ node }, { addresses }) => await new Devices(node).setAddresses(addresses),
   "name-desk": async ({ node }, request) => {
@@ -20,7 +27,7 @@ export const VENUE_HANDLERS: Handlers<typeof VENUE_OPERATIONS, Context> = {
     await node.organizing.desk.write(placeKeyOf(team), place.trim(), nameOf(node, node.id));
   },
   "send-message": async ({ node }, request) => ({ type: "message-sent", teams: await sendMessage(node, request) }),
-  balloons: async ({ node }) => ({ type: "balloons", balloons: await balloonViews(node) }),
+  balloons: async ({ node }, request) => ({ type: "balloons", ...(await balloonsAt(node, request)) }),
   "tick-balloon": async ({ node }, request) => {
     const balloon = { ...request, problem: problemId(node, request.problem) };
     await setDelivered(node, balloon, request.by ?? nameOf(node, node.id));

@@ -5,17 +5,16 @@ import type { Caveat } from "../../../protocol/ledger/administration/caveats.ts"
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import { DURATION_MS_MAX } from "../../../protocol/model/messages/manifest.ts";
 import type { Classroom, FailedTest } from "../handlers/classroom.ts";
-import type { TeamTime } from "../handlers/jury-summaries.ts";
+import type { TeamTimes } from "../handlers/team-times.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import { FAILED_TESTS, type Pupil } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
+import { rowLimit } from "./overview.ts";
 import { integer, nodeId, ofSubmission, overruling, problem, text } from "./schemas.ts";
 import type { Blocker } from "../../../protocol/ledger/administration/blockers.ts";
 import type { ConfirmationProgress } from "../../../sessions/index.ts";
 import { SETTLED_TYPES } from "../../../protocol/model/blocker-types.ts";
 import type { KeptBackup } from "./home.ts";
-
-type NamedTime = TeamTime & { readonly team: NodeId; readonly displayName: string };
 
 export const CLASSROOM_OPERATIONS = {
   classroom: {
@@ -122,7 +121,8 @@ export const CLASSROOM_OPERATIONS = {
   },
   /** Each team's own time. `startedAt` is null until it presses Start, and `endsAt` also during a pause. */
   "team-times": {
-    reply: typed<{ type: "team-times"; windowMs: number | null; teams: readonly NamedTime[] }>(),
+    request: v.object({ limit: v.optional(rowLimit) }),
+    reply: typed<{ type: "team-times" } & TeamTimes>(),
     allow: ["organizer"],
     invalidatedBy: ["roster", "latecomer", "caught-up", "contest-changed", "window-opened"],
   },

@@ -141,24 +141,35 @@ export const CONTEST_OPERATIONS = {
     team: "local",
     invalidatedBy: ["caught-up", "contest-changed", "freeze-changed", "access-changed"],
   },
-  /** With `packed`, the reply carries the same data in a third of the bytes. `of` limits it to one team. */
+  /**
+   * With `packed`, the reply carries the same data in a third of the bytes. `of` limits it to one team. A guest who
+   * only looks at the past adds `isHistory`, and may get a copy that is up to a minute old.
+   */
   standings: {
-    request: v.object({ packed: flag, of: v.optional(nodeId) }),
+    request: v.object({ packed: flag, of: v.optional(nodeId), isHistory: flag }),
     reply: typed<{ type: "standings"; standings: Standings | null; packed?: Packed<Standings> | null }>(),
     allow: ["owner", "guest"],
     invalidatedBy: RESETS_STANDINGS,
   },
-  /** Some rows of the public scoreboard. A page whose stream is paged is also told when a verdict changes them. */
+  /**
+   * Some rows of the scoreboard. With `full`, organizers see through the freeze. A page whose stream is paged is also
+   * told when a verdict changes them.
+   */
   "board-part": {
-    request: v.object({ from: integer(0), count: integer(0, PART_ROWS_MAX), filter: v.optional(rowFilter) }),
+    request: v.object({
+      from: integer(0),
+      count: integer(0, PART_ROWS_MAX),
+      filter: v.optional(rowFilter),
+      full: flag,
+    }),
     reply: typed<{ type: "board-part"; part: BoardPart | null }>(),
-    allow: ["guest"],
+    allow: ["guest", "organizer"],
     invalidatedBy: RESETS_STANDINGS,
   },
   /** The categories and organizations by which the scoreboard can be filtered. */
   "board-filters": {
     reply: typed<{ type: "board-filters"; choices: FilterChoices }>(),
-    allow: ["guest"],
+    allow: ["guest", "organizer"],
     invalidatedBy: ["roster", "latecomer", "caught-up", "contest-changed", "access-changed"],
   },
   /** Null if contest.yaml defines no medals, or if the contest was not created on this machine. */

@@ -21,6 +21,7 @@ export const JURY_OPERATIONS = {
       id: v.optional(v.pipe(text(64), v.description("The start of a submission's id."))),
       offset: v.optional(integer(0), 0),
       limit: v.optional(integer(1, 10_000), 100),
+      isBrief: v.pipe(flag, v.description("Leaves out the test results and the compiler's messages.")),
     }),
     reply: typed<{ type: "jury-submissions"; total: number; submissions: readonly JurySubmission[] }>(),
     allow: ["organizer", "helper:jury"],

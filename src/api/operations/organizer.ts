@@ -13,8 +13,9 @@ import { OVERRIDE_VERDICTS, REASON_CHARACTERS_MAX } from "../../../protocol/mode
 import type { Check } from "../../node/readiness/index.ts";
 import type { AuthorityReply } from "../../node/runtime/index.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
-import type { MachineView, OrganizerView } from "../views/index.ts";
+import type { GuestCounts, MachineView, Movements, OrganizerView } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
+import { rowLimit } from "./overview.ts";
 import { absolutePath, anyText, flag, hash, integer, nodeId, overruling, problem, text } from "./schemas.ts";
 import type { AuditEntry } from "../handlers/authors.ts";
 import type { ReplacedProblem } from "../handlers/replace-problem.ts";
@@ -73,6 +74,8 @@ const adminCommand = v.variant("type", [
 export interface MachinesReply {
   readonly type: "machines";
   readonly machines: readonly MachineView[];
+  /** Present if the guests were left out of the list. */
+  readonly guests?: GuestCounts;
   readonly organizers: readonly OrganizerView[];
   readonly diskWarning: string | null;
   readonly loadWarnings?: readonly string[];
@@ -93,6 +96,7 @@ export const ORGANIZER_OPERATIONS = {
   },
   registrations: { reply: typed<MachineReply<"registrations">>(), allow: ["socket"] },
   machines: {
+    request: v.object({ withoutGuests: flag }),
     reply: typed<MachinesReply>(),
     allow: ["organizer"],
     when: "online",
@@ -182,9 +186,10 @@ export const ORGANIZER_OPERATIONS = {
     allow: ["owner"],
     invalidatedBy: ["contest-changed", "rejudged"],
   },
+  /** `limit` shortens the lists. `movements` still counts all teams. */
   rejudging: {
-    request: v.object({ rejudging: hash }),
-    reply: typed<MachineReply<"rejudging">>(),
+    request: v.object({ rejudging: hash, limit: v.optional(rowLimit) }),
+    reply: typed<MachineReply<"rejudging"> & { readonly movements?: Movements }>(),
     allow: ["owner"],
     invalidatedBy: ["contest-changed", "rejudged"],
   },

@@ -16,6 +16,7 @@ import {
 } from "../../../protocol/model/index.ts";
 import type { RosterPreview, RosterTeam } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
+import { searchText } from "./overview.ts";
 import { base64, nodeId, text } from "./schemas.ts";
 
 const FILES_MAX = 20;
@@ -73,8 +74,16 @@ export const rosterUpload = v.object({
 });
 
 export const ROSTER_OPERATIONS = {
-  /** All competing teams by name, with their passwords, and the addresses where this node serves guests. */
+  /**
+   * All competing teams by name, with their passwords, and the addresses where this node serves guests. The fields
+   * narrow the list, and `search` works as in `people`.
+   */
   roster: {
+    request: v.object({
+      search: v.optional(searchText),
+      category: v.optional(searchText),
+      organization: v.optional(searchText),
+    }),
     reply: typed<{ type: "roster"; teams: readonly RosterTeam[]; addresses: readonly string[] }>(),
     allow: ["organizer"],
     invalidatedBy: ["roster", "latecomer", "desk-changed", "admitted", "removed"],

@@ -5,6 +5,7 @@ import { JURY_OPERATIONS } from "./jury.ts";
 import { NODE_OPERATIONS } from "./node.ts";
 import type { Contract, Role, Trigger } from "./operation.ts";
 import { ORGANIZER_OPERATIONS } from "./organizer.ts";
+import { OVERVIEW_OPERATIONS } from "./overview.ts";
 import { ROSTER_OPERATIONS } from "./roster.ts";
 import { ROUND_OPERATIONS } from "./rounds.ts";
 import { STANDBY_OPERATIONS } from "./standbys.ts";
@@ -20,6 +21,7 @@ export const OPERATIONS = {
   ...CONTEST_OPERATIONS,
   ...SUBMISSION_OPERATIONS,
   ...ORGANIZER_OPERATIONS,
+  ...OVERVIEW_OPERATIONS,
   ...VENUE_OPERATIONS,
   ...STANDBY_OPERATIONS,
   ...ROSTER_OPERATIONS,

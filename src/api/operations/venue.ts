@@ -1,8 +1,9 @@
 /** Operations for an on-site contest: locations, devices, messages, balloons and printing. */
 import * as v from "valibot";
 import { BALLOON_COLOUR, LOGIN_ADDRESSES_CHARACTERS_MAX } from "../../../protocol/model/messages/manifest.ts";
-import type { BalloonView, DevicesView, PrintView } from "../views/index.ts";
+import type { BalloonPage, DevicesView, PrintView } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
+import { rowLimit, searchText } from "./overview.ts";
 import { anyText, flag, hash, name, nodeId, problem, text } from "./schemas.ts";
 
 /** The helper who did it. The helpers' server fills this in from the link. */
@@ -33,9 +34,13 @@ export const VENUE_OPERATIONS = {
     allow: ["organizer"],
     when: "online",
   },
-  /** Lists balloons in the order in which the problems were solved. */
+  /**
+   * Lists balloons in the order in which the problems were solved. With `limit`, it lists the first that wait, or with
+   * `isBrought` the last that were delivered. The helpers' server adds `withoutHidden`.
+   */
   balloons: {
-    reply: typed<{ type: "balloons"; balloons: readonly BalloonView[] }>(),
+    request: v.object({ limit: v.optional(rowLimit), isBrought: flag, withoutHidden: flag }),
+    reply: typed<{ type: "balloons" } & BalloonPage>(),
     allow: ["organizer", "helper:balloons"],
     invalidatedBy: ["contest-changed", "desk-changed", "standings-changed"],
   },
@@ -67,6 +72,7 @@ export const VENUE_OPERATIONS = {
   "print-done": { request: v.object({ id: hash, by }), allow: ["organizer", "helper:printing"], when: "online" },
   /** With `one_device` or `login_addresses`: where each team works, and the attempts that were refused. */
   devices: {
+    request: v.object({ search: v.optional(searchText, ""), limit: v.optional(rowLimit) }),
     reply: typed<{ type: "devices" } & DevicesView>(),
     allow: ["organizer"],
     invalidatedBy: ["desk-changed", "phase-changed", "contest-changed"],

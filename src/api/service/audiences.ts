@@ -51,9 +51,30 @@ export function ownerAudience({ node, version }: ServiceOptions): Audience {
     volatile: { clock: null },
     isStatusThrottled: false,
     recipientOf: ({ type }) => (INTERNAL.has(type) ? undefined : ANYONE),
-    // These happen for each of many submissions.
-    staleDelayMs: (trigger) => (trigger === "rejudged" || trigger === "standings-changed" ? 300 : 0),
+    staleDelayMs: (trigger) =>
+      ownerDelayMs(trigger, node.state.live?.ledger.standings.teams.size ?? node.status().guests ?? 0),
   };
+}
+
+/** These happen for each of many people. */
+const PER_PERSON: ReadonlySet<string> = new Set<Trigger>([
+  "desk-changed",
+  "latecomer",
+  "admitted",
+  "window-opened",
+  "submission-delayed",
+]);
+
+/**
+ * A search or a filter reads a whole list. A larger contest's page therefore waits longer before it asks again, by a
+ * second for every 5,000 teams, so that it takes the same small share of the host's time at any size.
+ */
+function ownerDelayMs(trigger: Trigger, teams: number): number {
+  const crowdMs = 200 * Math.floor(teams / 1_000);
+  if (PER_PERSON.has(trigger)) return crowdMs;
+  // The preview of a rejudging ranks everyone twice.
+  if (trigger === "rejudged") return Math.max(300, 2 * crowdMs);
+  return trigger === "standings-changed" ? Math.max(300, crowdMs / 5) : 0;
 }
 
 /** These happen all the time while a class is joining or in a rush, and every page would read after each one. */

@@ -7,14 +7,13 @@ import type { NodeId } from "../../../protocol/model/index.ts";
 import { patchBetween } from "../../../protocol/model/json-patch.ts";
 import { jsonable } from "../../../system/platform/index.ts";
 import type { ReplyOf, VersionedReply } from "../operations/types.ts";
-import { rulesSummary, submissionSummary } from "../views/index.ts";
+import { ORGANIZER_LISTS, rulesSummary, submissionSummary } from "../views/index.ts";
 
 /** These change a little at a time, so the host remembers what it sent. */
 const PATCHED: ReadonlySet<string> = new Set([
-  "board-part",
+  ...ORGANIZER_LISTS,
   "clarifications",
   "life",
-  "network",
   "peers",
   "problems",
   "standings",
@@ -69,15 +68,21 @@ export function fingerprintOf(name: string, reply: object): string {
 }
 
 export class ReplyVersions {
+  /** Whether a version stays after it was patched. An organizer has several tabs that hold the same one. */
+  readonly #keepsOlder: boolean;
   /** By guest and version. If guests shared them, one could test a guess at another's frozen verdict. */
   readonly #sent = new Map<string, { readonly value: unknown; readonly size: number }>();
   #size = 0;
+
+  constructor({ keepsOlder = false } = {}) {
+    this.#keepsOlder = keepsOlder;
+  }
 
   answer(guest: NodeId, name: string, since: string, whole: object): VersionedReply {
     const reply = summaryOf(name, whole);
     const text = textOf(name, reply);
     const version = digestOf(text);
-    const before = this.#take(guest + since);
+    const before = this.#keepsOlder ? this.#sent.get(guest + since)?.value : this.#take(guest + since);
     const isKept = PATCHED.has(name) && text.length <= REPLY_CHARACTERS_MAX;
     // A scoreboard is immutable, but other views may share objects with the ledger.
     const value: unknown = isKept && name !== "board-part" ? JSON.parse(text) : reply;

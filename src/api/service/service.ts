@@ -12,6 +12,8 @@ import type { NodeInfo, OperationName, PageEvent, ProgressOf, ReplyOf, RequestOf
 import { ownerAudience, ownerRoles } from "./audiences.ts";
 import { EventHub } from "./events.ts";
 import { withoutOthersReasons } from "./private-reasons.ts";
+import { ReplyVersions } from "./reply-versions.ts";
+import { ORGANIZER_LISTS } from "../views/index.ts";
 import { callAsTeam, infoAsTeam, isForTeam, listenAsTeam, statusAsTeam } from "./team.ts";
 import { ApiError } from "../client/errors.ts";
 
@@ -27,6 +29,7 @@ type CallHooks = OperationHooks & { readonly roles?: readonly Role[] };
 export class NodeService {
   readonly #options: ServiceOptions;
   readonly #events: EventHub;
+  readonly #versions = new ReplyVersions({ keepsOlder: true });
 
   constructor(options: ServiceOptions) {
     this.#options = options;
@@ -54,6 +57,9 @@ export class NodeService {
   async call(name: string, request: unknown, hooks: CallHooks = {}, extraRole?: Role): Promise<unknown> {
     const { node, teamLogin } = this.#options;
     const reply = await this.#answer(name, request, hooks, extraRole);
+    const { since } = (request ?? {}) as { readonly since?: unknown };
+    const mayPatch = node.organizing.isOrganizer && hooks.roles === undefined && ORGANIZER_LISTS.has(name);
+    if (mayPatch && typeof since === "string") return this.#versions.answer(node.id, name, since, reply as object);
     if (extraRole === "socket" || node.organizing.isOrganizer) return reply;
     // The team's host has already left out the other teams' reasons.
     return teamLogin?.team == null ? withoutOthersReasons(name, reply, node.id) : reply;

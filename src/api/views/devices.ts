@@ -26,6 +26,33 @@ export interface DevicesView {
     /** Newest first. `isAllowed` says that the same attempt would succeed now. */
     readonly refusals: readonly (Refusal & { readonly isAllowed: boolean })[];
   }[];
+  /** Present if the request has a limit. `turnedAway` counts teams, and ignores the search. */
+  readonly counts?: { readonly refused: number; readonly used: number; readonly turnedAway: number };
+}
+
+/** A page that is still being refused is noted again every minute. */
+const REFUSAL_RECENT_MS = 3 * 60_000;
+
+/** Of the teams that match, it keeps the last `limit` that were refused, and the first by name that have a device. */
+export function devicesPage(view: DevicesView, search: string, limit: number, now: number): DevicesView {
+  const wanted = search.trim().toLowerCase();
+  const matching = view.teams.filter(({ displayName }) => displayName.toLowerCase().includes(wanted));
+  const refused = matching.filter(({ refusals }) => refusals.length > 0);
+  const used = matching.filter(({ holder }) => holder !== null);
+  const turnedAway = view.teams.filter(({ refusals }) =>
+    refusals.some(({ isAllowed, at }) => !isAllowed && now - at < REFUSAL_RECENT_MS),
+  );
+  const counts = {
+    refused: refused.flatMap(({ refusals }) => refusals).length,
+    used: used.length,
+    turnedAway: turnedAway.length,
+  };
+  if (limit === 0) return { ...view, teams: [], counts };
+
+  const collator = new Intl.Collator();
+  refused.sort((a, b) => (b.refusals[0]?.at ?? 0) - (a.refusals[0]?.at ?? 0));
+  used.sort((a, b) => collator.compare(a.displayName, b.displayName));
+  return { ...view, teams: [...new Set([...refused.slice(0, limit), ...used.slice(0, limit)])], counts };
 }
 
 /** A refused contestant and the organizer both see this, so that the right device is let in. */

@@ -17,3 +17,7 @@ export * from "./status.ts";
 export * from "./pupils.ts";
 export { rulesSummary, submissionSummary } from "./summaries.ts";
 export { guessedProblems } from "./guessed-cores.ts";
+export * from "./overview.ts";
+export * from "./buckets.ts";
+export * from "./patched-lists.ts";
+export * from "./rejudging.ts";

@@ -1,6 +1,6 @@
 /** The backend of a helper's link: only the operations that allow one of its scopes. */
 import type { ApiError } from "../../api/client/index.ts";
-import type { BalloonView, NodeInfo, PageEvent } from "../../api/operations/index.ts";
+import type { NodeInfo, PageEvent } from "../../api/operations/index.ts";
 import { implement, route, type Routes } from "../../api/operations/router.ts";
 import { type HelperLink, LINK_OPERATIONS } from "../../api/operations/serving.ts";
 import { allows } from "../../api/operations/table.ts";
@@ -31,14 +31,15 @@ export class ScopedBackend implements PageBackend {
     // The router checks the same roles, but would answer that there is no such operation.
     if (!this.#may(operation)) throw notAllowed();
     const fields = typeof request === "object" ? request : null;
+    // Delivering a balloon during the freeze would reveal the result.
+    const limits = operation === "balloons" && { withoutHidden: true };
     // The link decides whose name is recorded, not the request.
     const reply = await this.#node.call(
       operation,
-      { ...fields, by: this.#link.name },
+      { ...fields, ...limits, by: this.#link.name },
       { ...hooks, roles: this.#roles },
     );
-    if (operation === "node") return withoutPrivate(reply as NodeInfo);
-    return operation === "balloons" ? withoutHidden(reply as BalloonsReply) : reply;
+    return operation === "node" ? withoutPrivate(reply as NodeInfo) : reply;
   }
 
   listen(listener: (event: PageEvent) => void): () => void {
@@ -79,15 +80,6 @@ export class ScopedBackend implements PageBackend {
     const what = event.what.filter((operation) => this.#may(operation));
     return what.length === 0 ? undefined : { type: "changed", what };
   }
-}
-
-interface BalloonsReply {
-  readonly balloons: readonly BalloonView[];
-}
-
-/** Delivering a balloon during the freeze would reveal the result. */
-function withoutHidden(reply: BalloonsReply): BalloonsReply {
-  return { ...reply, balloons: reply.balloons.filter(({ isHidden }) => !isHidden) };
 }
 
 /** The jury needs the problems' points and the judge's speed, but not the invite or this machine's details. */

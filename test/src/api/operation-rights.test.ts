@@ -27,7 +27,8 @@ const REPAIR = "mend";
 /** The operations, under the roles that may call them. An organizer is also an owner, and so is the socket. */
 const RIGHTS = {
   visitor: `enter helper invitation login sealed-call`,
-  guest: `board-filters board-part carriers compare-copies deliver give-back hosts log own-drafts present register run-kit
+  "guest organizer": `board-filters board-part`,
+  guest: `carriers compare-copies deliver give-back hosts log own-drafts present register run-kit
     open-channel save-drafts sealed-grades sealed-source sealed-try verdict-proof`,
   "guest helper:jury owner": `clarifications life node problems rules status`,
   "guest owner": `board classroom disputable disputes failed-test network peers practice problem-page proof result-notes
@@ -50,7 +51,7 @@ const RIGHTS = {
     stop-contest store-for-page submit take-back take-from-library team-sign-in team-sign-out trace try
     undo-class-change upload-end draft-distribution`,
   "owner socket": `connect connections in-charge is-last-judge unofficial-board`,
-  organizer: `answer-items open-items preview-answer
+  organizer: `answer-items open-items preview-answer activity people statistics
     answer-outage blockers caveats collected-draft collected-drafts colour-balloon combine-standings
     contest-folder copy-hosted decide-held devices dismiss-helper doubts exchange-tests forum function-starter
     generate-answers generate-input grade-caveats grades hand-over held-commands helpers import-roster import-work

@@ -33,15 +33,15 @@ test("page: dashboard: its old path, recent activity, Enter in a dialog, and the
 });
 
 test("page: the organizer has seven tabs, and released addresses lead to them", { skip: NO_BROWSER }, async (t) => {
-  let balloon = { team: "", displayName: "Ada", place: "", problem: "a", label: "A", colour: null, brought: null };
-  const stage = await openDashboard({ balloons: () => ({ type: "balloons", balloons: [{ ...balloon, at: 0 }] }) });
+  const counts = { waiting: 1, hidden: 0, brought: 0, colours: {} };
+  const stage = await openDashboard({ balloons: () => ({ type: "balloons", balloons: [], counts }) });
   t.after(async () => await leave(stage));
   const page = await (await newContext()).newPage();
   await page.goto(stage.address);
   await page.getByRole("link", { name: "1 print request" }).waitFor();
   assert.equal(await page.getByRole("navigation").getByRole("link").count(), 7);
   assert.equal(await page.getByRole("link", { name: "balloon" }).count(), 0, "no one has used balloons");
-  balloon = { ...balloon, colour: "gold" };
+  counts.colours = { a: "gold" };
   stage.emit({ type: "changed", what: ["balloons"] });
   await page.getByRole("link", { name: "1 balloon to deliver" }).waitFor();
 

@@ -15,11 +15,11 @@ import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { t } from "../../texts/index.ts";
-import { machines, submissions } from "../dashboard/state.ts";
+import { nodes } from "../dashboard/state.ts";
 import { ExtraTimeButton } from "../jury/extra-time.tsx";
 import { juryPath, problemPath, teamPath } from "../jury/paths.ts";
 import { teams } from "../roster/state.ts";
-import { presence } from "../setup/guest-address.tsx";
+import { usePolled } from "../../parts/polled.ts";
 import { seemsStuck } from "./progress.ts";
 import { type ProblemGrade, weightedTotal } from "../../../src/classroom/rules/grades/index.ts";
 import { remarkOn } from "./marks.tsx";
@@ -28,6 +28,7 @@ import { rules as contestRules } from "../../state/rules.ts";
 import { rescueTexts } from "../../texts/en/organizer/rescue.ts";
 import { toastError } from "../../error-text.ts";
 
+const presence = resource("presence", {});
 const times = resource("team-times", {});
 const marks = resource("marks", {});
 const states = computed(() => new Map(presence.value?.pupils.map(({ team, state }) => [team, state])));
@@ -58,18 +59,16 @@ const pupils = computed((): readonly Pupil[] => {
   const listed = teams.value ?? [];
   const online = new Set([
     ...(presence.value?.online ?? []),
-    ...(machines.value ?? []).filter(({ role, connected }) => role !== "guest" && connected).map(({ node }) => node),
+    ...(nodes.value ?? []).filter(({ connected }) => connected).map(({ node }) => node),
   ]);
   if (board.value === null)
     return inListOrder(listed.map(({ id, name }) => ({ id, name, isOnline: online.has(id), total: "", cells: [] })));
   const rules = standings.value?.fold.rules;
-  const byPupil = new Map<NodeId, JudgedSubmission[]>();
-  for (const each of submissions.value.toSorted((a, b) => a.index - b.index))
-    byPupil.set(each.submitter, [...(byPupil.get(each.submitter) ?? []), each]);
+  const byPupil = standings.value?.fold.submissions;
   const grades = new Map(marks.value?.grades.teams.map((each) => [each.team, each]));
   const present = board.value.rows.filter(({ team }) => grades.get(team)?.isErased !== true);
   const rows = present.map((row): Pupil => {
-    const own = byPupil.get(row.team) ?? [];
+    const own = byPupil?.get(row.team) ?? [];
     const isWorking = states.value.get(row.team) === "working" && online.has(row.team);
     const cells = row.cells.map((cell, index) => {
       const made = own.filter(({ problem }) => problem === cell.problem);
@@ -105,6 +104,7 @@ function inListOrder(all: readonly Pupil[]): readonly Pupil[] {
 }
 
 export function ClassGrid() {
+  usePolled(presence);
   useEffect(() => void classroomReply.reload(), []);
   const words = classTexts();
   const all = pupils.value;

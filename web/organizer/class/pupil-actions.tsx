@@ -1,14 +1,13 @@
 /** Prints one pupil's card, or removes them. */
-import { machines } from "../dashboard/state.ts";
+import { useReply } from "../jury/reply.ts";
 import { Removal } from "../people/team-controls.tsx";
 import { PrintCards } from "../roster/cards.tsx";
-import { teams } from "../roster/state.ts";
 
 export function PupilActions({ pupil }: { readonly pupil: string }) {
-  const machine = machines.value?.find(({ node }) => node === pupil);
+  const { team, machine } = useReply("people", { search: pupil }).value?.people.find(({ id }) => id === pupil) ?? {};
   return (
     <span class="setup-buttons">
-      <PrintCards class="compact" only={teams.value?.filter(({ id }) => id === pupil) ?? []} />
+      <PrintCards class="compact" only={team === undefined ? [] : [team]} />
       {machine !== undefined && <Removal machine={machine} />}
     </span>
   );

@@ -1,38 +1,28 @@
 /** The state of the contest at a glance: the latest submissions, the leading teams and each problem's progress. */
-import { computed } from "@preact/signals";
-import { boardOf } from "../../../protocol/contest/index.ts";
 import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
 import { ContestTime } from "../../parts/time.tsx";
 import { labelOf } from "../../state/contest.ts";
 import { isHiddenBoard } from "../../state/rules.ts";
-import { standings } from "../../state/standings.ts";
 import { ResultBadge } from "../../submissions/badge.tsx";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { juryPath, problemPath, teamPath } from "../jury/paths.ts";
-import { submissions } from "./state.ts";
+import { activity } from "./state.ts";
 import { teamLabel } from "../team-label.ts";
 import { Fragment } from "preact";
 import { sectionsOf } from "../../../protocol/contest/index.ts";
 import { boardTexts } from "../../texts/en/board.ts";
 
-const LATEST_SHOWN = 8;
-const LEADERS_SHOWN = 5;
-
-/** A freeze is respected, because contestants walk past an organizer's screen. A hidden scoreboard is not. */
-const frozenFrom = computed(() => (isHiddenBoard.value ? null : (standings.value?.hiddenFrom ?? null)));
-const board = computed(() => (standings.value === null ? null : boardOf(standings.value.fold, frozenFrom.value)));
-const latest = computed(() => submissions.value.toSorted((a, b) => b.index - a.index).slice(0, LATEST_SHOWN));
-
 export function LatestSubmissions() {
   const words = dashboardTexts().now;
   const { columns } = t().submissions;
-  const [fold, hiddenFrom] = [standings.value?.fold, frozenFrom.value];
+  const latest = activity.value?.latest ?? [];
+  const hiddenFrom = isHiddenBoard.value ? null : (activity.value?.hiddenFrom ?? null);
   return (
     <>
       <h2>{words.latest}</h2>
-      {latest.value.length === 0 ? (
+      {latest.length === 0 ? (
         <p class="muted">{t().submissions.none}.</p>
       ) : (
         <div class="card">
@@ -40,14 +30,14 @@ export function LatestSubmissions() {
             caption={words.latest}
             columns={[columns.time, teamLabel(), columns.problem, columns.verdict].map((label) => ({ label }))}
           >
-            {latest.value.map((each) => (
+            {latest.map((each) => (
               <tr key={each.id}>
                 <td class="muted">
-                  <ContestTime at={each.at} team={each.submitter} />
+                  <ContestTime at={each.at} team={each.submitter} elapsedMs={each.elapsedMs} />
                 </td>
                 <td>
                   <a class="row-link" href={juryPath(each.id)}>
-                    {fold?.teams.get(each.submitter)?.displayName ?? each.submitter.slice(-6)}
+                    {each.displayName || each.submitter.slice(-6)}
                   </a>
                 </td>
                 <td>{labelOf(each.problem)}</td>
@@ -63,17 +53,18 @@ export function LatestSubmissions() {
           </Table>
         </div>
       )}
-      {latest.value.length > 0 && <a href={juryPath()}>{t().submissions.all}</a>}
+      {latest.length > 0 && <a href={juryPath()}>{t().submissions.all}</a>}
     </>
   );
 }
 
 export function Progress() {
   const words = dashboardTexts().now;
-  if (board.value === null) return null;
-  const { rows, problems, rules } = board.value;
+  const part = activity.value?.leaders;
+  if (part == null) return null;
+  const { rows, problems, rules } = part.board;
   const divisions = sectionsOf(rows.filter(({ solved, pointsMicros }) => solved + pointsMicros > 0));
-  const hasDivisions = rows.some(({ division }) => division !== undefined);
+  const hasDivisions = part.divisions !== undefined;
   return (
     <>
       {divisions.map(({ heading, rows: leaders }) => (
@@ -83,7 +74,7 @@ export function Progress() {
             {hasDivisions && ` · ${leaders[0]?.division ?? boardTexts().teams.noDivision}`}
           </h2>
           <dl class="card padded dashboard-ranks">
-            {leaders.slice(0, LEADERS_SHOWN).map(({ team, rank, displayName, solved, pointsMicros }) => (
+            {leaders.map(({ team, rank, displayName, solved, pointsMicros }) => (
               <div key={team}>
                 <dt>
                   {rank}. <a href={teamPath(team)}>{displayName}</a>
@@ -97,14 +88,14 @@ export function Progress() {
       <h2>{words.solvedBy}</h2>
       <dl class="card padded dashboard-ranks">
         {problems.map(({ id, label, name }, index) => {
-          const count = rows.filter(({ cells }) => cells[index]?.solved).length;
+          const count = part.solvedBy[index] ?? 0;
           return (
             <div key={id}>
               <dt title={name}>
                 <a href={problemPath(id)}>{label}</a>
               </dt>
               <dd class="dashboard-share">
-                <progress class="progress" value={count} max={Math.max(1, rows.length)} aria-label={name} />
+                <progress class="progress" value={count} max={Math.max(1, part.total)} aria-label={name} />
                 {count}
               </dd>
             </div>

@@ -1,17 +1,14 @@
 /** The balloon queue, shared by all organizers and helpers. */
 import { useState } from "preact/hooks";
-import type { BalloonView } from "../../../src/api/operations/index.ts";
+import { type BalloonPage, type BalloonView, LIST_ROWS_MAX } from "../../../src/api/views/index.ts";
 import { call } from "../../node.ts";
 import { wallTime } from "../../parts/time.tsx";
 import { problems } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { colourOf } from "./colours.ts";
 import { useListFocus } from "./list-focus.ts";
-import { balloonsReply } from "./state.ts";
+import { useReply } from "../jury/reply.ts";
 import { toastError } from "../../error-text.ts";
-
-/** Helpers work from the top of the list. */
-const SHOWN_MAX = 200;
 
 export function BalloonsPage() {
   return (
@@ -25,19 +22,19 @@ export function BalloonsPage() {
 /** Uses only the operations that a helper link allows. */
 export function Balloons() {
   const words = dashboardTexts().balloons;
-  const [showsBrought, setShowsBrought] = useState(false);
+  const [wantsBrought, setWantsBrought] = useState(false);
   const list = useListFocus<HTMLOListElement>();
-  const all = balloonsReply.value?.balloons ?? null;
-  if (all === null) return <div class="empty" aria-busy="true" />;
-  const waiting = all.filter(({ brought }) => brought === null);
-  const shown = showsBrought ? all.filter(({ brought }) => brought !== null).toReversed() : waiting;
-  const carried = all.filter(({ brought }) => brought !== null);
+  const { value, request, reload } = useReply("balloons", { limit: LIST_ROWS_MAX, isBrought: wantsBrought });
+  if (value?.counts === undefined) return <div class="empty" aria-busy="true" />;
+  const { balloons: shown, counts } = value;
+  const showsBrought = request.isBrought === true;
+  const more = (showsBrought ? counts.brought : counts.waiting) - shown.length;
   return (
     <section class="balloons">
       <div class="dashboard-bar">
-        <h2>{showsBrought ? words.brought : words.toBring(waiting.filter(({ isHidden }) => !isHidden).length)}</h2>
-        <button type="button" class="button plain" onClick={() => setShowsBrought(!showsBrought)}>
-          {showsBrought ? words.showWaiting : words.showBrought(all.length - waiting.length)}
+        <h2>{showsBrought ? words.brought : words.toBring(counts.waiting - counts.hidden)}</h2>
+        <button type="button" class="button plain" onClick={() => setWantsBrought(!showsBrought)}>
+          {showsBrought ? words.showWaiting : words.showBrought(counts.brought)}
         </button>
         <button type="button" class="button" onClick={() => print()} disabled={shown.length === 0}>
           {dashboardTexts().print}
@@ -47,25 +44,23 @@ export function Balloons() {
         <p class="muted">{words.none}</p>
       ) : (
         <ol class="balloon-list" ref={list}>
-          {shown.slice(0, SHOWN_MAX).map((balloon) => (
-            <Row key={`${balloon.team}/${balloon.problem}`} balloon={balloon} carried={carried} />
+          {shown.map((balloon) => (
+            <Row key={`${balloon.team}/${balloon.problem}`} balloon={balloon} onTick={reload} />
           ))}
         </ol>
       )}
-      {shown.length > SHOWN_MAX && <p class="muted">{dashboardTexts().more(shown.length - SHOWN_MAX)}</p>}
+      {more > 0 && <p class="muted">{dashboardTexts().more(more)}</p>}
     </section>
   );
 }
 
-/** `carried` lists the delivered balloons of all teams. */
-function Row({ balloon, carried }: { readonly balloon: BalloonView; readonly carried: readonly BalloonView[] }) {
+function Row({ balloon, onTick }: { readonly balloon: BalloonPage["balloons"][number]; readonly onTick: () => void }) {
   const words = dashboardTexts().balloons;
-  const { team, displayName, place, problem, label, at, isFirst, isHidden, brought } = balloon;
-  const others = carried.filter((each) => each.team === team && each.problem !== problem);
+  const { team, displayName, place, problem, label, at, isFirst, isHidden, brought, has = [] } = balloon;
   const tick = async (isBrought: boolean): Promise<void> => {
     try {
       await call("tick-balloon", { team, problem, isBrought });
-      await balloonsReply.reload();
+      onTick();
     } catch (error) {
       toastError(error);
     }
@@ -89,7 +84,7 @@ function Row({ balloon, carried }: { readonly balloon: BalloonView; readonly car
         <span class="muted small">
           {wallTime(at)}
           {brought !== null && ` · ${words.by(brought.by, wallTime(brought.at))}`}
-          {others.length > 0 && ` · ${words.has(others.map((each) => each.label).join(", "))}`}
+          {has.length > 0 && ` · ${words.has(has.join(", "))}`}
         </span>
       </span>
       {isFirst && <span class="verdict tone-good">{words.first}</span>}
@@ -112,7 +107,7 @@ function Balloon({ balloon }: { readonly balloon: BalloonView }) {
 
 function Colours() {
   const words = dashboardTexts().balloons;
-  const known = new Map(balloonsReply.value?.balloons.map((each) => [each.problem, each.colour]));
+  const { value, reload } = useReply("balloons", { limit: 0 });
   return (
     <details class="card padded balloon-colours">
       <summary>{words.colours}</summary>
@@ -121,11 +116,9 @@ function Colours() {
           <label key={id} class="setup-inline">
             <input
               type="color"
-              value={hexOf(colourOf({ label, colour: known.get(id) ?? null }))}
+              value={hexOf(colourOf({ label, colour: value?.counts?.colours[id] ?? null }))}
               onChange={(event) =>
-                void call("colour-balloon", { problem: id, colour: event.currentTarget.value }).then(
-                  async () => await balloonsReply.reload(),
-                )
+                void call("colour-balloon", { problem: id, colour: event.currentTarget.value }).then(reload)
               }
             />
             {label}. {name}

@@ -8,11 +8,11 @@ import type { Tone } from "../../parts/verdict.tsx";
 import { life, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { OpenItems } from "../end/open-items.tsx";
-import { AddressWarning, presence, useGuests } from "../setup/guest-address.tsx";
+import { AddressWarning, useGuests } from "../setup/guest-address.tsx";
 import type { Warning } from "./warnings.ts";
 import { LatestSubmissions, Progress } from "./activity.tsx";
 import { OpenQuestions } from "./question-card.tsx";
-import { machines, nodes, warnings, openQuestions, waitingBalloons, waitingPrints } from "./state.ts";
+import { guestCounts, nodes, warnings, openQuestions, waitingBalloons, waitingPrints } from "./state.ts";
 import { Exposures } from "./exposures.tsx";
 import { juryPath } from "../jury/paths.ts";
 import { LastSage } from "./last-sage.tsx";
@@ -97,7 +97,7 @@ function Waiting() {
   // After the end, the page of the results lists them.
   const corrected = status.value?.phase === "ended" ? 0 : (confirmations.value?.corrected ?? 0);
   const waiting = [
-    { count: waitingBalloons.value.length, text: words.balloons, href: "/dashboard/balloons" },
+    { count: waitingBalloons.value, text: words.balloons, href: "/dashboard/balloons" },
     { count: waitingPrints.value.length, text: words.prints, href: "/dashboard/printing" },
     { count: corrected, text: confirmationTexts().toReview, href: juryPath() },
   ].filter(({ count }) => count > 0);
@@ -126,12 +126,11 @@ function Waiting() {
 
 function Registered() {
   const words = dashboardTexts().opening;
-  const present = machines.value?.filter(({ removed }) => removed === null) ?? [];
   const own = nodes.value?.filter(({ removed }) => removed === null) ?? [];
   const ready = own.filter(({ connected, problems }) => connected && problems === 1).length;
   return (
     <div class="card padded dashboard-form">
-      <p class="dashboard-large">{words.registered(present.length)}</p>
+      <p class="dashboard-large">{words.registered(own.length + guestCounts.value.count)}</p>
       <p>{own.length === 0 ? attendance().judging : words.ready(ready, own.length)}</p>
     </div>
   );
@@ -148,7 +147,7 @@ function Facts() {
     ...(state.registered === 0 ? [] : [[words.teamsThere, `${connected} / ${state.registered}`] as const]),
     ...(state.guests === undefined
       ? []
-      : [[juryTexts().guests, `${presence.value?.online.length ?? 0} / ${state.guests}`] as const]),
+      : [[juryTexts().guests, `${guestCounts.value.online} / ${state.guests}`] as const]),
   ];
   return (
     <dl class="card padded dashboard-facts">

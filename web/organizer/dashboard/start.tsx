@@ -8,7 +8,7 @@ import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { now } from "../../state/time.ts";
 import { startTexts } from "../../texts/en/organizer/start.ts";
-import { machines } from "./state.ts";
+import { guestCounts, nodes as nodeList } from "./state.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { isClass } from "../../state/classroom.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
@@ -24,21 +24,20 @@ const conditions = resource("start-conditions", {});
 /** Who is registered, and who will judge them. `judging` is null if there are enough machines. */
 export function attendance() {
   const text = startTexts();
-  const present = machines.value?.filter(({ removed }) => removed === null) ?? [];
-  const nodes = present.filter(({ role }) => role !== "guest");
+  const nodes = nodeList.value?.filter(({ removed }) => removed === null) ?? [];
+  const guests = guestCounts.value.count;
   const isFew = nodes.filter(({ connected }) => connected).length < MACHINES_MIN;
   const hasFallback = conditions.value?.hasFallback !== false;
-  const pupils = present.filter(({ role }) => role !== "juror");
+  const pupilsOnNodes = nodes.filter(({ role }) => role !== "juror");
+  const pupils = pupilsOnNodes.length + guests;
   const nobody = isClass.value ? teachingTexts().nobody : text.nobody;
   const ownJudges = conditions.value?.hasStandby === true ? text.withStandby : text.alone;
   return {
-    pupils: pupils.length,
-    onOwnMachines: pupils.filter(({ role, connected }) => role !== "guest" && connected).length,
-    registered: isClass.value
-      ? teachingTexts().pupils(pupils.length)
-      : text.registered(present.length - nodes.length, nodes.length),
+    pupils,
+    onOwnMachines: pupilsOnNodes.filter(({ connected }) => connected).length,
+    registered: isClass.value ? teachingTexts().pupils(pupils) : text.registered(guests, nodes.length),
     judging: isFew ? (hasFallback ? ownJudges : text.tooFew(MACHINES_MIN)) : null,
-    obstacle: !hasFallback && nodes.length === 0 ? text.needsMachine : present.length === 0 ? nobody : null,
+    obstacle: !hasFallback && nodes.length === 0 ? text.needsMachine : nodes.length + guests === 0 ? nobody : null,
   };
 }
 
@@ -89,7 +88,7 @@ export function StartContest() {
   );
   return (
     <div class="setup-buttons">
-      {obstacle !== null && machines.value !== null && <small class="muted">{obstacle}</small>}
+      {obstacle !== null && nodeList.value !== null && <small class="muted">{obstacle}</small>}
       <ActionButton
         class="primary"
         disabled={obstacle !== null}

@@ -1,22 +1,28 @@
 /** State that the organizer's views share. */
 import { computed, signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { type JudgedSubmission, decodePrintRequest } from "../../../protocol/contest/index.ts";
+import { decodePrintRequest } from "../../../protocol/contest/index.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { QuestionView } from "../../../sessions/index.ts";
 import { connection } from "../../events.ts";
 import { connectionsReply } from "../../network/connections.tsx";
 import { resource } from "../../resource.ts";
 import { clarifications, life, nodeInfo, status, isJuryLink } from "../../state/contest.ts";
-import { standings } from "../../state/standings.ts";
+import { isHiddenBoard } from "../../state/rules.ts";
+import { askForPatches } from "../patches.ts";
 import { t } from "../../texts/index.ts";
 import { warningsOf } from "./warnings.ts";
 import { isClass } from "../../state/classroom.ts";
 
-export const machinesReply = resource("machines", {});
-export const balloonsReply = resource("balloons", {});
+// Every tab of the organizer's page loads this file.
+askForPatches();
+
+export const machinesReply = resource("machines", { withoutGuests: true });
+const balloonCounts = resource("balloons", { limit: 0 });
+const publicActivity = resource("activity", {}, { isLarge: true });
+const fullActivity = resource("activity", { full: true }, { isLarge: true });
 export const printsReply = resource("prints", {});
-export const devicesReply = resource("devices", {});
+export const devicesReply = resource("devices", { limit: 0 });
 export const ordersReply = resource("orders", {});
 
 /** Clocks, problems and connections change without an event. */
@@ -44,10 +50,15 @@ export function useMachines(): void {
   }, []);
 }
 
-/** All participants, including guests. */
-export const machines = computed(() => machinesReply.value?.machines ?? null);
 /** The participants that run a node. */
-export const nodes = computed(() => machines.value?.filter(({ role }) => role !== "guest") ?? null);
+export const nodes = computed(() => machinesReply.value?.machines ?? null);
+/** The other participants. */
+export const guestCounts = computed(() => machinesReply.value?.guests ?? { count: 0, online: 0, newestOnline: [] });
+
+/** A freeze is respected, because contestants walk past an organizer's screen. A hidden scoreboard is not. */
+export const activity = computed(() =>
+  life.value === null ? null : (isHiddenBoard.value ? fullActivity : publicActivity).value,
+);
 
 /** `Laura`, or the end of the id of a machine without a name. */
 export function organizerName(node: NodeId): string {
@@ -90,26 +101,13 @@ export const openQuestions = computed(() =>
 
 /** Most contests have no balloons. They count once someone has chosen a colour or delivered one. */
 export const waitingBalloons = computed(() => {
-  const all = status.value?.window === undefined && !isClass.value ? (balloonsReply.value?.balloons ?? []) : [];
-  const areUsed = all.some(({ colour, brought }) => colour !== null || brought !== null);
-  return areUsed ? all.filter(({ brought, isHidden }) => brought === null && !isHidden) : [];
+  const counts = status.value?.window === undefined && !isClass.value ? balloonCounts.value?.counts : undefined;
+  if (counts === undefined) return 0;
+  const areUsed = counts.brought > 0 || Object.keys(counts.colours).length > 0;
+  return areUsed ? counts.waiting - counts.hidden : 0;
 });
 export const waitingPrints = computed(() => (printsReply.value?.prints ?? []).filter(({ isPrinted }) => !isPrinted));
 export const deadLetters = computed(() => life.value?.deadLetters.filter(({ practice }) => !practice) ?? []);
-
-/** All submissions that count for the scoreboard. */
-export const submissions = computed<readonly JudgedSubmission[]>(() =>
-  [...(standings.value?.fold.submissions.values() ?? [])].flat(),
-);
-
-/** The receipt time of the oldest unjudged submission, or null if there is none. */
-const waitingSince = computed(() => {
-  let since: number | null = null;
-  const given = new Set(deadLetters.value.map(({ submission }) => submission));
-  for (const { id, at, verdict } of submissions.value)
-    if (verdict === undefined && !given.has(id)) since = Math.min(since ?? at, at);
-  return since;
-});
 
 export const warnings = computed(() => {
   const state = status.value;
@@ -123,7 +121,7 @@ export const warnings = computed(() => {
     loadWarnings,
     dependents,
     status: state,
-    waitingSince: waitingSince.value,
+    waitingSince: activity.value?.waitingSince ?? null,
     now: Date.now(),
   });
 });

@@ -1,25 +1,23 @@
 /** A chart of each problem's submissions over time. */
-import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
+import type { Bucket, ProblemStatistics } from "../../../src/api/views/index.ts";
 import { duration } from "../../parts/time.tsx";
-import { problems } from "../../state/contest.ts";
-import { standings } from "../../state/standings.ts";
-import { contestTimeOf, timeline } from "../../state/time.ts";
+import { life, problems } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
-import { type Bucket, bucketsOf } from "./buckets.ts";
-import { submissions } from "./state.ts";
+import { useReply } from "../jury/reply.ts";
 
-const BUCKETS = 30;
 const HEIGHT = 40;
 
 export function Statistics() {
   const words = dashboardTexts().statistics;
-  const durationMs = timeline.value?.durationMs;
-  if (durationMs === undefined || problems.value === null) return <p class="muted">{words.none}</p>;
-  const all = problems.value.map((problem) => {
-    const own = submissions.value.filter((each) => each.problem === problem.id);
-    return { ...problem, own, buckets: bucketsOf(own, (at) => contestTimeOf(at) ?? 0, durationMs, BUCKETS) };
-  });
+  const reply = useReply("statistics", {}).value;
+  if (life.value === null || problems.value === null) return <p class="muted">{words.none}</p>;
+  if (reply === null) return <div class="empty" aria-busy="true" />;
+  const all = problems.value.flatMap((problem) =>
+    reply.problems
+      .filter((own) => own.problem === problem.id)
+      .map((own) => ({ ...problem, own, buckets: own.buckets })),
+  );
   const highest = Math.max(1, ...all.flatMap(({ buckets }) => buckets.map(sumOf)));
   return (
     <section>
@@ -43,17 +41,10 @@ export function Statistics() {
   );
 }
 
-function summaryOf(own: readonly JudgedSubmission[]): string {
+function summaryOf({ submissions, solved, tried, first }: ProblemStatistics): string {
   const words = dashboardTexts().statistics;
-  const right = own.filter(({ verdict }) => verdict === "AC");
-  const solvers = new Set(right.map(({ submitter }) => submitter));
-  const tried = new Set(own.map(({ submitter }) => submitter));
-  const first = right.toSorted((a, b) => a.at - b.at || a.index - b.index)[0];
-  const name = first === undefined ? undefined : standings.value?.fold.teams.get(first.submitter)?.displayName;
-  const summary = words.summary(own.length, solvers.size, tried.size);
-  return first === undefined || name === undefined
-    ? summary
-    : `${summary} ${words.first(name, duration(contestTimeOf(first.at) ?? 0, true))}`;
+  const summary = words.summary(submissions, solved, tried);
+  return first === null ? summary : `${summary} ${words.first(first.displayName, duration(first.elapsedMs, true))}`;
 }
 
 function sumOf({ accepted, rejected, pending }: Bucket): number {
@@ -71,7 +62,7 @@ function Picture({
 }) {
   const scale = HEIGHT / highest;
   return (
-    <svg viewBox={`0 0 ${BUCKETS * 4} ${HEIGHT}`} preserveAspectRatio="none" role="img" aria-label={label}>
+    <svg viewBox={`0 0 ${buckets.length * 4} ${HEIGHT}`} preserveAspectRatio="none" role="img" aria-label={label}>
       {buckets.map(({ accepted, rejected, pending }, index) => {
         const parts = [
           ["accepted", accepted],

@@ -1,4 +1,5 @@
 /** Who has started, and who has extra time. Nothing is shown in a contest where everyone has the same time. */
+import { LIST_ROWS_MAX } from "../../../src/api/views/index.ts";
 import { Table } from "../../parts/table.tsx";
 import { duration, wallTime } from "../../parts/time.tsx";
 import { now } from "../../state/time.ts";
@@ -9,16 +10,10 @@ import { useReply } from "../jury/reply.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { teamLabel } from "../team-label.ts";
 
-const SHOWN_MAX = 200;
-
 export function TeamTimes() {
-  const { windowMs = null, teams = [] } = useReply("team-times", {}).value ?? {};
-  const shown = teams
-    .filter(({ extraMs }) => windowMs !== null || extraMs > 0)
-    .toSorted((a, b) => (b.startedAt ?? 0) - (a.startedAt ?? 0) || a.displayName.localeCompare(b.displayName));
-  if (shown.length === 0) return null;
-  const started = teams.filter(({ startedAt }) => startedAt !== null).length;
-  const title = windowMs === null ? juryTexts().extraTime : juryTexts().haveStarted(started, teams.length);
+  const { windowMs = null, teams = [], counts } = useReply("team-times", { limit: LIST_ROWS_MAX }).value ?? {};
+  if (teams.length === 0 || counts === undefined) return null;
+  const title = windowMs === null ? juryTexts().extraTime : juryTexts().haveStarted(counts.started, counts.teams);
   return (
     <>
       <h2>{title}</h2>
@@ -30,7 +25,7 @@ export function TeamTimes() {
             { label: dashboardTexts().teams.actions, isQuiet: true },
           ]}
         >
-          {shown.slice(0, SHOWN_MAX).map((each) => (
+          {teams.map((each) => (
             <tr key={each.team}>
               <td>
                 <a href={teamPath(each.team)}>{each.displayName}</a>
@@ -46,7 +41,9 @@ export function TeamTimes() {
             </tr>
           ))}
         </Table>
-        {shown.length > SHOWN_MAX && <p class="muted padded">{dashboardTexts().more(shown.length - SHOWN_MAX)}</p>}
+        {counts.teams > teams.length && (
+          <p class="muted padded">{dashboardTexts().more(counts.teams - teams.length)}</p>
+        )}
       </div>
     </>
   );

@@ -1,16 +1,10 @@
 /** The number of pending requests behind a tab. Balloons are not urgent, so they are not counted. */
-import { contestNow, status } from "../../state/contest.ts";
+import { status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { deadLetters, devicesReply, unanswered, waitingPrints } from "./state.ts";
 
-/** A page that is still being refused is noted again every minute. */
-const REFUSAL_RECENT_MS = 3 * 60_000;
-
 function countOf(tab: string): number {
-  if (tab === "people")
-    return (devicesReply.value?.teams ?? []).filter(({ refusals }) =>
-      refusals.some(({ isAllowed, at }) => !isAllowed && contestNow() - at < REFUSAL_RECENT_MS),
-    ).length;
+  if (tab === "people") return devicesReply.value?.counts?.turnedAway ?? 0;
   const [prints, questions, errors] = [waitingPrints.value.length, unanswered.value.length, deadLetters.value.length];
   // A contestant who organizes has their own submissions and questions under those tabs.
   if (status.value?.role !== "sage") return tab === "dashboard" ? prints + questions + errors : 0;

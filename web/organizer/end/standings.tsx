@@ -8,7 +8,7 @@ import { endTexts } from "../../texts/en/organizer/end.ts";
 
 const ROWS_MAX = 5;
 
-const reply = resource("board", { full: false });
+const reply = resource("activity", {}, { isLarge: true });
 
 /** Each division gets its share of the rows, and at least its leader. */
 function leadersOf({ rows }: Board): readonly BoardRow[] {
@@ -19,7 +19,7 @@ function leadersOf({ rows }: Board): readonly BoardRow[] {
 
 export function Standings() {
   const words = endTexts().standings;
-  const board = usePolled(reply)?.board;
+  const board = usePolled(reply)?.leaders?.board;
   if (board == null) return null;
   return (
     <section class="card padded end-standings" aria-label={words.title}>

@@ -81,7 +81,7 @@ function Rows({ filter }: { readonly filter: RequestOf<"jury-submissions"> }) {
   const [top, bottom] = useVisibleRows(body, rowHeight, shown.current.total);
   const offset = Math.max(0, Math.floor(top / BLOCK_ROWS) - 1) * BLOCK_ROWS;
   const limit = (Math.ceil(Math.max(bottom, 0) / BLOCK_ROWS) + 1) * BLOCK_ROWS - offset;
-  const { value, request, fault } = useReply("jury-submissions", { ...filter, offset, limit });
+  const { value, request, fault } = useReply("jury-submissions", { ...filter, offset, limit, isBrief: true });
   const { total = 0, submissions = [] } = value ?? {};
   const { offset: loadedFrom = 0, limit: _, ...answered } = request;
   // Read before the rows change, because some browsers then adjust it themselves.

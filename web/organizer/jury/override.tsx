@@ -4,7 +4,7 @@ import type { SubmissionView } from "../../../sessions/index.ts";
 import { hasMaximum, pointsOf } from "../../../protocol/contest/index.ts";
 import { type Verdict, VERDICTS } from "../../../protocol/model/verdict.ts";
 import { status } from "../../state/contest.ts";
-import { standings } from "../../state/standings.ts";
+import { ownStandings } from "../../state/standings.ts";
 import { t } from "../../texts/index.ts";
 import { order } from "../commands.ts";
 import { type Field, FormDialog } from "./form-dialog.tsx";
@@ -27,7 +27,9 @@ export function OverrideButton({ submission }: { readonly submission: Submission
       <button type="button" class="button" disabled={why !== undefined} title={why} onClick={() => setOpen(true)}>
         {juryTexts().override}
       </button>
-      {isOpen && standings.value !== null && <OverrideDialog submission={submission} onClose={() => setOpen(false)} />}
+      {isOpen && ownStandings.value !== null && (
+        <OverrideDialog submission={submission} onClose={() => setOpen(false)} />
+      )}
     </>
   );
 }
@@ -39,7 +41,7 @@ function OverrideDialog({
   readonly submission: SubmissionView;
   readonly onClose: () => void;
 }) {
-  const rules = standings.value?.fold.rules;
+  const rules = ownStandings.value?.fold.rules;
   const problem = rules?.type === "ioi" ? rules.problems.find(({ id }) => id === submission.problem) : undefined;
   const max = problem !== undefined && hasMaximum(problem) ? problem.pointsMicros / MICROS : undefined;
   const current = submission.verdict === null || submission.verdict === "JE" ? "WA" : submission.verdict;

@@ -7,7 +7,7 @@ import { Table } from "../../parts/table.tsx";
 import { Ago } from "../../parts/time.tsx";
 import { devicesTexts } from "../../texts/en/organizer/devices.ts";
 import { ActionButton } from "../action-button.tsx";
-import { devicesReply } from "../dashboard/state.ts";
+import { useReply } from "../jury/reply.ts";
 import { teamLabel } from "../team-label.ts";
 
 /** The search finds the others. */
@@ -18,9 +18,9 @@ type Row = Visit & { readonly displayName: string; readonly action: ComponentChi
 export function Devices() {
   const words = devicesTexts();
   const [search, setSearch] = useState("");
-  const view = devicesReply.value;
+  const view = useReply("devices", { search, limit: ROWS_MAX }).value;
   if (view === null) return <div class="empty" aria-busy="true" />;
-  const teams = view.teams.filter(({ displayName }) => displayName.toLowerCase().includes(search.trim().toLowerCase()));
+  const { teams, counts } = view;
   const refused = teams.flatMap(({ team, displayName, refusals }) =>
     refusals.map((each) => ({
       ...each,
@@ -37,8 +37,12 @@ export function Devices() {
   return (
     <div class="dashboard-columns">
       <section>
-        <Visits title={words.refused} rows={refused.toSorted((a, b) => b.at - a.at)} />
-        <Visits title={words.used} rows={used.toSorted((a, b) => a.displayName.localeCompare(b.displayName))} />
+        <Visits title={words.refused} count={counts?.refused ?? 0} rows={refused.toSorted((a, b) => b.at - a.at)} />
+        <Visits
+          title={words.used}
+          count={counts?.used ?? 0}
+          rows={used.toSorted((a, b) => a.displayName.localeCompare(b.displayName))}
+        />
       </section>
       <aside>
         <div class="card padded dashboard-form">
@@ -47,6 +51,7 @@ export function Devices() {
             <input
               class="input"
               type="search"
+              maxLength={200}
               value={search}
               onInput={(event) => setSearch(event.currentTarget.value)}
             />
@@ -62,13 +67,21 @@ export function Devices() {
   );
 }
 
-function Visits({ title, rows }: { readonly title: string; readonly rows: readonly Row[] }) {
+function Visits({
+  title,
+  count,
+  rows,
+}: {
+  readonly title: string;
+  readonly count: number;
+  readonly rows: readonly Row[];
+}) {
   const words = devicesTexts();
   const columns = [teamLabel(), words.device, words.address, words.time, words.action];
   return (
     <>
       <h2>
-        {title} ({rows.length})
+        {title} ({count})
       </h2>
       <div class="card" hidden={rows.length === 0}>
         <Table caption={title} columns={columns.map((label) => ({ label }))}>

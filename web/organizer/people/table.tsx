@@ -1,8 +1,11 @@
 /** One row for each team or pupil: its login, whether it is connected, and what an organizer can do about it. */
-import { computed, useSignal } from "@preact/signals";
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { MachineView, RosterTeam } from "../../../src/api/operations/index.ts";
+import type { PersonRow, RosterTeam } from "../../../src/api/views/index.ts";
+import { toastError } from "../../error-text.ts";
+import { call } from "../../node.ts";
 import { usePolled } from "../../parts/polled.ts";
 import { Table } from "../../parts/table.tsx";
 import { duration } from "../../parts/time.tsx";
@@ -10,74 +13,72 @@ import { isClass } from "../../state/classroom.ts";
 import { life } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
-import { machines } from "../dashboard/state.ts";
 import { ExtraTimeButton } from "../jury/extra-time.tsx";
 import { teamPath } from "../jury/paths.ts";
-import { useReply } from "../jury/reply.ts";
 import { PrintCards } from "../roster/cards.tsx";
-import { labelsOf, teams } from "../roster/state.ts";
+import { labelsOf, peopleReply, search } from "../roster/state.ts";
 import { listTexts } from "../roster/texts.ts";
-import { presence } from "../setup/guest-address.tsx";
 import { MachineState, Removal, TeamLocation } from "./team-controls.tsx";
 
-const SHOWN_MAX = 200;
-
-interface Person {
-  readonly id: NodeId;
-  readonly name: string;
-  /** Absent for someone who was banned. */
-  readonly team?: RosterTeam;
-  readonly machine: MachineView | undefined;
-}
+/** Who is online changes without an event. */
+const POLL_MS = 3_000;
 
 /** What to edit: one team, a new one, or several. */
 export type Chosen =
   | { readonly team: RosterTeam | null }
   | { readonly title: string; readonly teams: readonly RosterTeam[] };
 
-export const people = computed((): readonly Person[] => {
-  const byId = new Map(machines.value?.map((each) => [each.node, each]));
-  const listed = (teams.value ?? [])
-    .toSorted((a, b) => Number(b.lookAlike !== null) - Number(a.lookAlike !== null))
-    .map((team) => ({ id: team.id, name: team.name, team, machine: byId.get(team.id) }));
-  for (const { id } of listed) byId.delete(id);
-  const others = [...byId.values()].filter(({ role }) => role !== "juror");
-  return [...listed, ...others.map((machine) => ({ id: machine.node, name: machine.displayName, machine }))];
-});
-
-function searchText({ name, team }: Person): string {
-  return [name, team?.username, team?.category, team?.organization, ...(team?.members ?? [])].join("\n");
-}
-
 export function PeopleTable({ onEdit }: { readonly onEdit: ((chosen: Chosen) => void) | undefined }) {
   const text = listTexts();
   const words = dashboardTexts().teams;
-  const search = useSignal("");
+  const { people = [], matching = 0 } = usePolled(peopleReply, POLL_MS) ?? {};
+  const searchFor = (wanted: string): void => {
+    search.value = wanted;
+    beyond.value = [];
+    void peopleReply.reload();
+  };
+  useEffect(() => () => void (search.peek() !== "" && searchFor("")), []);
+
   const selected = useSignal<ReadonlySet<string>>(new Set());
-  const online = new Set(usePolled(presence)?.online);
-  const times = new Map(useReply("team-times", {}).value?.teams.map((each) => [each.team, each]));
-  const wanted = search.value.trim().toLocaleLowerCase();
-  const matching = people.value.filter((each) => searchText(each).toLocaleLowerCase().includes(wanted));
-  const chosen = matching.flatMap(({ id, team }) => (team !== undefined && selected.value.has(id) ? [team] : []));
+  /** Selecting all also selects the teams that match, but are not shown. */
+  const beyond = useSignal<readonly RosterTeam[]>([]);
+  const candidates = new Map(
+    [...beyond.value, ...people.flatMap(({ team }) => team ?? [])].map((team) => [team.id, team]),
+  );
+  const chosen = [...candidates.values()].filter(({ id }) => selected.value.has(id));
+  const select = (ids: readonly NodeId[], isSelected: boolean): void => {
+    const next = new Set(selected.value);
+    for (const id of ids) next[isSelected ? "add" : "delete"](id);
+    selected.value = next;
+  };
+  const selectAll = async (isSelected: boolean): Promise<void> => {
+    select([...people.map(({ id }) => id), ...candidates.keys()], isSelected);
+    if (!isSelected || matching === people.length) return;
+    const wanted = search.peek();
+    const { teams } = await call("roster", { search: wanted });
+    const isStillWanted = wanted === search.peek() && people.every(({ id }) => selected.peek().has(id));
+    if (!isStillWanted) return;
+    beyond.value = teams;
+    select(
+      teams.map(({ id }) => id),
+      true,
+    );
+  };
+
   const labels = (["category", "organization"] as const).filter((label) => labelsOf(label).length > 0);
-  const checkbox = (label: string, of: readonly Person[]) => (
+  const checkbox = (label: string, of: readonly PersonRow[], onChange: (isSelected: boolean) => void) => (
     <input
       type="checkbox"
       aria-label={label}
       checked={of.length > 0 && of.every(({ id }) => selected.value.has(id))}
-      onChange={({ currentTarget: { checked } }) => {
-        const next = new Set(selected.value);
-        for (const { id } of of) next[checked ? "add" : "delete"](id);
-        selected.value = next;
-      }}
+      onChange={({ currentTarget: { checked } }) => onChange(checked)}
     />
   );
-  const row = (person: Person) => {
-    const { id, name, team, machine } = person;
-    const time = times.get(id);
+  const row = (person: PersonRow) => {
+    const { id, name, team, machine, time } = person;
     return (
       <tr key={id}>
-        <td>{team !== undefined && checkbox(text.select(name), [person])}</td>
+        <td>{team !== undefined && checkbox(text.select(name), [person], (isSelected) => select([id], isSelected))}</td>
         <Name {...person} />
         <td class="dashboard-well">{team !== undefined && <Username team={team} />}</td>
         {labels.map((label) => (
@@ -85,11 +86,7 @@ export function PeopleTable({ onEdit }: { readonly onEdit: ((chosen: Chosen) => 
             {team?.[label]}
           </td>
         ))}
-        <td>
-          {machine !== undefined && (
-            <MachineState machine={machine.role === "guest" ? { ...machine, connected: online.has(id) } : machine} />
-          )}
-        </td>
+        <td>{machine !== undefined && <MachineState machine={machine} />}</td>
         {!isClass.value && <td>{machine?.removed === null && <TeamLocation machine={machine} />}</td>}
         <td class="number">
           {time !== undefined && time.extraMs > 0 && <span class="muted">+{duration(time.extraMs)} </span>}
@@ -110,7 +107,7 @@ export function PeopleTable({ onEdit }: { readonly onEdit: ((chosen: Chosen) => 
     );
   };
   const headings: readonly ComponentChildren[] = [
-    checkbox(text.selectAll, matching),
+    checkbox(text.selectAll, people, (isSelected) => void selectAll(isSelected).catch(toastError)),
     text.name,
     text.username,
     ...labels.map((label) => text[label]),
@@ -126,7 +123,8 @@ export function PeopleTable({ onEdit }: { readonly onEdit: ((chosen: Chosen) => 
           placeholder={text.search}
           aria-label={text.search}
           value={search.value}
-          onInput={(event) => (search.value = event.currentTarget.value)}
+          maxLength={200}
+          onInput={(event) => searchFor(event.currentTarget.value)}
         />
         {chosen.length > 0 && onEdit !== undefined && (
           <button
@@ -143,14 +141,14 @@ export function PeopleTable({ onEdit }: { readonly onEdit: ((chosen: Chosen) => 
         caption={t().frame.people}
         columns={[...headings.map((label) => ({ label })), { label: words.actions, isQuiet: true }]}
       >
-        {matching.slice(0, SHOWN_MAX).map(row)}
+        {people.map(row)}
       </Table>
-      {matching.length > SHOWN_MAX && <p class="muted roster-tools">{text.more(matching.length - SHOWN_MAX)}</p>}
+      {matching > people.length && <p class="muted roster-tools">{text.more(matching - people.length)}</p>}
     </div>
   );
 }
 
-function Name({ id, name, team, machine }: Person) {
+function Name({ id, name, team, machine }: PersonRow) {
   const text = listTexts();
   const hasPage = life.value !== null && machine?.removed == null;
   return (

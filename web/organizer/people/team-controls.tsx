@@ -8,6 +8,7 @@ import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { machinesReply } from "../dashboard/state.ts";
+import { reloadPeople } from "../roster/state.ts";
 import { toastError } from "../../error-text.ts";
 import { type Field, FormButton } from "../jury/form-dialog.tsx";
 
@@ -50,6 +51,10 @@ export function TeamLocation({ machine: { node, displayName, place } }: { readon
   );
 }
 
+async function reload(): Promise<void> {
+  await Promise.all([machinesReply.reload(), reloadPeople()]);
+}
+
 /** A ban before the start is permanent. A disqualification can be reverted. */
 export function Removal({ machine }: { readonly machine: MachineView }) {
   const words = dashboardTexts().teams;
@@ -62,7 +67,7 @@ export function Removal({ machine }: { readonly machine: MachineView }) {
       <ActionButton
         class="compact"
         onAction={async () =>
-          await order({ type: "disqualify", node, out: false, reason: "" }).finally(() => void machinesReply.reload())
+          await order({ type: "disqualify", node, out: false, reason: "" }).finally(() => void reload())
         }
       >
         {words.back}
@@ -72,7 +77,7 @@ export function Removal({ machine }: { readonly machine: MachineView }) {
     const given = isBefore
       ? await call("ban", { node, reason: field("reason") })
       : await order({ type: "disqualify", node, out: true, reason: field("reason") });
-    await machinesReply.reload();
+    await reload();
     return given;
   };
   const verb = isBefore ? words.ban : words.disqualify;

@@ -28,7 +28,8 @@ export function PeopleView() {
       </SubPage>
     );
   }
-  const { areLimited = false, teams = [] } = devicesReply.value ?? {};
+  const { areLimited = false, counts } = devicesReply.value ?? {};
+  const hasDevices = areLimited || (counts !== undefined && counts.refused + counts.used > 0);
   return (
     <div class="sheet">
       <div class="sheet-head">
@@ -38,7 +39,7 @@ export function PeopleView() {
             {t().frame.make}
           </a>
         )}
-        {NAMES.filter((each) => each !== "devices" || areLimited || teams.length > 0).map((each) => (
+        {NAMES.filter((each) => each !== "devices" || hasDevices).map((each) => (
           <a key={each} class="button" href={`/people/${each}`}>
             {pages[each]}
             {each === "devices" && <WaitingCount tab="people" />}

@@ -7,9 +7,10 @@ import { Icon } from "../../parts/icon.tsx";
 import { points } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
 import { VerdictBadge } from "../../parts/verdict.tsx";
-import { useResource } from "../../use-resource.ts";
+import { useReply } from "../jury/reply.ts";
+import { directionOf, type Movements, movementsIn } from "../../../src/api/views/index.ts";
 import { labelOf } from "../../state/contest.ts";
-import { standings } from "../../state/standings.ts";
+import { ownStandings } from "../../state/standings.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
@@ -25,8 +26,10 @@ const SHOWN = 100;
 
 export function Difference({ id }: { readonly id: Hash }) {
   const words = rejudgingTexts();
-  const reply = useResource("rejudging", { rejudging: id });
-  const preview = reply.value?.rejudging;
+  const [isAll, setAll] = useState(false);
+  // One more than is shown says whether there are more.
+  const reply = useReply("rejudging", { rejudging: id, ...(!isAll && { limit: SHOWN + 1 }) });
+  const preview = reply.request.rejudging === id ? reply.value?.rejudging : undefined;
   return (
     <div class="sheet rejudging">
       <a class="button plain compact back" href="/rejudging">
@@ -34,18 +37,29 @@ export function Difference({ id }: { readonly id: Hash }) {
         {words.back}
       </a>
       {reply.fault !== null && preview === undefined && <p class="message tone-bad">{reply.fault}</p>}
-      {preview !== undefined && <Preview preview={preview} />}
+      {preview !== undefined && (
+        <Preview
+          preview={preview}
+          movements={reply.value?.movements ?? movementsIn(preview)}
+          onAll={() => setAll(true)}
+        />
+      )}
     </div>
   );
 }
 
-function Preview({ preview }: { readonly preview: RejudgingPreview }) {
+interface PreviewProps {
+  readonly preview: RejudgingPreview;
+  readonly movements: Movements;
+  /** Reads the complete lists. */
+  readonly onAll: () => void;
+}
+
+function Preview({ preview, movements: { gained, lost }, onAll }: PreviewProps) {
   const words = rejudgingTexts();
   const { status, judged, submissions, changed, changes, failed, rows } = preview;
   const [way, setWay] = useState<Way | null>(null);
   const [compared, setCompared] = useState<Hash | null>(null);
-  const gained = rows.filter((row) => directionOf(row) === "rises").length;
-  const lost = rows.filter((row) => directionOf(row) === "falls").length;
   const shown =
     way === null ? changes : changes.filter((each) => each.before === way.before && each.after === way.after);
   return (
@@ -70,7 +84,7 @@ function Preview({ preview }: { readonly preview: RejudgingPreview }) {
       <div class="rejudging-columns">
         <section>
           <h2>{words.scoreboard}</h2>
-          {rows.length === 0 ? <p class="muted">{words.noRows}</p> : <Rows rows={rows} />}
+          {rows.length === 0 ? <p class="muted">{words.noRows}</p> : <Rows rows={rows} onAll={onAll} />}
         </section>
         <section>
           <h2>{words.matrix}</h2>
@@ -87,7 +101,7 @@ function Preview({ preview }: { readonly preview: RejudgingPreview }) {
               </button>
             )}
           </div>
-          <Changes changes={shown} onCompare={setCompared} />
+          <Changes changes={shown} onCompare={setCompared} onAll={onAll} />
         </section>
       )}
       {compared !== null && <Sources submission={compared} onClose={() => setCompared(null)} />}
@@ -129,24 +143,12 @@ function Decision({ preview: { id, status, changed } }: { readonly preview: Reju
 
 type Row = RejudgingPreview["rows"][number];
 
-/** A team that is overtaken also counts as falling. */
-function directionOf({ before, after }: Row): "rises" | "falls" | "stays" {
-  const one = before?.rank ?? Number.POSITIVE_INFINITY;
-  const two = after?.rank ?? Number.POSITIVE_INFINITY;
-  if (one !== two) return two < one ? "rises" : "falls";
-  const [old, now] = [before, after];
-  if (old === null || now === null) return "stays";
-  const gain =
-    now.solved - old.solved || now.pointsMicros - old.pointsMicros || old.penaltyMinutes - now.penaltyMinutes;
-  return gain === 0 ? "stays" : gain > 0 ? "rises" : "falls";
-}
-
 const SIGNS = { rises: "▲", falls: "▼", stays: "" } as const;
 
-function Rows({ rows }: { readonly rows: readonly Row[] }) {
+function Rows({ rows, onAll }: { readonly rows: readonly Row[]; readonly onAll: () => void }) {
   const words = rejudgingTexts();
   const [isAll, setAll] = useState(false);
-  const isPoints = standings.value?.fold.rules.type === "ioi";
+  const isPoints = ownStandings.value?.fold.rules.type === "ioi";
   const standing = (of: Row["before"]): string => {
     if (of === null) return words.offBoard;
     if (isPoints) return words.standingPoints(rankText(of), points(of.pointsMicros));
@@ -173,22 +175,30 @@ function Rows({ rows }: { readonly rows: readonly Row[] }) {
           </tr>
         ))}
       </Table>
-      {rows.length > SHOWN && !isAll && <More onClick={() => setAll(true)} />}
+      {rows.length > SHOWN && !isAll && (
+        <More
+          onClick={() => {
+            setAll(true);
+            onAll();
+          }}
+        />
+      )}
     </div>
   );
 }
 
 /** Returns undefined unless the contest is scored by points. */
 function scoreWords(verdict: Verdict, micros: number): string | undefined {
-  return standings.value?.fold.rules.type === "ioi" && verdict !== "CE" ? `· ${points(micros)}` : undefined;
+  return ownStandings.value?.fold.rules.type === "ioi" && verdict !== "CE" ? `· ${points(micros)}` : undefined;
 }
 
 interface ChangesProps {
   readonly changes: RejudgingPreview["changes"];
   readonly onCompare: (submission: Hash) => void;
+  readonly onAll: () => void;
 }
 
-function Changes({ changes, onCompare }: ChangesProps) {
+function Changes({ changes, onCompare, onAll }: ChangesProps) {
   const words = rejudgingTexts();
   const [isAll, setAll] = useState(false);
   const columns = t().submissions.columns;
@@ -225,7 +235,14 @@ function Changes({ changes, onCompare }: ChangesProps) {
           </tr>
         ))}
       </Table>
-      {changes.length > SHOWN && !isAll && <More onClick={() => setAll(true)} />}
+      {changes.length > SHOWN && !isAll && (
+        <More
+          onClick={() => {
+            setAll(true);
+            onAll();
+          }}
+        />
+      )}
     </div>
   );
 }

@@ -1,24 +1,38 @@
 /** Compares two submissions to the same problem. */
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
 import type { Hash } from "../../../protocol/model/index.ts";
 import { languageOfFile } from "../../../protocol/model/language.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { duration } from "../../parts/time.tsx";
 import { resource } from "../../resource.ts";
-import { standings } from "../../state/standings.ts";
-import { contestTimeOf } from "../../state/time.ts";
+import { toastError } from "../../error-text.ts";
+import { call, type ReplyOf, type RequestOf } from "../../node.ts";
 import { t } from "../../texts/index.ts";
 import { rejudgingTexts } from "../../texts/en/organizer/rejudging.ts";
+
+type Listed = ReplyOf<"jury-submissions">["submissions"][number];
 
 interface SourcesProps {
   readonly submission: Hash;
   readonly onClose: () => void;
 }
 
+/** Of the submitter's, and of the other teams'. */
+const CHOICES_MAX = 200;
+
 export function Sources({ submission, onClose }: SourcesProps) {
+  const [choices, setChoices] = useState<readonly Listed[] | null>(null);
+  useEffect(() => {
+    choicesFor(submission).then(setChoices, (error: unknown) => {
+      toastError(error);
+      onClose();
+    });
+  }, [submission]);
+  return choices && <Comparison submission={submission} choices={choices} onClose={onClose} />;
+}
+
+function Comparison({ submission, choices, onClose }: SourcesProps & { readonly choices: readonly Listed[] }) {
   const words = rejudgingTexts();
-  const choices = useMemo(() => choicesFor(submission), [submission]);
   const [left, setLeft] = useState<Hash | null>(() => before(choices, submission));
   const [right, setRight] = useState<Hash | null>(submission);
   return (
@@ -32,38 +46,34 @@ export function Sources({ submission, onClose }: SourcesProps) {
   );
 }
 
-/** Submissions to the same problem: the same team's first, then by time. */
-function choicesFor(submission: Hash): readonly JudgedSubmission[] {
-  const all = [...(standings.peek()?.fold.submissions.values() ?? [])].flat();
-  const wanted = all.find(({ id }) => id === submission);
+/** The latest submissions to the same problem: the same team's first, then by time. */
+async function choicesFor(id: Hash): Promise<readonly Listed[]> {
+  const list = async (filter: RequestOf<"jury-submissions">): Promise<readonly Listed[]> =>
+    (await call("jury-submissions", { ...filter, limit: CHOICES_MAX, isBrief: true })).submissions.toReversed();
+  const [wanted] = await list({ id });
   if (wanted === undefined) return [];
-  const isTheirs = ({ submitter }: JudgedSubmission): number => (submitter === wanted.submitter ? 0 : 1);
-  return all
-    .filter(({ problem }) => problem === wanted.problem)
-    .sort((a, b) => isTheirs(a) - isTheirs(b) || a.at - b.at || a.index - b.index);
+  const { problem, submitter } = wanted;
+  const [own, all] = await Promise.all([list({ problem, team: submitter }), list({ problem })]);
+  const unlisted = own.some(({ submission }) => submission === id) ? [] : [wanted];
+  return [...unlisted, ...own, ...all.filter((other) => other.submitter !== submitter)];
 }
 
-function before(choices: readonly JudgedSubmission[], submission: Hash): Hash | null {
-  const at = choices.findIndex(({ id }) => id === submission);
+function before(choices: readonly Listed[], id: Hash): Hash | null {
+  const at = choices.findIndex(({ submission }) => submission === id);
   const previous = choices[at - 1];
-  return previous?.submitter === choices[at]?.submitter ? (previous?.id ?? null) : null;
+  return previous?.submitter === choices[at]?.submitter ? (previous?.submission ?? null) : null;
 }
 
 interface ChoiceProps {
   readonly label: string;
-  readonly choices: readonly JudgedSubmission[];
+  readonly choices: readonly Listed[];
   readonly chosen: Hash | null;
   readonly onChoose: (submission: Hash | null) => void;
 }
 
 function Choice({ label, choices, chosen, onChoose }: ChoiceProps) {
-  const teams = standings.value?.fold.teams;
-  const nameOf = ({ submitter, at, verdict }: JudgedSubmission): string =>
-    [
-      teams?.get(submitter)?.displayName ?? "",
-      duration(contestTimeOf(at) ?? 0, true),
-      t().verdicts[verdict ?? "pending"],
-    ].join(" · ");
+  const nameOf = ({ displayName, elapsedMs, verdict }: Listed): string =>
+    [displayName, duration(elapsedMs, true), t().verdicts[verdict ?? "pending"]].join(" · ");
   return (
     <label class="field">
       {label}
@@ -74,7 +84,7 @@ function Choice({ label, choices, chosen, onChoose }: ChoiceProps) {
       >
         <option value="">{rejudgingTexts().choose}</option>
         {choices.map((each) => (
-          <option key={each.id} value={each.id}>
+          <option key={each.submission} value={each.submission}>
             {nameOf(each)}
           </option>
         ))}

@@ -8,7 +8,7 @@ import { QrCode } from "../../parts/qr-code.tsx";
 import { status } from "../../state/contest.ts";
 import { ActionButton } from "../action-button.tsx";
 import { guests, handOut } from "../setup/handed-out.ts";
-import { teams } from "./state.ts";
+import { hasLogins } from "./state.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 
 interface PrintCardsProps {
@@ -17,12 +17,13 @@ interface PrintCardsProps {
   readonly class?: string;
 }
 
+const hasLogin = ({ username }: RosterTeam): boolean => username !== null;
+
 /** Renders nothing if no team has a login. */
 export function PrintCards({ only, class: kind = "" }: PrintCardsProps) {
-  const withLogin = (only ?? teams.value ?? []).filter(({ username }) => username !== null);
-  if (withLogin.length === 0) return null;
+  if (!(only?.some(hasLogin) ?? hasLogins.value)) return null;
   return (
-    <ActionButton class={kind} onAction={async () => await printCards(withLogin)}>
+    <ActionButton class={kind} onAction={async () => await printCards(only)}>
       <Icon name="account" />
       {only?.length === 1 ? rosterTexts().printOne : rosterTexts().print}
     </ActionButton>
@@ -30,7 +31,7 @@ export function PrintCards({ only, class: kind = "" }: PrintCardsProps) {
 }
 
 /** A card needs the guests' address, so this turns guest access on if it is off. */
-async function printCards(printed: readonly RosterTeam[]): Promise<void> {
+async function printCards(only: readonly RosterTeam[] | undefined): Promise<void> {
   if (!(await call("guests", {})).isOn) await call("serve-guests", { isOn: true });
   await guests.reload();
   const { addresses, fault } = await call("guests", {});
@@ -38,12 +39,15 @@ async function printCards(printed: readonly RosterTeam[]): Promise<void> {
   const { link } = await call("link", { waits: true });
   const address = link.state === "ready" ? link.address : guestAddressOf(addresses[0]);
   handOut(address);
+  // A card tells namesakes apart, whether or not theirs are printed.
+  const { teams } = await call("roster", {});
+  const printed = (only ?? teams).filter(hasLogin);
   document.querySelector(".login-cards")?.remove();
   const sheet = document.body.appendChild(document.createElement("div"));
   sheet.className = "login-cards";
   // Cards are handed out class by class.
   const sorted = printed.toSorted((a, b) => a.category.localeCompare(b.category, undefined, { numeric: true }));
-  const labelOf = namesakeLabeler(teams.peek() ?? printed);
+  const labelOf = namesakeLabeler(teams);
   render(
     sorted.map((team) => <Card key={team.id} team={team} label={labelOf(team)} address={address} />),
     sheet,

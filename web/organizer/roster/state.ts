@@ -1,21 +1,29 @@
 /** The roster of a hosted contest. */
-import { computed } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import type { RosterTeam } from "../../../src/api/operations/index.ts";
+import type { TeamGroupView } from "../../../src/api/views/index.ts";
 import { resource } from "../../resource.ts";
 
-export const rosterReply = resource("roster", {});
+export const search = signal("");
+/** The counts, and the first of the people who match the search. */
+export const peopleReply = resource("people", () => ({ search: search.peek() }), { isLarge: true });
 
+const counts = resource("people", { limit: 0 }, { isLarge: true });
 /** Null while loading. */
-export const teams = computed<readonly RosterTeam[] | null>(() => rosterReply.value?.teams ?? null);
+export const hasLogins = computed(() => counts.value && counts.value.logins > 0);
+
+const wholeRoster = resource("roster", {}, { isLarge: true });
+/** Everyone, for the views of a class that have a row for each pupil. Null while loading. */
+export const teams = computed<readonly RosterTeam[] | null>(() => wholeRoster.value?.teams ?? null);
+
+/** Call this after an edit, because a large contest's node reports it only after some seconds. */
+export async function reloadPeople(): Promise<void> {
+  if (peopleReply.isKnown) await peopleReply.reload();
+}
 
 export type Label = "category" | "organization";
 
-/** The categories or organizations in use, sorted, each with its teams. */
-export function labelsOf(label: Label): readonly (readonly [string, readonly RosterTeam[]])[] {
-  const groups = new Map<string, RosterTeam[]>();
-  for (const team of teams.value ?? []) {
-    const group = groups.get(team[label]) ?? [];
-    if (team[label] !== "" && group.push(team) === 1) groups.set(team[label], group);
-  }
-  return [...groups].sort(([a], [b]) => a.localeCompare(b, undefined, { numeric: true }));
+/** The categories or organizations in use, sorted. */
+export function labelsOf(label: Label): readonly TeamGroupView[] {
+  return peopleReply.value?.groups[label] ?? [];
 }

@@ -9,7 +9,7 @@ import { life } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { PrintCards } from "./cards.tsx";
-import { labelsOf, rosterReply } from "./state.ts";
+import { labelsOf, reloadPeople } from "./state.ts";
 import { listTexts } from "./texts.ts";
 import { messageOf } from "../../error-text.ts";
 import { ErrorMessage } from "../parts.tsx";
@@ -54,7 +54,7 @@ function Field({ name, value, hint }: FieldProps) {
         placeholder={value === undefined ? listTexts().keep : ""}
       />
       <datalist id={`${id}-known`}>
-        {known.map(([label]) => (
+        {known.map(({ name: label }) => (
           <option key={label} value={label} />
         ))}
       </datalist>
@@ -124,7 +124,7 @@ function Form({ onSave, onClose, children }: FormProps) {
     isBusy.value = true;
     try {
       await onSave(changesIn(form));
-      await rosterReply.reload();
+      await reloadPeople();
       onClose();
     } catch (error) {
       [fault.value, isBusy.value] = [messageOf(error), false];

@@ -2,6 +2,7 @@
 import { type Signal, useSignal } from "@preact/signals";
 import { ROSTER_FILE } from "../../../src/classroom/rules/roster/index.ts";
 import { urlAt } from "../../base.ts";
+import { toastError } from "../../error-text.ts";
 import { call } from "../../node.ts";
 import { Icon } from "../../parts/icon.tsx";
 import { classroom } from "../../state/classroom.ts";
@@ -9,10 +10,10 @@ import { status } from "../../state/contest.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { ActionButton } from "../action-button.tsx";
 import { classPath } from "../classes/state.ts";
-import { type Chosen, people, PeopleTable } from "../people/table.tsx";
+import { type Chosen, PeopleTable } from "../people/table.tsx";
 import { PrintCards } from "./cards.tsx";
 import { ImportButton } from "./import.tsx";
-import { type Label, labelsOf, rosterReply, teams } from "./state.ts";
+import { type Label, labelsOf, peopleReply, reloadPeople } from "./state.ts";
 import { TeamDialog, TeamsDialog } from "./team-dialog.tsx";
 import { listTexts } from "./texts.ts";
 import { ErrorMessage } from "../parts.tsx";
@@ -24,8 +25,8 @@ export function Roster() {
   const text = listTexts();
   const files = useSignal<readonly File[]>([]);
   const editing = useSignal<Editing>(null);
-  const all = teams.value ?? [];
-  if (teams.value === null && rosterReply.fault === null) return <div class="empty" aria-busy="true" />;
+  const { total = 0, teams = 0, logins = 0 } = peopleReply.value ?? {};
+  if (peopleReply.value === null && peopleReply.fault === null) return <div class="empty" aria-busy="true" />;
   const ofClass = classroom.value?.class;
   const close = (): void => void (editing.value = null);
   const isFinal = status.value?.final === true;
@@ -38,9 +39,9 @@ export function Roster() {
         files.value = Array.from(event.dataTransfer?.files ?? []);
       }}
     >
-      <ErrorMessage text={rosterReply.fault} />
+      <ErrorMessage text={peopleReply.fault} />
       <div class="dashboard-bar">
-        <h2>{text.teams(all.length)}</h2>
+        <h2>{text.teams(teams)}</h2>
         <PrintCards class="primary" />
         {/* A class has one list for all of its contests, which is on the home page. */}
         {ofClass !== undefined && (
@@ -53,11 +54,9 @@ export function Roster() {
             <ImportButton
               files={files}
               label={text.importList}
-              isPrimary={all.every(({ username }) => username === null)}
+              isPrimary={logins === 0}
               preview={async (upload) => await call("roster-preview", upload)}
-              onImport={async (upload) =>
-                await call("import-roster", upload).then(async () => await rosterReply.reload())
-              }
+              onImport={async (upload) => await call("import-roster", upload).then(reloadPeople)}
             />
             <button type="button" class="button" onClick={() => (editing.value = { team: null })}>
               <Icon name="plus" />
@@ -65,14 +64,14 @@ export function Roster() {
             </button>
           </>
         )}
-        {all.some(({ username }) => username !== null) && (
+        {logins > 0 && (
           <ActionButton onAction={download}>
             <Icon name="download" />
             {text.download}
           </ActionButton>
         )}
       </div>
-      {people.value.length === 0 ? (
+      {total === 0 ? (
         <div class="card empty">
           <strong>{text.empty}</strong>
           <p>{text.lead}</p>
@@ -110,19 +109,22 @@ function Labels({ label, title, editing }: LabelsProps) {
   const text = listTexts();
   const labels = labelsOf(label);
   if (labels.length === 0) return null;
+  const edit = async (name: string): Promise<void> => {
+    editing.value = { title: name, teams: (await call("roster", { [label]: name })).teams };
+  };
   return (
     <section class="card padded">
       <h3>{title}</h3>
       <ul>
-        {labels.map(([name, members]) => (
+        {labels.map(({ name, teams }) => (
           <li key={name}>
             <span>{name}</span>
-            <span class="muted">{text.teams(members.length)}</span>
+            <span class="muted">{text.teams(teams)}</span>
             <button
               type="button"
               class="button compact"
               aria-label={text.editOf(name)}
-              onClick={() => (editing.value = { title: name, teams: members })}
+              onClick={() => void edit(name).catch(toastError)}
             >
               {text.edit}
             </button>

@@ -1,17 +1,14 @@
 /** The guests' address, and the warning that it is no longer the one that was handed out. */
-import { resource } from "../../resource.ts";
 import { classTexts } from "../../texts/en/organizer/classroom.ts";
 import { PrintCards } from "../roster/cards.tsx";
 import { guests, handedOut, handOut, link } from "./handed-out.ts";
 import { usePolled } from "../../parts/polled.ts";
 
 export { guests };
-export const presence = resource("presence", {});
 
 /** Guests and this machine's addresses change without an event. */
 export function useGuests(): void {
   usePolled(guests);
-  usePolled(presence);
 }
 
 export function AddressWarning() {

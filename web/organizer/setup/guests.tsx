@@ -19,7 +19,7 @@ import { Where } from "./where.tsx";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { classroom, isClass } from "../../state/classroom.ts";
-import { teams } from "../roster/state.ts";
+import { hasLogins } from "../roster/state.ts";
 
 const LOOPBACK = /^https?:\/\/(?:127\.[\d.]+|\[::1\]|localhost)(?:[:/]|$)/;
 
@@ -181,8 +181,7 @@ function Wall({ address }: { readonly address: string }) {
 function WayIn({ address }: { readonly address: string }) {
   const [typed] = address.split("/#token=");
   const code = guests.value?.code ?? null;
-  const isForLoginsOnly =
-    status.value?.isExam === true && teams.value?.some(({ username }) => username !== null) !== false;
+  const isForLoginsOnly = status.value?.isExam === true && hasLogins.value !== false;
   return (
     <>
       <p class="guests-address">{typed}</p>

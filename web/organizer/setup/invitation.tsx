@@ -8,9 +8,9 @@ import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { ClockControls } from "../dashboard/clock-controls.tsx";
 import { ForumPosting } from "../dashboard/forum.tsx";
 import { TrustedJudges } from "../dashboard/judges.tsx";
-import { machines, useMachines } from "../dashboard/state.ts";
+import { guestCounts, nodes, useMachines } from "../dashboard/state.ts";
 import { BackToDraft } from "./back-to-draft.tsx";
-import { guests, presence } from "./guest-address.tsx";
+import { guests } from "./guest-address.tsx";
 import { GuestLink, GuestOptions, GuestsPoster, useGuestAccess } from "./guests.tsx";
 import { NodeInvite, NodePoster } from "./node-invite.tsx";
 import { StandbyStep } from "./standby-step.tsx";
@@ -63,18 +63,19 @@ export function Invitation() {
 
 function Joined() {
   const words = classTexts();
-  const people = machines.value?.filter(({ removed, role }) => removed === null && role !== "juror") ?? [];
-  const browsers = new Set(presence.value?.online);
-  const online = people.filter(({ node, role, connected }) => (role === "guest" ? browsers.has(node) : connected));
+  const onNodes = nodes.value?.filter(({ removed, role }) => removed === null && role !== "juror") ?? [];
+  const connected = onNodes.filter((machine) => machine.connected);
+  const people = onNodes.length + guestCounts.value.count;
+  const online = connected.length + guestCounts.value.online;
   // Someone who has just joined looks for their own name.
-  const names = online
+  const names = [...connected, ...guestCounts.value.newestOnline]
     .toSorted((a, b) => (b.registeredAt ?? 0) - (a.registeredAt ?? 0))
     .slice(0, NAMES_MAX)
     .map(({ displayName }) => displayName);
   return (
     <p class="card padded invite-joined">
-      <strong role="status">{people.length === 0 ? words.nobody : words.signedIn(online.length, people.length)}</strong>
-      <span>{[...names, ...(online.length > NAMES_MAX ? ["…"] : [])].join(", ")}</span>
+      <strong role="status">{people === 0 ? words.nobody : words.signedIn(online, people)}</strong>
+      <span>{[...names, ...(online > NAMES_MAX ? ["…"] : [])].join(", ")}</span>
     </p>
   );
 }

@@ -25,7 +25,7 @@ export const JURY_ROUTES: readonly Route[] = [
     id: "jurySubmissions",
     summary: "All teams' submissions, newest first",
     scope: "jury",
-    request: OPERATIONS["jury-submissions"].request,
+    request: v.omit(OPERATIONS["jury-submissions"].request, ["isBrief"]),
     reply: object({ total: described(count, "How many match the filters."), submissions: list(Listed) }),
     errors: [400],
     answer: async ({ ask, backend }, filter) => {

@@ -40,7 +40,8 @@ async function organizer(t: TestContext, isOrganizer = true, options = {}): Prom
     call: async (operation, request) => {
       if (!isOrganizer) throw Object.assign(new Error("no organizer"), { code: "DIKAST_NOT_AN_ORGANIZER" });
       asked.push([operation, request]);
-      return operation === "balloons" ? { type: "balloons", balloons: BALLOONS } : { type: operation };
+      const balloons = BALLOONS.filter(({ isHidden }) => !(isHidden && request.withoutHidden));
+      return operation === "balloons" ? { type: "balloons", balloons } : { type: operation };
     },
     listen: (listener) => {
       listener({ type: "hello", state: "contest", node: null, version: "1", at: 1, organizes: true });
@@ -122,7 +123,7 @@ test("helpers: what the freeze hides stays hidden", async (t) => {
   const { invite, as } = await organizer(t);
   const { port, links } = await invite("Ivo", ["balloons"]);
   assert.ok(links[0] !== undefined);
-  const { body } = await as(links[0], port, "balloons");
+  const { body } = await as(links[0], port, "balloons", { withoutHidden: false });
   assert.deepEqual(JSON.parse(body), { type: "balloons", balloons: [BALLOONS[0]] });
 });
 

@@ -1,0 +1,38 @@
+/** Shortens the preview of a rejudging, which can move every team. */
+import type { RejudgingPreview } from "../../../sessions/index.ts";
+
+type Row = RejudgingPreview["rows"][number];
+
+/** In teams. */
+export interface Movements {
+  readonly gained: number;
+  readonly lost: number;
+}
+
+/** A team that is overtaken also counts as falling. */
+export function directionOf({ before, after }: Row): "rises" | "falls" | "stays" {
+  const one = before?.rank ?? Number.POSITIVE_INFINITY;
+  const two = after?.rank ?? Number.POSITIVE_INFINITY;
+  if (one !== two) return two < one ? "rises" : "falls";
+  const [old, now] = [before, after];
+  if (old === null || now === null) return "stays";
+  const gain =
+    now.solved - old.solved || now.pointsMicros - old.pointsMicros || old.penaltyMinutes - now.penaltyMinutes;
+  return gain === 0 ? "stays" : gain > 0 ? "rises" : "falls";
+}
+
+export function movementsIn({ rows }: RejudgingPreview): Movements {
+  const directions = Map.groupBy(rows, directionOf);
+  return { gained: directions.get("rises")?.length ?? 0, lost: directions.get("falls")?.length ?? 0 };
+}
+
+/** Keeps the first rows, and the first changes from each verdict to each other one. */
+export function shortPreview(preview: RejudgingPreview, limit: number): RejudgingPreview {
+  const byVerdicts = Map.groupBy(preview.changes, ({ before, after }) => `${before} ${after}`);
+  const kept = new Set([...byVerdicts.values()].flatMap((changes) => changes.slice(0, limit)));
+  return {
+    ...preview,
+    rows: preview.rows.slice(0, limit),
+    changes: preview.changes.filter((change) => kept.has(change)),
+  };
+}
