@@ -37,6 +37,7 @@ import {
   type Event,
   InvariantError,
   type Manifest,
+  type NodeId,
   restoredFrom,
   type Restoring,
   memberListCertificate,
@@ -83,6 +84,8 @@ export interface NodeMachine {
   seats(): Seats | null;
   /** The state of this node's sage, or null if it has none. */
   sage(): SageView | null;
+  /** Whether this node's sage knows of the node's admission, and of no removal. */
+  hasAdmitted(node: NodeId): boolean;
   /** Makes this node a sage as well. Afterwards the machine must be given the command {@link SAGE_STARTED}. */
   attachSage(config: SageConfig, records: readonly StoredRecord[]): void;
 }
@@ -138,6 +141,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
     manifest: () => manifestOf(participant),
     seats: () => participant.joining.seats,
     sage: () => sage && viewOfSage(sage),
+    hasAdmitted: (node) => sage !== null && sage.admitted.has(node) && !sage.removed.has(node),
     attachSage,
     checkInvariants: () => {
       const broken = checkInvariants(participant);

@@ -101,11 +101,9 @@ export class LiveNetwork {
   }
 
   async startParticipant(name: string): Promise<void> {
-    await this.#open(
-      name,
-      async (parts) =>
-        await startNode({ ...parts, role: "participant", contest: this.node("sage").contest, sages: this.#sages }),
-    );
+    const { contest, organized } = this.node("sage");
+    const invite = { contest, sages: this.#sages, token: organized?.token ?? null };
+    await this.#open(name, async (parts) => await startNode({ ...parts, ...invite, role: "participant" }));
   }
 
   /** A node that does not compete: an observer, a judge-only machine, or one with the judges' invite as its token. */

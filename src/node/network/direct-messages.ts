@@ -27,6 +27,8 @@ import { nodeIdOf } from "./peer-ids.ts";
 export { MESSAGE_PROTOCOL };
 
 export interface DirectMessageEvents {
+  /** Asked before each message, whether it is direct or gossip. */
+  mayReceive(peer: NodeId, message: SignedMessage): boolean;
   onMessage(from: NodeId, message: SignedMessage, via: Via): void;
   onLineMeasured(line: LineReport): void;
   /** The peer exceeded a limit or sent a malformed frame. `fatal` is true if it has done so too often. */
@@ -117,15 +119,19 @@ export class DirectMessages {
   }
 
   send(to: NodeId, message: SignedMessage, via: Via = "direct"): void {
-    if (!this.#stopped) this.#use().send(to, message, via, monotonicTime());
+    if (this.#maySend(to, message)) this.#use().send(to, message, via, monotonicTime());
   }
 
   publish(to: NodeId, message: SignedMessage): void {
-    if (!this.#stopped) this.#use().publish(to, message, monotonicTime());
+    if (this.#maySend(to, message)) this.#use().publish(to, message, monotonicTime());
   }
 
   offer(to: NodeId, message: SignedMessage, isLastResort: boolean): void {
-    if (!this.#stopped) this.#use().offer(to, message, monotonicTime(), isLastResort);
+    if (this.#maySend(to, message)) this.#use().offer(to, message, monotonicTime(), isLastResort);
+  }
+
+  #maySend(to: NodeId, message: SignedMessage): boolean {
+    return !this.#stopped && this.#events.mayReceive(to, message);
   }
 
   /** See {@link writeInTurn}. */

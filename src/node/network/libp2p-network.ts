@@ -43,6 +43,10 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
   readonly contest: ContestId;
   /** The default is ports that serve only this contest. */
   readonly sharing?: PortSharing;
+  /** The default sends every message to any peer. */
+  readonly mayReceive?: (peer: NodeId, message: SignedMessage) => boolean;
+  /** Sees each direct message before the handlers do. */
+  readonly onDirectMessage?: (from: NodeId, message: SignedMessage) => void;
   /** The default is an upload budget for this contest alone. */
   readonly budget?: Budget | undefined;
   /** Peers remembered from earlier (`onPeerLearned`), to be dialled at once. */
@@ -131,10 +135,12 @@ export class Libp2pNetwork implements Network {
       onAddressesChanged: () => this.#discovery.announce(),
     });
     const events: DirectMessageEvents = {
+      mayReceive: options.mayReceive ?? (() => true),
       onMessage: (from, message, via) => {
         if (via === "gossip") return this.#gossip.receive(from, message);
         this.#counters.received += 1;
         this.#peers.noteUse(from);
+        options.onDirectMessage?.(from, message);
         this.#handlers?.onMessage(from, message);
       },
       onFault: (from, fatal) => this.#onFault(from, fatal),

@@ -1,4 +1,5 @@
 /** Where a node finds the sages, and how well it and the others reach each other. */
+import { currentTime } from "../../../system/clock/index.ts";
 import type { ParticipantState } from "../../../sessions/index.ts";
 import type { Connectivity, Libp2pNetwork } from "../network/index.ts";
 import { troubleInContest, troubleOfOnlySage } from "../network/connectivity.ts";
@@ -6,6 +7,7 @@ import { inviteAddresses } from "../organizer/addresses.ts";
 import type { Organizing } from "./organizing.ts";
 import { type NodeMachine } from "../../../sessions/core/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
+import { shutOutWarning } from "../readers/index.ts";
 import { type Check, inviteCheck, reachCheck } from "../readiness/index.ts";
 import type { NodeOptions } from "./options.ts";
 import type { Settings } from "../config/index.ts";
@@ -38,7 +40,8 @@ export function rememberSages(node: ConnectedNode, machine: NodeMachine, network
 
 /** @param copy the warning that a copy of this node is running, which matters more than any other trouble */
 export function connectivityOf(node: ConnectedNode, network: Connectivity, copy: string | undefined): Connectivity {
-  if (copy !== undefined) return { ...network, trouble: copy };
+  const warning = copy ?? shutOutWarning(node.state, currentTime());
+  if (warning !== undefined) return { ...network, trouble: warning };
   const [first, second] = node.organizing.organizers();
   if (first === node.id && second === undefined) return { ...network, trouble: troubleOfOnlySage(network.trouble) };
   if (node.state.live === null) return network;

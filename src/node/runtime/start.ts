@@ -18,6 +18,7 @@ import { BundleFiles, isHeldAmong, serveBundles } from "../bundles/index.ts";
 import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
 import { createLibp2pNetwork, sharingOf, successorNameOf } from "../network/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
+import { ReaderGate } from "../readers/index.ts";
 import { serveAsSuccessor, serveSages } from "../sages/index.ts";
 import { KEY_END, section, type Store } from "../store/index.ts";
 import { storeJudgeRecord } from "./judge-record.ts";
@@ -53,6 +54,8 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
       aliases: replaced.map(successorNameOf),
       enrolls: () => Boolean(settings.judgeSecretFile || settings.standbySecretFile),
     }),
+    mayReceive: (peer, message): boolean => gate.mayReceive(peer, message),
+    onDirectMessage: (from, message): void => gate.onMessage(from, message),
     budget: options.budget,
     listen: listenOf(options),
     announce: settings.announce,
@@ -128,6 +131,8 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     nodeRestoring(config, organized === undefined ? null : sageConfig(organized)),
     section(store, "machine/"),
   );
+  const gate: ReaderGate = new ReaderGate(network.host, machine, () => node.organized?.token);
+  await gate.serve();
   const files = new BundleFiles(path.join(settings.dataDirectory, "bundles"));
   await mkdir(path.join(settings.dataDirectory, "problems"), { recursive: true });
   const isLocked = (id: string): boolean => lockedBundlesOf(machine.participant).some(({ bundle }) => bundle === id);

@@ -1,0 +1,89 @@
+/** `/dikast/pass/1`: a node shows its pass on each connection, and sends the contest only to readers. */
+import type { Connection } from "@libp2p/interface";
+import { codec, type NodeId, REGISTER_BYTES_MAX, type SignedMessage } from "../../../protocol/model/index.ts";
+import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import type { Host } from "../network/host.ts";
+import { nodeIdOf, peerIdOf } from "../network/peer-ids.ts";
+import { sendRequest, serveRequests } from "../network/requests.ts";
+import { type Pass, passShape, proofIn, proveToken } from "./pass.ts";
+import { Readers } from "./readers.ts";
+import { Vouching } from "./vouching.ts";
+
+const PROTOCOL = {
+  name: "/dikast/pass/1",
+  request: passShape,
+  requestBytesMax: REGISTER_BYTES_MAX + 2048,
+  timeoutMs: 20_000,
+};
+const RECEIPT = { shape: codec.boolean, bytesMax: 8 };
+const ATTEMPTS = 3;
+
+export class ReaderGate {
+  readonly #host: Host;
+  readonly #machine: NodeMachine;
+  readonly #readers: Readers;
+  readonly #vouching: Vouching;
+  #pass: Pass;
+
+  /** `organizersToken` is undefined unless this node is a sage. */
+  constructor(host: Host, machine: NodeMachine, organizersToken: () => string | null | undefined) {
+    const { config, self, joining } = machine.participant;
+    const token = isJudgeToken(config.token) ? null : config.token;
+    this.#host = host;
+    this.#machine = machine;
+    this.#readers = new Readers(machine, () => organizersToken() ?? token);
+    this.#vouching = new Vouching(host, () => machine.seats()?.holders() ?? []);
+    this.#pass = {
+      token: token === null ? null : proveToken(token, self),
+      admission: joining.admission,
+      team: joining.teamProof ?? null,
+    };
+  }
+
+  /** Call this before the network starts. */
+  async serve(): Promise<void> {
+    await serveRequests(this.#host, PROTOCOL, (pass, peer) => {
+      this.#note(peer, pass);
+      return codec.encode(codec.boolean, true);
+    });
+    await this.#vouching.serve((peer) => this.#readers.isReader(peer));
+    this.#host.addEventListener("connection:open", ({ detail }) => void this.#show(detail));
+    this.#host.addEventListener("peer:disconnect", ({ detail }) => {
+      const peer = nodeIdOf(detail);
+      if (peer === undefined) return;
+      this.#readers.forget(peer);
+      this.#vouching.forget(peer);
+    });
+  }
+
+  mayReceive(peer: NodeId, message: SignedMessage): boolean {
+    this.#renewPass();
+    return this.#readers.mayReceive(peer, message) || this.#vouching.check(peer, message.kind === "log-range");
+  }
+
+  onMessage(from: NodeId, message: SignedMessage): void {
+    const proof = proofIn(from, message);
+    if (proof !== undefined) this.#note(from, proof);
+  }
+
+  /** Only a disconnection removes a pass, so one that arrives after it must not be stored. */
+  #note(peer: NodeId, shown: Partial<Pass>): void {
+    if (this.#host.getConnections(peerIdOf(peer)).length > 0) this.#readers.note(peer, shown);
+  }
+
+  /** A node sends a message right after it is admitted or has signed in, so this notices both. */
+  #renewPass(): void {
+    const { admission, teamProof: team = null } = this.#machine.participant.joining;
+    if (admission === this.#pass.admission && team === this.#pass.team) return;
+    this.#pass = { ...this.#pass, admission, team };
+    for (const connection of this.#host.getConnections()) void this.#show(connection);
+  }
+
+  async #show(connection: Connection): Promise<void> {
+    const { token, admission, team } = this.#pass;
+    if ((token ?? admission ?? team) === null || this.#machine.manifest()?.registration.policy === "open") return;
+    for (let attempt = 0; attempt < ATTEMPTS && connection.status === "open"; attempt += 1)
+      if (await sendRequest(connection.newStream.bind(connection), PROTOCOL, this.#pass, RECEIPT)) return;
+  }
+}

@@ -1,0 +1,3 @@
+export { ReaderGate } from "./gate.ts";
+export { Readers } from "./readers.ts";
+export { shutOutWarning } from "./shut-out.ts";

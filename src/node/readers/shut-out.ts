@@ -1,0 +1,27 @@
+/** Peers just send nothing to a node that may not read, so the node itself tells its owner why. */
+import { claimedExpiryOf } from "../../../sage/index.ts";
+import { takesPart } from "../../../protocol/ledger/clusters/history.ts";
+import { hashOfText } from "../../../protocol/model/index.ts";
+import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
+import type { ParticipantState } from "../../../sessions/index.ts";
+
+const SIGN_IN = "or sign in with `dikast login`";
+
+/** Only for an observer, because a sage answers any other node's registration with the reason. */
+export function shutOutWarning(state: ParticipantState, nowMs: number): string | undefined {
+  const { manifest, config, joining, live, self } = state;
+  if (manifest === null || config.role !== "observer" || isJudgeToken(config.token)) return undefined;
+  const { policy, allowed, tokenHash } = manifest.registration;
+  const belongs = joining.admission !== null || joining.teamProof != null || joining.seats?.wasSage(self) === true;
+  if (policy === "open" || belongs || (live !== null && takesPart(live.ledger.maps, self))) return undefined;
+
+  if (policy === "allow-list")
+    return allowed.includes(self)
+      ? undefined
+      : `only the machines on this contest's allow list may watch it; use one of them, ${SIGN_IN}`;
+  const isValid =
+    config.token !== null && (hashOfText(config.token) === tokenHash || nowMs < (claimedExpiryOf(config.token) ?? 0));
+  return isValid
+    ? undefined
+    : `watching this contest needs a valid token; join with a current, full invite, ${SIGN_IN}`;
+}

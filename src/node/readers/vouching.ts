@@ -1,0 +1,62 @@
+/**
+ * `/dikast/reader/1` asks a sage whether a peer may read. A node without the contest's token cannot check an observer's
+ * proof, and a team's node of 0.10.0 shows its proof only to the sages until it has the log.
+ */
+import { monotonicTime } from "../../../system/clock/index.ts";
+import { codec, type NodeId } from "../../../protocol/model/index.ts";
+import type { Host } from "../network/host.ts";
+import { bestConnection } from "../network/paths.ts";
+import { sendRequest, serveRequests } from "../network/requests.ts";
+
+const PROTOCOL = { name: "/dikast/reader/1", request: codec.nodeId, requestBytesMax: 128, timeoutMs: 5_000 };
+const ANSWER = { shape: codec.boolean, bytesMax: 8 };
+const PAUSE_MS = 30_000;
+/** A peer that asks for blocks has the member list, so someone has let it in. */
+const CATCHING_UP_PAUSE_MS = 1_000;
+/** Strangers must not be able to flood a sage through the members. */
+const QUESTIONS_MAX = 2;
+
+export class Vouching {
+  readonly #host: Host;
+  readonly #sages: () => readonly NodeId[];
+  /** Only for connected peers. */
+  readonly #questions = new Map<NodeId, { readonly atMs: number; isVouchedFor: boolean }>();
+  #underWay = 0;
+
+  constructor(host: Host, sages: () => readonly NodeId[]) {
+    this.#host = host;
+    this.#sages = sages;
+  }
+
+  async serve(isReader: (peer: NodeId) => boolean): Promise<void> {
+    await serveRequests(this.#host, PROTOCOL, (peer, client) =>
+      codec.encode(codec.boolean, isReader(client) && isReader(peer)),
+    );
+  }
+
+  /** Whether a sage has said yes. If not, the sages are asked in the background, for the peer's next attempt. */
+  check(peer: NodeId, isCatchingUp: boolean): boolean {
+    const last = this.#questions.get(peer);
+    if (last?.isVouchedFor === true) return true;
+    const isDue = last === undefined || monotonicTime() - last.atMs >= (isCatchingUp ? CATCHING_UP_PAUSE_MS : PAUSE_MS);
+    if (isDue && this.#underWay < QUESTIONS_MAX && bestConnection(this.#host, peer) !== undefined) void this.#ask(peer);
+    return false;
+  }
+
+  forget(peer: NodeId): void {
+    this.#questions.delete(peer);
+  }
+
+  async #ask(peer: NodeId): Promise<void> {
+    const question = { atMs: monotonicTime(), isVouchedFor: false };
+    this.#questions.set(peer, question);
+    this.#underWay += 1;
+    const connections = this.#sages().flatMap((sage) => bestConnection(this.#host, sage) ?? []);
+    await Promise.all(
+      connections.map(async (sage) => {
+        if (await sendRequest(sage.newStream.bind(sage), PROTOCOL, peer, ANSWER)) question.isVouchedFor = true;
+      }),
+    );
+    this.#underWay -= 1;
+  }
+}
