@@ -47,7 +47,7 @@ export async function watchPage(root: string, directory: string): Promise<Watchi
           return console.error((await formatMessages(errors, { kind: "error" })).join(""));
 
         const built = describeBuild(root, directory, metafile, "node");
-        writeClientManifest(directory, { ...built, files: [...built.files, ...pdfFiles, VERSION_FILE] });
+        await writeClientManifest(directory, { ...built, files: [...built.files, ...pdfFiles, VERSION_FILE] });
         writeFileSync(path.join(directory, VERSION_FILE), [built.script, ...built.styles].join(" "));
         console.log(`The page was built in ${Math.round(performance.now() - startedMs)} ms.`);
         firstBuild.resolve();

@@ -1,6 +1,6 @@
 /** Turns the folder that `dikast sage` was given into a signed contest. */
 import { existsSync } from "node:fs";
-import { readdir, rename, rm } from "node:fs/promises";
+import { readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { currentTime } from "../../../system/clock/index.ts";
 import type { Manifest } from "../../../protocol/model/index.ts";
@@ -22,7 +22,7 @@ import {
   titledEntriesOf,
 } from "../../../src/node/organizer/index.ts";
 import { initialRoster, keepInitialRoster } from "../../../src/node/roster/index.ts";
-import { isFile, statOf } from "../../../system/files/index.ts";
+import { isFile, move, statOf } from "../../../system/files/index.ts";
 import { keepCopy } from "../../../system/files/replaced/index.ts";
 import { CommandError, isTerminal, print, printable, printNote, styled } from "../../support/output.ts";
 import { rulesSummary } from "../../support/rules-summary.ts";
@@ -58,7 +58,7 @@ export async function createContest(context: DaemonContext, options: SageOptions
 
 async function adoptStaged(staged: NonNullable<SageOptions["staged"]>, directory: string): Promise<NewContest> {
   for (const name of await readdir(staged.directory))
-    await rename(path.join(staged.directory, name), path.join(directory, name));
+    await move(path.join(staged.directory, name), path.join(directory, name));
   const organized = await loadOrganized(directory);
   if (organized === undefined) throw new CommandError("DIKAST_NO_CONTEST", "the prepared changes are gone; try again");
   return { organized, keepsRoster: staged.keepsRoster };

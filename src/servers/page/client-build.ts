@@ -1,8 +1,9 @@
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import type { BuildOptions, Metafile, Plugin } from "esbuild";
 import { browserHost, loadBundler } from "../../../sandbox/browser/bundling/index.ts";
 import { cachedBuild } from "../../../system/files/build-cache/index.ts";
+import { move } from "../../../system/files/index.ts";
 import { copyPdfAssets } from "./pdf-assets.ts";
 import { groupedChunks, staticImports, useScriptLoader } from "./client-chunks.ts";
 
@@ -77,7 +78,7 @@ export async function buildClient(root: string, directory: string, kind: ClientK
       metafile: true,
       logLevel: "silent",
     }));
-  writeClientManifest(directory, { ...built, files });
+  await writeClientManifest(directory, { ...built, files });
   return [...Object.keys({ ...metafile.inputs, ...(worker && worker.metafile.inputs) }), ...RECIPE];
 }
 
@@ -130,11 +131,11 @@ export function describeBuild(root: string, directory: string, metafile: Metafil
   return { script, imports, styles, views, files, ...(offline && { offline }) };
 }
 
-export function writeClientManifest(directory: string, manifest: ClientManifest): void {
+export async function writeClientManifest(directory: string, manifest: ClientManifest): Promise<void> {
   // `npm run dev` writes it while servers read it.
   const file = path.join(directory, MANIFEST);
   writeFileSync(`${file}.partial`, JSON.stringify(manifest));
-  renameSync(`${file}.partial`, file);
+  await move(`${file}.partial`, file);
 }
 
 function offlineFiles(outputs: Metafile["outputs"], file: string, known = new Set<string>()): ReadonlySet<string> {
