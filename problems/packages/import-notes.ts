@@ -17,11 +17,14 @@ export function importNotesText(warnings: readonly string[]): string {
   return [HEADER, ...warnings.map((warning) => warning.replaceAll(/\s+/g, " ")), ""].join("\n");
 }
 
-export async function openImportNotes(tree: PackageTree, { problem }: ProblemPackage): Promise<Warning[]> {
+export async function importNoteLines(tree: PackageTree): Promise<string[]> {
   if (!tree.has(IMPORT_NOTES)) return [];
+  return (await tree.readTextHead(IMPORT_NOTES, YAML_BYTES_MAX)).split("\n").map((line) => line.trim());
+}
+
+export async function openImportNotes(tree: PackageTree, { problem }: ProblemPackage): Promise<Warning[]> {
   const hasChecker = problem.validator.type !== "default";
-  const lines = (await tree.readTextHead(IMPORT_NOTES, YAML_BYTES_MAX)).split("\n").map((line) => line.trim());
-  return lines.flatMap((message, index) => {
+  return (await importNoteLines(tree)).flatMap((message, index) => {
     const isSettled = hasChecker && (message.includes(MAY_BE_CHECKER) || message.endsWith("it has no interactor"));
     return message === "" || message.startsWith("#") || isSettled
       ? []

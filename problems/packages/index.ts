@@ -46,6 +46,7 @@ export { validatePath, PathSet } from "./paths.ts";
 export { brokenTestRule, globMatches } from "./submissions-yaml.ts";
 export * from "../../compat/packages.ts";
 export { IMAGE, type Move, straySolutions, strayStatement } from "./strays.ts";
+export { IMPORT_NOTES, importNoteLines } from "./import-notes.ts";
 export { scanPackage } from "./tree.ts";
 export { contestIgnoresPrompts, withContestPrompts } from "./ignored-prompts.ts";
 export { withFeedback } from "./final-tests.ts";

@@ -33,6 +33,7 @@ export const FIXES: Readonly<Record<string, Fix>> = {
   "package-unused": BUTTON,
   "statement-misplaced": BUTTON,
   "solution-misplaced": BUTTON,
+  "import-warning": { type: "dismiss" },
   "license-missing": { type: "choice", from: LICENSES },
   "license-unknown": { type: "choice", from: LICENSES },
   "rights-owner-missing": TEXT,

@@ -9,6 +9,8 @@ import { testsOf } from "../../protocol/model/problem.ts";
 import { toUtf8 } from "../../protocol/model/text.ts";
 import {
   IMAGE,
+  IMPORT_NOTES,
+  importNoteLines,
   type Move,
   type ProblemPackage,
   readPackage,
@@ -53,6 +55,7 @@ export const PACKAGE_FIXES: Readonly<Record<string, Edit>> = {
   "prompt-in-answer": removePrompts,
   "case-ignored": async (read) => void (await addCheckerFlag(read, "case_sensitive")),
   "layout-ignored": async (read) => void (await addCheckerFlag(read, "line_by_line")),
+  "import-warning": dismissImportWarning,
   "uuid-missing": newUuid,
   "uuid-malformed": newUuid,
   "uuid-twice": newUuid,
@@ -134,6 +137,15 @@ async function removePrompts(read: ProblemPackage): Promise<void> {
     const after = prompts.reduce((text, prompt) => text.replaceAll(prompt, ""), before);
     if (after !== before) await rewrite(at(read, answerFile), Buffer.from(after, "latin1"));
   }
+}
+
+/** The line becomes a comment. The others keep their numbers, so a second click cannot dismiss another warning. */
+async function dismissImportWarning(read: ProblemPackage, input: FixInput): Promise<void> {
+  const lines = await importNoteLines(await scanPackage(read.directory));
+  const index = Number(valueOf(input)) - 1;
+  const line = lines[index];
+  if (line === undefined) throw cannotFix(`${IMPORT_NOTES} has no such line`);
+  if (!line.startsWith("#")) await rewrite(at(read, IMPORT_NOTES), lines.with(index, `# ${line}`).join("\n"));
 }
 
 async function newUuid(read: ProblemPackage): Promise<void> {

@@ -173,7 +173,7 @@ function shown(finding: Finding, proposal: Judged["proposal"]): SetupFinding {
     // The page shows the measured limit, and omits advice about commands.
     message: isMissingLimit
       ? `no time limit is stated; the slowest reference solution takes ${counted(Math.round(proposal.slowestMs), "millisecond")}, so the proposed limit is ${proposal.timeMs / 1000} s`
-      : message.replace(/; "dikast [^;]*$/, ""),
+      : message.replace(/; (?:"dikast [^;]*|then delete this line)$/, ""),
     file,
     line: line ?? null,
     // tidy-allow: a released name.

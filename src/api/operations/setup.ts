@@ -11,6 +11,8 @@ import type { ContestLoad } from "../../../protocol/contest/index.ts";
 export type Fix =
   /** The node can fix it without any input. */
   | { readonly type: "button" }
+  /** Only the user can tell that it is dealt with, so no automatic fix covers it. The value is the finding's line. */
+  | { readonly type: "dismiss" }
   /** The user picks one of `from`. */
   | { readonly type: "choice"; readonly from: readonly string[] }
   | { readonly type: "text" }

@@ -103,6 +103,25 @@ test("setup: fixing all findings that need no input takes the time limit from th
   assert.deepEqual([problem?.package?.timeMs, problem?.package?.timeFrom], [3_000, "contest"]);
 });
 
+test("setup: an import's warning stays until it is dismissed by itself", async (t) => {
+  const { ask, drop, making } = await setupRig(t);
+  const files = packageFiles("name: Sum\n", { "import-warnings.txt": "# Header\r\nfirst\r\nsecond\r\n" });
+  await drop(Object.fromEntries(Object.entries(files).map(([name, text]) => [`sum/${name}`, text])));
+  const warnings = async () => (await making()).problems[0].findings.filter(({ rule }) => rule === "import-warning");
+  // tidy-allow: a released name.
+  const fix = async (request) => await ask("mend", request);
+  await eventually("the solutions are judged", async () => !(await making()).isBusy);
+  await fix({ problem: null, rule: null });
+  const [first, second] = await warnings();
+  assert.deepEqual([first.message, second.message], ["first", "second"]);
+
+  const dismissal = { problem: "sum", rule: "import-warning", value: String(first.line) };
+  await fix(dismissal);
+  await fix(dismissal);
+  assert.deepEqual(await warnings(), [second]);
+  await assert.rejects(fix({ ...dismissal, value: "99" }), /no such line/);
+});
+
 test("settings: the form shows an individual window, and 0:00 turns it off", async (t) => {
   const { ask, making } = await setupRig(t);
   await ask("set-setting", { key: "individual_window", value: "1:30:00" });

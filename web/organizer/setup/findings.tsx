@@ -15,7 +15,9 @@ interface Group {
 function grouped(findings: readonly SetupFinding[]): readonly Group[] {
   const groups = new Map<string, Group>();
   for (const finding of findings) {
-    const key = `${finding.severity} ${finding.rule} ${fixOf(finding) === null ? finding.message : ""}`;
+    const fix = fixOf(finding);
+    const standsAlone = fix === null || fix.type === "dismiss";
+    const key = `${finding.severity} ${finding.rule} ${standsAlone ? finding.message : ""}`;
     const group = groups.get(key);
     groups.set(key, group === undefined ? { first: finding, more: 0 } : { ...group, more: group.more + 1 });
   }
@@ -74,6 +76,16 @@ function FixInput({ problem, finding }: { readonly problem: string | null; reado
       return (
         <button type="button" class="button compact" onClick={() => void applyFix({ problem, rule })}>
           {text.fix}
+        </button>
+      );
+    case "dismiss":
+      return (
+        <button
+          type="button"
+          class="button compact"
+          onClick={() => void applyFix({ problem, rule, value: String(finding.line) })}
+        >
+          {text.dismiss}
         </button>
       );
     case "choice":

@@ -70,6 +70,7 @@ export const setupTexts = translated("organizer/setup", {
   },
   findings: {
     fix: "Fix",
+    dismiss: "Dismiss",
     fixAll: (count: number) => `Fix automatically (${count})`,
     fixAllMore: "Fixes line endings, missing time limits, duplicate colours and similar issues.",
     choose: "Choose…",
