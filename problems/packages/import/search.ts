@@ -9,6 +9,7 @@ import { isZipFile, unpackPackageZip, ZipError } from "../archive/index.ts";
 import { formatWarning, PackageError } from "../errors.ts";
 import { INI, problemYamlOf, readIni, SPECIAL_KEYS, unusedKeysIn } from "../domjudge-ini.ts";
 import { compileJudgingPrograms, generateTests, Generation, type GenerationOptions } from "../generate/index.ts";
+import { MAY_BE_CHECKER } from "../import-notes.ts";
 import type { AddedProblem } from "../listing.ts";
 import type { ProblemPackage } from "../model.ts";
 import { readPackage } from "../package.ts";
@@ -219,7 +220,7 @@ class Search implements Found {
       else if (depth < DEPTH_MAX && entry.isFile()) await this.file(place);
       else this.unused.push(place.shown);
     }
-    this.#reportUnclaimed(this.executables.leave(), first);
+    await this.#reportUnclaimed(this.executables.leave(), first);
     await this.#arrange({ path, shown, depth }, first);
     for (const each of this.#taken.size === 0 ? [] : this.unused.splice(unused))
       for (const rest of await notTaken(path, each.slice(prefix.length), this.#taken)) this.unused.push(prefix + rest);
@@ -229,13 +230,15 @@ class Search implements Found {
   }
 
   /** Any problem of the folder that has no checker could be the one that such a program is for. */
-  #reportUnclaimed(executables: readonly string[], first: number): void {
+  async #reportUnclaimed(executables: readonly string[], first: number): Promise<void> {
     if (executables.length === 0) return;
     this.unused.push(...executables);
-    const warning = `no problem has the name of the checker or interactor ${listed(executables)}; call it PROBLEM_compare.zip or PROBLEM_run.zip, and import again`;
-    for (const [at, problem] of this.problems.entries())
-      if (at >= first && problem.summary?.checker.type === "words")
-        this.problems[at] = { ...problem, warnings: [...problem.warnings, warning] };
+    const warning = `${listed(executables)} ${MAY_BE_CHECKER}, because no problem has that name; call it PROBLEM_compare.zip or PROBLEM_run.zip, and import again`;
+    for (const [at, problem] of this.problems.entries()) {
+      if (at < first || problem.summary?.checker.type !== "words") continue;
+      const directory = await this.#withLastingWarnings(problem, [warning]);
+      this.problems[at] = { ...problem, directory, warnings: [...problem.warnings, warning] };
+    }
   }
 
   /** Gives the problems of this folder, which begin at index `first`, the order and the letters of their contest. */
@@ -456,10 +459,16 @@ class Search implements Found {
 
     const found = { ...problem, warnings: [...warnings, ...errors], errors, summary, statementSources };
     const lasting = read === undefined ? [] : lastingWarnings(found);
-    const isInSource = !found.directory.startsWith(this.#work + sep);
-    const directory = lasting.length > 0 && isInSource ? await this.#copyOf(found) : found.directory;
-    if (lasting.length > 0) await keepWarnings(directory, lasting);
-    this.#add({ ...found, directory });
+    this.#add({ ...found, directory: await this.#withLastingWarnings(found, lasting) });
+  }
+
+  /** Keeps the warnings in the package, for the check. Returns the package's folder, which may be a new one. */
+  async #withLastingWarnings(problem: FoundProblem, warnings: readonly string[]): Promise<string> {
+    if (warnings.length === 0) return problem.directory;
+    const isInSource = !problem.directory.startsWith(this.#work + sep);
+    const directory = isInSource ? await this.#copyOf(problem) : problem.directory;
+    await keepWarnings(directory, warnings);
+    return directory;
   }
 
   /** The source is not changed, so files are added to a copy. */

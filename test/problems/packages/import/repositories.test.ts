@@ -74,7 +74,8 @@ test("DOMjudge's executables: one that cannot run is an error, and one without a
   });
   assert.deepEqual(imported[0].errors, ["its checker is missing"]);
   assert.match((await checked(directory)).join(), /error: .*"perl compare\.pl" is not understood/);
-  assert.match(warningsOf(imported[1]).join(), /no problem has the name of the checker or interactor floats\.zip/);
+  assert.match(warningsOf(imported[1]).join(), /floats\.zip may be the problem's checker/);
+  assert.match((await checked(imported[1].directory)).join(), /floats\.zip may be the problem's checker/);
 });
 
 test("a possible checker that is left out: the check repeats the warning until it is settled", async (t) => {
