@@ -47,6 +47,7 @@ export { brokenTestRule, globMatches } from "./submissions-yaml.ts";
 export * from "../../compat/packages.ts";
 export { IMAGE, type Move, straySolutions, strayStatement } from "./strays.ts";
 export { IMPORT_NOTES, importNoteLines } from "./import-notes.ts";
+export { isPackageWithoutYaml } from "./without-yaml.ts";
 export { scanPackage } from "./tree.ts";
 export { contestIgnoresPrompts, withContestPrompts } from "./ignored-prompts.ts";
 export { withFeedback } from "./final-tests.ts";

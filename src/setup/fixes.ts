@@ -6,7 +6,6 @@ import path from "node:path";
 import { move as movePath, writeAtomic } from "../../system/files/index.ts";
 import { keepOriginal } from "../../system/files/replaced/index.ts";
 import { testsOf } from "../../protocol/model/problem.ts";
-import { toUtf8 } from "../../protocol/model/text.ts";
 import {
   IMAGE,
   IMPORT_NOTES,
@@ -22,7 +21,7 @@ import {
 import { LICENSES } from "./advice.ts";
 import { cannotFix } from "./errors.ts";
 import { USUAL_TOLERANCE } from "../../protocol/model/tolerance.ts";
-import { setTolerance, addCheckerFlag } from "./package-edits.ts";
+import { addCheckerFlag, editFiles, setTolerance } from "./package-edits.ts";
 import { editedYaml, withValue } from "./yaml-edit.ts";
 import { promptsInAnswers } from "../../problems/packages/check/index.ts";
 
@@ -172,13 +171,7 @@ async function setLimit(read: ProblemPackage, key: string, value: number): Promi
 
 /** A change that makes the package unreadable is undone. */
 async function editPackageYaml(read: ProblemPackage, edit: (text: string) => string): Promise<void> {
-  const file = path.join(read.directory, "problem.yaml");
-  const before = await readFile(file);
-  await rewrite(file, edit(new TextDecoder().decode(toUtf8(new Uint8Array(before)))));
-  await readPackage(read.directory).catch(async (error: unknown) => {
-    await writeAtomic(file, before);
-    throw error;
-  });
+  await editFiles([[at(read, "problem.yaml"), edit]], async () => void (await readPackage(read.directory)));
 }
 
 async function addFile(read: ProblemPackage, folder: string, { file }: FixInput): Promise<void> {

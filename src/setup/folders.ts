@@ -4,7 +4,7 @@ import path from "node:path";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import { exists, ifMissing, ifUnreadable, isFile, writeAtomic } from "../../system/files/index.ts";
 import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
-import { FOLDER_ID_FILE, readContestFile, writeFolderId } from "../../problems/packages/index.ts";
+import { FOLDER_ID_FILE, isPackageWithoutYaml, readContestFile, writeFolderId } from "../../problems/packages/index.ts";
 import { shortName } from "../../problems/packages/import/index.ts";
 import { contestYaml, presetLines } from "../../problems/packages/template/index.ts";
 import { copyContest, type CopyOptions } from "./copy.ts";
@@ -136,7 +136,7 @@ export async function existingFolder(home: string, given: string): Promise<strin
       `the folder ${wanted.slice(0, 200)} does not exist on this machine; enter its full path`,
     );
   const entries = (await readdir(folder, { withFileTypes: true })).filter(({ name }) => !name.startsWith("."));
-  if (entries.some(({ name }) => name === "problem.yaml"))
+  if (await isPackage(folder))
     throw new SetupError(
       "DIKAST_MAKING_FOLDER",
       "this is a single problem package; create a contest, and drop the package there",
@@ -156,6 +156,10 @@ export async function existingFolder(home: string, given: string): Promise<strin
 async function isContest(folder: string, names: readonly string[]): Promise<boolean> {
   if (names.some((name) => /^(?:contest|problems|problemset)\.ya?ml$/i.test(name))) return true;
   for (const place of [...names, ...names.map((name) => path.join("problems", name))])
-    if (await isFile(path.join(folder, place, "problem.yaml"))) return true;
+    if (await isPackage(path.join(folder, place))) return true;
   return names.includes("problems");
+}
+
+async function isPackage(folder: string): Promise<boolean> {
+  return (await isFile(path.join(folder, "problem.yaml"))) || (await isPackageWithoutYaml(folder));
 }

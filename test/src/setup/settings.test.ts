@@ -7,6 +7,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { eventually } from "../../support/eventually.ts";
 import { packageFiles } from "../../support/folders.ts";
+import { writeTree } from "../../support/trees.ts";
 import type { ProblemChange } from "../../../src/api/operations/index.ts";
 import { setupRig, type Rig } from "./rig.ts";
 
@@ -120,6 +121,21 @@ test("setup: an import's warning stays until it is dismissed by itself", async (
   await fix(dismissal);
   assert.deepEqual(await warnings(), [second]);
   await assert.rejects(fix({ ...dismissal, value: "99" }), /no such line/);
+});
+
+test("setup: a folder of packages without problem.yaml opens, and a fix writes that file", async (t) => {
+  const { ask, home } = await setupRig(t);
+  const folder = await writeTree(path.join(home, "round"), {
+    "README.md": "Our round\n",
+    "echo/data/secret/1.in": "1\n",
+    "echo/data/secret/1.ans": "1\n",
+    "echo/submissions/accepted/echo.py": "print(input())\n",
+  });
+  await assert.rejects(ask("make", { folder: path.join(folder, "echo") }), /single problem package/);
+  await ask("make", { folder });
+  // tidy-allow: a released name.
+  await ask("mend", { problem: "echo", rule: "license-missing", value: "cc0" });
+  assert.match(await readFile(path.join(folder, "echo", "problem.yaml"), "utf8"), /license: cc0/);
 });
 
 test("settings: the form shows an individual window, and 0:00 turns it off", async (t) => {
