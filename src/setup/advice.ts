@@ -63,6 +63,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   "verify-skipped": "no action needed; this program is skipped",
   "input-refused": "correct the test, or the validator that refuses it",
   "time-limit-multiplier": "use the proposed time limit",
+  "checker-needed": "press Edit and tick “Several answers are right”, or add a checker to the package",
   "validator-language": "every participant needs Docker, or the validator must be rewritten in C++ or Python",
   "docker-unsupported": "remove it from the contest, or start dikast without --sandbox docker and do not offer Rust",
   "validator-missing": "put the validator's source into output_validators/, or use the default one",

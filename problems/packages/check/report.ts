@@ -11,6 +11,7 @@ const ADVICE: ReadonlySet<string> = new Set([
   "accepted-missing",
   "byte-order-mark",
   "cluster-even",
+  "color-twice",
   "input-empty",
   "input-validator-missing",
   "judging-long",

@@ -158,6 +158,7 @@ export async function doubtsAbout(read: ProblemPackage, generation?: GenerationO
         "image-missing",
         "solution-handed-out",
         "points-promised",
+        "checker-needed",
       ].includes(rule)
     )
       doubts.push(formatWarning({ ...position, message }));

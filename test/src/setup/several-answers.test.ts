@@ -8,7 +8,7 @@ import { readPackage } from "../../../problems/packages/index.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
 import { FakeSandbox } from "../../../sandbox/index.ts";
 import { HostedContest } from "../../../src/setup/index.ts";
-import { severalAnswersIn } from "../../../web/organizer/setup/editor/several-answers.ts";
+import { severalAnswersIn } from "../../../protocol/model/several-answers.ts";
 import { writeTree } from "../../support/trees.ts";
 import { setupRig } from "./rig.ts";
 
@@ -249,6 +249,7 @@ test("editor: a checker is suggested for a statement that allows several answers
     "If there are several, print **any** of\nthem.",
     "Any valid ordering will be accepted.",
     "Print the edges in any order.",
+    "If there are several, return any one of them.",
     "Если ответов несколько, выведите любой.",
     "Gib eine beliebige Lösung aus.",
   ])
@@ -256,6 +257,8 @@ test("editor: a checker is suggested for a statement that allows several answers
   for (const statement of [
     "If there are several answers, print the smallest.",
     "Do not print any spaces.",
+    "In one move, you can choose any two cards.",
+    "If you cannot find any path, print -1.",
     "Print YES if any of them is even.",
     "You can visit the cities in any order.",
   ])

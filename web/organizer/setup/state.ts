@@ -23,7 +23,7 @@ export const REFUSES_GUESTS = "#no-guests";
 /** Whether opening registration also turns guest access on. */
 export const wantsGuests = signal(true);
 
-const ABOUT_PACKAGING: ReadonlySet<string> = new Set(["accepted-missing", "package-unused", "color-twice"]);
+const ABOUT_PACKAGING: ReadonlySet<string> = new Set(["accepted-missing", "package-unused"]);
 
 export function isAboutPackaging({ severity, rule }: Setup["findings"][number]): boolean {
   return severity !== "error" && ABOUT_PACKAGING.has(rule);

@@ -12,6 +12,8 @@ import { expectError } from "../../../../system/errors/index.ts";
 
 const CR = 13;
 const LF = 10;
+const SAMPLE_HEADING = /^(?:[#*]+ *|<\w+>|\\\w+\*?\{)?(?:sample|example) output(?: \d+)?\W*(?:<\/\w+>)?\s*$/im;
+const STATEMENT_HEAD_BYTES = 64 * 1024;
 const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf];
 
 interface FileFacts {
@@ -26,13 +28,19 @@ interface FileFacts {
   readonly endsWithNewline: boolean;
 }
 
+/** A PDF is taken to do so, and a text if it has such a heading. */
+async function printsOwnSamples({ package: read, tree }: PackageSubject): Promise<boolean> {
+  for (const { type, file } of read.statements)
+    if (type === "pdf" || SAMPLE_HEADING.test(await tree.readHead(file, STATEMENT_HEAD_BYTES))) return true;
+  return false;
+}
+
 export async function checkTests(subject: PackageSubject, report: Report): Promise<void> {
   const { tests, package: read } = subject;
   const sampleTests = tests.filter((test) => test.id.startsWith("sample/"));
   const secretTests = tests.filter((test) => test.id.startsWith("secret/"));
   const interactive = read.problem.validator.type === "interactive";
-  // A PDF prints its own samples.
-  const ofNoSample = read.statements.some(({ type }) => type === "pdf") ? "advice" : "warning";
+  const ofNoSample = (await printsOwnSamples(subject)) ? "advice" : "warning";
   if (sampleTests.length === 0 && !(interactive && read.samples.length > 0))
     report(ofNoSample, "sample-missing", { file: "data/sample" }, "contestants get no sample");
   if (read.problem.passesMax !== undefined && !interactive)

@@ -111,6 +111,8 @@ for (const [files, expected] of [
   [{ "data/hidden/1.in": "" }, ["unknown-entry"]],
   [{ "data/secret/big.in": "1 2\n" }, ["secret-is-sample"]],
   [{ "statement/problem.en.md": `${SOUND["statement/problem.en.md"]}\n## Scoring\n\nHalf.\n` }, ["points-promised"]],
+  [{ "statement/problem.en.md": `${SOUND["statement/problem.en.md"]}\nPrint any of them.\n` }, ["checker-needed"]],
+  [{ "statement/problem.en.md": `${SOUND["statement/problem.en.md"]}\n### Bonus Test Set\n` }, ["points-promised"]],
 ] as const)
   test(`warnings: with ${Object.keys(files).join()}: ${expected.join() || "none"}`, async (t) => {
     const folder = await writeTree(path.join(await temporaryDirectory(t), "add"), { ...SOUND, ...files });
@@ -120,6 +122,22 @@ for (const [files, expected] of [
       expected,
     );
   });
+
+test("warnings: a missing sample is advice if the statement prints one, and so is a repeated colour", async (t) => {
+  const hidden = Object.entries(SOUND).filter(([name]) => !name.startsWith("data/sample"));
+  const printed = `${SOUND["statement/problem.en.md"]}\n**Sample output:**\n\n    3\n`;
+  const folder = await writeTree(await temporaryDirectory(t), {
+    "contest.yaml": "name: Round\nduration: 1h\nproblems: [{id: a, color: black}, {id: b, color: black}]\n",
+    ...Object.fromEntries(hidden.flatMap(([name, text]) => ["a", "b"].map((id) => [`${id}/${name}`, text]))),
+    "b/statement/problem.en.md": printed,
+  });
+  const { findings } = await checkContest(folder);
+  const found = findings.filter(({ rule }) => rule === "sample-missing" || rule === "color-twice");
+  assert.deepEqual(
+    found.map((each) => `${each.file} ${isAdvice(each) ? "advice" : "warning"}`),
+    ["a/data/sample warning", "b/data/sample advice", "contest.yaml advice"],
+  );
+});
 
 test("the jury's solution: a failure is an open item before the start, until it is answered", () => {
   const failedSolutions = [{ label: "B", text: "gets Wrong answer on sample 1" }];

@@ -1,11 +1,11 @@
 /** The checker of a problem with several right answers, and a field in which to try it. */
 import { useState } from "preact/hooks";
+import { severalAnswersIn } from "../../../../protocol/model/several-answers.ts";
 import type { ReplyOf } from "../../../node.ts";
 import { VerdictBadge } from "../../../parts/verdict.tsx";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";
 import { ErrorMessage } from "../../parts.tsx";
 import { edit, type Form, isWritten, tryChecker, usedTests } from "./form.ts";
-import { severalAnswersIn } from "./several-answers.ts";
 import { ProgramEditor } from "./solution.tsx";
 import { CHECKER_TEMPLATES } from "./templates.ts";
 import { useWork, WorkButton } from "./work.tsx";

@@ -1,7 +1,9 @@
-/** Recognizes a statement that allows several answers. It only leads to a suggestion. */
+/** Recognizes a statement that allows several answers. The editor and the check then ask for a checker. */
 
 const PHRASES: readonly RegExp[] = [
-  /(?<!(?:not|n't|never) )\b(?:print|output|return|report|give|find|choose) any\b(?! (?:extra|other|more|spaces?)\b)/,
+  /(?<!(?:not|n't|never) )\b(?:print|output|return|report) any\b(?! (?:extra|other|more|spaces?)\b)/,
+  // These verbs also describe the moves of a story.
+  /(?<!(?:not|n't|never) )\b(?:give|find|choose) any (?:[\w-]+ )?(?:answer|solution)\b/,
   /\bany (?:[\w-]+ ){0,4}(?:is|are|will be|would be) (?:accepted|considered correct|fine|ok)\b/,
   /\bany (?:one )?of (?:them|these|those) (?:will do|may be|can be)\b/,
   /\b(?:answer|solution|output)s? (?:is|are|may|might|need) not (?:be )?unique\b/,
