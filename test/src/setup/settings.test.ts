@@ -104,7 +104,7 @@ test("setup: fixing all findings that need no input takes the time limit from th
   assert.deepEqual([problem?.package?.timeMs, problem?.package?.timeFrom], [3_000, "contest"]);
 });
 
-test("setup: an import's warning stays until it is dismissed by itself", async (t) => {
+test("setup: an import's warning survives the automatic fixes, and can be dismissed", async (t) => {
   const { ask, drop, making } = await setupRig(t);
   const files = packageFiles("name: Sum\n", { "import-warnings.txt": "# Header\r\nfirst\r\nsecond\r\n" });
   await drop(Object.fromEntries(Object.entries(files).map(([name, text]) => [`sum/${name}`, text])));
