@@ -48,6 +48,21 @@ export function hostsOf({ host, formerHosts = [] }: Visit): readonly NodeId[] {
   return [...formerHosts, host];
 }
 
+/** A visit keeps this many moves. An outage has two: to the standby, and back. */
+export const MOVES_MAX = 6;
+
+/** The machine that a browser was using at that time. Undefined if its visit does not tell. */
+function hostAt({ host, formerHosts = [], movedAt = [] }: Visit, time: number): NodeId | undefined {
+  const movesSince = movedAt.filter((at) => at >= time).length;
+  if (formerHosts.length === 0) return host;
+  if (movedAt.length === 0 || movesSince >= MOVES_MAX) return undefined;
+  if (movesSince === 0) return host;
+
+  // Between two machines, every second move leads back.
+  if (formerHosts.length > 1) return undefined;
+  return movesSince % 2 === 0 ? host : formerHosts[0];
+}
+
 export interface Attendee {
   readonly team: NodeId;
   readonly name: string;
@@ -102,19 +117,21 @@ export function outageReport(facts: OutageFacts): OutageReport | null {
     open.map((outage) => [outage, facts.blockTimes?.findLast((at) => at < outage.until) ?? 0]),
   );
   const teams = facts.attendees.flatMap((attendee): readonly AffectedTeam[] => {
-    let lostMs = 0;
+    const gaps: Period[] = [];
     let reachedStandby: AffectedTeam["reachedStandby"];
     let absence: AffectedTeam["absence"];
     for (const outage of open) {
       const effect = effectOf(outage, attendee, facts, lastBlocks.get(outage) ?? 0);
       if (effect.isUnharmed === true) unharmed.add(attendee.team);
-      if (effect.lostMs > 0 || effect.absence !== undefined) relevant.add(outage);
-      lostMs += effect.lostMs;
+      if (effect.gaps.length > 0 || effect.absence !== undefined) relevant.add(outage);
+      gaps.push(...effect.gaps);
       absence ??= effect.absence;
       reachedStandby ??= effect.reachedStandby;
     }
-    if (lostMs === 0 && absence === undefined) return [];
+
     const { team, name } = attendee;
+    const lostMs = coveredMs(ownTimeline(facts.timeline, team), gaps);
+    if (lostMs === 0 && absence === undefined) return [];
     return [{ team, name, lostMs, ...(reachedStandby && { reachedStandby }), ...(absence && { absence }) }];
   });
   if (teams.length === 0) return null;
@@ -142,7 +159,9 @@ export function isMereStall({ outages, teams }: OutageReport, timeline: Timeline
   });
 }
 
-interface Effect extends Omit<AffectedTeam, "team" | "name"> {
+interface Effect extends Pick<AffectedTeam, "reachedStandby" | "absence"> {
+  /** The periods in which the team has lost time. */
+  readonly gaps: readonly Period[];
   readonly isUnharmed?: boolean;
 }
 
@@ -151,21 +170,33 @@ function effectOf(outage: Outage, attendee: Attendee, facts: OutageFacts, lastBl
   const { timeline, outages, dependsOnHost } = facts;
   const own = ownTimeline(timeline, team);
   const [fromMs, untilMs] = [elapsedMs(own, outage.from), elapsedMs(own, outage.until)];
-  if (outage.until <= own.startsAt || fromMs >= own.durationMs + DELIVERY_MS) return { lostMs: 0 };
+  if (outage.until <= own.startsAt || fromMs >= own.durationMs + DELIVERY_MS) return { gaps: [] };
   const working = visits.filter(({ at }) => at >= timeline.startsAt);
-  const served = [...atStandby(outage, working, outages), ...throughNodes(outage, attendee, lastBlockAt)];
-  const lost = outage.answer === undefined ? lossOf(own, outage, served) : { lostMs: 0 };
-  const { lostMs } = lost;
+  const served = [
+    ...alreadyElsewhere(outage, visits, outages),
+    ...atStandby(outage, working, outages),
+    ...throughNodes(outage, attendee, lastBlockAt),
+  ];
+  const lost = outage.answer === undefined ? lossOf(own, outage, served) : { gaps: [] };
 
   if (awaitsStart(timeline, team) || (working.length === 0 && !hasSubmitted)) {
     // Someone who was kept out only for a while could still have come afterwards.
-    const wasKeptOut = dependsOnHost && lostMs > 0 && untilMs >= own.durationMs;
-    return wasKeptOut ? { lostMs, absence: "never-seen" } : { lostMs: 0 };
+    const wasKeptOut = dependsOnHost && lost.gaps.length > 0 && untilMs >= own.durationMs;
+    return wasKeptOut ? { gaps: lost.gaps, absence: "never-seen" } : { gaps: [] };
   }
   const atHost = working.filter(({ host }) => host === outage.by);
-  if (atHost.length === 0 && !dependsOnHost) return { lostMs: 0 };
+  if (atHost.length === 0 && !dependsOnHost) return { gaps: [] };
   if (atHost.every(({ at, hasLeft }) => at >= outage.until || hasLeft === true)) return lost;
   return { ...lost, absence: working.some(({ at }) => at >= outage.until) ? "other-device" : "not-back" };
+}
+
+/** If the class is back at the laptop, and the standby's owner goes home, that costs no one anything. */
+function alreadyElsewhere(outage: Outage, visits: readonly Visit[], all: readonly Outage[]): readonly Period[] {
+  const hosts = visits.map((visit) => hostAt(visit, outage.from));
+  if (hosts.length === 0 || hosts.some((host) => host === undefined || host === outage.by)) return [];
+  // An outage of the team's own machine that has been answered must not count again.
+  const ownOutages = all.filter(({ by, answer }) => hosts.includes(by) && answer === undefined);
+  return remainderOf(outage, ownOutages);
 }
 
 /** Once a browser has reached a standby, it loses only the time in which another machine was off too. */
@@ -188,14 +219,19 @@ function throughNodes(outage: Outage, { visits, loggedAt = [] }: Attendee, lastB
 }
 
 function lossOf(timeline: Timeline, outage: Outage, served: readonly Period[]): Effect {
-  const gaps = remainderOf(outage, served);
-  const lostMs = gaps.reduce((sum, gap) => sum + overlapMs(timeline, gap), 0);
-  if (lostMs >= overlapMs(timeline, outage)) return { lostMs: overlapMs(timeline, outage) };
+  const gaps = remainderOf(outage, served).filter((gap) => overlapMs(timeline, gap) > 0);
+  const lostMs = coveredMs(timeline, gaps);
+  if (lostMs >= overlapMs(timeline, outage)) return { gaps };
 
   const isEarly = ({ until }: Period): boolean => timeline.durationMs - elapsedMs(timeline, until) > CLOSE_TO_END_MS;
-  const costly = gaps.filter((gap) => overlapMs(timeline, gap) > 0);
-  const isMereSwitch = lostMs <= SWITCH_MS_MAX && costly.every(isEarly);
-  return isMereSwitch ? { lostMs: 0, isUnharmed: true } : { lostMs, reachedStandby: true };
+  const isMereSwitch = lostMs <= SWITCH_MS_MAX && gaps.every(isEarly);
+  return isMereSwitch ? { gaps: [], isUnharmed: true } : { gaps, reachedStandby: true };
+}
+
+/** A power cut stops both machines, and its time counts once. */
+function coveredMs(timeline: Timeline, periods: readonly Period[]): number {
+  const parts = periods.flatMap((period, index) => remainderOf(period, periods.slice(0, index)));
+  return parts.reduce((sum, part) => sum + overlapMs(timeline, part), 0);
 }
 
 /** What is left of the period without the others. */
@@ -230,7 +266,7 @@ export function compensationFor(
   mayExtend: boolean,
 ): Compensation {
   const unanswered = outages.filter(({ answer }) => answer === undefined);
-  const offMs = unanswered.reduce((sum, outage) => sum + overlapMs(timeline, outage), 0);
+  const offMs = coveredMs(timeline, unanswered);
   // If the contest continued elsewhere, the few who did not get there must not move everyone's end.
   const served = timeline.windowMs === undefined ? teams.filter(({ reachedStandby }) => reachedStandby) : [];
   const mostLostMs = served.reduce((most, { lostMs }) => Math.max(most, lostMs), 0);

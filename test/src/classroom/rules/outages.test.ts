@@ -103,6 +103,41 @@ test("outages: the standby goes off too: the time without either machine is lost
   assert.equal(report(outages, [ada], EXAM, false).teams[0].lostMs, 28 * MINUTE);
 });
 
+const standbyOff = (from, until) => ({ ...off(from, until), by: "standby" });
+const wentAndReturned = (...times) => ({ ...moved(...times), at: 61 * MINUTE, formerHosts: ["standby"] });
+
+for (const [situation, outage] of [
+  ["later", standbyOff(40, 60)],
+  ["earlier", standbyOff(11, 19)],
+] as const)
+  test(`outages: the standby has helped once, and is off ${situation}: those at the laptop lose nothing`, () => {
+    const attendees = [pupil("ada", wentAndReturned(20.2, 31)), pupil("ben", visit(61))];
+    assert.equal(report([off(20, 30, "accept"), outage], attendees), null);
+  });
+
+test("giving time back: only one guest was at the standby when it stopped: the others' end stays", () => {
+  const open = report([standbyOff(40, 60)], [pupil("ada", wentAndReturned(20, 45)), pupil("ben", visit(61))]);
+  assert.deepEqual(open.teams, [{ team: "ada", name: "ada", lostMs: 5 * MINUTE, reachedStandby: true }]);
+
+  const stuck = report([standbyOff(40, 60)], [pupil("ada", visit(61, "desk", "standby")), pupil("ben", visit(61))]);
+  const extraTimes = [{ team: "ada", extraMs: 20 * MINUTE }];
+  assert.deepEqual(compensationFor(stuck, EXAM, 62 * MINUTE, true), { extensionMs: 0, extraTimes });
+});
+
+test("giving time back: both machines are off at once: that time counts once", () => {
+  const attendees = [pupil("ada", visit(61)), pupil("ben", visit(61, "desk", "standby"))];
+  const open = report([off(40, 50), standbyOff(40, 50)], attendees);
+  assert.deepEqual(compensationFor(open, EXAM, 62 * MINUTE, true), { extensionMs: 10 * MINUTE, extraTimes: [] });
+
+  const afterMoving = report([off(20, 50), standbyOff(23, 55)], [pupil("ada", wentAndReturned(21, 51))]);
+  assert.equal(afterMoving.teams[0].lostMs, 29 * MINUTE);
+});
+
+test("outages: the laptop is off, and then the standby that a guest has always used: she loses that time", () => {
+  const open = report([off(20, 50), standbyOff(23, 55)], [pupil("ada", wentAndReturned(51))], EXAM, false);
+  assert.equal(open.teams[0].lostMs, 27 * MINUTE);
+});
+
 const COMPENSATED = [
   ["in the middle", EXAM, off(20, 30), 31, true, 49],
   ["across the end", EXAM, off(60, 75), 80, true, 10],
