@@ -2,7 +2,7 @@
 import { ApiError } from "../api/client/index.ts";
 import { equalBytes, type NodeId, openManifest, type Signer } from "../../protocol/model/index.ts";
 import type { KnownContest, Settings } from "../node/config/index.ts";
-import { LwwMap } from "../node/desk/index.ts";
+import { LwwMap, STUN_KEY } from "../node/desk/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 import { inheritedOrders, type OrganizedContest } from "../node/organizer/index.ts";
 import { inheritFiles, inheritPeople } from "../node/roster/index.ts";
@@ -13,8 +13,13 @@ import { whileReading } from "./reading.ts";
 
 /** Marks a machine that was a standby of an earlier contest, and had not been removed. */
 const FOLLOWER_PREFIX = "may-follow/";
-/** The desk's entries that do not depend on the problems, apart from the people's. */
-const KEPT_ENTRIES = /^(?:name\/|enrollment\/|may-follow\/|recovery-key-shown$)/;
+const KEPT_PREFIXES = ["name/", "place/", "enrollment/", FOLLOWER_PREFIX];
+const KEPT_KEYS = new Set(["recovery-key-shown", "late-work", STUN_KEY]);
+
+/** Whether this is one of the desk's entries that do not depend on the problems, apart from the people's. */
+export function isKeptEntry(key: string): boolean {
+  return KEPT_KEYS.has(key) || KEPT_PREFIXES.some((prefix) => key.startsWith(prefix));
+}
 
 export function followerKeyOf(machine: NodeId): string {
   return FOLLOWER_PREFIX + machine;
@@ -66,7 +71,7 @@ function isSameProblem(id: string, old: OrganizedContest | undefined, next: Orga
 async function inheritDesk(old: RunningNode, { organized, signer, store }: Successor): Promise<void> {
   const desk = new LwwMap(section(store, "desk/"), () => {});
   await desk.load();
-  await desk.merge(old.organizing.desk.entries().filter(({ key }) => KEPT_ENTRIES.test(key)));
+  await desk.merge(old.organizing.desk.entries().filter(({ key }) => isKeptEntry(key)));
 
   const standbys = old.organizing.organizerMachines().current.filter((machine) => machine !== old.id);
   const followers = standbys.map((machine) => [followerKeyOf(machine), "true"] as const);
