@@ -98,6 +98,11 @@ test("a possible checker that is left out: the check repeats the warning until i
   assert.doesNotMatch((await checked(cms.directory)).join(), /interactor/);
 });
 
+test("an input without an answer: the check repeats the import's warning", async (t) => {
+  const { directory } = await importTree(t, { ...testsNamed("1 2 sample"), "3.in": "3\n" });
+  assert.match((await checked(directory)).join(), /no matching input or answer: 3\.in/);
+});
+
 test("a zip that is imported alone: the executable beside it is named", async (t) => {
   const root = await writeTree(await temporaryDirectory(t), {
     "a.zip": zipped(PARTS),
