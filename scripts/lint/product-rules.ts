@@ -66,8 +66,6 @@ export const PRODUCT_RULES: OxlintOverride[] = [
   })),
   // The launcher runs on Node 18, which cannot load the clock's TypeScript.
   { files: ["bin/launch/**"], rules: { "dikast/no-system-clock": "off" } },
-  // These two still read the system's clock.
-  { files: ["src/api/live/organizer.ts", "src/api/service/audiences.ts"], rules: { "dikast/no-system-clock": "off" } },
   { files: ["src/node/network/frames.ts"], rules: { "no-restricted-imports": "off" } },
   // Its one handler abstains from judging. Any edit there makes every machine build its Java pack again.
   { files: ["sandbox/wasm/jvm/instance.ts"], rules: { "dikast/no-swallowed-error": "off" } },

@@ -1,4 +1,5 @@
 /** Everyone's submissions, from which a guest's page computes the scoreboard of an earlier time. */
+import { monotonicTime } from "../../../system/clock/index.ts";
 import { isClosed, seenBy, standingsChange, standingsView } from "../../../sessions/index.ts";
 import { type Packed, packed } from "../../../protocol/contest/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
@@ -22,11 +23,11 @@ export function sharedHistory(node: ServiceNode, sharedFrom = SHARED_FROM): Pack
   const kept = histories.get(ledger);
   // An older copy would show what a freeze has hidden since, or hide the final results.
   const hasSameFreeze = kept?.history.hiddenFrom === standingsChange(state, []).hiddenFrom;
-  if (hasSameFreeze && performance.now() - kept.madeMs < AGE_MS_MAX) return kept.history;
+  if (hasSameFreeze && monotonicTime() - kept.madeMs < AGE_MS_MAX) return kept.history;
 
   const standings = standingsView(state);
   if (standings === null) return undefined;
   const history = packed(standings);
-  histories.set(ledger, { history, madeMs: performance.now() });
+  histories.set(ledger, { history, madeMs: monotonicTime() });
   return history;
 }

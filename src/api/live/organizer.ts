@@ -1,4 +1,5 @@
 /** Handlers for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
+import { currentTime } from "../../../system/clock/index.ts";
 import {
   type AdminCommand,
   failureOf,
@@ -41,7 +42,7 @@ async function transferAuthority(node: ServiceNode, to: NodeId | null, force: bo
 export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "results-review">, Context> = {
   invitation: ({ node }, { validMs }) => ({
     type: "invitation",
-    invite: inviteOf(node, validMs === null ? null : Date.now() + validMs),
+    invite: inviteOf(node, validMs === null ? null : currentTime() + validMs),
     canExpire: node.organized?.token != null,
     reachability: node.reachability(),
   }),

@@ -1,4 +1,5 @@
 /** How the events of the node's owner differ from those of guests. */
+import { currentTime } from "../../../system/clock/index.ts";
 import { later } from "../../../protocol/model/index.ts";
 import { clarificationLedger, type Notice, seenBy, type Status, statusOf } from "../../../sessions/index.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
@@ -43,7 +44,7 @@ export function ownerAudience({ node, version }: ServiceOptions): Audience {
     hello: () => ({
       node: node.id,
       version,
-      at: Date.now(),
+      at: currentTime(),
       ...(node.isReadOnly ? { isReadOnly: true } : {}),
       ...(node.organizing.isOrganizer ? { organizes: true } : {}),
     }),
