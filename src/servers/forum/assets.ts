@@ -1,5 +1,4 @@
 /** The style and the script of the forum's page. */
-import { currentTime, setInterval } from "../../../system/clock/index.ts";
 
 export const STYLE = `:root {
   --line: light-dark(#d5d9e0, #3a404a);
@@ -36,8 +35,8 @@ for (const time of document.querySelectorAll("time")) time.textContent = format.
 function regroup() {
   for (const article of document.querySelectorAll("#upcoming article, #running article")) {
     const start = Date.parse(article.querySelector("time")?.dateTime);
-    if (!(currentTime() >= start) || !article.querySelector(".join")) continue;
-    const section = document.getElementById(currentTime() < start + Number(article.dataset.duration) ? "running" : "past");
+    if (!(Date.now() >= start) || !article.querySelector(".join")) continue;
+    const section = document.getElementById(Date.now() < start + Number(article.dataset.duration) ? "running" : "past");
     if (section !== article.parentElement) section.querySelector("h2").after(article);
   }
   for (const section of document.querySelectorAll("section")) section.hidden = !section.querySelector("article");

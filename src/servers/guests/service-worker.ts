@@ -1,5 +1,4 @@
 /** The script that lets a guest's page be reloaded while its host is off (`web/guest-views/offline.ts`). */
-import { setTimeout } from "../../../system/clock/index.ts";
 
 export const SERVICE_WORKER_PATH = "/service-worker.js";
 

@@ -1,6 +1,5 @@
 /** The page's inline script, which recovers when its stylesheet or its first script cannot be loaded. */
 import { createHash } from "node:crypto";
-import { currentTime, setTimeout, timeoutSignal } from "../../../system/clock/index.ts";
 
 /**
  * A browser never requests a failed module again, so the page reloads once its host answers. Nothing has been typed
@@ -12,7 +11,7 @@ export const STARTUP_SCRIPT = `addEventListener("error", async ({ target }) => {
   if (target.rel === "stylesheet") return target.replaceWith(await pause().then(() => target.cloneNode()));
   if (target.type !== "module") return;
   document.getElementById("page").innerHTML = '<p class="empty" role="status">The page could not be loaded. Trying again…</p>';
-  const ask = () => fetch(target.src + "?" + currentTime(), { cache: "no-store", signal: timeoutSignal(20000) });
+  const ask = () => fetch(target.src + "?" + Date.now(), { cache: "no-store", signal: AbortSignal.timeout(20000) });
   do await pause();
   while (!(await ask().then(({ ok, status }) => ok || status === 404, () => false)));
   location.reload();
