@@ -149,18 +149,19 @@ test("admissions: a sage passes them on in parts of 500", () => {
   assert.deepEqual(sizes(), [500, 1]);
 });
 
+/** Returns how many admissions and removals have travelled. */
+function deliver(from, to) {
+  let count = 0;
+  for (const message of sentBy(from)) {
+    count += decodeBody("admissions", message.body).messages.filter(({ kind }) => !kind.endsWith("summary")).length;
+    to.receive(message);
+    count += deliver(to, from);
+  }
+  return count;
+}
+
 test("admissions: a long list: two sages repair a loss by its bucket, and then send each other only summaries", () => {
   const [one, other] = [A, B].map((self) => new LoneSage({ self, sages: [A, B] }));
-  /** Returns how many admissions and removals have travelled. */
-  function deliver(from, to) {
-    let count = 0;
-    for (const message of sentBy(from)) {
-      count += decodeBody("admissions", message.body).messages.filter(({ kind }) => !kind.endsWith("summary")).length;
-      to.receive(message);
-      count += deliver(to, from);
-    }
-    return count;
-  }
   function repair() {
     for (const sage of [one, other]) sage.now += 10_000;
     one.fire("sync");

@@ -8,7 +8,7 @@ export function askForPatches(): void {
   if (!isAtOwnNode()) return;
   const replies = new KnownReplies();
   const ask: Transport["ask"] = async (name, request, onProgress, signal) => {
-    const send = async (body: object) => await ownNode.ask(name, body as typeof request, onProgress, signal);
+    const send = async (body: object) => await ownNode.ask(name, body, onProgress, signal);
     if (!ORGANIZER_LISTS.has(name)) return await send(request);
     return (await replies.read(name, request, send)) as Awaited<ReturnType<typeof send>>;
   };

@@ -33,7 +33,7 @@ export interface DevicesView {
 /** A page that is still being refused is noted again every minute. */
 const REFUSAL_RECENT_MS = 3 * 60_000;
 
-/** Of the teams that match, it keeps the last `limit` that were refused, and the first by name that have a device. */
+/** It keeps the last `limit` matching teams that were refused, and the first ones by name that have a device. */
 export function devicesPage(view: DevicesView, search: string, limit: number, now: number): DevicesView {
   const wanted = search.trim().toLowerCase();
   const matching = view.teams.filter(({ displayName }) => displayName.toLowerCase().includes(wanted));

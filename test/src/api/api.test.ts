@@ -59,11 +59,12 @@ test("api: a command with progress: replies arrive in order, and the final one e
     for await (const body of api.stream({ type: "watch", submission: "a".repeat(64) })) heard.push(body);
   })();
   await eventually("the node has the command", () => commands.length === 1);
-  commands[0]?.reply("one", false);
-  commands[0]?.reply("two", true);
-  commands[0]?.reply("too late", true);
+  const [one, two, late] = ["assigned", "settled", "too late"].map((phase) => ({ submission: { phase } }));
+  commands[0]?.reply(one, false);
+  commands[0]?.reply(two, true);
+  commands[0]?.reply(late, true);
   await listening;
-  assert.deepEqual(heard, ["one", "two"]);
+  assert.deepEqual(heard, [one, two]);
   assert.deepEqual(commands[0]?.body, { type: "watch", submission: "a".repeat(64) });
 });
 

@@ -17,7 +17,7 @@ interface SourcesProps {
   readonly onClose: () => void;
 }
 
-/** Of the submitter's, and of the other teams'. */
+/** The list has at most this many of the submitter's submissions, and as many of the other teams'. */
 const CHOICES_MAX = 200;
 
 export function Sources({ submission, onClose }: SourcesProps) {
@@ -46,10 +46,12 @@ function Comparison({ submission, choices, onClose }: SourcesProps & { readonly 
   );
 }
 
+async function list(filter: RequestOf<"jury-submissions">): Promise<readonly Listed[]> {
+  return (await call("jury-submissions", { ...filter, limit: CHOICES_MAX, isBrief: true })).submissions.toReversed();
+}
+
 /** The latest submissions to the same problem: the same team's first, then by time. */
 async function choicesFor(id: Hash): Promise<readonly Listed[]> {
-  const list = async (filter: RequestOf<"jury-submissions">): Promise<readonly Listed[]> =>
-    (await call("jury-submissions", { ...filter, limit: CHOICES_MAX, isBrief: true })).submissions.toReversed();
   const [wanted] = await list({ id });
   if (wanted === undefined) return [];
   const { problem, submitter } = wanted;
@@ -71,9 +73,11 @@ interface ChoiceProps {
   readonly onChoose: (submission: Hash | null) => void;
 }
 
+function nameOf({ displayName, elapsedMs, verdict }: Listed): string {
+  return [displayName, duration(elapsedMs, true), t().verdicts[verdict ?? "pending"]].join(" · ");
+}
+
 function Choice({ label, choices, chosen, onChoose }: ChoiceProps) {
-  const nameOf = ({ displayName, elapsedMs, verdict }: Listed): string =>
-    [displayName, duration(elapsedMs, true), t().verdicts[verdict ?? "pending"]].join(" · ");
   return (
     <label class="field">
       {label}

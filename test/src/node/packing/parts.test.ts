@@ -66,7 +66,7 @@ const communication = { ...RULES, checker: program };
 const HIDDEN = { hasSecretValidator: true };
 const [WITH_HINT, WITHOUT_HINT] = [["hint"], []].map((validatorArgs) => [testCase("sample/1", { validatorArgs })]);
 
-/** The problem, whether samples may interact, what contestants see of it, its samples, and how many files are hidden. */
+/** The problem, whether samples may interact, what contestants see, the samples, and the number of hidden files. */
 for (const [name, own, isAllowed, shown, samples, hiddenFiles] of [
   ["the default validator is public", {}, false, {}, WITH_HINT, 0],
   ["a checker is secret", { validator: CHECKER }, false, HIDDEN, WITHOUT_HINT, 0],

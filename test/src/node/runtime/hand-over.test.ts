@@ -7,6 +7,7 @@ import { publicIdOf } from "../../../../protocol/model/secrecy.ts";
 import { signStandby, signTakeover } from "../../../../sage/index.ts";
 import { SAGE_STARTED } from "../../../../sessions/core/index.ts";
 import { plainManifest } from "../../../../sim/contest/plain-manifest.ts";
+import { serveChanges } from "../../../../src/node/desk/exchange.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { fastSigner, fastVerifier } from "../../../../src/node/identity/index.ts";
 import { loadOrganized } from "../../../../src/node/organizer/index.ts";
@@ -113,6 +114,7 @@ function hall(t) {
       organized,
     );
     await serveSages(own.host, contest, authority);
+    await serveChanges(own.host, contest, (client) => authority.deskFor(client) ?? undefined);
     return Object.assign(own, { authority });
   }
 
@@ -336,7 +338,8 @@ test("taking over: it ends when the node stops or loses the seat, and a failure 
   const err = new Error("the disk is full");
   await start(SAGE, ORGANIZED);
   setStandby(HEIR);
-  const { authority, events } = await start(HEIR, undefined, { desk: { merge: () => Promise.reject(err) } });
+  const { authority, events, desk } = await start(HEIR);
+  t.mock.method(desk, "merge", () => Promise.reject(err));
   await authority.takeOver();
   await authority.takeOver();
   const line = [{ err }, "the authority could not be taken over"];
