@@ -67,6 +67,7 @@ test("exams: from before the start until the results are final", async (outer) =
 
   await outer.test("homework can be delivered but not read", () => {
     homeworkGate.admit(homework.pupils.Ann.id, DESK, "delivery");
+    assert.equal(homeworkGate.refusalOf(homework.pupils.Ann.id, DESK).exam, node.contest);
     assert.throws(() => homeworkGate.admit(homework.pupils.Ann.id, DESK, "overview"), {
       code: "DIKAST_LOGIN_REFUSED",
       status: 403,
@@ -125,4 +126,23 @@ test("exams: one closes other contests only during a pupil's window, and two do 
   assert.deepEqual([closes(exam, other, "Bob"), closes(other, exam, "Bob")], [false, false]);
   await exam.pass(60_000);
   assert.equal(closes(exam, other), false, "her window has closed");
+});
+
+test("login gate: a page is told why it is refused, and only attempts to work are recorded", async (t) => {
+  const exam = await contestOf(t, `${EXAM}login_addresses: 192.0.2.0/24\n`, ["Ann"]);
+  await exam.start();
+  const [gate, { id }] = [new LoginGate(exam), exam.pupils.Ann];
+  const home = { ...DESK, address: "203.0.113.1" };
+  assert.equal(gate.refusalOf(id, DESK), undefined);
+  assert.equal(gate.refusalOf(guestNamed("stranger").id, DESK), undefined);
+  assert.partialDeepStrictEqual(gate.refusalOf(id, home), { reason: "address", address: home.address });
+
+  const noted = t.mock.method(Devices.prototype, "noteRefusal", async () => {}).mock;
+  for (const [purpose, count] of [
+    ["overview", 0],
+    ["work", 1],
+  ]) {
+    assert.throws(() => gate.admit(id, home, purpose), /do not work from this network address/);
+    assert.equal(noted.callCount(), count, purpose);
+  }
 });

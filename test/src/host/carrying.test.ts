@@ -71,3 +71,30 @@ test("channel offers: a node answers only a fresh offer to itself that a guest h
     await laptop.settle(carrier.close());
   }
 });
+
+test("channel offers: a contestant is told once and takes few, and a node that has closed takes none", async (t) => {
+  const laptop = await memoryNode(t, "name: Round\nregistration: open\n");
+  const { node } = laptop;
+  const serve = t.mock.method(node.guestChannels, "serve", async () => {});
+  const stop = t.mock.method(node.guestChannels, "stop", () => {});
+  const open = t.mock.method(node.guestChannels, "open", async () => description);
+  await laptop.settle((await laptop.settle(startCarrying(laptop, node.settings))).close());
+  assert.equal(stop.mock.callCount(), 1);
+
+  const body = codec.encode(channelOffer, { node: node.id, at: node.stateNow().now, description });
+  const offer = encodeMessage(signMessage(ANN, node.contest, CHANNEL_OFFER_KIND, body));
+  for (const [isOrganizer, channelsMax, noticeCount] of [
+    [true, 2_000, 0],
+    [false, 100, 1],
+  ]) {
+    const tellOwner = t.mock.fn();
+    const carrier = await laptop.settle(startCarrying(laptop, node.settings, tellOwner));
+    const [answer] = serve.mock.calls.at(-1).arguments;
+    const role = t.mock.getter(node.organizing, "isOrganizer", () => isOrganizer);
+    await answer(offer, node.id);
+    await answer(offer, node.id);
+    role.mock.restore();
+    await laptop.settle(carrier.close());
+    assert.deepEqual([open.mock.calls.at(-1).arguments[2], tellOwner.mock.callCount()], [channelsMax, noticeCount]);
+  }
+});
