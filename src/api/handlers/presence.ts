@@ -2,7 +2,7 @@
 import { currentTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
-import { hostsOf, type Visit } from "../../classroom/rules/outages/index.ts";
+import { hostsOf, MOVES_MAX, type Visit } from "../../classroom/rules/outages/index.ts";
 import { VALUE_CHARACTERS_MAX } from "../../node/desk/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { isOverFor } from "../../../protocol/contest/index.ts";
@@ -13,8 +13,6 @@ export const PAGES_PREFIX = "pages/";
 /** For each team. The oldest is dropped. */
 const DEVICES_MAX = 8;
 const FORMER_HOSTS_MAX = 2;
-/** An outage has two: to the standby, and back. */
-const MOVES_MAX = 6;
 /** A client that changes its device id with every request, or keeps leaving, must not keep the disk busy. */
 const WRITE_INTERVAL_MS = 1_000;
 const DEVICE_CHARACTERS = 32;
