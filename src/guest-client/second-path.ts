@@ -24,7 +24,8 @@ const TEST_VALID_MS = 300_000;
 const addressTests = new WeakMap<Hosts, AddressTest>();
 
 export function pathReportOf(hosts: Hosts): PathReport {
-  const spares = hosts.spares?.nodes.peek().length ?? 0;
+  // After a fail-over, the page's only channel may lead to the very machine that it reports to.
+  const spares = hosts.spares?.nodes.peek().filter((node) => node !== hosts.lastConnection?.host).length ?? 0;
   if (spares > 0) return { spares };
   const channelFault = hosts.spares === undefined ? "no-webrtc" : hosts.spares.fault.peek();
   const hasSpareAddress = addressTests.get(hosts)?.hasAnswered === true;

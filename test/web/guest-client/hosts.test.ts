@@ -195,6 +195,13 @@ test("watching a host: a report between two polls does not take back the page's 
   assert.deepEqual(home.asked, [["hosts", { hasEdits: true, spares: 2 }]]);
 });
 
+test("watching a host: a channel to that host itself is no second path", async (t) => {
+  const { hosts, home, connection } = await watching(t, () => ({}));
+  hosts.spares = { nodes: { peek: () => [connection.host] }, fault: { peek: () => undefined } };
+  reportNow(hosts, { hasEdits: true });
+  assert.deepEqual(home.asked, [["hosts", { hasEdits: true }]]);
+});
+
 test("watching a host: a page without a channel tries the address that it is given, and reports an answer", async (t) => {
   let spareAddress = "silent";
   const tried = t.mock.method(
