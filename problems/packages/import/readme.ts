@@ -3,7 +3,14 @@
  * solution, under any heading and in any language. So after the output section, only the usual sections count.
  */
 import { SOLUTION_WORD } from "../statement-names.ts";
-import { isDataHeading, isInputHeading, isOutputHeading, isStatementHeading } from "./pdf/headings.ts";
+import {
+  announcesData,
+  hasStatementTopic,
+  isDataHeading,
+  isInputHeading,
+  isOutputHeading,
+  isStatementHeading,
+} from "./pdf/headings.ts";
 import { type Page, usualSize } from "./pdf/model.ts";
 import { headingsOf } from "./pdf/sections.ts";
 
@@ -52,16 +59,31 @@ const BEFORE_COLON = /^(\p{L}[\p{L}\p{M}\d'’-]*(?: [\p{L}\p{M}\d#'’()-]+){0,
 const LONG_LEAD_IN = /^(\p{L}+)[^:：.]{0,60}(?=[:：])/u;
 /** `Idea. Sort them`, or a few words that stand alone. */
 const SHORT_OPENING = /^(\p{Lu}\p{L}+(?: [\p{L}\d]+)?)(?:\.| [-–—])(?: |$)|^(\p{L}[\p{L}\p{M}\d'’/#() -]{0,40})\??$/u;
+/** `(Hint: sort them)` */
+const IN_BRACKETS = /^[(（[](.*)/u;
+/** `P.S.` or `PS:`. `N.B.` is a label of notes. */
+const INITIALS = /^(?!N\.B)(?:(?:\p{Lu}\.){1,3}\p{Lu}[.: ]|\p{Lu}{2}[.:] )/u;
+/** A few words and a colon. A longer sentence, or one with a clause, a number or a formula, describes something. */
+const ANNOUNCEMENT = /^\p{Lu}[\p{L}\p{M}'’-]*(?: [\p{L}\p{M}'’+#-]+){1,9} ?[:：]$/u;
+const ENDS_IN_COLON = /[:：]$/;
+const FIGURE_OR_TABLE = /^(?:!\[|<img|<table|\||\$\$)/i;
+/** A call, or the end of a statement. Numbers, words and drawings have neither. */
+const PROGRAM_SYNTAX = /\w\([^()\n]{0,200}\)|[;{][ \t\r]*$/m;
 const FORMULA = /[$<>=≤≥]/;
 /** Codeforces prints "input", "standard input", "output" and "standard output" above the story. */
 const STREAM = /^(?:standard |std)(?:in|out)(?:put)?$/i;
 
 /** Returns undefined unless the text has sections on input and output. */
 export function statementInText(text: string): Recognized | undefined {
-  const parts = partsOf(openingsOf(text));
+  const lines = linesOutsideCode(text);
+  const openings = openingsOf(lines);
+  const parts = partsOf(openings);
   if (parts === undefined) return undefined;
 
-  const { rest, storyHeading } = parts;
+  const { last, storyHeading } = parts;
+  const end = parts.rest?.offset ?? text.length;
+  const closingLines = lines.filter(({ offset }) => offset >= last.offset && offset < end);
+  const rest = unmarkedRest(text.slice(0, end), closingLines, openings) ?? parts.rest;
   if (rest === undefined) return { text, restBegins: undefined, storyHeading };
   const kept = text.slice(0, rest.offset).trimEnd();
   return { text: `${kept}\n${neededFrom(text.slice(rest.offset), kept)}`, restBegins: rest.line, storyHeading };
@@ -81,20 +103,26 @@ export function statementInPdf(pages: readonly Page[]): Omit<Recognized, "text">
   return parts && { restBegins: parts.rest?.line, storyHeading: undefined };
 }
 
-function partsOf(
-  openings: readonly Opening[],
-): { readonly rest: Opening | undefined; readonly storyHeading: string | undefined } | undefined {
+interface Parts {
+  /** The later one of the sections on input and output. */
+  readonly last: Opening;
+  readonly rest: Opening | undefined;
+  readonly storyHeading: string | undefined;
+}
+
+function partsOf(openings: readonly Opening[]): Parts | undefined {
   const input = openings.findIndex(({ words }) => isInputHeading(words));
   const output = openings.findIndex(({ words }) => isOutputHeading(words));
-  if (input < 0 || output < 0) return undefined;
-
   const end = Math.max(input, output);
+  const last = openings[end];
+  if (input < 0 || output < 0 || last === undefined) return undefined;
+
   const story = openings.slice(0, end);
   if (story.some(({ words }) => SOLUTION_WORD.test(words))) return undefined;
 
   // The first heading is the title.
   const headings = story.filter(({ isHeading }) => isHeading).slice(1);
-  return { rest: openings.slice(end).find(isUnfamiliar), storyHeading: headings.find(isUnfamiliar)?.line };
+  return { last, rest: openings.slice(end).find(isUnfamiliar), storyHeading: headings.find(isUnfamiliar)?.line };
 }
 
 function isUnfamiliar({ words, isHeading }: Opening): boolean {
@@ -103,8 +131,65 @@ function isUnfamiliar({ words, isHeading }: Opening): boolean {
   return !/[\p{L}\d]/u.test(words) || !isStatementHeading(words);
 }
 
-function openingsOf(document: string): Opening[] {
-  const lines = linesOutsideCode(document);
+/** Finds a lead-in or a program that only its place gives away. In a story, the same forms are ordinary. */
+function unmarkedRest(
+  document: string,
+  lines: readonly Line[],
+  openings: readonly Opening[],
+): Pick<Opening, "line" | "offset"> | undefined {
+  const labels = new Map(openings.filter(isBareLabel).map(({ offset, words }) => [offset, words]));
+  // The text above the current run of code blocks, and how many of them have come since.
+  let above: Line | undefined;
+  let blocks = 0;
+  for (const [index, line] of lines.entries()) {
+    const { text, offset } = line;
+    if (UNDERLINE.test(text)) continue;
+    const next = lines[index + 1];
+    const label = above && labels.get(above.offset);
+
+    if (CODE_START.test(text)) {
+      blocks += 1;
+      const isProgram =
+        !/^[`~]+ *(?:math|in|out)/i.test(text) && PROGRAM_SYNTAX.test(document.slice(offset, next?.offset));
+      const isLast = !CODE_START.test(next?.text ?? "");
+      // Samples come in pairs, and an output comes alone.
+      const isSurplus = blocks > 1 && (isOutputHeading(label ?? "") || (isLast && blocks % 2 === 1));
+      if (isProgram && (isSurplus || !introducesData(above?.text ?? "", label))) return { line: text, offset };
+      continue;
+    }
+
+    const beginsSection = label !== undefined && blocks === 0;
+    if (line.beginsParagraph && !beginsSection && !labels.has(offset) && isUnknownLeadIn(text, next))
+      return { line: text, offset };
+    [above, blocks] = [line, 0];
+  }
+  return undefined;
+}
+
+/** "Notes" is one, but "Note: it is even" has its text. */
+function isBareLabel({ line, isHeading }: Opening): boolean {
+  return isHeading || isStatementHeading(plainOf(line));
+}
+
+function introducesData(line: string, label: string | undefined): boolean {
+  return (
+    (label !== undefined && isDataHeading(label)) || ENDS_IN_COLON.test(plainOf(line)) || announcesData(plainOf(line))
+  );
+}
+
+function isUnknownLeadIn(line: string, next: Line | undefined): boolean {
+  const plain = plainOf(line);
+  const bracketedLabel = BEFORE_COLON.exec(IN_BRACKETS.exec(plain)?.[1] ?? "")?.[1];
+  if (bracketedLabel !== undefined) return !isStatementHeading(bracketedLabel);
+  if (INITIALS.test(plain)) return true;
+  return ANNOUNCEMENT.test(plain) && !hasStatementTopic(plain) && !FIGURE_OR_TABLE.test(next?.text ?? "");
+}
+
+function plainOf(line: string): string {
+  return line.replace(DECORATION, "").replaceAll(MARKUP, "").trim();
+}
+
+function openingsOf(lines: readonly Line[]): Opening[] {
   const openings: Opening[] = [];
   let previous: Opening | undefined;
   for (const [index, line] of lines.entries()) {
@@ -154,7 +239,8 @@ function openingAt(line: Line, { above, next, heading }: Surroundings): Opening 
   if (LATEX_SECTION.test(content)) return opening(content);
   if (STREAM.test(content) || STREAM.test(next?.text ?? "")) return undefined;
 
-  const words = leadInOf(line, heading !== undefined || BULLET.test(above?.text ?? ""));
+  const isInList = BULLET.test(above?.text ?? "") || ENDS_IN_COLON.test(above?.text ?? "");
+  const words = leadInOf(line, heading !== undefined || isInList);
   if (words === undefined) return undefined;
   // The line below "Output" describes or shows the output, even if it looks like a lead-in: "**YES** if …".
   const isBelowFormat = heading !== undefined && isBareFormatHeading(heading);
@@ -172,7 +258,7 @@ function isBareFormatHeading({ line }: Opening): boolean {
   return !/[:：]\s*\S/.test(words) && (isInputHeading(words) || isOutputHeading(words));
 }
 
-/** `continuesList` says that a list item here belongs to the heading or the item above it. */
+/** `continuesList` says that a list item here belongs to the heading, the sentence or the item above it. */
 function leadInOf({ text, beginsParagraph }: Line, continuesList: boolean): string | undefined {
   const content = text.replace(DECORATION, "");
   const item = content.replace(BULLET, "");

@@ -14,6 +14,10 @@ const OTHERS = `problem task description statement background output format file
   výstup příklad kimenet példa формат выходные выходных данные данных вывод вывода пример примеры замечание примечание
   ограничения система оценки стандартный вихідні вихідних дані даних приклад приклади
   示例 题目 描述 输出 格式 样例 说明 数据 范围 注意 問題 敘述 輸出 說明 範例 測資 限制 評分 出力 制約 例 출력 예제 제한`;
+/** How the words begin with which a statement announces a block of data, or speaks of its own parts. */
+const SHOWING = `${SAMPLE} format protocol follow explanation формат следующ`;
+const TOPICS = `print answer line quer guarantee constraint restriction limit note figure picture subtask scor point group
+  выведите ответ строк гарантир огранич`;
 
 /** A PDF's text has spaces and accents in unpredictable places. */
 function lettersOf(text: string): string {
@@ -28,6 +32,8 @@ function anyOf(words: string): string {
 const INPUT_WORD = new RegExp(anyOf(INPUT));
 const OUTPUT_WORD = new RegExp(anyOf(OUTPUT));
 const DATA_WORD = new RegExp(anyOf(`${INPUT} ${OUTPUT} ${SAMPLE} format protocol`));
+const SHOWING_WORD = new RegExp(`^(?:${anyOf(SHOWING)})`);
+const TOPIC_WORD = new RegExp(`^(?:${anyOf(`${INPUT} ${OUTPUT} ${SHOWING} ${TOPICS}`)})`);
 const KNOWN_WORD = new RegExp(anyOf(`${INPUT} ${OTHERS}`), "g");
 
 export function isStatementHeading(text: string): boolean {
@@ -38,6 +44,20 @@ export function isStatementHeading(text: string): boolean {
 /** Whether a block of code below this heading shows input or output. Samples may have only a number. */
 export function isDataHeading(text: string): boolean {
   return lettersOf(text) === "" || DATA_WORD.test(lettersOf(text));
+}
+
+/** Whether a sentence speaks of a sample or a format, which a block of data may then show. */
+export function announcesData(sentence: string): boolean {
+  return wordsOf(sentence).some((word) => SHOWING_WORD.test(word));
+}
+
+/** Whether a sentence speaks of input, output, samples, notes or constraints. */
+export function hasStatementTopic(sentence: string): boolean {
+  return wordsOf(sentence).some((word) => TOPIC_WORD.test(word));
+}
+
+function wordsOf(sentence: string): string[] {
+  return sentence.split(/[^\p{L}\p{M}]+/u).map(lettersOf);
 }
 
 export function isInputHeading(text: string): boolean {

@@ -25,6 +25,12 @@ for (const ending of [
   "### JS\n\nIt is all SPOILED by this sentence.",
   "Solution in O(n log n): it is SPOILED.",
   "<!-- It is SPOILED. -->",
+  "```\nprint(SPOILED)\n```",
+  "Here is how I solved it:\n\n1. It is SPOILED.",
+  "The fastest way to do it in C++:\n\n```\nint SPOILED;\n```",
+  "(Hint: it is SPOILED.)",
+  "P.S. It is all SPOILED by this sentence.",
+  "PS: it is SPOILED.",
 ])
   test(`README: ${JSON.stringify(ending)} stays behind`, () => {
     const { text, restBegins } = statementInText(`${STATEMENT}\n${ending}\n`);
@@ -36,6 +42,10 @@ for (const ending of [
   "### Sample Input 1\n\n```bash\n# Idea\nname: x\n```\n\n### Sample Output 1\n\nYES\n\n**Explanation:** it is so.",
   "## Samples\n\n### 1\n\n```cpp\n1 2\n```\n\n**N** is 1 in this sample.\n\nSolutions that are slow get half of the points.",
   "Examples\n--------\n\nInput:\n\n    add one\n\nOutput:\n\n    done",
+  "Print the answer in the following format:\n\n```\nf(1) f(2)\n```\n\n(Note: it may be large.)\n\nN.B. The sum is never negative here.",
+  "Each of the lines must be one of these:\n\n- a number\n- a word\n\nIt has the format below.\n\n```\nsum(a, b)\n```",
+  "## Examples\n\n```\nadd(1, 2);\n```\n\n```\nsum(3)\n```\n\nThe tree then looks like this:\n\n![tree](tree.png)",
+  "Example\n-------\n\n```\nadd(1, 2);\n```\n\n## Notes\n\nOne best sequence of moves is:\n\n- left\n\nIt is drawn here too.\n\n```\n1 -> 2\n```",
 ])
   test(`README: ${JSON.stringify(ending)} is part of the statement`, () => {
     const whole = `${STATEMENT}\n${ending}\n`;
@@ -45,6 +55,14 @@ for (const ending of [
 test("README: a program below a usual heading or its language's name stays behind", () => {
   for (const heading of ["## Notes", "**C++17**"])
     assert.equal(statementInText(`${STATEMENT}\n${heading}\n\n\`\`\`cpp\nint a;\n\`\`\`\n`).restBegins, "```cpp");
+});
+
+test("README: an unmarked program stays behind where no sample can stand", () => {
+  const block = "```\n1 2\n```\n\n";
+  for (const kept of ["## Notes\n\n", `## Example\n\n${block}${block}`, `## Sample Output\n\n${block}`]) {
+    const { text } = statementInText(`${STATEMENT}\n${kept}\`\`\`\nint SPOILED;\n\`\`\`\n`);
+    assert.equal(text, `${STATEMENT}\n${kept.trimEnd()}\n`);
+  }
 });
 
 test("README: HTML and LaTeX are cut too, and keep what the statement needs from their end", () => {
