@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import { delay } from "../../system/clock/index.ts";
 import { askProcess } from "../../src/host/control-client.ts";
 import type { Host } from "../../src/host/host.ts";
+import { opensToOthers } from "../../src/host/own-reach.ts";
 import { contestPath, HOME_PATH } from "../../protocol/model/contest-path.ts";
 import type { Settings } from "../../src/node/config/index.ts";
 import { mayOpenBrowser, openBrowser } from "../../src/servers/page/index.ts";
@@ -13,6 +14,8 @@ import { CommandError, print, printJson, styled } from "../support/output.ts";
 import { exitSoon, interruption, notAnswering, openHost, resultOf, RETRY_MS, whileHosting } from "./hosting/index.ts";
 
 const RETRIES_MAX = 300;
+const OPENS_EVERY_CONTEST =
+  "Every contest here is opened to the internet, even a lesson, unless you choose “On this network” for it under Invite: its problems, names and results can be read with its link, entry code or a login, or by anyone if anyone may join it.";
 
 export function registerWeb(program: Command): void {
   withDaemonOptions(program.command("web"))
@@ -64,6 +67,7 @@ async function openPage(root: string, settings: Settings, options: DaemonOptions
     if (options.open !== false && mayOpenBrowser()) void pages.server.prepare();
     await announcePage(pages.address(base) + query, root, options);
     if (options.json !== true) print("leave this command running; Ctrl-C stops all of your contests");
+    if (options.json !== true && opensToOthers(settings)) print(OPENS_EVERY_CONTEST);
     void host.opener.resumeAll();
   };
   for (let retries = 0; retries < RETRIES_MAX; retries += 1) {

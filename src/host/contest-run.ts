@@ -36,6 +36,7 @@ import { startMdnsResponder } from "./nearby.ts";
 import type { ServedTools, ToolsOptions } from "./tools.ts";
 import { StartupFiles } from "./startup-files.ts";
 import { keyOf } from "./key.ts";
+import { forgetRoomChoice, opensToOthers, withinChosenReach } from "./own-reach.ts";
 import { guardIfDeleted } from "./removal.ts";
 import type { ResourceMeter } from "./resource-meter.ts";
 import { isRestored, RESTORED } from "./restored.ts";
@@ -107,6 +108,8 @@ export interface ContestPlan {
   readonly isReadOnly?: boolean;
   /** True if it is opened for its guests, and the owner has not asked for it. */
   readonly isForGuests?: boolean;
+  /** True if an option on this very contest's command line opens it to other networks. */
+  readonly isOpenedByCommand?: boolean;
 }
 
 /** What the contests of a process share. */
@@ -274,13 +277,14 @@ interface Parts {
 
 async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<void> {
   const { plan, end, directory } = run;
-  const { settings } = plan;
+  const { isOpenedByCommand = false } = plan;
   const { root } = shared;
   const isReadOnly = plan.isReadOnly === true || isRestored(directory);
   parts.startupFiles = await StartupFiles.in(directory);
   parts.lock = await lockSoon(directory, LOCK_WAIT_MS);
   parts.finishWrites = allowWrites(directory);
   await markForGuests(directory, plan.isForGuests === true);
+  const settings = isOpenedByCommand ? plan.settings : await withinChosenReach(plan.settings, plan.onWarning);
   const secretKey = await keyOf(root);
   const signer = fastSigner(secretKey);
   parts.log = openLog(directory, settings.logLevel, { node: signer.id.slice(-6) });
@@ -332,6 +336,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
       await keepSpareKey(root);
       await keepMembership(parts, node, settings, prepared, follow);
       await switchGuestsOffIfAsked(settings);
+      if (isOpenedByCommand) await forgetRoomChoice(directory);
       await markLeft(directory, false);
     });
   parts.summary = new SummaryKeeper(node, service);
@@ -339,14 +344,10 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   if (settings.web !== "off" || guestSettings.guests !== "off" || guestSettings.guestsUrl !== "") {
     const { openGuests } = await import("./guests.ts");
     const token = prepared.organized?.token ?? prepared.token;
-    parts.guests = await openGuests(
-      options,
-      service,
-      guestSettings,
-      token,
-      await shared.guestServers(),
-      plan.onWarning,
-    );
+    parts.guests = await openGuests(options, service, guestSettings, token, await shared.guestServers(), {
+      isOptionShared: !isOpenedByCommand && opensToOthers(plan.settings),
+      onWarning: plan.onWarning,
+    });
     if (parts.guests.warning !== null) plan.onWarning?.(parts.guests.warning);
   }
   if (!isReadOnly) parts.carrier = await startCarrying(options, settings, plan.onWarning);

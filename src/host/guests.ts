@@ -29,7 +29,10 @@ export async function openGuests(
   settings: Settings,
   ownToken: string | null,
   servers: GuestServers,
-  onWarning?: (text: string) => void,
+  {
+    isOptionShared,
+    onWarning,
+  }: { readonly isOptionShared: boolean; readonly onWarning: ((text: string) => void) | undefined },
 ): Promise<Guests> {
   // Anyone who has the judges' token gets the hidden tests, so it must never be part of the guests' link.
   const token = isJudgeToken(ownToken) ? null : ownToken;
@@ -47,7 +50,7 @@ export async function openGuests(
     const isReadOnly = options.node.isReadOnly;
     const listening = { place, tls, url, trustedProxies };
     const contest = { node, linked: options.node, desk, directory, token };
-    return await Guests.open({ ...shared, ...listening, ...contest, isAsked, isReadOnly, onWarning });
+    return await Guests.open({ ...shared, ...listening, ...contest, isAsked, isReadOnly, isOptionShared, onWarning });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "EADDRINUSE")

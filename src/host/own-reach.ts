@@ -1,6 +1,6 @@
 /** Keeps the tunnel or the forwarded port of one contest's command from opening the other contests of its process. */
 import type { Settings } from "../node/config/index.ts";
-import { savedSettings } from "./saved-settings.ts";
+import { isRoomChosen, savedSettings } from "./saved-settings.ts";
 
 const IN_ROOM = { guestsUrl: "", internet: "off", trustedProxies: "" } as const;
 
@@ -24,6 +24,23 @@ export function keptInRoom(settings: Settings): Settings {
   const anyPort = { address: guests === "off" ? null : guests.address, port: null };
   const isServed = guests !== "off" || guestsUrl !== "";
   return { ...settings, ...IN_ROOM, guests: isServed ? anyPort : "off", explicit };
+}
+
+/**
+ * The settings for a contest whose own command does not open it. The guests' server keeps its proxy, which other
+ * contests may need, and turns away those who come through it.
+ */
+export async function withinChosenReach(settings: Settings, onWarning?: (text: string) => void): Promise<Settings> {
+  if (!opensToOthers(settings) || !(await isRoomChosen(settings.dataDirectory))) return settings;
+  onWarning?.("this contest stays on this network, as you chose under Invite; to open it, choose Elsewhere there");
+  return { ...settings, internet: "off" };
+}
+
+/** An option on the contest's own command is a later choice than the one in its page. */
+export async function forgetRoomChoice(directory: string): Promise<void> {
+  const { loadGuests, saveGuests } = await import("../servers/guests/index.ts");
+  const saved = await loadGuests(directory);
+  if (saved.isRoomChosen) await saveGuests(directory, { ...saved, isRoomChosen: false });
 }
 
 /** Whether the contest in this directory answered other networks when it was last served. */

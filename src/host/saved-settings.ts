@@ -128,6 +128,7 @@ export async function keptSettings(
   const hadGuests = saved.guests !== undefined || saved.guestsUrl !== undefined;
   if (dropped.has("guests") ? given.guests === "off" : hadGuests && (await areGuestsSwitchedOff(directory)))
     dropped.add("guests").add("guestsUrl");
+  if (saved.internet === "on" && (await isRoomChosen(directory))) dropped.add("internet");
   const hasSavedTls =
     (saved.tlsCert ?? saved.tlsKey) !== undefined && !dropped.has("tlsCert") && !dropped.has("tlsKey");
   if (hasSavedTls && !(await isTlsUsable({ ...given, ...saved }, onIgnored))) dropped.add("tlsCert").add("tlsKey");
@@ -149,6 +150,12 @@ async function isTlsUsable(settings: Settings, onIgnored: typeof logIgnored): Pr
 async function areGuestsSwitchedOff(directory: string): Promise<boolean> {
   const { loadGuests } = await import("../servers/guests/index.ts");
   return (await loadGuests(directory)).isRefused;
+}
+
+/** Whether the organizer's latest choice for this contest is "On this network". */
+export async function isRoomChosen(directory: string): Promise<boolean> {
+  const { loadGuests } = await import("../servers/guests/index.ts");
+  return (await loadGuests(directory)).isRoomChosen;
 }
 
 /** The command-line options that give these settings. */

@@ -1,5 +1,6 @@
 /** `dikast sage` and `dikast join` as data, so that the running process can carry them out. */
 import type { ContestPlan } from "../../../src/host/contest-run.ts";
+import { opensToOthers } from "../../../src/host/own-reach.ts";
 import { keptSettings, optionsFor } from "../../../src/host/saved-settings.ts";
 import { contestsIn, ignoredSettingText, rootOf, SETTINGS, type Settings } from "../../../src/node/config/index.ts";
 import { commandLine } from "../../../system/platform/index.ts";
@@ -36,6 +37,7 @@ export async function planOf(command: ContestCommand, onReady?: ContestPlan["onR
   return {
     ...plan,
     settings: { ...settings, ...kept },
+    isOpenedByCommand: opensToOthers(typedIn(command)),
     prepare: async (context) => {
       const prepared = await plan.prepare(context);
       const words = commandLine(optionsFor(kept));
@@ -58,6 +60,12 @@ export async function planOf(command: ContestCommand, onReady?: ContestPlan["onR
     onSlowStop: (text) => printNote(`${text}\n`),
     onWarning: warn,
   };
+}
+
+/** The settings that were typed on this command line, as opposed to those of dikast.yaml or of `dikast web`. */
+function typedIn({ options, settings }: ContestCommand): Partial<Settings> {
+  const typed = new Set(Object.entries(options).flatMap(([key, value]) => (value === undefined ? [] : [key])));
+  return Object.fromEntries(Object.entries(settings).filter(([key]) => typed.has(key)));
 }
 
 function warn(text: string): void {

@@ -43,6 +43,8 @@ export interface LinkView {
   readonly target: string;
   /** Who can read the contest, wherever it can be reached. Nodes of 0.10.0 and earlier omit it. */
   readonly audience?: "anyone" | "members";
+  /** True if the option or setting that opens it applies to other contests too, as those of `dikast web` do. */
+  readonly isOptionShared?: boolean;
   /** The public address that this new contest has taken over from the one before. */
   readonly inheritedAddress?: string | undefined;
 }
@@ -70,6 +72,12 @@ export const LINK_WORDS = {
       "On the internet, anyone who finds the address can join this contest and read its problems, names and results, and no other contest is opened with it.",
     members:
       "On the internet, only people with its link, entry code or a login can read this contest's problems, names and results, and no other contest is opened with it.",
+  },
+  sharedAudiences: {
+    anyone:
+      "On the internet, anyone who finds the address can join this contest and read its problems, names and results, and every other contest that runs with the same option or setting is opened too, even a lesson, unless you choose “On this network” for it.",
+    members:
+      "On the internet, only people with its link, entry code or a login can read this contest's problems, names and results, and every other contest that runs with the same option or setting is opened too, even a lesson, unless you choose “On this network” for it.",
   },
   tunnels: {
     cloudflare: "It needs no account. Cloudflare can read the problems, names and results, and change the page.",
@@ -124,7 +132,8 @@ export function tunnelAddressIn(typed: string): string {
 }
 
 /** What opening the contest to other networks makes reachable, and for whom. Null if the node does not say. */
-export function audienceText({ audience }: LinkView, { audiences } = LINK_WORDS): string | null {
+export function audienceText({ audience, isOptionShared }: LinkView, words = LINK_WORDS): string | null {
+  const audiences = isOptionShared === true ? words.sharedAudiences : words.audiences;
   return audience === undefined ? null : audiences[audience];
 }
 

@@ -2,7 +2,7 @@
 import { createSecureContext } from "node:tls";
 import { delay, setInterval } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
-import { ApiError, malformed } from "../../api/client/index.ts";
+import { ApiError } from "../../api/client/index.ts";
 import { implement, type Routes } from "../../api/operations/router.ts";
 import { GUEST_SERVING_OPERATIONS, type GuestsReply } from "../../api/operations/serving.ts";
 import type { GuestService } from "../../api/service/index.ts";
@@ -38,6 +38,8 @@ export interface GuestsOptions
   readonly earlier?: readonly SavedGuests[];
   /** True if the new contest is meant for this network, and so takes over no public address. */
   readonly staysInRoom?: boolean;
+  /** True if an option that was not given for this contest alone opens it, such as one of `dikast web`. */
+  readonly isOptionShared?: boolean;
   /** True if the contest cannot take guests. */
   readonly isReadOnly?: boolean;
   /** Without it, the link works only in browsers, and is not tested. */
@@ -48,8 +50,6 @@ export interface GuestsOptions
 /** How soon a new public address is noticed. */
 const REFRESH_MS = 2_000;
 const TEST_POLL_MS = 100;
-const OPENED_BY_OPTION =
-  "this contest was started with --guests-url or --trusted-proxies, which opens it to other networks; to keep it on this one, start it again without them, and with --reset-options";
 
 /** Adds the switch to the node's page. Any machine can be a second host, so its owner need not be an organizer. */
 export class Guests extends OrganizerBackend {
@@ -64,6 +64,8 @@ export class Guests extends OrganizerBackend {
   #isElsewhere = false;
   /** The contest whose address this one has taken over. Undefined once the organizer has chosen. */
   #previous: SavedGuests | undefined;
+  /** The public address that it took over when it was created. */
+  #inherited: string | null = null;
 
   readonly operations: Routes = implement(GUEST_SERVING_OPERATIONS, {
     guests: () => this.#reply(),
@@ -72,7 +74,6 @@ export class Guests extends OrganizerBackend {
       return { type: "link" as const, ...this.link };
     },
     "serve-guests": async (_, { isOn, publicAddress: entered, tls: given, isElsewhere }) => {
-      if (isOn && isElsewhere === false && this.#hasProxyOption) throw malformed(OPENED_BY_OPTION);
       const isNew = this.#previous !== undefined;
       const kept = isNew && isElsewhere === false ? null : this.#saved.publicAddress;
       const publicAddress = entered === undefined ? kept : readPublicAddress(entered);
@@ -84,6 +85,8 @@ export class Guests extends OrganizerBackend {
       this.#saved = { ...this.#saved, isOn, isRefused: !isOn, publicAddress, tls };
       if (entered !== undefined) this.#saved.replacedUrl = this.#options.url ?? "";
       if (isElsewhere !== undefined) [this.#saved.isElsewhere, this.#isElsewhere] = [isElsewhere, isElsewhere];
+      const opens = isElsewhere === true || publicAddress !== null;
+      if (opens || isElsewhere === false) this.#saved.isRoomChosen = !opens;
       await this.#turn(isOn);
       // A silent router takes seconds, and meanwhile the link says that it is being tested.
       this.#place().catch(logFailure("ask the router for the contest's ports"));
@@ -108,9 +111,11 @@ export class Guests extends OrganizerBackend {
     guests.#previous = saved.port === 0 ? options.earlier?.[0] : undefined;
     const model = options.staysInRoom ? options.earlier?.find((each) => each.publicAddress === null) : guests.#previous;
     const { publicAddress = null, tls = null } = model ?? {};
-    guests.#saved = saved.port === 0 ? { ...saved, publicAddress, tls } : saved;
+    const inherits = saved.port === 0 && !saved.isRoomChosen;
+    guests.#saved = inherits ? { ...saved, publicAddress, tls } : saved;
+    if (inherits) guests.#inherited = publicAddress;
     if (options.isReadOnly === true) return guests;
-    guests.#isElsewhere = saved.isElsewhere || options.linked?.settings.internet === "on";
+    guests.#isElsewhere = !saved.isRoomChosen && (saved.isElsewhere || options.linked?.settings.internet === "on");
     if (options.isAsked) await guests.#start();
     // If the stored switch cannot be honoured, the node still starts.
     else if (guests.#saved.isOn) await guests.#turn(true);
@@ -130,12 +135,14 @@ export class Guests extends OrganizerBackend {
     const [address] = desk.addresses;
     const host = place.address === null || ["0.0.0.0", "::"].includes(place.address) ? "127.0.0.1" : place.address;
     const target = `${this.#scheme}://${host.includes(":") ? `[${host}]` : host}:${this.#saved.port}`;
-    const isInherited = this.#previous !== undefined && this.#named !== undefined && this.#named !== this.#options.url;
+    const isInherited =
+      this.#inherited !== null && this.#inherited === this.#saved.publicAddress && this.#named !== this.#options.url;
     const view = {
       isElsewhere: this.#isElsewhere,
       needsTest: this.#needsTest,
       target,
       audience: desk.isForMembersOnly ? "members" : "anyone",
+      ...(this.#options.isOptionShared === true && { isOptionShared: true }),
       ...(isInherited && { inheritedAddress: this.#named }),
     } as const;
     if (address === undefined) return { ...view, link: { state: "off" } };
@@ -170,21 +177,22 @@ export class Guests extends OrganizerBackend {
     return this.#tls === undefined ? "http" : "https";
   }
 
+  /** `--guests-url`, unless the organizer keeps this contest on her network. */
+  get #url(): string | undefined {
+    return this.#saved.isRoomChosen ? undefined : this.#options.url;
+  }
+
   /** The address that the organizer has named last, in the page or on the command line. */
   get #named(): string | undefined {
-    const { url } = this.#options;
+    const url = this.#url;
     return url === undefined || url === this.#saved.replacedUrl ? (this.#givenOrigin() ?? url) : url;
   }
 
   /** Whether the organizer has opened this very contest to other networks, or has named its proxy. */
   get #isPublic(): boolean {
-    return this.#isElsewhere || this.#named !== undefined || this.#hasProxyOption;
-  }
-
-  /** The server was built with these options, so they hold until it is started again. */
-  get #hasProxyOption(): boolean {
-    const { url, trustedProxies = "" } = this.#options;
-    return url !== undefined || !["", "none"].includes(trustedProxies);
+    if (this.#saved.isRoomChosen) return false;
+    const { trustedProxies = "" } = this.#options;
+    return this.#isElsewhere || this.#named !== undefined || !["", "none"].includes(trustedProxies);
   }
 
   get #needsTest(): boolean {
@@ -280,7 +288,8 @@ export class Guests extends OrganizerBackend {
 
   #announce(): void {
     if (this.#attachment === undefined) return;
-    const { desk, place, url } = this.#options;
+    const { desk, place } = this.#options;
+    const url = this.#url;
     const own = url === undefined ? addressesOf(place.address, this.#attachment.port, this.#tls?.cert) : [url];
     const best = this.#named ?? this.#keeper?.publicAddress ?? [];
     const addresses = [...new Set([best, own].flat())].slice(0, PAGES_MAX);

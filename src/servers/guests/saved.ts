@@ -18,6 +18,8 @@ const savedGuests = v.object({
   replacedUrl: v.fallback(v.string(), ""),
   /** True if the organizer expects people on other networks, which allows asking the router. */
   isElsewhere: v.fallback(v.boolean(), false),
+  /** True if her latest choice is "On this network", which outranks the options of the process and the saved ones. */
+  isRoomChosen: v.fallback(v.boolean(), false),
   /** Whether it reached other networks when it was last served. Null if 0.10.0 or an earlier release served it. */
   isPublic: v.fallback(v.nullable(v.boolean()), null),
   tls: v.fallback(v.nullable(tlsFiles), null),

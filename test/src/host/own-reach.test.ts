@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
 import { Opener } from "../../../src/host/opener.ts";
-import { opensToOthers } from "../../../src/host/own-reach.ts";
-import { saveSettings } from "../../../src/host/saved-settings.ts";
+import { forgetRoomChoice, opensToOthers, withinChosenReach } from "../../../src/host/own-reach.ts";
+import { keptSettings, saveSettings } from "../../../src/host/saved-settings.ts";
 import { loadSettings, saveMembership, SCHEDULE_FILE } from "../../../src/node/config/index.ts";
 import { loadGuests, saveGuests } from "../../../src/servers/guests/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -73,4 +73,22 @@ test("own reach: a remote course's next lesson takes over the address", async (t
   assert.equal((await opener.settingsFor(lesson)).guestsUrl, "");
   await saveMembership(last.directory, { role: "sage", sages: [], token: null, contest: last.contest, source: lesson });
   assert.equal((await opener.settingsFor(lesson)).guestsUrl, TUNNEL);
+});
+
+test("own reach: the choice of this network outranks a saved or shared --internet, but not a later one", async (t) => {
+  const { directory } = await finishedContest(t, false, { internet: "on" });
+  const [plain, shared] = [await settingsIn(directory, {}), await settingsIn(directory, { internet: "on" })];
+  const warnings = [];
+  const outcome = async () => [
+    (await keptSettings(directory, plain)).internet,
+    (await withinChosenReach(shared, (text) => warnings.push(text))).internet,
+  ];
+  await saveGuests(directory, { ...(await loadGuests(directory)), isRoomChosen: true });
+  assert.deepEqual(await outcome(), [undefined, "off"]);
+  await forgetRoomChoice(directory);
+  assert.deepEqual(await outcome(), ["on", "on"]);
+  assert.deepEqual(
+    warnings.map((text) => text.split(",")[0]),
+    ["this contest stays on this network"],
+  );
 });

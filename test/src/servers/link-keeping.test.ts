@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { test } from "node:test";
+import { audienceText } from "../../../src/api/views/index.ts";
 import { Guests, GuestServers, loadGuests, saveGuests } from "../../../src/servers/guests/index.ts";
 import { tunnelTo } from "../../internet/tunnel.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -12,7 +13,7 @@ const [ORGANIZER, FRIEND] = ["203.0.113.1", "203.0.113.2"];
 const client = { files: async () => ({ directory: "", script: "main.js", imports: [], styles: [], files: [] }) };
 const ignore = () => {};
 
-async function host(t, port, options = {}) {
+async function host(t, port, { settings = {}, ...options } = {}) {
   const desk = {
     contest: CONTEST,
     addresses: [],
@@ -23,7 +24,7 @@ async function host(t, port, options = {}) {
   };
   const entrances = { announce: ignore, setForwarded: ignore, accept: async ({ socket }) => socket.destroy() };
   const organizing = { organizers: () => [] };
-  const linked = { id: "node", contest: CONTEST, entrances, organizing, settings: {}, addresses: () => [] };
+  const linked = { id: "node", contest: CONTEST, entrances, organizing, settings, addresses: () => [] };
   const directory = options.directory ?? (await temporaryDirectory(t));
   const place = { address: "127.0.0.1", port };
   const guests = await Guests.open({ desk, linked, client, directory, place, token: null, isAsked: true, ...options });
@@ -83,7 +84,13 @@ test("link: a new round takes over the last one's address and says so, unless it
   const round = await host(t, port, { earlier });
   assert.deepEqual([round.guests.link.inheritedAddress, await statusInTunnel()], [address, 200]);
   await round.guests.call("serve-guests", { isOn: true, isElsewhere: false }, {});
-  assert.equal(await statusInTunnel(), 503);
+  assert.deepEqual([round.guests.link.inheritedAddress, await statusInTunnel()], [undefined, 503]);
+
+  // The page switches guests on before it shows the link.
+  await round.guests.close();
+  const fromPage = await host(t, port, { earlier, isAsked: false });
+  await fromPage.guests.call("serve-guests", { isOn: true }, {});
+  assert.equal(fromPage.guests.link.inheritedAddress, address);
   assert.deepEqual([earlier[0].isPublic, (await loadGuests(round.directory)).isPublic], [true, false]);
 });
 
@@ -100,20 +107,36 @@ test("link: a contest for the room returns to its port beside a tunnel's contest
   assert.deepEqual([await statusAt(`http://127.0.0.1:${port}`), await statusAt(address)], [200, 503]);
 });
 
-test("link: a contest that an option has opened does not pretend to return to the room", async (t) => {
+test("link: “On this network” outranks an option, also after a restart, until she chooses again", async (t) => {
   const port = await freePort();
   const { address } = await tunnel(t, port);
+  const room = `http://127.0.0.1:${port}`;
   for (const [options, isOpened] of [
     [{ url: address }, true],
     [{ trustedProxies: "127.0.0.1" }, true],
+    [{ settings: { internet: "on" } }, true],
     [{ trustedProxies: "none" }, false],
   ]) {
-    const { guests } = await host(t, port, options);
-    const choosing = guests.call("serve-guests", { isOn: true, isElsewhere: false, publicAddress: null }, {});
-    await (isOpened ? assert.rejects(choosing, /start it again without them/) : choosing);
+    const { guests, directory } = await host(t, port, options);
     assert.equal(await statusAt(address), isOpened ? 200 : 503);
+    await guests.call("serve-guests", { isOn: true, isElsewhere: false, publicAddress: null }, {});
+    assert.deepEqual([guests.addresses, await statusAt(room), await statusAt(address)], [[room], 200, 503]);
     await guests.close();
+
+    const again = (await host(t, port, { ...options, directory })).guests;
+    await again.call("serve-guests", { isOn: true }, {});
+    assert.deepEqual([again.link.needsTest, await statusAt(address)], [false, 503]);
+    assert.equal((await loadGuests(directory)).isPublic, false);
+    await again.call("serve-guests", { isOn: true, isElsewhere: true }, {});
+    assert.equal(await statusAt(address), 200);
+    await again.close();
   }
+});
+
+test("link: the sentence says whether other contests are opened too", async (t) => {
+  const sentenceWith = async (options) => audienceText((await host(t, await freePort(), options)).guests.link);
+  assert.match(await sentenceWith({}), /no other contest is opened/);
+  assert.match(await sentenceWith({ isOptionShared: true }), /every other contest .* is opened too, even a lesson/);
 });
 
 test("link: an address is pasted, and another is given at a restart: the later one counts", async (t) => {

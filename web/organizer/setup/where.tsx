@@ -60,6 +60,7 @@ export function Where(): JSX.Element | null {
           onChoose={() => void choose({ isElsewhere: true })}
         />
       </fieldset>
+      {view.inheritedAddress !== undefined && <p class="message">{text.inherited(view.inheritedAddress)}</p>}
       {now.state === "testing" && (
         <p role="status">
           <span class="spinner" /> {text.testing}

@@ -6,6 +6,8 @@ export const linkTexts = translated("organizer/link", {
   where: "Where is everyone?",
   here: "On this network",
   elsewhere: "Elsewhere",
+  inherited: (address: string) =>
+    `This contest has your previous one's address, ${address}, so it can be reached from the internet. To keep it here, choose “On this network”.`,
   link: "Link",
   forNodes: "The same link works in a browser and with dikast join.",
   testing: "Testing the link…",
