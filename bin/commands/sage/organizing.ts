@@ -97,7 +97,7 @@ async function organizeFrom(
   const oldClass = (old && readRegistry(root).contests.get(old.contest)) ?? null;
   const folder = source.type === "folder" ? source.directory : null;
   const { class: className = oldClass, due } = options.rehearsal === true ? {} : read.settings;
-  await keepInitialClass(className, settings.dataDirectory);
+  await keepInitialClass(className, settings.dataDirectory, root);
   const untilDue = await keepDueDate(due, read.start, settings.dataDirectory);
   if (className !== null && folder !== null && existsSync(path.join(folder, "roster.csv")))
     printNote("note: roster.csv is not used, because the contest belongs to a class\n");

@@ -68,9 +68,13 @@ export interface LinkOptions {
 }
 
 /** Call this before the contest is created, so that an unknown class stops it. @throws TeamError */
-export async function keepInitialClass(name: string | null, dataDirectory: string): Promise<void> {
+export async function keepInitialClass(
+  name: string | null,
+  dataDirectory: string,
+  root = rootOf(dataDirectory),
+): Promise<void> {
   if (name === null) return INITIAL_FILE.remove(dataDirectory);
-  await INITIAL_FILE.write(dataDirectory, { id: classNamed(readRegistry(rootOf(dataDirectory)), name).id });
+  await INITIAL_FILE.write(dataDirectory, { id: classNamed(readRegistry(root), name).id });
 }
 
 /** The id of the class whose contest was hosted from this folder. */
