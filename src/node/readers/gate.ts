@@ -25,6 +25,8 @@ export class ReaderGate {
   readonly #readers: Readers;
   readonly #vouching: Vouching;
   #pass: Pass;
+  /** Connected peers that got the pass without the admission, which has the owner's name. */
+  readonly #withheldFrom = new Set<NodeId>();
 
   /** `organizersToken` is undefined unless this node is a sage. */
   constructor(host: Host, machine: NodeMachine, organizersToken: () => string | null | undefined) {
@@ -54,11 +56,13 @@ export class ReaderGate {
       if (peer === undefined) return;
       this.#readers.forget(peer);
       this.#vouching.forget(peer);
+      this.#withheldFrom.delete(peer);
     });
   }
 
   mayReceive(peer: NodeId, message: SignedMessage): boolean {
     this.#renewPass();
+    this.#completePassFor(peer);
     return this.#readers.mayReceive(peer, message) || this.#vouching.check(peer, message.kind === "log-range");
   }
 
@@ -70,6 +74,13 @@ export class ReaderGate {
   /** Only a disconnection removes a pass, so one that arrives after it must not be stored. */
   #note(peer: NodeId, shown: Partial<Pass>): void {
     if (this.#host.getConnections(peerIdOf(peer)).length > 0) this.#readers.note(peer, shown);
+    this.#completePassFor(peer);
+  }
+
+  #completePassFor(peer: NodeId): void {
+    if (!this.#withheldFrom.has(peer) || !this.#readers.isReader(peer)) return;
+    this.#withheldFrom.delete(peer);
+    for (const connection of this.#host.getConnections(peerIdOf(peer))) void this.#show(connection);
   }
 
   /** A node sends a message right after it is admitted or has signed in, so this notices both. */
@@ -83,7 +94,13 @@ export class ReaderGate {
   async #show(connection: Connection): Promise<void> {
     const { token, admission, team } = this.#pass;
     if ((token ?? admission ?? team) === null || this.#machine.manifest()?.registration.policy === "open") return;
+
+    const peer = nodeIdOf(connection.remotePeer);
+    if (peer === undefined) return;
+    const withholds = admission !== null && !this.#readers.isReader(peer);
+    if (withholds) this.#withheldFrom.add(peer);
+    const pass = withholds ? { ...this.#pass, admission: null } : this.#pass;
     for (let attempt = 0; attempt < ATTEMPTS && connection.status === "open"; attempt += 1)
-      if (await sendRequest(connection.newStream.bind(connection), PROTOCOL, this.#pass, RECEIPT)) return;
+      if (await sendRequest(connection.newStream.bind(connection), PROTOCOL, pass, RECEIPT)) return;
   }
 }
