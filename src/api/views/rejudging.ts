@@ -1,4 +1,5 @@
 /** Shortens the preview of a rejudging, which can move every team. */
+import { groupedBy } from "../../../protocol/model/grouping.ts";
 import type { RejudgingPreview } from "../../../sessions/index.ts";
 
 type Row = RejudgingPreview["rows"][number];
@@ -22,13 +23,13 @@ export function directionOf({ before, after }: Row): "rises" | "falls" | "stays"
 }
 
 export function movementsIn({ rows }: RejudgingPreview): Movements {
-  const directions = Map.groupBy(rows, directionOf);
+  const directions = groupedBy(rows, directionOf);
   return { gained: directions.get("rises")?.length ?? 0, lost: directions.get("falls")?.length ?? 0 };
 }
 
 /** Keeps the first rows, and the first changes from each verdict to each other one. */
 export function shortPreview(preview: RejudgingPreview, limit: number): RejudgingPreview {
-  const byVerdicts = Map.groupBy(preview.changes, ({ before, after }) => `${before} ${after}`);
+  const byVerdicts = groupedBy(preview.changes, ({ before, after }) => `${before} ${after}`);
   const kept = new Set([...byVerdicts.values()].flatMap((changes) => changes.slice(0, limit)));
   return {
     ...preview,
