@@ -1,5 +1,12 @@
-/** Reads a name for the scoreboard as people type and paste it. */
-import { DISPLAY_NAME, DISPLAY_NAME_CHARACTERS_MAX } from "./messages/registration.ts";
+/** A name for the scoreboard. Every command reads one from its settings, so this file imports nothing. */
+
+export const DISPLAY_NAME_CHARACTERS_MAX = 60;
+/**
+ * No control characters, no surrounding white space: names appear on terminals and boards. Persian, the Indic scripts
+ * and emoji need zero-width joiners, so one may follow a character beyond ASCII.
+ */
+export const DISPLAY_NAME =
+  /^(?! )(?:[^\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|(?<=[^\p{ASCII}\p{Cf}\p{Z}])(?:\u200c|\u200d))+(?<! )$/u;
 
 /** Undefined if no registration could carry it. Line breaks and tabs become spaces, and invisible marks are dropped. */
 export function readDisplayName(text: string): string | undefined {

@@ -1,4 +1,5 @@
 /** Registration with a sage (protocol.md §2). */
+import { DISPLAY_NAME, DISPLAY_NAME_CHARACTERS_MAX } from "../display-name.ts";
 import {
   boolean,
   bytes,
@@ -20,13 +21,7 @@ import { INSTANT_MAX, MULTIADDR_CHARACTERS_MAX } from "./manifest.ts";
 import { mandateSerial, teamProof } from "./mandates.ts";
 
 export const REGISTER_BYTES_MAX = 8 * 1024;
-export const DISPLAY_NAME_CHARACTERS_MAX = 60;
-/**
- * No control characters, no surrounding white space: names appear on terminals and boards. Persian, the Indic scripts
- * and emoji need zero-width joiners, so one may follow a character beyond ASCII.
- */
-export const DISPLAY_NAME =
-  /^(?! )(?:[^\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|(?<=[^\p{ASCII}\p{Cf}\p{Z}])(?:\u200c|\u200d))+(?<! )$/u;
+export { DISPLAY_NAME, DISPLAY_NAME_CHARACTERS_MAX };
 
 export function withoutJoiners(name: string): string {
   return name.replaceAll(/\u200c|\u200d/g, "");
