@@ -113,20 +113,23 @@ function queueOf(node: ServiceNode, standings: Standings): Queue {
   });
   staleTeams.clear();
 
-  const order = (a: Entry, b: Entry): number => compareSolves(a, b) || compareText(a.balloon.team, b.balloon.team);
   replaceIn(
     waiting,
     removed,
     added.filter(({ isBrought }) => !isBrought),
-    order,
+    compareEntries,
   );
   replaceIn(
     brought,
     removed,
     added.filter(({ isBrought }) => isBrought),
-    order,
+    compareEntries,
   );
   return queue;
+}
+
+function compareEntries(a: Entry, b: Entry): number {
+  return compareSolves(a, b) || compareText(a.balloon.team, b.balloon.team);
 }
 
 function newQueue(ranking: Ranking, deskRevision: number): Queue {

@@ -95,10 +95,13 @@ function matching({ entries }: Listing, search: string): readonly Entry[] {
   return entries.filter(({ id, text, team }) => text.includes(part) || id === exact || team?.externalId === exact);
 }
 
+function isLookAlike({ team }: Entry): boolean {
+  return team?.lookAlike != null;
+}
+
 export async function peopleAt(node: ServiceNode, search: string, limit: number): Promise<PeopleView> {
   const listing = await listingAt(node);
   const found = matching(listing, search);
-  const isLookAlike = ({ team }: Entry): boolean => team?.lookAlike != null;
   const shown = [...found.filter(isLookAlike), ...found.filter((entry) => !isLookAlike(entry))].slice(0, limit);
 
   const part = search.trim().toLowerCase();

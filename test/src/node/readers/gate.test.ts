@@ -46,7 +46,7 @@ async function meet(name) {
   await eventually("the pass arrives", () => shown.length > 0);
   const toMember = connectionTo("self", async (stream) => await handlers.get("/dikast/pass/1")(stream, connection));
   const show = async (pass) =>
-    await sendRequest(toMember.newStream, protocol, pass, { shape: codec.boolean, bytesMax: 8 });
+    await sendRequest((...args) => toMember.newStream(...args), protocol, pass, { shape: codec.boolean, bytesMax: 8 });
   return { shown, show };
 }
 
