@@ -47,7 +47,7 @@ async function addCrowd({ node, settle }, size) {
 
 async function costsAmong(t, size) {
   const room = await memoryNode(t, "name: Club\nproblems: [sum]\nevaluators: organizers\nregistration: open\n");
-  const { node, browserOf, pass } = room;
+  const { node, browserOf, pass, until } = room;
   await addCrowd(room, size);
   const { call } = await browserOf(guestNamed("visitor"));
   const sealed = (bytes) => toBase64(sealPayload(node.id, bytes, secretBytes));
@@ -83,6 +83,8 @@ async function costsAmong(t, size) {
   await costsOf("Ann");
   const early = await costsOf("Bob");
   await room.start();
+  // The whole roster goes into the log once, at a time that depends on the first election.
+  await until("the log has the roster", () => node.state.live.ledger.administration.teams.size >= size / 2, 100);
   await pass(2000);
   await costsOf("Cat");
   const late = await costsOf("Dan");
