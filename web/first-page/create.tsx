@@ -1,4 +1,4 @@
-/** The buttons that create a lesson, homework, an exam or a contest. */
+/** The buttons that create a contest, a lesson, homework or an exam. Only a class leads with a lesson. */
 import type { ClassView } from "../../src/api/operations/index.ts";
 import type { Preset } from "../../protocol/contest/settings/index.ts";
 import { ActionButton } from "../organizer/action-button.tsx";
@@ -10,20 +10,25 @@ export function CreateButtons({ of }: { readonly of?: ClassView }) {
     const { beginDraft } = await import("../organizer/setup/begin-draft.ts");
     await beginDraft(preset, preset === undefined ? undefined : of);
   };
+  const isClass = of?.kind === "class";
+  const contest = (
+    <ActionButton class={isClass ? "plain" : "primary"} onAction={async () => await begin()}>
+      {words.toMake}
+    </ActionButton>
+  );
   return (
     <div class="setup-buttons">
+      {!isClass && contest}
       {(["lesson", "homework", "exam"] as const).map((preset) => (
         <ActionButton
           key={preset}
-          class={preset === "lesson" ? "primary" : ""}
+          class={isClass && preset === "lesson" ? "primary" : ""}
           onAction={async () => await begin(preset)}
         >
           {words.presets[preset]}
         </ActionButton>
       ))}
-      <ActionButton class={of?.kind === "class" ? "plain" : ""} onAction={async () => await begin()}>
-        {words.toMake}
-      </ActionButton>
+      {isClass && contest}
     </div>
   );
 }

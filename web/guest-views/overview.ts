@@ -14,6 +14,8 @@ export interface Overview {
   /** Null if there is nothing to count yet. `of` is null if there is no maximum. */
   readonly result: { readonly unit: "micros" | "solved"; readonly got: number; readonly of: number | null } | null;
   readonly remark?: "late" | "excused" | "submitted" | undefined;
+  /** How many problems were solved only after the end. A class has late work instead. */
+  readonly upsolved?: number | undefined;
   readonly grade?: OwnGrade | undefined;
   /** The times of the teacher's comments that were unread when the host was last asked. */
   readonly comments?: readonly number[];
@@ -37,15 +39,17 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
   const dueAt = hasBegun ? ((await guest.ask("life", {}, ignore)).life?.endsAt ?? null) : null;
   const result = hasBegun && window?.isClosed !== true ? await resultOf(guest) : null;
   const { [contest]: marked, ...others } = await guest.grades();
+  const isClass = marked?.isLate === true && (await guest.ask("classroom", {}, ignore)).isClass;
   const closed = Object.entries(others).map(
-    ([id, grade]) => [id, { name, startsAt: null, dueAt: grade.dueAt, grade, ...shown(grade) }] as const,
+    ([id, grade]) =>
+      [id, { name, startsAt: null, dueAt: grade.dueAt, grade, ...shown(grade, wasClass(grade)) }] as const,
   );
   const overview: Overview = {
     name,
     startsAt,
     dueAt,
     result,
-    ...(marked && shown(marked, result?.unit)),
+    ...(marked && shown(marked, isClass, result?.unit)),
     // The samples give no points.
     ...(secrecy?.samplesOnly === true && phase === "running" && { result: null }),
     grade: marked,
@@ -59,16 +63,22 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
     memory.write(nameIn(contest, "overview"), JSON.stringify({ key, overview }));
 }
 
+/** A closed contest cannot be asked. A class's lessons, homework and exams always have points. */
+function wasClass({ term }: OwnGrade): boolean {
+  return term?.kind === "class" && term.hasPoints;
+}
+
 function shown(
-  { points, possible, isLate, isExcused, isPending }: OwnGrade,
+  { points, possible, isLate, isExcused, isPending, upsolved }: OwnGrade,
+  isClass: boolean,
   unit: "micros" | "solved" = "micros",
-): Pick<Overview, "result" | "remark"> {
+): Pick<Overview, "result" | "remark" | "upsolved"> {
   if (isExcused) return { result: null, remark: "excused" };
   if (isPending === true) return { result: null, remark: "submitted" };
   const scale = unit === "micros" ? 1e6 : 1;
   return {
     result: { unit, got: points * scale, of: possible && possible * scale },
-    remark: isLate ? "late" : undefined,
+    ...(isClass ? { remark: isLate ? "late" : undefined } : { upsolved }),
   };
 }
 

@@ -43,7 +43,7 @@ export function FirstPageView() {
         </p>
       )}
       <ReadOnlyNotice />
-      {hasClass ? <ClassPage /> : <Welcome isOrganizer={contests.some(({ organizes }) => organizes)} />}
+      {hasClass ? <ClassPage /> : <Welcome />}
       {isFront && (
         <>
           <Contests />
@@ -64,7 +64,7 @@ export function FirstPageView() {
   );
 }
 
-function Welcome({ isOrganizer }: { readonly isOrganizer: boolean }) {
+function Welcome() {
   const words = homeTexts();
   return (
     <>
@@ -78,7 +78,7 @@ function Welcome({ isOrganizer }: { readonly isOrganizer: boolean }) {
           <h2>{words.create}</h2>
           <p class="muted">{words.makeMore}</p>
           <CreateButtons />
-          {isOrganizer && <ClassButtons />}
+          <ClassButtons />
         </section>
         <Join />
       </div>

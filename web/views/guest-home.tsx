@@ -173,11 +173,12 @@ function UnreadComments({ contest }: { readonly contest: ListedContest["contest"
 function Facts({ overview, stage }: { readonly overview: Overview | null; readonly stage: ListedContest["stage"] }) {
   if (overview === null) return null;
   const remarks = { ...loginTexts().remarks, submitted: t().problems.results.submitted };
-  const { result, remark, startsAt, dueAt } = overview;
+  const { result, remark, upsolved, startsAt, dueAt } = overview;
+  const total = [result && resultText(result), upsolved && loginTexts().upsolved(upsolved)].filter(Boolean).join(", ");
   const at = stage === "upcoming" ? startsAt : dueAt;
   return (
     <>
-      <strong>{[result && resultText(result), remark && remarks[remark]].filter(Boolean).join(" · ")}</strong>
+      <strong>{[total, remark && remarks[remark]].filter(Boolean).join(" · ")}</strong>
       {at !== null && <small class="muted">{loginTexts().dates[stage](calendarTime(at))}</small>}
     </>
   );

@@ -167,8 +167,13 @@ export function pointsIn({ teams, problems, weight = 1 }: SavedGrades, team: Nod
     points: pointsFrom((grade.cells[index]?.micros ?? 0) * factor),
     possible: maxMicros && pointsFrom(maxMicros * factor),
   }));
+  const upsolved = problems.filter(({ maxMicros }, index) => {
+    const { late, micros: counted = 0 } = grade.cells[index] ?? {};
+    return late !== undefined && maxMicros !== null && late.micros >= maxMicros && counted < maxMicros;
+  }).length;
   return {
     rows,
+    ...(upsolved > 0 && { upsolved }),
     points: pointsFrom(micros),
     possible: possibleMicros && pointsFrom(possibleMicros),
     ...flags,

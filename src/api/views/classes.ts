@@ -68,6 +68,8 @@ export interface OwnGrade {
   readonly points: number;
   readonly possible: number | null;
   readonly isLate: boolean;
+  /** How many problems were solved only after the end, without counting. Omitted if there are none. */
+  readonly upsolved?: number;
   readonly isExcused: boolean;
   /** Each problem's share of `points` and `possible`, with its weight. A host before 0.8.0 does not say. */
   readonly rows?: readonly { readonly problem: string; readonly points: number; readonly possible: number | null }[];

@@ -107,6 +107,7 @@ export const loginTexts = translated("login", {
     running: (time: string) => `Due ${time}`,
     finished: (time: string) => `Ended ${time}`,
   },
+  upsolved: (count: number) => `${count} upsolved`,
   remarks: { late: "Late", excused: "Excused" },
   solved: (share: string) => `${share} solved`,
   wrong: "The username or the password is wrong.",
