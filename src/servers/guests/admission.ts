@@ -19,6 +19,11 @@ export interface Caller {
   readonly team: string | undefined;
 }
 
+export interface Visitor extends Caller {
+  /** The client's whole address, for the limits on logins. */
+  readonly from: string;
+}
+
 export class Admission {
   readonly #limits: GuestLimits;
   readonly #report: (warning: string) => void;

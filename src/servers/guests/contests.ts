@@ -33,6 +33,17 @@ export interface ServedContest {
   readonly origins: Set<string>;
 }
 
+/** What a request asks for. */
+export interface Target {
+  /** The home page's or a contest's path as the request has it, and the rest. */
+  readonly base: string;
+  readonly pathname: string;
+  /** The path of the contest that the request names in any way. */
+  readonly path: string;
+  readonly served: ServedContest | undefined;
+  readonly contests: ReachedContests;
+}
+
 export function replacedBy({ predecessors = [] }: Desk): ServedContest["replaced"] {
   return new Map(predecessors.map((manifest) => [contestIdOf(manifest), manifest]));
 }

@@ -1,7 +1,7 @@
 /** The open pages of a guests' server, however their events travel. */
 import type { IncomingMessage } from "node:http";
 import { Counts } from "../http/rate-limiter.ts";
-import type { Admission, Caller } from "./admission.ts";
+import type { Admission, Caller, Visitor } from "./admission.ts";
 import type { Desk } from "./contests.ts";
 import type { GuestLimits } from "./limits.ts";
 import type { Lines } from "./lines.ts";
@@ -16,11 +16,9 @@ export interface Outlet {
   readonly isImmediate: boolean;
 }
 
-export interface Subscriber extends Caller {
+export interface Subscriber extends Visitor {
   readonly desk: Desk;
   readonly request: IncomingMessage;
-  /** The client's whole address, for the limits on logins. */
-  readonly from: string;
 }
 
 interface Stream extends Pick<Subscriber, "address" | "desk" | "session"> {
