@@ -1,4 +1,5 @@
 /** A sage's state machine. This entry point only dispatches. */
+import { type Admission, divisionAmong } from "../protocol/model/messages/registration.ts";
 import {
   contestIdOf,
   decodeMessage,
@@ -142,6 +143,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     closed: false,
     decidedStart: null,
     guestSeenAt: Number.NEGATIVE_INFINITY,
+    divisionChoices: config.divisionChoices ?? [],
     aloneAt: Number.NEGATIVE_INFINITY,
     openInMs: null,
     listenUntil: 0 as Instant,
@@ -344,6 +346,9 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
     case "guest-waiting":
       s.guestSeenAt = s.now;
       return { type: "done" };
+    case "offer-divisions":
+      s.divisionChoices = command.choices;
+      return { type: "done" };
     case "follow-member-list":
       followMemberList(s, command.certificate);
       scheduleContest(s);
@@ -379,6 +384,12 @@ function takeOwnSeatBack(
   return reply;
 }
 
+function chosenDivisionOf(s: Sage, { role, region }: Admission): { readonly division?: string } {
+  const isEnrolled = role === "guest" && region === ENROLLED;
+  const division = isEnrolled || region === "" ? undefined : divisionAmong(s.divisionChoices, region);
+  return division === undefined ? {} : { division };
+}
+
 function registrationsOf(
   s: Sage,
   nodes?: readonly NodeId[],
@@ -392,6 +403,7 @@ function registrationsOf(
     ...(admission.team === undefined ? {} : { team: admission.team }),
     ...(admission.role === "guest" && admission.region === ENROLLED && { isFromRoster: true }),
     ...(admission.unofficial && { unofficial: true }),
+    ...chosenDivisionOf(s, admission),
     at: admission.at as Instant,
     admittedBy: message.signer,
     removed: s.removed.has(admission.node),

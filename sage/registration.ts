@@ -26,6 +26,7 @@ import {
 import { mayContinue } from "../protocol/model/judge-profile.ts";
 import { isValidTeamProof, type TeamProof } from "../protocol/model/messages/mandates.ts";
 import type { Missing } from "../protocol/model/messages/contest-request.ts";
+import { divisionFault, withChosenDivision } from "./divisions.ts";
 import { takeListCopy } from "./list-allowance.ts";
 import { expiryOf } from "./expiring-token.ts";
 import {
@@ -66,8 +67,8 @@ function withContestProfile(s: Sage, request: Register): Register {
 }
 
 export function onRegister(s: Sage, sent: Register, node: NodeId): void {
-  const request = withContestProfile(s, sent);
   const known = s.admitted.get(node);
+  const request = withChosenDivision(s.divisionChoices, withContestProfile(s, sent), known?.admission);
   s.heardAt.set(node, s.now);
   if (!isSage(s)) {
     // Another node holds this seat now. The newcomer is told which, and asks there.
@@ -154,7 +155,7 @@ function isUnchanged(known: Admission, request: Register): boolean {
 function isSettled(s: Sage, { admission: known, message }: Admitted, request: Register): boolean {
   // Only an organizer can rename a team of the roster.
   if (known.role === "guest" && known.region === ENROLLED) return true;
-  if (!s.closed) return isUnchanged(known, request);
+  if (!s.closed) return isUnchanged(known, request) && divisionFault(s.divisionChoices, request) === undefined;
   const { roster: memberList } = s;
   const isKnown = ({ id }: { readonly id: NodeId }): boolean => id === known.node;
   if (memberList === null || memberList.members.some(isKnown) || memberList.guests?.some(isKnown) === true) return true;
@@ -208,6 +209,8 @@ export const refusalOf = rule((s: Sage, request: Register, node: NodeId): Refuse
   if (registration.policy === "allow-list" && !registration.allowed.includes(node)) {
     return refuse("not-allowed", `this node is not on this contest's allow list; give the organizer its id: ${node}`);
   }
+  const wrongDivision = divisionFault(s.divisionChoices, request);
+  if (wrongDivision !== undefined) return refuse("not-allowed", wrongDivision);
   const conflict = nameConflict(s, request.displayName, node);
   if (conflict !== undefined)
     return refuse("name-taken", `${conflict}; choose another one${isGuest ? "" : " with --name"}`);

@@ -94,6 +94,8 @@ export interface Sage {
   openInMs: number | null;
   /** When a guest's page last waited for the start at this machine. */
   guestSeenAt: number;
+  /** The divisions from which people choose when they register. */
+  divisionChoices: readonly string[];
   /** When the start was last due while this machine reached no one. */
   aloneAt: number;
   /** Until this time the sage waits to learn of an existing member list, and does not propose one. */

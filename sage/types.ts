@@ -42,6 +42,8 @@ export interface SageConfig {
   readonly seatSecret?: Uint8Array;
   /** This machine's own judge profile. After an upgrade, nodes with this profile are admitted as judges. */
   readonly judge?: { readonly sandbox: string; readonly hash: string };
+  /** The divisions from which people choose when they register. */
+  readonly divisionChoices?: readonly string[];
   readonly timing?: Partial<SageTiming>;
 }
 
@@ -98,6 +100,8 @@ export type SageCommand =
     }
   /** A guest's page is waiting for the start at this machine. */
   | { readonly type: "guest-waiting" }
+  /** The organizer has edited the divisions from which people choose. */
+  | { readonly type: "offer-divisions"; readonly choices: readonly string[] }
   /** Admits teams of the organizer's roster as guests, whatever the registration policy, or renames known teams. */
   | { readonly type: "enroll"; readonly teams: readonly { readonly id: NodeId; readonly displayName: string }[] }
   | { readonly type: "ban"; readonly node: NodeId; readonly reason: string };
@@ -124,6 +128,8 @@ export interface RegistrationView {
   readonly region?: string;
   /** It has entered out of competition. */
   readonly unofficial?: true;
+  /** The division that it has chosen. */
+  readonly division?: string;
   readonly at: Instant;
   readonly admittedBy: NodeId;
   readonly removed: boolean;

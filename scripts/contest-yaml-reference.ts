@@ -37,6 +37,8 @@ function valueText({ kind }: Setting): string {
       return kind.type;
     case "addresses":
       return "list of IP addresses and ranges";
+    case "names":
+      return `list of up to ${kind.max} names, of up to ${kind.charactersMax} characters each`;
     case "boolean":
       return "`true` or `false`";
     case "integer":

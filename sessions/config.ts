@@ -41,6 +41,8 @@ export interface ParticipantConfig {
   readonly region: string;
   /** The contestant enters out of competition. */
   readonly isUnofficial?: boolean;
+  /** The division that the contestant chooses. Empty: none. */
+  readonly division?: string;
   /** This node's multiaddrs, which it sends to the sage. */
   readonly addresses: readonly string[];
   readonly capabilities: Capabilities;

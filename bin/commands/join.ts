@@ -25,6 +25,7 @@ export function registerJoin(program: Command): void {
       "without an invite: the contest to resume, or the forum's contest to join, by name or id",
     )
     .option("--unofficial", "enter out of competition: you are on the scoreboard, but have no rank")
+    .option("--division <name>", "your division, if the contest lets you choose one")
     .addOption(
       new Option(
         "--from <addresses>",

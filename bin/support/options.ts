@@ -34,6 +34,7 @@ export interface DaemonOptions extends SharedOptions {
   readonly stun?: string;
   readonly region?: string;
   readonly unofficial?: boolean;
+  readonly division?: string;
   readonly logLevel?: string;
   readonly slots?: string;
   readonly sandbox?: string;
@@ -136,7 +137,8 @@ export async function settingsOf(options: DaemonOptions): Promise<Settings> {
   const network = { announce, internet, websocket, websocketUrl, relay, relayLimit, stun };
   const ingress = { trustedProxies, juryPort, juryUrl };
   const unofficial = options.unofficial === true ? "on" : undefined;
-  const rest = { ...network, name, unofficial, region, logLevel, slots, sandbox, evaluator, ...places, ...ingress };
+  const entry = { name, unofficial, division: options.division };
+  const rest = { ...network, ...entry, region, logLevel, slots, sandbox, evaluator, ...places, ...ingress };
   const secrets = { judgeSecretFile: options.judgeSecretFile, standbySecretFile: options.standbySecretFile };
   const given = Object.entries({ ...rest, ...secrets, dataDirectory: dataDir, listen: listenOf(options) });
   const flags = Object.fromEntries(given.filter(([, value]) => value !== undefined)) as SettingsSources["flags"];

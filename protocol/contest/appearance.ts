@@ -1,4 +1,4 @@
-/** How a contest is presented in other tools: colors, organizations and medals. None of it affects the ranking. */
+/** How a contest is presented in other tools: colors, organizations and medals. It is not signed. */
 import type { Medals } from "./awards.ts";
 
 export interface Appearance {
@@ -9,6 +9,8 @@ export interface Appearance {
   readonly problems: Readonly<Record<string, ProblemAppearance>>;
   readonly organizations: readonly Organization[];
   readonly groups: readonly TeamGroup[];
+  /** The divisions from which people choose when they register. */
+  readonly divisionChoices?: readonly string[];
 }
 
 export interface ProblemAppearance {

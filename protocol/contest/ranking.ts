@@ -12,6 +12,7 @@ import {
   compareDivisions,
   compareRows,
   orderOf,
+  overallOrderOf,
   rowOrderOf,
   summed,
   type UnrankedRow,
@@ -41,6 +42,8 @@ export interface Ranking {
   readonly rows: UnrankedRow[];
   /** Those that take no rank, in the same order. */
   readonly unofficialRows: UnrankedRow[];
+  /** The ranked rows of all divisions together, best first. Undefined until someone asks for an overall rank. */
+  overallRows: UnrankedRow[] | undefined;
   readonly rowOfTeam: Map<NodeId, UnrankedRow>;
   /** The number of rows that have solved each problem. */
   readonly solvedBy: number[];
@@ -68,6 +71,7 @@ export function rank(ranked: Ranked, hiddenFrom: number | null): Ranking {
     head: { ...orderOf(rules), problems: problemsOf(rules), frozen: hiddenFrom !== null },
     rows: [],
     unofficialRows: [],
+    overallRows: undefined,
     rowOfTeam: new Map(),
     solvedBy: rules.problems.map(() => 0),
     labels: { category: new Map(), organization: new Map() },
@@ -141,6 +145,8 @@ function replaceRows(ranking: Ranking, removed: readonly UnrankedRow[], added: r
   replaceIn(ranking.rows, removed, added, order);
   replace(ranking.unofficialRows, ({ unofficial }) => Boolean(unofficial));
   for (const { test, rows } of ranking.selections.values()) replace(rows, (row) => matches(test, row));
+  if (ranking.overallRows !== undefined)
+    replaceIn(ranking.overallRows, removed.filter(isRanked), added.filter(isRanked), overallOrderOf(ranking.head));
 
   for (const row of added) addToTotals(ranking, row, 1);
   for (const row of removed) addToTotals(ranking, row, -1);
@@ -172,6 +178,18 @@ export function rankedRow({ head, rows, unofficialRows }: Ranking, row: Unranked
     countBefore(list, (other) => (compareDivisions(other, row) || compareRows(head, other, row)) < 0) -
     countBefore(list, (other) => compareDivisions(other, row) < 0);
   return withRank(row, 1 + betterIn(rows) - betterIn(unofficialRows));
+}
+
+/** The rank that a row would have if there were no divisions. */
+export function overallRankOf(ranking: Ranking, row: UnrankedRow): number {
+  if (!isRanked(row)) return 0;
+  const { head, rows } = ranking;
+  ranking.overallRows ??= rows.filter(isRanked).sort(overallOrderOf(head));
+  return 1 + countBefore(ranking.overallRows, (other) => compareRows(head, other, row) < 0);
+}
+
+function isRanked({ unofficial }: UnrankedRow): boolean {
+  return !unofficial;
 }
 
 /** Counts from 0 among `rows`, which are all rows or a selection. Returns -1 if the team is not among them. */

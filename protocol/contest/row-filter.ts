@@ -9,6 +9,8 @@ export interface RowFilter {
   readonly search: string;
   readonly category: string;
   readonly organization: string;
+  /** Pages of 0.10.0 and earlier omit it. */
+  readonly division?: string | undefined;
   /** Unless null, only these teams and the viewer's match. */
   readonly favourites: readonly string[] | null;
 }
@@ -23,20 +25,22 @@ export interface RowTest extends Omit<RowFilter, "favourites"> {
 /** Returns undefined if every row matches. */
 export function rowTestOf(filter: RowFilter | undefined, viewer: string | null): RowTest | undefined {
   if (filter === undefined) return undefined;
-  const { category, organization, favourites } = filter;
+  const { category, organization, division = "", favourites } = filter;
   const search = filter.search.trim().toLowerCase();
-  if (favourites !== null) return { search, category, organization, favourites: new Set(favourites), viewer };
-  if (search + category + organization === "") return undefined;
-  return { search, category, organization, favourites, viewer: null };
+  const texts = { search, category, organization, division };
+  if (favourites !== null) return { ...texts, favourites: new Set(favourites), viewer };
+  if (search + category + organization + division === "") return undefined;
+  return { ...texts, favourites, viewer: null };
 }
 
 export function matches(
-  { search, category, organization, favourites, viewer }: RowTest,
+  { search, category, organization, division = "", favourites, viewer }: RowTest,
   row: Omit<BoardRow, "rank">,
 ): boolean {
   const isChosen = favourites === null || row.team === viewer || favourites.has(row.team.slice(-FAVOURITE_CHARACTERS));
   return (
     isChosen &&
+    (division === "" || division === row.division) &&
     (category === "" || category === row.category) &&
     (organization === "" || organization === row.organization) &&
     (search === "" || [row.displayName, row.organization, row.members].join("\n").toLowerCase().includes(search))

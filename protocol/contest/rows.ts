@@ -32,11 +32,13 @@ export function orderOf({ type, rankBy, tieBreak, scorePrecision, penaltyRoundin
 
 /** The order in which the rows are shown. */
 export function rowOrderOf(order: Order): Compare<UnrankedRow> {
-  return (a, b) =>
-    compareDivisions(a, b) ||
-    compareRows(order, a, b) ||
-    compareText(a.displayName, b.displayName) ||
-    compareText(a.team, b.team);
+  const overall = overallOrderOf(order);
+  return (a, b) => compareDivisions(a, b) || overall(a, b);
+}
+
+/** The order that the rows would have without their divisions. */
+export function overallOrderOf(order: Order): Compare<UnrankedRow> {
+  return (a, b) => compareRows(order, a, b) || compareText(a.displayName, b.displayName) || compareText(a.team, b.team);
 }
 
 export function compareDivisions(a: Pick<Team, "division">, b: Pick<Team, "division">): number {

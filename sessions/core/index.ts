@@ -61,6 +61,7 @@ const SAGE_COMMANDS: ReadonlySet<string> = new Set([
   "ban",
   "enroll",
   "guest-waiting",
+  "offer-divisions",
   "transfer",
   "give-back",
   "reclaim",

@@ -219,6 +219,7 @@ function sendRegistration(m: Machine, sage: NodeId): void {
     addresses: config.addresses,
     token: config.token,
     ...(config.isUnofficial === true && { unofficial: true }),
+    ...(config.division ? { division: config.division } : {}),
   });
 }
 

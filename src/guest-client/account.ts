@@ -27,6 +27,7 @@ export class Account {
   readonly password = signal<string | null>(null);
   readonly needsToken = signal(false);
   readonly hasLogins = signal(false);
+  readonly divisions = signal<readonly string[]>([]);
   readonly isPractice = signal(false);
   readonly isReset = signal(false);
   readonly refusal = signal<LoginRefusal | null>(null);
@@ -63,6 +64,7 @@ export class Account {
     const { invitation, name } = connection;
     this.#showPassword();
     this.needsToken.value = invitation.needsToken;
+    this.divisions.value = invitation.divisions ?? [];
     this.isReset.value = connection.isReset;
     this.refusal.value = connection.refusal;
     if (connection.refusal?.reason === "host") this.#hosts.moveOn();
@@ -86,14 +88,14 @@ export class Account {
     this.name.value = null;
   }
 
-  async register(name: string, token: string | null, isUnofficial = false): Promise<void> {
-    await (this.#returning ?? this.#register(name, token, isUnofficial));
+  async register(name: string, token: string | null, isUnofficial = false, division?: string): Promise<void> {
+    await (this.#returning ?? this.#register(name, token, isUnofficial, division));
   }
 
-  async #register(name: string, token: string | null, isUnofficial: boolean): Promise<void> {
+  async #register(name: string, token: string | null, isUnofficial: boolean, division?: string): Promise<void> {
     if (this.#store.isKeyBorrowed()) await this.#takeOwnKey();
     const ask = async (host: HostConnection) => {
-      const message = registrationOf(this.#outbox.contextAt(host), name, token, isUnofficial);
+      const message = registrationOf(this.#outbox.contextAt(host), name, token, isUnofficial, division);
       return await host.ask("register", { sealed: host.sealed(encodeMessage(message)) });
     };
     const reply = await retrying(async () => await this.#hosts.ask(ask), REGISTER_MS_MAX);

@@ -158,14 +158,15 @@ function assemble({
     name: account.name,
     password: account.password,
     needsToken: account.needsToken,
+    divisions: account.divisions,
     hasLogins: account.hasLogins,
     isReset: account.isReset,
     refusal: account.refusal,
     closed: account.closed,
     isPractice: account.isPractice,
-    register: async (name, token, isUnofficial) => {
+    register: async (name, token, isUnofficial, division) => {
       if (store.contest === null && token !== null) await locate({ code: token });
-      await account.register(name, token, isUnofficial);
+      await account.register(name, token, isUnofficial, division);
     },
     makeLogin: async () => await account.makeLogin(),
     signIn: async (username, password) => {

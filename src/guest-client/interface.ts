@@ -41,6 +41,8 @@ export interface Guest extends Transport {
   readonly contest: ReadonlySignal<string | null>;
   /** The registered name. Null until {@link register} succeeds. */
   readonly name: ReadonlySignal<string | null>;
+  /** The divisions from which a newcomer chooses. */
+  readonly divisions: ReadonlySignal<readonly string[]>;
   /** With the name, it signs in a guest who joined by name. Null until {@link makeLogin} has succeeded. */
   readonly password: ReadonlySignal<string | null>;
   readonly needsToken: ReadonlySignal<boolean>;
@@ -83,7 +85,7 @@ export interface Guest extends Transport {
   /** Looks for a host. A failure is ignored, because every request connects again. */
   connect(): void;
   /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
-  register(name: string, token: string | null, isUnofficial?: boolean): Promise<void>;
+  register(name: string, token: string | null, isUnofficial?: boolean, division?: string): Promise<void>;
   /** Gives a guest who joined by name a password. The organizers then hold the key. @throws NodeError */
   makeLogin(): Promise<void>;
   /** Replaces the key with the team's. Returns the team's name. Reload all data afterwards. @throws NodeError */

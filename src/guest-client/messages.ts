@@ -43,6 +43,7 @@ export function registrationOf(
   displayName: string,
   token: string | null,
   isUnofficial = false,
+  division = "",
 ): SignedMessage {
   const capabilities = { languages: [], judgeProfile: NO_PROFILE, slots: 0 };
   const body = { at, displayName, role: "guest", capabilities, region: "", addresses: [], token } as const;
@@ -50,7 +51,14 @@ export function registrationOf(
     key.signer,
     contest,
     "register",
-    encoded(() => encode(register, { ...body, addresses: [], ...(isUnofficial && { unofficial: true }) })),
+    encoded(() =>
+      encode(register, {
+        ...body,
+        addresses: [],
+        ...(isUnofficial && { unofficial: true }),
+        ...(division && { division }),
+      }),
+    ),
   );
 }
 

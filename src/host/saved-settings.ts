@@ -38,6 +38,7 @@ const OF_CONTEST = [
   "stun",
   "region",
   "unofficial",
+  "division",
   "slots",
   "sandbox",
   "api",

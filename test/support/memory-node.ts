@@ -165,8 +165,8 @@ async function run(t, dataDirectory, given) {
       entered,
       events,
       call: ask,
-      register: async (name) =>
-        await ask("register", { sealed: seal(registrationOf(context(), name, node.organized.token)) }),
+      register: async (name, division) =>
+        await ask("register", { sealed: seal(registrationOf(context(), name, node.organized.token, false, division)) }),
       pressStart: async () => await ask("present", { sealed: seal(startOf(context())) }),
       askJury: async (text) =>
         await ask("present", { sealed: seal(questionOf(context(), [node.id], { problem: null, text })) }),

@@ -1,12 +1,13 @@
-/** Filters the scoreboard by category and organization. */
+/** Filters the scoreboard by division, category and organization. */
 import type { Signal } from "@preact/signals";
-import { category, organization, useFilterChoices } from "./state.ts";
+import { category, division, organization, useFilterChoices } from "./state.ts";
 import { boardTexts } from "../texts/en/board.ts";
 
 export function Filters() {
   const choices = useFilterChoices();
   return (
     <div class="board-filters">
+      <Filter choices={choices.division ?? []} field="division" chosen={division} />
       <Filter choices={choices.category} field="category" chosen={category} />
       <Filter choices={choices.organization} field="organization" chosen={organization} />
     </div>
@@ -15,7 +16,7 @@ export function Filters() {
 
 interface FilterProps {
   readonly choices: readonly string[];
-  readonly field: "category" | "organization";
+  readonly field: "division" | "category" | "organization";
   readonly chosen: Signal<string>;
 }
 

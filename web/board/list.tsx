@@ -5,7 +5,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { type BoardPart, type BoardRow, lineOfPlace } from "../../protocol/contest/index.ts";
 import { sideOutOfView, useVisibleRows } from "../parts/visible-rows.ts";
-import { favourites, ownTeam, showRows } from "./state.ts";
+import { favourites, isWhole, ownTeam, showRows } from "./state.ts";
 import { Row } from "./row.tsx";
 import { boardTexts } from "../texts/en/board.ts";
 
@@ -38,6 +38,8 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
   const own = ownTeam.value;
   const marked = favourites.value;
   const { place: ownAt = -1, row: ownRow } = part.own ?? {};
+  // The top rows alone do not show who leads the other divisions.
+  const [overallRanks, ownOverallRank] = isWhole.value ? [part.overallRanks, part.own?.overallRank] : [];
   const start = Math.max(first, from);
   const shown = rows.slice(start - from, Math.max(0, last - from));
   const common = {
@@ -52,7 +54,7 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
   const isAbove = side === "above";
   const pinned = isOwnAway && ownRow !== undefined && (
     <div class={`board-row own pinned ${isAbove ? "above" : "below"}`} aria-hidden="true" inert>
-      <Row {...common} row={ownRow} isOwn isFavourite={marked.includes(ownRow.team)} />
+      <Row {...common} row={ownRow} overallRank={ownOverallRank} isOwn isFavourite={marked.includes(ownRow.team)} />
     </div>
   );
   return (
@@ -76,7 +78,13 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
             rowHeight={rowHeight}
             isOwn={row.team === own}
           >
-            <Row {...common} row={row} isOwn={row.team === own} isFavourite={marked.includes(row.team)} />
+            <Row
+              {...common}
+              row={row}
+              overallRank={overallRanks?.[start - from + index]}
+              isOwn={row.team === own}
+              isFavourite={marked.includes(row.team)}
+            />
           </Placed>,
         ])}
       </div>

@@ -13,6 +13,8 @@ type Measure = NonNullable<Board["measure"]>["of"] | undefined;
 
 interface RowProps {
   readonly row: BoardRow;
+  /** The rank among all divisions together. */
+  readonly overallRank?: number | undefined;
   /** Shown below the name, instead of the team's details. */
   readonly note?: string;
   readonly type: Board["rules"];
@@ -24,13 +26,20 @@ interface RowProps {
   readonly onOpen: (row: BoardRow, problem?: string) => void;
 }
 
-export const Row = memo(({ row, note, type, problems, precision, measure, isOwn, isFavourite, onOpen }: RowProps) => {
+export const Row = memo((props: RowProps) => {
+  const { row, overallRank = 0, note, type, problems, precision, measure, isOwn, isFavourite, onOpen } = props;
+  const hasScored = row.solved > 0 || row.pointsMicros > 0;
   const words = boardTexts();
   const affiliation = note ?? affiliationOf(row);
   return (
     <>
       <span role="cell" class="rank">
-        {row.solved > 0 || row.pointsMicros > 0 ? rankText(row) : ""}
+        {hasScored ? rankText(row) : ""}
+        {hasScored && overallRank > 0 && (
+          <small class="overall" title={words.teams.overall}>
+            <span class="visually-hidden">{words.teams.overall} </span>({overallRank})
+          </small>
+        )}
       </span>
       <span role="cell" class="team">
         <button

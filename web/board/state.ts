@@ -34,6 +34,7 @@ export const favourites = stored<readonly string[]>(
 );
 export const search = signal("");
 /** Empty shows all teams. */
+export const division = signal("");
 export const category = signal("");
 export const organization = signal("");
 export const isOnlyFavourites = signal(false);
@@ -103,6 +104,7 @@ export const ownTeam = computed(() => hello.value?.node ?? null);
 
 const filter = computed(() => ({
   search: search.value.slice(0, FILTER_CHARACTERS_MAX),
+  ...(division.value !== "" && { division: division.value }),
   category: category.value,
   organization: organization.value,
   favourites: isOnlyFavourites.value ? favourites.value.map((team) => team.slice(-FAVOURITE_CHARACTERS)) : null,

@@ -6,12 +6,15 @@ import { tokenFor } from "../../src/guest-client/entry-code.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { errorText } from "../error-text.ts";
 import { Mark } from "../parts/icon.tsx";
+import { lazy } from "../parts/lazy.tsx";
 import { requestPersistence, stored } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { Install } from "./install.tsx";
 import { registered, takeKeyFile } from "./key.tsx";
 import { fault as loginFault, guestName as name, LoginForm } from "./login.tsx";
 import { Refused } from "./refused.tsx";
+
+const DivisionField = lazy(async () => (await import("./division-field.tsx")).DivisionField);
 
 const NAME_CHARACTERS_MAX = 60;
 const CONNECT_EVERY_MS = 2_000;
@@ -29,6 +32,7 @@ export function takeToken(): void {
 }
 
 const isUnofficial = signal(false);
+const division = signal("");
 
 export function SignIn({ guest }: { readonly guest: Guest }) {
   const refusal = guest.refusal.value;
@@ -46,6 +50,8 @@ function Entrance({ guest }: { readonly guest: Guest }) {
   const isPractice = guest.isPractice.value;
   const needsToken = guest.needsToken.value;
   const hasLogins = guest.hasLogins.value;
+  const divisions = isPractice ? [] : guest.divisions.value;
+  const isIncomplete = name.value.trim() === "" || (divisions.length > 0 && division.value === "");
 
   const attempt = async (work: () => Promise<void>): Promise<void> => {
     isBusy.value = true;
@@ -67,7 +73,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
         needsToken && shown.value.trim() !== ""
           ? await tokenFor(location.origin + PROXY_BASE, shown.value.trim(), GUEST_CONTEST)
           : null;
-      await guest.register(name.value.trim(), token, isUnofficial.value);
+      await guest.register(name.value.trim(), token, isUnofficial.value, division.value);
       registered.value = `${guest.id}/${contest}`;
       requestPersistence();
     });
@@ -111,6 +117,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
             onInput={(event) => (name.value = event.currentTarget.value)}
           />
         </label>
+        {divisions.length > 0 && <DivisionField choices={divisions} chosen={division} />}
         {needsToken && (
           <label class="field">
             {words.token}
@@ -140,7 +147,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
             {isTaken.value && <strong>{words.ifYours}</strong>}
           </p>
         )}
-        <button type="submit" class="button primary" disabled={isBusy.value || name.value.trim() === ""}>
+        <button type="submit" class="button primary" disabled={isBusy.value || isIncomplete}>
           {isBusy.value ? words.entering : words.enter}
         </button>
       </form>

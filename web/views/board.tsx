@@ -121,6 +121,7 @@ function Standing({ part, onOpen, isOnWall }: StandingProps) {
       <div class="board-row board-head" role="row" aria-rowindex={1}>
         <span role="columnheader" class="rank">
           <span class="visually-hidden">{words.rank}</span>#
+          {part.overallRanks && <small class="overall">({words.teams.overallShort})</small>}
         </span>
         <span role="columnheader" class="team">
           {isClass.value ? words.name : t().board.team}

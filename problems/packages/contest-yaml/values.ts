@@ -11,6 +11,8 @@ import {
   numberWithoutUnit,
   parseDurationMs,
 } from "../../../protocol/model/duration-text.ts";
+import { readDisplayName } from "../../../protocol/model/display-name.ts";
+import { nameKey } from "../../../protocol/model/messages/registration.ts";
 import type { Warn } from "../errors.ts";
 import { parseInstant } from "../instants.ts";
 import type { YamlMap, YamlValue } from "../yaml.ts";
@@ -69,6 +71,8 @@ function readValue(value: YamlValue, kind: SettingKind, warn: Warn): string | nu
       return readInstant(value, TIME_EXAMPLE);
     case "addresses":
       return readAddresses(value);
+    case "names":
+      return readNames(value, kind);
     case "custom":
       return undefined;
   }
@@ -82,6 +86,26 @@ function readAddresses(value: YamlValue): string | undefined {
   if (text.length > LOGIN_ADDRESSES_CHARACTERS_MAX)
     value.fail(`"${value.path}" is longer than ${LOGIN_ADDRESSES_CHARACTERS_MAX} characters; use ranges`);
   return text === "" ? undefined : text;
+}
+
+function readNames(
+  value: YamlValue,
+  { max, charactersMax }: Extract<SettingKind, { type: "names" }>,
+): string | undefined {
+  // People also write the list without its brackets.
+  const written = value.isList ? value.list().map((item) => item.string()) : value.string().split(/[,\n]/);
+  const texts = written.filter((text) => text.trim() !== "");
+  if (texts.length > max) value.fail(`"${value.path}" may list at most ${max} names`);
+
+  const names = new Map<string, string>();
+  for (const text of texts) {
+    const name = readDisplayName(text);
+    if (name === undefined || name.length > charactersMax)
+      return value.fail(`each name in "${value.path}" must be one line of at most ${charactersMax} characters`);
+    if (names.has(nameKey(name))) value.fail(`"${value.path}" lists "${name}" twice`);
+    names.set(nameKey(name), name);
+  }
+  return names.size === 0 ? undefined : [...names.values()].join("\n");
 }
 
 export function readDuration(value: YamlValue, { minMs, maxMs, unit }: DurationKind, warn: Warn): number {

@@ -29,6 +29,7 @@ const USUAL_CONTROLS: Readonly<Record<SettingKind["type"], SettingControl>> = {
   duration: "text",
   time: "time",
   addresses: "lines",
+  names: "names",
   custom: "none",
 };
 

@@ -22,6 +22,8 @@ export type SettingKind =
   | { readonly type: "time" }
   /** IP addresses and ranges, as a list or a text. Parsed to one text with commas. */
   | { readonly type: "addresses" }
+  /** Distinct names, as a list or a text with commas. Parsed to one text with a name on each line. */
+  | { readonly type: "names"; readonly max: number; readonly charactersMax: number }
   /** `readContestYaml` parses it with a reader of its own. `syntax` describes the value in the reference. */
   | { readonly type: "custom"; readonly syntax: string };
 
@@ -34,6 +36,8 @@ export type SettingControl =
   | "time"
   | "start"
   | "lines"
+  /** Like `lines`, but spaces and commas belong to a name. */
+  | "names"
   | "languages"
   /** The setting can be changed in the file only. */
   | "none";
@@ -92,7 +96,7 @@ export interface Setting {
 }
 
 /** The type of a parsed value. */
-export type ValueOf<Kind> = Kind extends { readonly type: "text" | "addresses" }
+export type ValueOf<Kind> = Kind extends { readonly type: "text" | "addresses" | "names" }
   ? string
   : Kind extends { readonly type: "boolean" }
     ? boolean

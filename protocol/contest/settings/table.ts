@@ -5,6 +5,7 @@
 import { DEFAULT_CLUSTER_SIZE } from "../secrecy-advice.ts";
 import { JAVASCRIPT_TIME_FACTOR } from "../../model/problem.ts";
 import { SCORE_PRECISION_DEFAULT, SCORE_PRECISION_MAX, SUBMISSIONS_MAX } from "../../model/messages/manifest.ts";
+import { DIVISION_CHOICE_CHARACTERS_MAX, DIVISION_CHOICES_MAX } from "../../model/messages/registration.ts";
 import type { Setting } from "./row.ts";
 
 const SECOND = 1_000;
@@ -152,6 +153,16 @@ export const CONTEST_SETTINGS = {
     label: "Late registration",
     help: "Whether contestants may register while the contest runs. They get no extra time.",
     default: true,
+  },
+  divisionChoices: {
+    keys: ["division_choices"],
+    section: "people",
+    storedIn: "folder",
+    kind: { type: "names", max: DIVISION_CHOICES_MAX, charactersMax: DIVISION_CHOICE_CHARACTERS_MAX },
+    label: "Divisions to choose from",
+    help: "Contestants choose one when they register, such as their region. Each has its own ranks, medals and first solves.",
+    ifOmitted: "only you put teams into divisions",
+    example: "[Africa, Americas, Asia, Europe]",
   },
   exam: {
     keys: ["exam"],

@@ -48,6 +48,17 @@ export function distinctName(taken: { has(key: string): boolean; add(key: string
 export const ADDRESSES_MAX = 8;
 export const SLOTS_MAX = 1024;
 
+/** More than a form can sensibly offer. */
+export const DIVISION_CHOICES_MAX = 100;
+/** An admission carries the choice as its region. */
+export const DIVISION_CHOICE_CHARACTERS_MAX = 32;
+
+/** The contest's spelling of a division that people may choose, or undefined if it offers no such choice. */
+export function divisionAmong(choices: readonly string[], name: string): string | undefined {
+  const key = nameKey(name.trim());
+  return choices.find((choice) => nameKey(choice) === key);
+}
+
 export const ROLES = ["participant", "juror"] as const;
 export type Role = (typeof ROLES)[number];
 /** A guest takes part from a browser through a host node. It does not judge, vote or lead (guests.md, "Guests"). */
@@ -76,6 +87,8 @@ export const register = struct({
   team: optional(teamProof),
   /** Since protocol 7: the contestant enters out of competition. */
   unofficial: optional(literal(true)),
+  /** The division that the contestant chooses. Sages of 0.10.0 and earlier do not answer a request that has it. */
+  division: optional(text(DIVISION_CHOICE_CHARACTERS_MAX)),
 });
 export type Register = ShapeOf<typeof register>;
 

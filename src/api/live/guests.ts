@@ -48,7 +48,7 @@ const LOGINS_ONLY = "this exam is only for the class list; sign in with your log
 
 export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting> = {
   invitation: async ({ node, state, addresses }, { known }) => {
-    const hasLogins = await hasLoginsAt(node);
+    const [hasLogins, { divisions }] = await Promise.all([hasLoginsAt(node), node.organizing.logins.terms()]);
     const { manifestMessage, manifest, joining, now } = state;
     if (manifestMessage === null || manifest === null)
       throw new ApiError("DIKAST_STARTING", "this node has not received the contest yet");
@@ -62,6 +62,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       ...carrierCountOf(node),
       hasLogins,
       needsToken: manifest.registration.policy === "token",
+      ...(divisions.length > 0 && { divisions }),
       keepsDrafts: node.organizing.isOrganizer,
       ...(node.organizing.classLink.record !== undefined && { hasClass: true as const }),
       ...(node.organized?.predecessors && { replaces: node.organized.predecessors.map(contestIdOf) }),

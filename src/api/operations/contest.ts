@@ -36,6 +36,7 @@ const rowFilter = v.object({
   search: text(FILTER_CHARACTERS_MAX),
   category: text(FILTER_CHARACTERS_MAX),
   organization: text(FILTER_CHARACTERS_MAX),
+  division: v.optional(text(FILTER_CHARACTERS_MAX)),
   favourites: v.nullable(v.pipe(v.array(text(FAVOURITE_CHARACTERS)), v.maxLength(FAVOURITES_MAX))),
 });
 
@@ -166,7 +167,7 @@ export const CONTEST_OPERATIONS = {
     allow: ["guest", "organizer"],
     invalidatedBy: RESETS_STANDINGS,
   },
-  /** The categories and organizations by which the scoreboard can be filtered. */
+  /** The divisions, categories and organizations by which the scoreboard can be filtered. */
   "board-filters": {
     reply: typed<{ type: "board-filters"; choices: FilterChoices }>(),
     allow: ["guest", "organizer"],

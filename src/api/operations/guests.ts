@@ -39,6 +39,8 @@ interface Invitation extends Hosts {
   readonly authorities: readonly string[];
   readonly hasLogins: boolean;
   readonly needsToken: boolean;
+  /** The divisions from which a newcomer chooses. */
+  readonly divisions?: readonly string[];
   /** True at an organizer's host. Hosts of 0.4.0 and earlier omit it. */
   readonly keepsDrafts?: boolean;
   /** The contest belongs to a class. Only an organizer's host knows that. */

@@ -24,6 +24,7 @@ export interface Settings {
   readonly name: string;
   readonly region: string;
   readonly unofficial: "on" | "off";
+  readonly division: string;
   readonly logLevel: LogLevel;
   readonly cacheMib: number;
   readonly slots: number;
@@ -282,6 +283,13 @@ export const SETTINGS: Table = {
     read: oneOf(["on", "off"]),
     expected: "on or off",
     fallback: "off",
+  },
+  division: {
+    variable: "DIKAST_DIVISION",
+    help: "the division that you choose, if the contest offers a choice; it then also serves as this machine's region",
+    read: (text) => (text.length <= 32 && text.isWellFormed() ? text.trim() : undefined),
+    expected: "at most 32 characters",
+    fallback: "",
   },
   logLevel: {
     variable: "DIKAST_LOG_LEVEL",

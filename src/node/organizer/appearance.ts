@@ -11,16 +11,31 @@ import type { PackedContest } from "./contest-source.ts";
 const saved = v.custom<Appearance>((value) => v.is(v.object({ problems: v.object({}) }), value));
 export const APPEARANCE_FILE = stateFile("appearance.json", saved);
 
-/** A packed contest has no appearance, so the stored one is kept. */
+const PLAIN: Appearance = { formalName: null, medals: null, problems: {}, organizations: [], groups: [] };
+
+/** A packed contest has only its divisions, so the rest of the stored appearance is kept. */
 export async function keepAppearance(directory: string, contest: Contest | PackedContest): Promise<void> {
-  if ("entries" in contest) return;
+  const names = contest.settings?.divisionChoices;
+  const choices = names === undefined ? {} : { divisionChoices: names.split("\n") };
+  if ("entries" in contest) {
+    const stored = APPEARANCE_FILE.read(directory);
+    if (names === stored?.divisionChoices?.join("\n")) return;
+    const { divisionChoices: _replaced, ...kept } = stored ?? PLAIN;
+    return await APPEARANCE_FILE.write(directory, { ...kept, ...choices });
+  }
+
   const { medals = null, organizations, groups } = contest;
   const { formalName = null } = contest.settings;
   const signed = withPublicIds(contest).problems;
   const problems = Object.fromEntries(
     signed.map(({ id, color = null, rgb = null, package: { uuid = null } }) => [id, { uuid, color, rgb }]),
   );
-  await APPEARANCE_FILE.write(directory, { formalName, medals, problems, organizations, groups });
+  await APPEARANCE_FILE.write(directory, { formalName, medals, problems, organizations, groups, ...choices });
+}
+
+/** Empty unless this is one of the organizer's machines, and the contest lets people choose. */
+export function divisionChoicesIn(directory: string): readonly string[] {
+  return APPEARANCE_FILE.read(directory)?.divisionChoices ?? [];
 }
 
 /** Null if this node is not a sage, or an earlier version created the contest. */

@@ -25,6 +25,7 @@ import {
   teamSecrets,
   usernameKey,
 } from "../../../protocol/model/login.ts";
+import { DIVISION_CHOICE_CHARACTERS_MAX, DIVISION_CHOICES_MAX } from "../../../protocol/model/messages/registration.ts";
 import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
 import { framesOf } from "../network/frames.ts";
 import type { Host } from "../network/host.ts";
@@ -34,7 +35,8 @@ import type { TeamStore } from "./store.ts";
 
 const LOGIN_PROTOCOL = "/dikast/login/1";
 const TIMEOUT_MS = 5_000;
-const FRAME_BYTES_MAX = LOGIN_BYTES_MAX + 256;
+/** The terms are the largest answer. */
+const FRAME_BYTES_MAX = 16 * 1024;
 /** A whole class signs in at one host at the same moment. */
 const STREAMS_MAX = 128;
 /** After this many wrong passwords, a login gets one more guess in each interval: 600 in a contest of five hours. */
@@ -47,10 +49,20 @@ const OFFER_TIMEOUT_MS = 500;
 /** A secret key of secp256k1 is below this. */
 const CURVE_ORDER = "fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141";
 
+/** Sent in place of a box, it asks for the terms. A machine of 0.10.0 or earlier answers that the login is wrong. */
+const TERMS_QUESTION = new TextEncoder().encode("terms");
+const termsShape = codec.struct({
+  divisions: codec.list(codec.text(DIVISION_CHOICE_CHARACTERS_MAX), DIVISION_CHOICES_MAX),
+});
+/** What the form for registering needs to know, and the manifest does not say. */
+export type Terms = codec.ShapeOf<typeof termsShape>;
+const NO_TERMS: Terms = { divisions: [] };
+
 /** A null box asks only whether the contest has logins. */
 const question = codec.struct({ contest: codec.hash, box: codec.nullable(codec.bytes(LOGIN_BYTES_MAX)) });
 const answerShape = codec.union(
   codec.struct({ type: codec.literal("offer"), hasLogins: codec.boolean }),
+  codec.struct({ type: codec.literal("terms"), terms: termsShape }),
   codec.struct({ type: codec.literal("accepted"), box: codec.bytes(LOGIN_BYTES_MAX) }),
   codec.struct({ type: codec.literal("wrong") }),
   codec.struct({ type: codec.literal("locked"), seconds: codec.integer(1, 3_600) }),
@@ -67,6 +79,7 @@ export interface LoginsOptions {
   readonly organizers: () => readonly NodeId[];
   /** Undefined unless this key has registered as a guest. */
   readonly guestName?: (guest: NodeId) => Promise<string | undefined>;
+  readonly terms?: () => Terms;
   readonly now?: () => number;
 }
 
@@ -76,6 +89,7 @@ export class Logins {
   readonly #forgivenAt = new Map<NodeId, { readonly password: string; readonly atMs: number }>();
   #offer: { readonly atMs: number; readonly hasLogins: Promise<boolean> } | undefined;
   #hasLogins = false;
+  #terms: { readonly atMs: number; readonly answer: Promise<Terms> } | undefined;
 
   constructor(options: LoginsOptions) {
     this.#options = options;
@@ -132,6 +146,18 @@ export class Logins {
     return this.#hasLogins;
   }
 
+  /** While no organizer's machine answers, the last terms stay. */
+  async terms(): Promise<Terms> {
+    if (this.#isOrganizer) return this.#options.terms?.() ?? NO_TERMS;
+    const [atMs, last] = [monotonicTime(), this.#terms];
+    if (last !== undefined && atMs - last.atMs <= NO_LOGINS_MS) return await last.answer;
+    const answer = this.#ask(TERMS_QUESTION, OFFER_TIMEOUT_MS).then(async (reply) =>
+      reply?.type === "terms" ? reply.terms : ((await last?.answer) ?? NO_TERMS),
+    );
+    this.#terms = { atMs, answer };
+    return await answer;
+  }
+
   get #isOrganizer(): boolean {
     return this.#options.organizers().includes(this.#options.self);
   }
@@ -141,7 +167,7 @@ export class Logins {
     const { host, contest, organizers } = this.#options;
     const isConnected = (id: NodeId): number => Math.min(1, host.getConnections(peerIdOf(id)).length);
     for (const organizer of organizers().toSorted((a, b) => isConnected(b) - isConnected(a))) {
-      if (box === null && isConnected(organizer) === 0) break;
+      if (timeoutMs === OFFER_TIMEOUT_MS && isConnected(organizer) === 0) break;
       let stream: Stream | undefined;
       try {
         const signal = timeoutSignal(timeoutMs);
@@ -162,6 +188,7 @@ export class Logins {
   async #answer(box: Uint8Array | null): Promise<LoginAnswer> {
     const { store, open } = this.#options;
     if (box === null) return { type: "offer", hasLogins: store.hasListedLogins };
+    if (Buffer.compare(box, TERMS_QUESTION) === 0) return { type: "terms", terms: await this.terms() };
     const plain = open(box);
     const request = plain && codec.decode(loginRequest, plain, LOGIN_BYTES_MAX);
     if (request !== undefined) return (await this.#signInByName(request)) ?? this.#signInFromRoster(request);

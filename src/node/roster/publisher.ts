@@ -73,12 +73,13 @@ export async function publishToLog(node: RosterNode, store: TeamStore, only?: re
   const appearance = await node.appearance();
   const teams = new Map<string, StoredTeam>(only === undefined ? store.all() : storedAmong(store, only));
   const registrations = await registrationsAt(node, only);
-  const outOfCompetition = new Set(registrations.flatMap((each) => (each.unofficial ? [each.node] : [])));
+  const registered = new Map(registrations.map((registration) => [registration.node, registration]));
   const ranked = only?.flatMap((id) => describedTeamOf(ledger, id) ?? []) ?? rankedOf(ledger.maps);
   for (const { id, displayName: name } of ranked) {
     if (teams.has(id)) continue;
-    const details = { ...defaultDetails(name, appearance), unofficial: outOfCompetition.has(id) };
-    if (details.unofficial || details.category + details.organization !== "")
+    const { unofficial = false, division } = registered.get(id) ?? {};
+    const details = { ...defaultDetails(name, appearance), unofficial, ...(division && { division }) };
+    if (unofficial || division !== undefined || details.category + details.organization !== "")
       teams.set(id, { record: { id, name, ...details, login: null }, revision: DEFAULTS_REVISION });
   }
   const due = [...teams.values()].filter(

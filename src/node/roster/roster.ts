@@ -107,10 +107,10 @@ export class Roster {
     const ledger = machine.participant.live?.ledger;
     const competing: readonly Team[] =
       ledger === undefined
-        ? registrations.flatMap(({ node: id, displayName, role, removed, team, unofficial }) =>
+        ? registrations.flatMap(({ node: id, displayName, role, removed, team, unofficial, division }) =>
             role === "juror" || removed || team !== undefined
               ? []
-              : [{ id, displayName, ...(unofficial && { unofficial }) }],
+              : [{ id, displayName, ...(unofficial && { unofficial }), ...(division && { division }) }],
           )
         : describedTeamsOf(ledger);
     const teams = new Map<NodeId, TeamRecord>();

@@ -10,7 +10,7 @@ import { type OtherMachine, OtherMachines } from "../readiness/others.ts";
 import type { Store } from "../store/index.ts";
 import { speaksForContest } from "./authority.ts";
 import type { ProblemView } from "./problem-text.ts";
-import { appearanceIn } from "../organizer/appearance.ts";
+import { appearanceIn, divisionChoicesIn } from "../organizer/appearance.ts";
 import { Logins, Roster, type RosterNode, TeamStore } from "../roster/index.ts";
 import { ClassLink } from "../../classroom/store/index.ts";
 import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
@@ -79,6 +79,7 @@ export class Organizing {
       open: (box) => machine.participant.config.letterBox?.open(box),
       organizers: () => this.organizers(),
       guestName: async (guest) => await roster.guestNameOf(guest),
+      terms: () => ({ divisions: divisionChoicesIn(dataDirectory) }),
     });
     const connected = (): readonly NodeId[] =>
       network.peers().flatMap((peer) => (peer.connected && peer.id !== network.id ? [peer.id] : []));
@@ -160,6 +161,12 @@ export class Organizing {
     await this.classLink.start();
     this.#isOnline = true;
     this.#moveToDueDate();
+  }
+
+  /** Call this after contest.yaml was read again. */
+  async offerDivisions(): Promise<void> {
+    const { machine, command, dataDirectory } = this.#options;
+    if (machine.sage() != null) await command({ type: "offer-divisions", choices: divisionChoicesIn(dataDirectory) });
   }
 
   onNotice(notice: { readonly type: string }): void {

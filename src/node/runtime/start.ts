@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import { logFailure, logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
+import { divisionChoicesIn } from "../organizer/appearance.ts";
 import type { SageConfig } from "../../../sage/index.ts";
 import { packLanguagesOf } from "../../../sandbox/packs/using/index.ts";
 import { lockedBundlesOf, type ParticipantConfig, type ParticipantState } from "../../../sessions/index.ts";
@@ -102,6 +103,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     token: options.token,
     region: settings.region,
     isUnofficial: settings.unofficial === "on",
+    division: settings.division,
     addresses: settings.announce.slice(0, ADDRESSES_MAX),
     capabilities,
     sandbox: sandbox.profile.sandbox,
@@ -125,6 +127,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     leadMs: options.leadMs ?? 3_000,
     problemKeys: held.problemKeys,
     seatSecret: held.secret,
+    divisionChoices: divisionChoicesIn(settings.dataDirectory),
     judge: { sandbox: sandbox.profile.sandbox, hash: sandbox.profile.hash },
   });
   const machine = await restored(

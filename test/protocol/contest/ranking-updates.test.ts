@@ -44,7 +44,13 @@ const step = fc.record({
 });
 
 const NO_FILTER = { search: "", category: "", organization: "", favourites: null };
-const FILTERS = [undefined, { search: " E" }, { category: "club" }, { favourites: ["ann", "gus"] }];
+const FILTERS = [
+  undefined,
+  { search: " E" },
+  { category: "club" },
+  { division: "junior" },
+  { favourites: ["ann", "gus"] },
+];
 
 function assertSameAsFresh(standings, hiddenFrom) {
   const board = boardOf({ ...standings, shown: undefined }, hiddenFrom);

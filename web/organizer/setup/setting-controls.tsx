@@ -20,6 +20,8 @@ interface ControlProps {
   readonly onChange: (value: Value) => Promise<void>;
 }
 
+const SEPARATORS = { lines: /[\s,]+/, names: /\n/ };
+
 export function Control({ label, row, making, onChange }: ControlProps) {
   const [name] = row.keys;
   const control = controlOf(row);
@@ -79,6 +81,7 @@ export function Control({ label, row, making, onChange }: ControlProps) {
     case "start":
       return <Start label={label} at={moments[name]} written={plain} onChange={save} />;
     case "lines":
+    case "names":
       return (
         <textarea
           class="input"
@@ -87,7 +90,14 @@ export function Control({ label, row, making, onChange }: ControlProps) {
           // A list that is refused stays in the field, to be corrected.
           key={String(written)}
           defaultValue={(typeof written === "string" ? [written] : (written ?? [])).join("\n")}
-          onChange={(event) => save(event.currentTarget.value.split(/[\s,]+/).filter((line) => line !== ""))}
+          onChange={(event) =>
+            save(
+              event.currentTarget.value
+                .split(SEPARATORS[control])
+                .map((line) => line.trim())
+                .filter(Boolean),
+            )
+          }
         />
       );
     case "languages":

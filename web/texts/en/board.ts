@@ -57,9 +57,12 @@ export const boardTexts = translated("board", {
   frozenSince: (time: string) =>
     `The scoreboard was frozen at ${time}. Later results stay hidden until the organizers reveal them.`,
   teams: {
+    division: "Division",
     category: "Category",
     organization: "Organization",
-    all: { category: "All categories", organization: "All organizations" },
+    all: { division: "All divisions", category: "All categories", organization: "All organizations" },
+    overall: "Overall rank",
+    overallShort: "all",
     noDivision: "No division",
     unofficial: "Unofficial",
     revealed: (team: string, problem: string) => `${team}: problem ${problem} (unofficial)`,

@@ -25,6 +25,7 @@ export const loginTexts = translated("login", {
     name: "Your name on the scoreboard",
     practiceName: "Your name",
     unofficial: "Out of competition: shown on the scoreboard, but not ranked",
+    division: "Your division",
     token: "Entry code",
     tokenMore: "Ask the organizers for it, or scan their QR code.",
     enter: "Join",
