@@ -192,6 +192,8 @@ export const EXPECTED_SKIPS: readonly RegExp[] = [
   /^the npm registry cannot be reached/,
   /^needs a Docker engine/,
   /^needs a private cluster/,
+  // It comes from conda-forge, and not every machine has micromamba.
+  /^needs Mailpit/,
   // Other people's problems and schemas are not part of the repository.
   ...(existsSync(PUBLIC_DATA) ? [] : [/^needs the public data /]),
 ];

@@ -33,6 +33,9 @@ export const FIELD_AUDIENCES = {
     username: "organizers",
     password: "organizers",
     login: "organizers",
+    email: "organizers",
+    language: "organizers",
+    unsubscribed: "organizers",
     /** Every column of the imported list, such as a student number or an email address. */
     listed: "organizers",
     person: "organizers",

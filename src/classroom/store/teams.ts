@@ -19,7 +19,7 @@ import {
   type Registry,
   type Tombstone,
 } from "./records.ts";
-import { officialOf } from "../rules/roster/index.ts";
+import { contactOf, officialOf } from "../rules/roster/index.ts";
 import { pseudonymOf } from "./pseudonyms.ts";
 
 export interface Situation {
@@ -71,6 +71,7 @@ export function teamsFor(
         organization,
         country,
         unofficial,
+        ...contactOf(person),
         // These belong to the contest, and not to the person.
         ...officialOf(own.find(({ id }) => id === team.id) ?? main ?? {}),
         login: team.login,

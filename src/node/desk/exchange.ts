@@ -28,14 +28,19 @@ export type Page = codec.ShapeOf<typeof page>;
 
 const PROTOCOL = { name: "/dikast/desk/1", request, requestBytesMax: 8 * 1024, timeoutMs: 10_000 };
 
-/** `mapFor` returns undefined unless the client speaks for the contest. */
+/**
+ * `mapFor` returns undefined unless the client speaks for the contest. `onAsked` hears the revision up to which the
+ * client has the map.
+ */
 export async function serveChanges(
   host: Host,
   contest: ContestId,
   mapFor: (client: NodeId, name: MapName) => LwwMap | undefined,
+  onAsked?: (client: NodeId, map: LwwMap, revision: number) => void,
 ): Promise<void> {
   await serveRequests(host, PROTOCOL, (asked, client) => {
     const map = asked.contest === contest ? mapFor(client, asked.map) : undefined;
+    if (map !== undefined) onAsked?.(client, map, asked.run === map.run ? asked.after : 0);
     return map && codec.encode(page, pageOf(map, asked, client));
   });
 }

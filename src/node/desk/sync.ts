@@ -37,6 +37,8 @@ export class LwwMapSync {
   readonly presence = new Presence(() => this.#options.others().flatMap((id) => this.#peers.get(id)?.online.map ?? []));
   readonly #options: LwwMapSyncOptions;
   readonly #peers = new Map<NodeId, Peer>();
+  /** How far each machine that follows this desk had read when it last asked. */
+  readonly #readers = new Map<NodeId, { readonly revision: number; readonly atMs: number }>();
   #watchers = 0;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
@@ -48,10 +50,23 @@ export class LwwMapSync {
   /** Answers the machines that `isEntitled` accepts. */
   async serve(isEntitled: (client: NodeId) => boolean): Promise<void> {
     const { host, contest, desk } = this.#options;
-    await serveChanges(host, contest, (client, name) => {
-      if (!isEntitled(client)) return undefined;
-      return name === "desk" ? desk : this.presence.here;
-    });
+    await serveChanges(
+      host,
+      contest,
+      (client, name) => {
+        if (!isEntitled(client)) return undefined;
+        return name === "desk" ? desk : this.presence.here;
+      },
+      (client, map, revision) => {
+        if (map === desk) this.#readers.set(client, { revision, atMs: monotonicTime() });
+      },
+    );
+  }
+
+  /** Every machine that has asked recently has the desk up to this revision. */
+  sharedRevision(): number {
+    const recent = [...this.#readers.values()].filter(({ atMs }) => monotonicTime() - atMs < SILENT_MS);
+    return Math.min(this.#options.desk.revision, ...recent.map(({ revision }) => revision));
   }
 
   start(): void {

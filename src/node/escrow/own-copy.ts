@@ -12,10 +12,10 @@ import { readBuckets, type Summary } from "./record-exchange.ts";
 import { type EscrowRecord, Records } from "./records.ts";
 
 /**
- * Balloons, printouts and pages that open and close change all the time, and the jury's links must not open with a lost
- * recovery key.
+ * Balloons, printouts and pages that open and close change all the time, and the jury's links and the mail server
+ * must not open with a lost recovery key.
  */
-const LEFT_OUT = /^(?:balloon|print|pages\/|jury-(?:host|link)\/)/;
+const LEFT_OUT = /^(?:balloon|print|pages\/|jury-(?:host|link)\/|mail\/password$)/;
 /** Encrypting this many notes does not stall the node noticeably. */
 const SEALED_AT_ONCE = 200;
 const MERGED_MAX = 100_000;

@@ -1,7 +1,12 @@
 /** What organizers' machines store about a team, and what of it goes into the log. */
 import { pbkdf2Sync, randomBytes } from "node:crypto";
 import { type Appearance, isAmongTeams, visibleTo } from "../../../protocol/contest/index.ts";
-import { type ListedRows, type OfficialDetails, officialOf } from "../../classroom/rules/roster/index.ts";
+import {
+  type ContactDetails,
+  type ListedRows,
+  type OfficialDetails,
+  officialOf,
+} from "../../classroom/rules/roster/index.ts";
 import {
   type ContestId,
   DISPLAY_NAME,
@@ -39,7 +44,7 @@ export interface Login {
 /** The login of someone who was merged or erased. No password opens it. */
 export const RETIRED = "retired";
 
-export interface Details extends OfficialDetails {
+export interface Details extends OfficialDetails, ContactDetails {
   readonly members: readonly string[];
   readonly category: string;
   readonly organization: string;

@@ -3,6 +3,7 @@ import Mutex from "p-mutex";
 import { delay, setTimeout } from "../../../system/clock/index.ts";
 import { type Team, teamDetailsOf } from "../../../protocol/contest/index.ts";
 import {
+  contactOf,
   droppedOfficialNotes,
   officialFieldsIn,
   officialOf,
@@ -345,6 +346,7 @@ export class Roster {
         country: row.country || team.country,
         unofficial: row.unofficial ?? team.unofficial,
         ...officialOf(row),
+        ...contactOf(row),
         ...(row.hidden === false && team.hidden === true && { hidden: false }),
         login: { ...loginOf(team), username },
       };

@@ -78,6 +78,7 @@ export async function startParts(node: AssembledNode, parts: NodeParts, sages: N
   await content.practice.submissions.load();
   await node.organizing.resume();
   node.forum.start();
+  node.organizing.mail.start();
   preparation.start();
 }
 
@@ -111,6 +112,7 @@ export async function stopParts(node: AssembledNode, parts: NodeParts): Promise<
   const { content } = parts;
   parts.preparation.stop();
   await node.forum.stop();
+  await node.organizing.mail.stop();
   await content.practice.submissions.stop();
   await content.problems.stop();
   parts.authority.stop();

@@ -5,6 +5,7 @@ import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { LwwMap, LwwMapSync, type Presence } from "../desk/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
+import { Mail } from "../mail/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
 import { type OtherMachine, OtherMachines } from "../readiness/others.ts";
 import type { Store } from "../store/index.ts";
@@ -51,6 +52,7 @@ export class Organizing {
   readonly roster: Roster;
   readonly classLink: ClassLink;
   readonly logins: Logins;
+  readonly mail: Mail;
   readonly #options: OrganizingOptions;
   readonly #sharing: LwwMapSync;
   readonly #machines: OtherMachines;
@@ -91,6 +93,18 @@ export class Organizing {
         const trusted = this.isOrganizer ? [...this.organizers(), ...this.#trustedPredecessors()] : [];
         return trusted.length === 0 ? [] : connected().filter((id) => trusted.includes(id));
       },
+    });
+    this.mail = new Mail({
+      contest,
+      self: network.id,
+      machine,
+      desk,
+      store,
+      connected,
+      organizers: () => this.organizers(),
+      sharedRevision: () => this.#sharing.sharedRevision(),
+      watch: () => this.#sharing.watch(),
+      onChanged: options.onNotesChanged,
     });
     this.#machines = new OtherMachines({
       contest,

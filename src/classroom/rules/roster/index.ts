@@ -1,5 +1,6 @@
 /** One team of an organizer's roster, as files, the API and the page share it. An empty string means "none". */
 import { csvFile } from "../../../../protocol/contest/export/index.ts";
+import type { ContactDetails } from "./contact.ts";
 import { listColumnsOf, type ListedRows, ROSTER_HEADINGS } from "./listed.ts";
 import { OFFICIAL_HEADINGS, type OfficialDetails, officialFieldsIn } from "./official.ts";
 
@@ -13,6 +14,15 @@ export {
   ROUNDED_NUMBER,
   withIdsOf,
 } from "./clues.ts";
+export {
+  ADDRESS_CHARACTERS_MAX,
+  addressesOf,
+  addressKey,
+  type ContactDetails,
+  contactOf,
+  EMAIL_CHARACTERS_MAX,
+  readAddress,
+} from "./contact.ts";
 export {
   described,
   type ImportAnswers,
@@ -45,7 +55,7 @@ export {
   withoutOfficial,
 } from "./official.ts";
 
-export interface RosterRow extends OfficialDetails {
+export interface RosterRow extends OfficialDetails, ContactDetails {
   readonly name: string;
   /** Generated from the name if it is empty. */
   readonly username: string;

@@ -2,6 +2,7 @@
 import { droppedOfficialNotes } from "../../rules/roster/index.ts";
 import type { ListChange } from "../../../api/views/index.ts";
 import {
+  contactOf,
   fingerprintOf,
   type ImportAnswers,
   type ImportQuestion,
@@ -119,7 +120,9 @@ export function importList(
     // Taking a second course changes nothing in the first one.
     const onlyJoins = isInOtherClass(known, target) && !isMember(known, target.id) && !asked.has(index);
     const staysAsIs = onlyJoins || isSharedAndUnchanged(known, row, target);
-    let person = staysAsIs ? { ...known, listed: withIdsOf(known.listed, row.listed) } : updated(known, row);
+    let person = staysAsIs
+      ? { ...known, ...contactOf({ ...row, ...known }), listed: withIdsOf(known.listed, row.listed) }
+      : updated(known, row);
     if (known.name !== person.name) changes.push({ type: "renamed", name, from: known.name });
     if (!isMember(known, target.id)) {
       const from = classLeft(registry, known, row, target);
@@ -176,6 +179,7 @@ function updated(known: Person, row: RosterRow): Person {
     organization: row.organization || known.organization,
     country: row.country || known.country,
     unofficial: row.unofficial ?? known.unofficial,
+    ...contactOf(row),
     listed: withIdsOf(row.listed, known.listed),
   };
 }

@@ -1,5 +1,5 @@
 /** Changes to one class or one person. Each works on a registry in memory, and throws a `TeamError` to refuse. */
-import { boundedLists, type ListedRows, type RosterRow } from "../../rules/roster/index.ts";
+import { boundedLists, contactOf, type ListedRows, type RosterRow } from "../../rules/roster/index.ts";
 import { nameKey } from "../../../../protocol/model/index.ts";
 import { usernameKey } from "../../../../protocol/model/login.ts";
 import { columnsOfHeadings } from "../../lists/index.ts";
@@ -65,7 +65,7 @@ export function savePerson(registry: Registry, person: Person): Person {
 export function personMaker(registry: Registry, rows: readonly RosterRow[]): (row: RosterRow) => Person {
   const taken = new Set([...everyoneIn(registry), ...rows].map(({ username }) => usernameKey(username)));
   const counts = new Map<string, number>();
-  return ({ name, username, password, members, category, organization, country, unofficial, listed }) => ({
+  return ({ name, username, password, members, category, organization, country, unofficial, listed, ...rest }) => ({
     id: newId(),
     revision: 0,
     name,
@@ -77,6 +77,7 @@ export function personMaker(registry: Registry, rows: readonly RosterRow[]): (ro
     organization,
     country,
     unofficial: unofficial ?? false,
+    ...contactOf(rest),
     listed,
     places: {},
   });
@@ -230,5 +231,5 @@ export function mergePeople(registry: Registry, person: Person, into: Person): P
   );
   put(registry.people, { id: person.id, revision: 0, mergedInto: into.id });
   const places = { ...into.places, ...Object.fromEntries(gained) };
-  return savePerson(registry, { ...into, listed: into.listed ?? person.listed, places });
+  return savePerson(registry, { ...contactOf(person), ...into, listed: into.listed ?? person.listed, places });
 }

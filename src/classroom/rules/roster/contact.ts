@@ -1,0 +1,42 @@
+/** How the organizers reach a person by mail. It never goes into the log. Absent or empty means "none". */
+
+export interface ContactDetails {
+  /** One address, or one for each member of a team, separated by ", ". */
+  readonly email?: string | undefined;
+  /** The language of her messages, such as `de`. */
+  readonly language?: string | undefined;
+  /** Those of the addresses that get no announcements, as {@link addressKey} writes them. */
+  readonly unsubscribed?: readonly string[] | undefined;
+}
+
+/** RFC 5321 (4.5.3.1) allows 64 bytes before the @, and 256 for the address with its angle brackets. */
+const LOCAL_CHARACTERS_MAX = 64;
+export const ADDRESS_CHARACTERS_MAX = 254;
+/** A team's whole record must fit into one entry of the organizers' shared map. */
+export const EMAIL_CHARACTERS_MAX = 300;
+const ATOM = "[\\w!#$%&'*+/=?^`{|}~-]+";
+const LABEL = "[\\p{L}\\p{N}](?:[\\p{L}\\p{M}\\p{N}-]{0,61}[\\p{L}\\p{M}\\p{N}])?";
+const ADDRESS = new RegExp(`^(${ATOM}(?:\\.${ATOM})*)@((?:${LABEL}\\.)+${LABEL})$`, "u");
+
+/** Returns the address with its domain in lower case, or undefined unless the text is exactly one address. */
+export function readAddress(text: string): string | undefined {
+  const trimmed = text.trim();
+  if (trimmed.length > ADDRESS_CHARACTERS_MAX) return undefined;
+  const [, local, domain] = ADDRESS.exec(trimmed.normalize("NFC")) ?? [];
+  if (local === undefined || domain === undefined || local.length > LOCAL_CHARACTERS_MAX) return undefined;
+  return `${local}@${domain.toLowerCase()}`;
+}
+
+/** Equal for two spellings of one mailbox. In practice, no provider tells letter cases apart. */
+export function addressKey(address: string): string {
+  return address.toLowerCase();
+}
+
+export function addressesOf({ email }: ContactDetails): readonly string[] {
+  return email ? email.split(", ") : [];
+}
+
+/** Only the fields that have a value. */
+export function contactOf({ email, language, unsubscribed = [] }: ContactDetails): ContactDetails {
+  return { ...(email && { email }), ...(language && { language }), ...(unsubscribed.length > 0 && { unsubscribed }) };
+}

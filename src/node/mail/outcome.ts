@@ -1,0 +1,52 @@
+/** What a mail server's reply means for a message (RFC 5321, section 4.2). */
+
+export interface Refusal {
+  /**
+   * - `deferred`: this message may be accepted later.
+   * - `rejected`: it never will be.
+   * - `unavailable`: no message can be sent now, so this one keeps its place.
+   */
+  readonly type: "deferred" | "rejected" | "unavailable";
+  /** One line, without any address. */
+  readonly reason: string;
+}
+
+export type Outcome = { readonly type: "accepted" } | Refusal;
+
+/** The fields that nodemailer gives its errors. */
+export interface SmtpFailure {
+  readonly message: string;
+  readonly code?: string | undefined;
+  readonly command?: string | undefined;
+  readonly response?: string | undefined;
+  readonly responseCode?: number | undefined;
+}
+
+const REASON_CHARACTERS_MAX = 200;
+/**
+ * These replies concern the sender's account at any step: 530 asks for a login or for TLS (RFC 4954, RFC 3207), and
+ * Gmail reports its daily limit with 5.4.5.
+ */
+const ABOUT_ACCOUNT = /^(?:530|5\d\d[ -]5\.4\.5)\b/;
+
+export function refusalOf({ message, code, command, response = "", responseCode }: SmtpFailure): Refusal {
+  const isAboutMessage = (command === "RCPT TO" || command === "DATA") && !ABOUT_ACCOUNT.test(response);
+  if (isAboutMessage && responseCode !== undefined)
+    return { type: responseCode >= 500 ? "rejected" : "deferred", reason: reasonIn(response) };
+
+  if (code === "EAUTH") return unavailable(`the server refused the login: ${response || message}`);
+  if (command === "MAIL FROM") return unavailable(`the server refused the sender: ${response || message}`);
+  if (code === "ETLS") return unavailable(`the connection could not be encrypted: ${message}`);
+  return unavailable(message);
+}
+
+function unavailable(text: string): Refusal {
+  return { type: "unavailable", reason: reasonIn(text) };
+}
+
+/** Servers quote the recipient, and a reason is shown in open items, which reach exports and the log file. */
+function reasonIn(text: string): string {
+  const words = text.slice(0, 10 * REASON_CHARACTERS_MAX).split(/[\s\p{C}]+/u);
+  const line = words.map((word) => (word.includes("@") ? "(address)" : word)).join(" ");
+  return line.trim().slice(0, REASON_CHARACTERS_MAX).toWellFormed();
+}

@@ -1,0 +1,185 @@
+/**
+ * The messages that wait, on the desk. A mailing is one entry and a cursor, however many recipients it has. Only single
+ * messages and retries take a slot each. The desk never forgets a key, so slots are used again.
+ */
+import type { NodeId } from "../../../protocol/model/index.ts";
+import type { LwwEntry, LwwMap } from "../desk/index.ts";
+
+export interface SingleMessage {
+  readonly to: string;
+  readonly subject: string;
+  readonly text: string;
+  /** If given, a refusal is an open item, and erasing the team removes the message. */
+  readonly team?: NodeId | undefined;
+  readonly expiresAt?: number | undefined;
+}
+
+/** A recipient of a mailing. The address and the text are looked up when the message is sent. */
+export interface MailingItem {
+  readonly mailing: string;
+  /** Her place in the order of recipients. */
+  readonly position: string;
+  readonly team: NodeId;
+}
+
+export interface Waiting {
+  readonly content: SingleMessage | MailingItem;
+  /** The machine that sends it. */
+  readonly owner: NodeId;
+  readonly queuedAt: number;
+  readonly dueAt: number;
+  readonly attempts: number;
+}
+
+export type MailingKind = "logins" | "announcement" | "results";
+
+export interface Mailing {
+  readonly id: string;
+  readonly kind: MailingKind;
+  /** Only an announcement has these two. */
+  readonly subject: string;
+  readonly text: string;
+  /** If given, only these teams get it. */
+  readonly teams?: readonly NodeId[] | undefined;
+  readonly owner: NodeId;
+  readonly createdAt: number;
+  readonly recipients: number;
+  /** The contest's link when the mailing was created. A machine with a link of its own uses that. */
+  readonly link: string;
+  readonly isCancelled?: true;
+}
+
+export interface Progress {
+  /** Everyone up to this position has been tried once. */
+  readonly after: string;
+  readonly tried: number;
+  readonly sent: number;
+  readonly isAtEnd: boolean;
+}
+
+export interface Failure {
+  readonly team: NodeId;
+  /** Null for a single message. */
+  readonly item: MailingItem | null;
+  readonly reason: string;
+}
+
+export const MAIL_SECTION = "mail/";
+const SLOT = "mail/queue/";
+const MAILING = "mail/mailing/";
+const PROGRESS = "mail/progress/";
+const FAILURE = "mail/failure/";
+const NOT_STARTED: Progress = { after: "", tried: 0, sent: 0, isAtEnd: false };
+
+export function isSingle(content: Waiting["content"]): content is SingleMessage {
+  return "to" in content;
+}
+
+/** Changes that are stored together. Null clears an entry. */
+export type Changes = readonly (readonly [key: string, value: object | null])[];
+
+export class MailQueue {
+  readonly #desk: LwwMap;
+  readonly #ownSlots: string;
+  readonly #singles = new Map<string, Waiting>();
+  readonly #retries = new Map<string, Waiting>();
+  readonly #mailings = new Map<string, Mailing>();
+  readonly #failures = new Map<string, Failure>();
+  readonly #freeSlots = new Set<string>();
+  #slotCount = 0;
+  #revision = 0;
+
+  /** Each machine fills only its own slots, so two never take the same one. */
+  constructor(desk: LwwMap, self: NodeId) {
+    this.#desk = desk;
+    this.#ownSlots = `${SLOT}${self.slice(-12)}/`;
+  }
+
+  /** These four are by their keys on the desk. */
+  get singles(): ReadonlyMap<string, Waiting> {
+    return this.#current().#singles;
+  }
+
+  get retries(): ReadonlyMap<string, Waiting> {
+    return this.#current().#retries;
+  }
+
+  get mailings(): ReadonlyMap<string, Mailing> {
+    return this.#current().#mailings;
+  }
+
+  get failures(): ReadonlyMap<string, Failure> {
+    return this.#current().#failures;
+  }
+
+  mailing(id: string): Mailing | undefined {
+    return this.mailings.get(MAILING + id);
+  }
+
+  progressOf(mailing: string): Progress {
+    return (parsed(this.#desk.get(PROGRESS + mailing)) as Progress | undefined) ?? NOT_STARTED;
+  }
+
+  /** The mailings with recipients who have not been tried, oldest first. */
+  unfinished(): readonly Mailing[] {
+    return [...this.mailings.values()]
+      .filter(({ id, isCancelled }) => isCancelled !== true && !this.progressOf(id).isAtEnd)
+      .sort((a, b) => a.createdAt - b.createdAt);
+  }
+
+  /** It stays free until it is written, so write it before you wait for anything. */
+  freeSlot(): string {
+    const [free = this.#ownSlots + this.#slotCount] = this.#current().#freeSlots;
+    return free;
+  }
+
+  static mailingKey(id: string): string {
+    return MAILING + id;
+  }
+
+  static progressKey(mailing: string): string {
+    return PROGRESS + mailing;
+  }
+
+  /** A recipient has one failure for each mailing, and one for her single messages. */
+  static failureKey({ team, item }: Omit<Failure, "reason">): string {
+    return FAILURE + (item === null ? team : `${item.mailing}/${item.position}`);
+  }
+
+  /** The changes are durable when this resolves. */
+  async write(changes: Changes): Promise<void> {
+    await this.#desk.writeAll(new Map(changes.map(([key, value]) => [key, value ? JSON.stringify(value) : ""])), "");
+  }
+
+  #current(): this {
+    if (this.#desk.revisionOf([MAIL_SECTION]) > this.#revision)
+      for (const { key } of this.#desk.changesSince(this.#revision)) this.#follow(key);
+    this.#revision = this.#desk.revision;
+    return this;
+  }
+
+  #follow(key: string): void {
+    if (key.startsWith(MAILING)) setOrDelete(this.#mailings, key, parsed(this.#desk.get(key)) as Mailing | undefined);
+    if (key.startsWith(FAILURE)) setOrDelete(this.#failures, key, parsed(this.#desk.get(key)) as Failure | undefined);
+    if (!key.startsWith(SLOT)) return;
+
+    const waiting = parsed(this.#desk.get(key)) as Waiting | undefined;
+    const holdsSingle = waiting !== undefined && isSingle(waiting.content);
+    setOrDelete(this.#singles, key, holdsSingle ? waiting : undefined);
+    setOrDelete(this.#retries, key, holdsSingle ? undefined : waiting);
+    if (!key.startsWith(this.#ownSlots)) return;
+
+    this.#slotCount = Math.max(this.#slotCount, Number(key.slice(this.#ownSlots.length)) + 1);
+    if (waiting === undefined) this.#freeSlots.add(key);
+    else this.#freeSlots.delete(key);
+  }
+}
+
+function parsed(entry: LwwEntry | undefined): unknown {
+  return entry?.value ? JSON.parse(entry.value) : undefined;
+}
+
+function setOrDelete<T>(map: Map<string, T>, key: string, value: T | undefined): void {
+  if (value === undefined) map.delete(key);
+  else map.set(key, value);
+}

@@ -1,0 +1,237 @@
+/** Works through the queue, one message at a time: single messages first, then retries, then the mailings. */
+import { currentTime, delay, monotonicTime } from "../../../system/clock/index.ts";
+import { ifAborted, logFailure } from "../../../system/errors/index.ts";
+import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
+import type { Outcome } from "./outcome.ts";
+import { type Changes, isSingle, type Mailing, type MailingItem, MailQueue, type Waiting } from "./queue.ts";
+import type { CheckedSettings } from "./server.ts";
+import type { Message, SmtpClient } from "./smtp.ts";
+
+/** Who gets a mailing, and what it says. */
+export interface MailingSource {
+  /** Whether its messages must wait, as results must while they are being revised. */
+  isHeld(mailing: Mailing): boolean;
+  /** Undefined after the last recipient. */
+  next(mailing: Mailing, after: string): MailingItem | undefined;
+  /** Undefined if she is no longer to get it. */
+  messageFor(mailing: Mailing, item: MailingItem): Omit<Message, "id"> | undefined;
+}
+
+export interface SenderOptions {
+  readonly self: NodeId;
+  readonly queue: MailQueue;
+  readonly source: MailingSource;
+  readonly settings: () => CheckedSettings | undefined;
+  readonly senderName: () => string;
+  /** Whether this machine now sends what that one has queued. */
+  readonly sendsFor: (owner: NodeId) => boolean;
+  /** Whether the organizer's other machines know enough of the progress for one more message to go out. */
+  readonly isShared: () => boolean;
+  readonly onAttempt: () => void;
+  readonly onFaultChanged: () => void;
+}
+
+const MINUTE_MS = 60_000;
+/** Greylisting ends within minutes. The wait doubles up to the 30 minutes of RFC 5321 (4.5.4.1). */
+const RETRY_MS = { first: MINUTE_MS, max: 30 * MINUTE_MS };
+/** The same section asks for four to five days. */
+const GIVE_UP_MS = 4 * 24 * 60 * MINUTE_MS;
+const PAUSE_MS = { first: 10_000, max: 15 * MINUTE_MS };
+/** The mailings wait while this many recipients await a retry, which bounds the memory. */
+export const RETRIES_MAX = 4_000;
+/** A server that refuses this many recipients in a row objects to the sender, whatever its replies say. */
+const REFUSALS_IN_ROW_MAX = 20;
+const SHARING_POLL_MS = 50;
+
+interface Job {
+  /** Absent in a mailing's first attempt. */
+  readonly slot?: string;
+  readonly waiting: Waiting;
+}
+
+interface Pause {
+  readonly reason: string;
+  readonly count: number;
+  readonly untilMs: number;
+  readonly holdsSingles: boolean;
+}
+
+export class Sender {
+  readonly #options: SenderOptions;
+  readonly #stopping = new AbortController();
+  #client: SmtpClient | undefined;
+  #running: Promise<void> | undefined;
+  #pause: Pause | undefined;
+  #refusalsInRow = 0;
+  #nextSendMs = 0;
+
+  constructor(options: SenderOptions) {
+    this.#options = options;
+  }
+
+  /** Why nothing goes out at present. */
+  get fault(): string | undefined {
+    return this.#pause?.reason;
+  }
+
+  /** Sends whatever is due. */
+  wake(): void {
+    if (this.#stopping.signal.aborted) return;
+    this.#running ??= this.#run()
+      .catch(ifAborted)
+      .catch((error: Error) => {
+        logFailure("send mail")(error);
+        this.#pauseFor(error.message, true);
+      })
+      .finally(() => {
+        this.#client?.quit();
+        this.#running = undefined;
+      });
+  }
+
+  /** Tries again at once, as after new settings. */
+  resume(): void {
+    this.#refusalsInRow = 0;
+    this.#setPause(undefined);
+    this.wake();
+  }
+
+  /** A message that is cut off stays in the queue. */
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    await Promise.race([this.#running, delay(2_000, undefined, { ref: false })]);
+    this.#client?.close();
+    await this.#running;
+  }
+
+  async #run(): Promise<void> {
+    const { settings, isShared } = this.#options;
+    const waitOptions = { signal: this.#stopping.signal, ref: false };
+    if (this.#nextJob() === undefined) return;
+    const { SmtpClient } = await import("./smtp.ts");
+
+    while (!waitOptions.signal.aborted) {
+      const [current, job] = [settings(), this.#nextJob()];
+      if (current === undefined || job === undefined) return;
+      const waitMs = isShared() ? this.#nextSendMs - monotonicTime() : SHARING_POLL_MS;
+      if (waitMs > 0) {
+        await delay(waitMs, undefined, waitOptions);
+        continue;
+      }
+
+      if (this.#client?.settings !== current) {
+        this.#client?.quit();
+        this.#client = new SmtpClient(current);
+      }
+      await this.#attempt(job, this.#client);
+    }
+  }
+
+  #nextJob(): Job | undefined {
+    const { queue, source, sendsFor, self, settings } = this.#options;
+    const [now, isPaused] = [currentTime(), monotonicTime() < (this.#pause?.untilMs ?? 0)];
+    const isDue = ({ dueAt, owner, attempts }: Waiting): boolean => (attempts === 0 || dueAt <= now) && sendsFor(owner);
+    if (settings() === undefined || (isPaused && this.#pause?.holdsSingles === true)) return undefined;
+
+    for (const [slot, waiting] of queue.singles) if (isDue(waiting)) return { slot, waiting };
+    if (isPaused) return undefined;
+
+    for (const [slot, waiting] of queue.retries) {
+      if (!isDue(waiting)) continue;
+      const mailing = queue.mailing((waiting.content as MailingItem).mailing);
+      if (mailing !== undefined && !source.isHeld(mailing)) return { slot, waiting };
+    }
+    if (queue.retries.size >= RETRIES_MAX) return undefined;
+
+    for (const mailing of queue.unfinished()) {
+      if (!sendsFor(mailing.owner) || source.isHeld(mailing)) continue;
+      const progress = queue.progressOf(mailing.id);
+      const content = source.next(mailing, progress.after);
+      if (content !== undefined) return { waiting: { content, owner: self, queuedAt: now, dueAt: now, attempts: 0 } };
+      const end = { ...progress, isAtEnd: true };
+      queue.write([[MailQueue.progressKey(mailing.id), end]]).catch(logFailure("finish a mailing"));
+    }
+    return undefined;
+  }
+
+  async #attempt(job: Job, client: SmtpClient): Promise<void> {
+    const { queue, senderName, onAttempt } = this.#options;
+    const message = this.#messageOf(job.waiting);
+    if (message === undefined) return await queue.write(this.#changesAfter(job, undefined));
+
+    this.#nextSendMs = monotonicTime() + MINUTE_MS / client.settings.perMinute;
+    const outcome = await client.send(message, senderName());
+    if (outcome.type === "unavailable") return this.#pauseFor(outcome.reason, true);
+
+    this.#count(job, outcome);
+    const stored = queue.write(this.#changesAfter(job, outcome));
+    onAttempt();
+    await stored;
+  }
+
+  #messageOf({ content, queuedAt }: Waiting): Message | undefined {
+    const { queue, source } = this.#options;
+    if (isSingle(content)) {
+      const hasExpired = content.expiresAt !== undefined && content.expiresAt <= currentTime();
+      return hasExpired ? undefined : { ...content, id: idOf(queuedAt, content.to, content.text) };
+    }
+    const mailing = queue.mailing(content.mailing);
+    const message = mailing && mailing.isCancelled !== true ? source.messageFor(mailing, content) : undefined;
+    return message && { ...message, id: idOf(content.mailing, content.position) };
+  }
+
+  /** `outcome` is undefined if there was nothing to send. */
+  #changesAfter({ slot, waiting }: Job, outcome: Outcome | undefined): Changes {
+    const { queue } = this.#options;
+    const { content, attempts, queuedAt } = waiting;
+    const [item, now] = [isSingle(content) ? null : content, currentTime()];
+    const changes: Changes[number][] = [];
+
+    if (item !== null) {
+      const progress = queue.progressOf(item.mailing);
+      const cursor = slot === undefined && { after: item.position, tried: progress.tried + 1 };
+      const sent = progress.sent + Number(outcome?.type === "accepted");
+      changes.push([MailQueue.progressKey(item.mailing), { ...progress, ...cursor, sent }]);
+    }
+    // It was erased while it was under way, and the slot may hold another message by now.
+    if (slot !== undefined && (queue.singles.get(slot) ?? queue.retries.get(slot)) !== waiting) return changes;
+
+    if (outcome?.type === "deferred" && now - queuedAt < GIVE_UP_MS) {
+      const dueAt = now + Math.min(RETRY_MS.max, RETRY_MS.first * 2 ** attempts);
+      return [...changes, [slot ?? queue.freeSlot(), { ...waiting, attempts: attempts + 1, dueAt }]];
+    }
+    if (slot !== undefined) changes.push([slot, null]);
+    if (outcome !== undefined && outcome.type !== "accepted" && content.team !== undefined) {
+      const failure = { team: content.team, item, reason: outcome.reason };
+      changes.push([MailQueue.failureKey(failure), failure]);
+    }
+    return changes;
+  }
+
+  /** Only first attempts of mailings count: strangers can type any address, and a retry was refused before. */
+  #count({ slot }: Job, outcome: Outcome): void {
+    if (outcome.type === "accepted") this.#refusalsInRow = 0;
+    else if (slot === undefined) this.#refusalsInRow += 1;
+
+    if (this.#refusalsInRow < REFUSALS_IN_ROW_MAX) this.#setPause(undefined);
+    else if (slot === undefined && outcome.type !== "accepted")
+      this.#pauseFor(`the server refuses one recipient after another: ${outcome.reason}`, false);
+  }
+
+  #pauseFor(reason: string, holdsSingles: boolean): void {
+    if (this.#stopping.signal.aborted) return;
+    const count = this.#pause?.count ?? 0;
+    const untilMs = monotonicTime() + Math.min(PAUSE_MS.max, PAUSE_MS.first * 2 ** count);
+    this.#setPause({ reason, count: count + 1, untilMs, holdsSingles });
+  }
+
+  #setPause(pause: Pause | undefined): void {
+    const isChanged = pause?.reason !== this.#pause?.reason;
+    this.#pause = pause;
+    if (isChanged) this.#options.onFaultChanged();
+  }
+}
+
+function idOf(...parts: readonly (string | number)[]): string {
+  return hashOfText(JSON.stringify(parts)).slice(0, 32);
+}
