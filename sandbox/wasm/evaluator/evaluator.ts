@@ -1,4 +1,10 @@
-/** Dispatches jobs to run processes, one at a time each, and manages those processes. */
+/**
+ * Decides which job runs next, and how many run processes there are. A process runs one job at a time.
+ *
+ * There are three queues. *Evaluations* of submissions share the workers. A *quick turn* is a submission's short first
+ * turn, of which one runs beside the workers. A *test run* is a contestant's own Run, which yields to evaluations.
+ * Workers that have no job are lent as *helpers*, which run some of another job's tests.
+ */
 import { availableParallelism } from "node:os";
 import { FILE_ERRORS, logRoutine } from "../../../system/errors/index.ts";
 import { readMemory } from "../../../system/platform/index.ts";
@@ -7,116 +13,87 @@ import { SandboxError } from "../../sandbox.ts";
 import type { JudgeOptions, PackReference } from "../../sandbox.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
 import { isJudged } from "../../judging/index.ts";
-import { Child } from "./child.ts";
 import { CompileService } from "./compile-service.ts";
-import { filesOf } from "./confined.ts";
 import { FairQueue } from "./fair-queue.ts";
-import type { FromRunProcess, Job, JobResult, ToRunProcess } from "./messages.ts";
+import type { Job, JobResult } from "./messages.ts";
 import { GRACE_MS, Helpers } from "./helpers.ts";
 import { keptWhileIdle, RELEASE_CHECK_MS } from "./idle-memory.ts";
 import { JobProgress } from "./job-progress.ts";
-import { type Member, SharedTests } from "./shared-tests.ts";
+import { type ProcessOptions, ProcessPool, type RunChild } from "./process-pool.ts";
+import { isUndecided, JobLost, type QueuedJob } from "./queued-job.ts";
+import { type CompileMessage, type JobServices, runJob } from "./run-job.ts";
+import { SharedTests } from "./shared-tests.ts";
 import { sampleOf } from "./toolchains.ts";
-import { COMPILE_PROCESS_FLAGS, RUN_PROCESS_FLAGS, SHORT_LIVED_COMPILE_PROCESS_FLAGS } from "./process-flags.ts";
+import { COMPILE_PROCESS_FLAGS, SHORT_LIVED_COMPILE_PROCESS_FLAGS } from "./process-flags.ts";
+
+export { JobLost };
 
 /** The maximum number of one client's waiting jobs. A node's scheduler queues far fewer. */
 const QUEUE_MAX = 256;
 /** After a test run, another one is expected for this long. */
 const TEST_RUN_EXPECTED_MS = 60_000;
-/** A host has one for each guest who has pressed Run. */
+/** A host can have one waiting test run for each guest who has pressed Run. */
 const TEST_RUNS_WAITING_MAX = 512;
 /** Test runs yield to evaluations for this long. After that, one of them runs alongside the evaluations. */
 const TEST_RUN_WAIT_MS_MAX = 1_500;
 /** A run process that holds more after a job is replaced before the next one. */
 const RECYCLE_BYTES = 768 * 1024 * 1024;
-/** A submission whose tests take less than this is not worth sharing. */
-const ALONE_MS = 100;
 /** A compiler takes 0.7 GB, so an evaluator that is resized gets one for this many workers. */
 const WORKERS_PER_COMPILER = 3;
 
-export interface EvaluatorOptions {
+export interface EvaluatorOptions extends ProcessOptions {
   readonly workers: number;
   readonly compileWorkers: number;
-  readonly cacheDirectory: string;
-  /** A run process that grows beyond this is killed, and the judge abstains from its job. */
-  readonly residentMibMax: number;
   /** Processes start with the first job that needs them. */
   readonly lazy: boolean;
+  /** True for an evaluator that serves one command, and then ends. */
   readonly shortLived?: boolean;
-  readonly lowPriority: boolean;
+  /** All processes end after this much idle time. If it is undefined, the machine's free memory decides. */
   readonly releaseAfterMs: number | undefined;
-  readonly stackMibMax: number | undefined;
 }
 
 export type JobOptions = JudgeOptions;
 
-/** Thrown for a job that this machine could not carry out: an abstention. */
-export class JobLost extends Error {
-  override readonly name = "JobLost";
-}
-
-interface Waiting {
-  readonly job: Job;
-  readonly options: JobOptions;
-  /** The process that this job is pinned to, while that lives. */
-  readonly child: RunChild | undefined;
-  readonly resolve: (result: JobResult) => void;
-  readonly reject: (error: unknown) => void;
-  /** Cancels the job. It is set while the job runs. */
-  stop: ((error: unknown) => void) | undefined;
-  /** How many tests have been reported, so that a repeated job does not report them again. */
-  reported: number;
-  /** A helper has its job's. */
-  readonly progress: JobProgress;
-  /** Present if the job can pause or get help. */
-  readonly tests: SharedTests | undefined;
-  readonly isHelper: boolean;
-  /** It was told to stop, so its judge error is no fault. */
-  wasDismissed?: true;
-}
-
-type RunChild = Child<ToRunProcess, FromRunProcess>;
-
 export class Evaluator {
-  #options: EvaluatorOptions;
+  readonly #options: EvaluatorOptions;
+  readonly #pool: ProcessPool;
   readonly #compiler: CompileService;
   /** The jobs that wait for a compiler. A node would take their silence for a hang, and start them over. */
   readonly #compiling = new Set<{ readonly progress: JobProgress }>();
-  readonly #queue = new FairQueue<Waiting>(QUEUE_MAX);
-  /** Test runs, which use only free processes and never one that an evaluation needs. */
-  readonly #testRuns = new FairQueue<Waiting>(TEST_RUNS_WAITING_MAX);
-  /** Turns in the quick lane, of which one runs beside the workers. */
-  readonly #quickTurns = new FairQueue<Waiting>(QUEUE_MAX);
+  readonly #queue = new FairQueue<QueuedJob>(QUEUE_MAX);
+  readonly #testRuns = new FairQueue<QueuedJob>(TEST_RUNS_WAITING_MAX);
+  readonly #quickTurns = new FairQueue<QueuedJob>(QUEUE_MAX);
   readonly #queues = [this.#queue, this.#quickTurns, this.#testRuns];
   #isQuickLaneBusy = false;
   #hasUsedQuickLane = false;
   readonly #helpers = new Helpers({
-    idleCount: () => (this.#closed || !this.#queue.isEmpty ? 0 : this.#lendableWorkers),
-    isJobBlocked: () => !this.#queue.isEmpty && this.#working + this.#helpers.count > this.#workers,
-    onHelperEnded: () => this.#next(),
+    idleCount: () => (this.#isClosed || !this.#queue.isEmpty ? 0 : this.#lendableWorkers),
+    isJobBlocked: () => !this.#queue.isEmpty && this.#runningJobs + this.#helpers.count > this.#workers,
+    onHelperEnded: () => this.#afterJob(),
   });
+  readonly #services: JobServices = {
+    mustHelpersLeave: () => this.#freeWorkers < 0 || !this.#queue.isEmpty,
+    onTestRequest: () => this.#helpers.review(),
+    compile: (child, message, queued) => void this.#compile(child, message, queued),
+  };
   #workers: number;
-  #trying = 0;
+  #runningTestRuns = 0;
   #lastTestRunMs = Number.NEGATIVE_INFINITY;
   /** Since when a test run has been waiting without any being started. */
   #testRunWaitsFromMs: number | undefined;
   #testRunTimer: NodeJS.Timeout | undefined;
-  readonly #idle: RunChild[] = [];
-  readonly #children = new Set<RunChild>();
-  /** Processes with a former priority, which take no further job. */
-  #outdated = new WeakSet<RunChild>();
-  /** Processes that will be idle in a moment. */
-  #starting = 0;
-  #working = 0;
+  #runningJobs = 0;
   #compilersWarming = 0;
-  #closed = false;
+  #isClosed = false;
   #releaseTimer: NodeJS.Timeout | undefined;
   #idleFromMs = performance.now();
   #isWorkExpected = true;
 
   constructor(options: EvaluatorOptions) {
     this.#options = options;
+    this.#pool = new ProcessPool(options);
     this.#workers = options.workers;
+
     // Most evaluators of a test run compile a few programs and end. Their results and their scheduling stay the same.
     const compilesLittle = options.shortLived === true || process.env["DIKAST_TEST_FEW_COMPILATIONS"] === "1";
     this.#compiler = new CompileService({
@@ -141,7 +118,7 @@ export class Evaluator {
 
   /** Negative if helpers have to make room. */
   get #freeWorkers(): number {
-    return this.#workers - this.#working - this.#trying - this.#helpers.count;
+    return this.#workers - this.#runningJobs - this.#runningTestRuns - this.#helpers.count;
   }
 
   /** If helpers took every warm process, the next test run would wait seconds for a new one. */
@@ -156,18 +133,15 @@ export class Evaluator {
   }
 
   resize(workers: number): void {
-    if (workers < this.#workers) for (const child of this.#idle.slice(workers)) void this.#discard(child);
+    if (workers < this.#workers) void this.#pool.keepIdle(workers);
     this.#workers = workers;
     this.#compiler.resize(Math.max(this.#options.compileWorkers, Math.floor(workers / WORKERS_PER_COMPILER)));
     this.#dispatch();
   }
 
-  /** Only an administrator may raise a running process's priority, so the processes are replaced. */
+  /** Returns false if the priority was normal already. */
   raisePriority(): boolean {
-    if (!this.#options.lowPriority) return false;
-    this.#options = { ...this.#options, lowPriority: false };
-    this.#outdated = new WeakSet(this.#children);
-    for (const child of this.#idle.splice(0)) void this.#discard(child);
+    if (!this.#pool.raisePriority()) return false;
     this.#compiler.raisePriority();
     return true;
   }
@@ -178,7 +152,7 @@ export class Evaluator {
 
   async unload(): Promise<void> {
     if (this.#isWorkExpected) return;
-    await Promise.all([this.#compiler.release(), ...this.#idle.splice(0).map((child) => this.#discard(child))]);
+    await Promise.all([this.#compiler.release(), this.#pool.keepIdle(0)]);
   }
 
   preload(language: Language, packs?: readonly PackReference[]): void {
@@ -187,7 +161,7 @@ export class Evaluator {
 
   /** Starts the run processes that are missing. @throws SandboxError when they do not start. */
   async start(): Promise<void> {
-    await Promise.all(Array.from({ length: this.#keptWorkers - this.#children.size }, () => this.#addIdle()));
+    await Promise.all(Array.from({ length: this.#keptWorkers - this.#pool.all.size }, () => this.#addIdle()));
   }
 
   /**
@@ -196,22 +170,25 @@ export class Evaluator {
    */
   async carryOut(client: string, job: Job, options: JobOptions = {}, child?: RunChild): Promise<JobResult> {
     options.signal?.throwIfAborted();
-    if (this.#closed) throw new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
+    if (this.#isClosed) throw new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
+
     const isTestRun = (options.isTestRun ?? options.isTrial) === true;
     const tests = isTestRun ? undefined : this.#sharedTestsOf(job, options);
     const queue = isTestRun ? this.#testRuns : tests?.isQuick ? this.#quickTurns : this.#queue;
+
     let onAbort: (() => void) | undefined;
     try {
       return await new Promise<JobResult>((resolve, reject) => {
         const progress = new JobProgress(job, tests, options.onProgress);
-        const state = { stop: undefined, reported: 0, progress, tests, isHelper: false };
-        const waiting: Waiting = { job, options, child, resolve, reject, ...state };
-        if (!queue.push(client, waiting)) {
+        const state = { stop: undefined, reportedTests: 0, progress, tests, isHelper: false };
+        const queued: QueuedJob = { job, options, child, resolve, reject, ...state };
+        if (!queue.push(client, queued)) {
           const message = `more than ${isTestRun ? TEST_RUNS_WAITING_MAX : QUEUE_MAX} submissions are already waiting`;
           throw new SandboxError("DIKAST_SANDBOX_BUSY", message);
         }
-        if (tests !== undefined && this.#mayShare) this.#helpers.offer(tests, (signal) => this.#help(waiting, signal));
-        onAbort = () => this.#cancel(waiting, options.signal?.reason);
+
+        if (tests !== undefined && this.#mayShare) this.#helpers.offer(tests, (signal) => this.#help(queued, signal));
+        onAbort = () => this.#cancel(queued, options.signal?.reason);
         options.signal?.addEventListener("abort", onAbort, { once: true });
         this.#dispatch();
       });
@@ -222,7 +199,7 @@ export class Evaluator {
     }
   }
 
-  /** In a short life, a further process would not earn back its start. */
+  /** A short-lived evaluator would end before a further process has repaid the time it took to start. */
   get #mayShare(): boolean {
     return this.#workers > 1 && this.#options.shortLived !== true;
   }
@@ -234,41 +211,45 @@ export class Evaluator {
     return new SharedTests(testsOf(problem.root).length, turn, workersMax);
   }
 
-  /** Only the job's own process reports errors. Returns false if the helper has failed. */
-  async #help(owner: Waiting, signal: AbortSignal): Promise<boolean> {
+  /** Runs some of the owner's tests in a further process. Returns false if that fails; the owner then continues. */
+  async #help(owner: QueuedJob, signal: AbortSignal): Promise<boolean> {
     const { promise, resolve, reject } = Promise.withResolvers<JobResult>();
     const options = { packs: owner.options.packs, signal };
-    const helper: Waiting = { ...owner, options, resolve, reject, stop: undefined, isHelper: true };
+    const helper: QueuedJob = { ...owner, options, resolve, reject, stop: undefined, isHelper: true };
     signal.addEventListener("abort", () => helper.stop?.(signal.reason));
-    void this.#carryOut(helper);
-    const done = await promise.catch(logRoutine(FILE_ERRORS, "run tests in a second process"));
-    if (done === undefined) return false;
-    if (isUndecided(done)) return helper.wasDismissed === true;
-    if (done.type === "judge" && owner.job.type === "judge")
+    void this.#execute(helper);
+
+    const outcome = await promise.catch(logRoutine(FILE_ERRORS, "run tests in a second process"));
+    if (outcome === undefined) return false;
+    if (isUndecided(outcome)) return helper.wasDismissed === true;
+
+    // The helper has run the deciding test, so it delivers the result.
+    if (outcome.type === "judge" && owner.job.type === "judge")
       owner.options.onProgress?.({
-        done: done.result.tests.length,
+        done: outcome.result.tests.length,
         total: testsOf(owner.job.task.problem.root).length,
       });
-    owner.resolve(done);
+    owner.resolve(outcome);
     // The job's own process may be in a test that the rules have skipped.
     setTimeout(() => owner.stop?.(new JobLost("the result is already known")), GRACE_MS).unref();
     return true;
   }
 
   async warm(client: string, languages: readonly Language[], options: JobOptions = {}): Promise<void> {
-    const run = async (some: readonly Language[]): Promise<void> => {
-      if (some.length === 0) return;
-      const job: Job = { type: "warm", languages: some, prices: options.prices };
+    const run = async (batch: readonly Language[]): Promise<void> => {
+      if (batch.length === 0) return;
+      const job: Job = { type: "warm", languages: batch, prices: options.prices };
       // One process builds the machine's cached files, and the others then find them.
       await this.carryOut(client, job, options);
-      if (this.#options.workers === 1 || this.#options.shortLived || this.#closed) return;
+      if (this.#options.workers === 1 || this.#options.shortLived || this.#isClosed) return;
       await this.start();
       // Each job is pinned, or an already warm process would take the jobs of the busy ones.
-      await Promise.all([...this.#children].map((child) => this.carryOut(client, job, options, child)));
+      await Promise.all([...this.#pool.all].map((child) => this.carryOut(client, job, options, child)));
     };
-    const isThere = (language: Language): boolean =>
+
+    const isAvailable = (language: Language): boolean =>
       !isPackLanguage(language) || options.packs?.some((pack) => pack.language === language) === true;
-    const compiled = languages.filter((language) => sampleOf(language) !== undefined && isThere(language));
+    const compiled = languages.filter((language) => sampleOf(language) !== undefined && isAvailable(language));
     const interpreted = languages.filter((language) => sampleOf(language) === undefined);
     const samples = this.#options.shortLived ? [] : compiled;
     // Run processes are free for others while a compiler gets ready.
@@ -285,28 +266,28 @@ export class Evaluator {
     }
   }
 
-  /** Most of a short life can go into waiting for clang's header, so that gets a core of its own. */
-  get #workingMax(): number {
+  /** A short-lived evaluator can spend most of its time precompiling clang's header, so it keeps a core for that. */
+  get #runningJobsMax(): number {
     // One job starts at once beside the helpers, and one of them leaves after its test.
-    const lent = Math.max(0, this.#helpers.count - 1) + Math.max(0, this.#trying - this.#testRunsMax);
+    const lent = Math.max(0, this.#helpers.count - 1) + Math.max(0, this.#runningTestRuns - this.#testRunsMax);
     const workers = this.#workers - lent;
     if (!this.#options.shortLived || this.#compilersWarming === 0) return workers;
     return Math.max(1, Math.min(workers, availableParallelism() - 1));
   }
 
   async close(): Promise<void> {
-    this.#closed = true;
+    this.#isClosed = true;
     const closed = new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
     clearTimeout(this.#testRunTimer);
     clearTimeout(this.#releaseTimer);
-    for (const queue of this.#queues) for (const waiting of queue.remove(() => true)) waiting.reject(closed);
-    await Promise.all([this.#compiler.close(), ...[...this.#children].map((child) => this.#discard(child))]);
+    for (const queue of this.#queues) for (const queued of queue.remove(() => true)) queued.reject(closed);
+    await Promise.all([this.#compiler.close(), this.#pool.close()]);
   }
 
-  #cancel(waiting: Waiting, reason: unknown): void {
-    for (const queue of this.#queues) queue.remove((other) => other === waiting);
-    if (waiting.stop === undefined) waiting.reject(reason);
-    else waiting.stop(reason);
+  #cancel(queued: QueuedJob, reason: unknown): void {
+    for (const queue of this.#queues) queue.remove((other) => other === queued);
+    if (queued.stop === undefined) queued.reject(reason);
+    else queued.stop(reason);
   }
 
   #dispatch(): void {
@@ -316,46 +297,43 @@ export class Evaluator {
   }
 
   #startQuickTurn(): void {
-    const waiting = this.#isQuickLaneBusy ? undefined : this.#quickTurns.shift();
-    if (waiting === undefined) return;
+    const queued = this.#isQuickLaneBusy ? undefined : this.#quickTurns.shift();
+    if (queued === undefined) return;
     this.#isQuickLaneBusy = this.#hasUsedQuickLane = true;
-    void this.#carryOut(waiting).finally(() => {
+    void this.#execute(queued).finally(() => {
       this.#isQuickLaneBusy = false;
-      this.#next();
+      this.#afterJob();
     });
   }
 
   #startJobs(): void {
-    while (this.#working < this.#workingMax) {
+    while (this.#runningJobs < this.#runningJobsMax) {
       // A process is already starting, and a job would otherwise start another.
-      if (this.#idle.length === 0 && this.#starting > 0) return;
-      const waiting = this.#queue.shift(({ child }) => child === undefined || !this.#isBusy(child));
-      if (waiting === undefined) break;
-      this.#working++;
-      void this.#carryOut(waiting).finally(() => {
-        this.#working--;
-        this.#next();
+      if (!this.#pool.hasIdle && this.#pool.isStarting) return;
+      const queued = this.#queue.shift(({ child }) => child === undefined || !this.#pool.isBusy(child));
+      if (queued === undefined) break;
+      this.#runningJobs++;
+      void this.#execute(queued).finally(() => {
+        this.#runningJobs--;
+        this.#afterJob();
       });
     }
-    while (this.#mayTry()) {
-      const waiting = this.#testRuns.shift();
-      if (waiting === undefined) break;
+
+    while (this.#mayStartTestRun()) {
+      const queued = this.#testRuns.shift();
+      if (queued === undefined) break;
       this.#testRunWaitsFromMs = undefined;
       this.#lastTestRunMs = performance.now();
-      this.#trying++;
-      void this.#carryOut(waiting).finally(() => {
-        this.#trying--;
-        this.#next();
+      this.#runningTestRuns++;
+      void this.#execute(queued).finally(() => {
+        this.#runningTestRuns--;
+        this.#afterJob();
       });
     }
   }
 
-  #isBusy(child: RunChild): boolean {
-    return this.#children.has(child) && !this.#idle.includes(child);
-  }
-
-  #next(): void {
-    if (this.#closed) return;
+  #afterJob(): void {
+    if (this.#isClosed) return;
     this.#dispatch();
     this.#refill();
     this.#idleFromMs = performance.now();
@@ -370,23 +348,24 @@ export class Evaluator {
   /** Ends the extra processes, and as many of the others as memory and the expected work call for. */
   #release(): void {
     // The end of the job schedules the next check.
-    if (this.#working + this.#trying > 0 || this.#isQuickLaneBusy) return;
+    if (this.#runningJobs + this.#runningTestRuns > 0 || this.#isQuickLaneBusy) return;
     const kept =
       this.#options.releaseAfterMs === undefined
         ? keptWhileIdle(performance.now() - this.#idleFromMs, this.#isWorkExpected, readMemory())
         : "nothing";
     const keptWorkers = { everything: this.#keptWorkers, interpreters: 1, nothing: 0 }[kept];
-    for (const child of this.#idle.slice(keptWorkers)) void this.#discard(child);
+    void this.#pool.keepIdle(keptWorkers);
     if (kept !== "everything") void this.#compiler.release();
     if (kept !== "nothing") this.#scheduleRelease();
   }
 
   /** True if a worker or a core is free, or if a test run has waited long enough to share one with the evaluations. */
-  #mayTry(): boolean {
+  #mayStartTestRun(): boolean {
     if (this.#testRuns.isEmpty) return false;
-    if (this.#queue.isEmpty && this.#working + this.#trying < this.#workers) return true;
-    if (this.#trying >= this.#testRunsMax) return false;
-    if (this.#working + this.#trying < Math.max(this.#workers, availableParallelism())) return true;
+    if (this.#queue.isEmpty && this.#runningJobs + this.#runningTestRuns < this.#workers) return true;
+    if (this.#runningTestRuns >= this.#testRunsMax) return false;
+    if (this.#runningJobs + this.#runningTestRuns < Math.max(this.#workers, availableParallelism())) return true;
+
     const nowMs = performance.now();
     this.#testRunWaitsFromMs ??= nowMs;
     const leftMs = this.#testRunWaitsFromMs + TEST_RUN_WAIT_MS_MAX - nowMs;
@@ -398,195 +377,72 @@ export class Evaluator {
 
   /** Replaces a stopped process in advance, so that the next job does not wait. */
   #refill(): void {
-    if (this.#options.lazy || this.#children.size >= this.#keptWorkers) return;
+    if (this.#options.lazy || this.#pool.all.size >= this.#keptWorkers) return;
     // The next job will report the error.
     this.#addIdle().catch(logRoutine(FILE_ERRORS, "start a spare process"));
   }
 
   async #addIdle(): Promise<void> {
-    this.#starting++;
     try {
-      const child = await this.#spawn();
-      if (this.#closed || this.#outdated.has(child)) void this.#discard(child);
-      else this.#idle.push(child);
+      await this.#pool.addIdle();
     } finally {
-      this.#starting--;
       this.#dispatch();
     }
   }
 
-  async #carryOut(waiting: Waiting): Promise<void> {
+  /** Runs a job in an idle or a new process, and settles its promise. */
+  async #execute(queued: QueuedJob): Promise<void> {
+    const { job, options, tests, isHelper } = queued;
+    // The compiler can load while the new process starts.
+    if ("task" in job && !this.#pool.hasIdle) this.preload(job.task.language, options.packs);
+
     let child: RunChild | undefined;
-    if ("task" in waiting.job && this.#idle.length === 0)
-      this.preload(waiting.job.task.language, waiting.options.packs);
     try {
-      child = this.#takeIdle(waiting.child) ?? (await this.#spawn());
-      const { result, residentBytes } = await this.#converse(child, waiting);
-      const isOneTooMany = this.#children.size > this.#workers + this.#testRunsMax + Number(this.#hasUsedQuickLane);
-      if (residentBytes > RECYCLE_BYTES || isOneTooMany || this.#outdated.has(child)) void this.#discard(child);
-      else this.#idle.push(child);
+      child = this.#pool.takeIdle(queued.child) ?? (await this.#pool.spawn());
+      const { result, residentBytes } = await runJob(child, queued, this.#services);
+      const isOneTooMany = this.#pool.all.size > this.#workers + this.#testRunsMax + Number(this.#hasUsedQuickLane);
+      if (residentBytes > RECYCLE_BYTES || isOneTooMany) void this.#pool.discard(child);
+      else this.#pool.giveBack(child);
       child = undefined;
-      // A helper has the result, and delivers it.
-      if (!waiting.isHelper && isUndecided(result) && waiting.tests?.hasEnded) return;
-      const hasFailed = isUndecided(result) && !waiting.isHelper && !waiting.wasDismissed && !waiting.tests?.isQuick;
+
+      const isLeftToHelper = !isHelper && isUndecided(result) && tests?.hasEnded === true;
+      if (isLeftToHelper) return;
+
+      const hasFailed = isUndecided(result) && !isHelper && !queued.wasDismissed && !tests?.isQuick;
       const mayLackStack = hasFailed && this.#options.stackMibMax !== undefined;
-      waiting.resolve(withPause(mayLackStack ? await this.#repeatWithFullStack(waiting) : result, waiting.tests));
+      queued.resolve(withPause(mayLackStack ? await this.#repeatWithFullStack(queued) : result, tests));
     } catch (error) {
-      // A child whose job failed is in an unknown state.
-      if (child !== undefined) void this.#discard(child);
-      waiting.reject(error);
+      // A process whose job failed is in an unknown state.
+      if (child !== undefined) void this.#pool.discard(child);
+      queued.reject(error);
     }
   }
 
-  /** A small stack can end before the one that the meter counts. That is a judge error, and never another verdict. */
-  async #repeatWithFullStack(waiting: Waiting): Promise<JobResult> {
-    const child = await this.#spawn({ stackMibMax: undefined });
+  /** A reduced native stack can overflow before the program reaches its metered limit, which gives a judge error. */
+  async #repeatWithFullStack(queued: QueuedJob): Promise<JobResult> {
+    const child = await this.#pool.spawn({ stackMibMax: undefined });
     try {
-      return (await this.#converse(child, waiting)).result;
+      return (await runJob(child, queued, this.#services)).result;
     } finally {
-      void this.#discard(child);
+      void this.#pool.discard(child);
     }
   }
 
-  /** Processes die while they wait, too: of the memory guard, or when the system runs out of memory. */
-  #takeIdle(wanted: RunChild | undefined): RunChild | undefined {
-    this.#idle.sort((a, b) => Number(a === wanted) - Number(b === wanted));
-    for (let child = this.#idle.pop(); child !== undefined; child = this.#idle.pop()) {
-      if (child.isAlive) return child;
-      void this.#discard(child);
-    }
-    return undefined;
-  }
-
-  async #converse(
-    child: RunChild,
-    waiting: Waiting,
-  ): Promise<{ readonly result: JobResult; readonly residentBytes: number }> {
-    waiting.options.signal?.throwIfAborted();
-    child.hold(true);
-    const {
-      job,
-      options: { packs = [] },
-    } = waiting;
-    child.mayRead = filesOf(job, packs);
-    let tests = 0;
-    const shared = waiting.tests;
-    const member: Member = {
-      isHelper: waiting.isHelper,
-      mustLeave: () => this.#freeWorkers < 0 || !this.#queue.isEmpty,
-      reply: (reply) => {
-        if (reply.type === "stop") waiting.wasDismissed = true;
-        child.send({ type: "test-reply", reply });
-      },
-    };
-    try {
-      return await new Promise((resolve, reject) => {
-        waiting.stop = reject;
-        child.listen(
-          (message) => {
-            switch (message.type) {
-              case "progress":
-                if (!waiting.isHelper) waiting.progress.report(message.progress);
-                return;
-              case "heartbeat":
-                return waiting.progress.repeat();
-              case "test-request":
-                shared?.ask(member, message.request);
-                this.#helpers.review();
-                return;
-              case "test":
-                if (++tests <= waiting.reported) return;
-                waiting.reported = tests;
-                waiting.options.onTest?.(message.report);
-                return;
-              case "compile":
-                void this.#compile(child, message, packs, waiting);
-                return;
-              case "finished":
-                if (!isUndecided(message.result)) shared?.end();
-                return resolve(message);
-              case "failed":
-              case "guard":
-                return reject(new JobLost(message.reason));
-              case "ready":
-                return;
-            }
-          },
-          (reason) => reject(new JobLost(reason)),
-        );
-        child.send({ type: "job", job: jobToSend(waiting), packs });
-      });
-    } finally {
-      shared?.leave(member);
-      child.hold(false);
-    }
-  }
-
-  async #compile(
-    child: RunChild,
-    message: FromRunProcess & { readonly type: "compile" },
-    packs: readonly PackReference[],
-    { progress, tests }: Waiting,
-  ): Promise<void> {
+  async #compile(child: RunChild, message: CompileMessage, { options, progress, tests }: QueuedJob): Promise<void> {
     // The pack is chosen here, because a run process could name any file and have the compiler read it.
-    const pack = packs.find(({ language }) => language === message.request.language);
+    const pack = options.packs?.find(({ language }) => language === message.request.language);
     const compilation = { progress };
     this.#compiling.add(compilation);
     const reply = await this.#compiler.compile({ ...message.request, pack }, tests?.isQuick);
     this.#compiling.delete(compilation);
     child.send({ type: "compiled", id: message.id, reply });
   }
-
-  async #spawn({ stackMibMax }: Pick<EvaluatorOptions, "stackMibMax"> = this.#options): Promise<RunChild> {
-    const { cacheDirectory, residentMibMax, lowPriority } = this.#options;
-    const child: RunChild = new Child({
-      entry: "./run-process",
-      execArgv: RUN_PROCESS_FLAGS,
-      arguments: [cacheDirectory, String(residentMibMax), lowPriority ? "low" : "normal"],
-      cacheDirectory,
-      stackMibMax,
-    });
-    this.#children.add(child);
-    child.hold(true);
-    try {
-      await child.started();
-      child.listen(
-        () => undefined,
-        // Dead while idle: the next job gets a new one.
-        () => this.#forget(child),
-      );
-      return child;
-    } catch (error) {
-      void this.#discard(child);
-      throw error;
-    } finally {
-      child.hold(false);
-    }
-  }
-
-  #forget(child: RunChild): void {
-    this.#children.delete(child);
-    const index = this.#idle.indexOf(child);
-    if (index >= 0) this.#idle.splice(index, 1);
-  }
-
-  async #discard(child: RunChild): Promise<void> {
-    this.#forget(child);
-    await child.kill();
-  }
 }
 
-function isUndecided(done: JobResult): boolean {
-  return "result" in done && done.result.verdict === "JE";
-}
-
-function withPause(done: JobResult, tests: SharedTests | undefined): JobResult {
-  const pause = isUndecided(done) ? tests?.pause() : undefined;
-  return done.type === "judge" && pause !== undefined ? { ...done, result: { ...done.result, pause } } : done;
-}
-
-function jobToSend({ job, tests, isHelper }: Waiting): Job {
-  if (job.type !== "judge" || tests === undefined) return job;
-  const aloneMs = isHelper || tests.resumedAt > 0 ? 0 : Math.min(ALONE_MS, job.task.turn?.ms ?? ALONE_MS);
-  return { ...job, aloneMs };
+/** Adds the place at which a paused job can continue. */
+function withPause(outcome: JobResult, tests: SharedTests | undefined): JobResult {
+  const pause = isUndecided(outcome) ? tests?.pause() : undefined;
+  return outcome.type === "judge" && pause !== undefined
+    ? { ...outcome, result: { ...outcome.result, pause } }
+    : outcome;
 }
