@@ -7,9 +7,12 @@ import { SharedSandboxes } from "../../src/host/shared-sandboxes.ts";
 
 const LOCAL = { json: true, web: "off", nearby: "off", keepAwake: "off", listen: "/ip4/127.0.0.1/tcp/0" };
 
-/** `given` has the options of the command, or its `invite`. The result has the fields of its `ready` line. */
+/**
+ * `given` has the options of the command, or its `invite`. With `web: "0"`, its `showPage` must serve the page.
+ * The result has the fields of its `ready` line.
+ */
 export async function hosted(name: "sage" | "join", dataDir: string, given = {}) {
-  const { invite, ...options } = { ...LOCAL, dataDir, ...given };
+  const { invite, showPage = async () => null, ...options } = { ...LOCAL, dataDir, ...given };
   const output = { stdout: "", stderr: "" };
   const terminal = { isTerminal: false, write: (stream, text) => void (output[stream] += text) };
   const run = await otherTerminal.run(terminal, async () => {
@@ -18,7 +21,7 @@ export async function hosted(name: "sage" | "join", dataDir: string, given = {})
       root: dataDir,
       sandboxes: new SharedSandboxes(),
       guestServers: async () => new (await import("../../src/servers/guests/index.ts")).GuestServers(),
-      showPage: async () => null,
+      showPage,
       isOfCommand: () => true,
       onStop: (stopped) => stopped.end("asked to stop"),
     });

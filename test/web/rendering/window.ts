@@ -1,0 +1,161 @@
+/**
+ * Runs the real page in happy-dom, against real servers on loopback. That takes a fraction of Chromium's time, but
+ * there is no layout, worker or WebRTC.
+ */
+import assert from "node:assert/strict";
+import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { Script } from "node:vm";
+import { build, stop } from "esbuild";
+import { GlobalWindow } from "happy-dom";
+import { clientBuildOptions } from "../../../src/servers/page/client-build.ts";
+import { eventually } from "../../support/eventually.ts";
+
+const ROOT = path.resolve(import.meta.dirname, "../../..");
+/** From this path, `npm test -- FILE` learns that these tests load the page's files. */
+const ENTRY = "../../../web/main.tsx";
+/** Node's fetch needs Node's own classes. */
+const FROM_NODE = { AbortController, AbortSignal, Blob, BroadcastChannel: undefined, Headers, Response, URL };
+
+/** It is larger than the rest of the page, and needs a canvas. */
+const WITHOUT_PDF_VIEWER = {
+  name: "without-pdf-viewer",
+  setup(bundler) {
+    bundler.onLoad({ filter: /pdfjs-dist/ }, () => ({ contents: "module.exports = {};" }));
+  },
+};
+
+let compiled;
+
+/** The page as one function, whose global scope is its argument. */
+async function compilePage() {
+  const options = clientBuildOptions(ROOT, "unused", "node");
+  const { outputFiles } = await build({
+    ...options,
+    entryPoints: [path.join(import.meta.dirname, ENTRY)],
+    define: { ...options.define, "import.meta.url": "location.href" },
+    loader: { ...options.loader, ".css": "empty" },
+    plugins: [WITHOUT_PDF_VIEWER, ...options.plugins],
+    splitting: false,
+    minify: false,
+    metafile: false,
+    write: false,
+  });
+  await stop();
+
+  const { text } = outputFiles.find((file) => file.path.endsWith(".js"));
+  const code = `(scope) => { with (scope) return (async () => { "use strict"; ${text}\n})(); }`;
+  return new Script(code, { filename: "page.js" }).runInThisContext();
+}
+
+/** Follows redirects itself, because they set the cookies. */
+function fetchWithCookies(origin, closed) {
+  const cookies = new Map();
+  return async function request(address, init = {}) {
+    const url = new URL(address, origin);
+    assert.equal(url.hostname, "127.0.0.1", "a test's page may reach only loopback");
+    const headers = new Headers(init.headers);
+    headers.set("cookie", [...cookies.values()].join("; "));
+    headers.set("sec-fetch-site", "same-origin");
+    if (init.method === "POST") headers.set("origin", origin);
+
+    const signal = AbortSignal.any([closed, ...(init.signal ? [init.signal] : [])]);
+    const response = await fetch(url, { ...init, headers, signal, redirect: "manual" });
+    for (const cookie of response.headers.getSetCookie()) cookies.set(cookie.split("=")[0], cookie.split(";")[0]);
+
+    const next = response.headers.get("location");
+    if (next === null) return Object.assign(response, { address: url.href });
+    const target = new URL(next, url);
+    target.hash ||= url.hash;
+    return await request(target, init);
+  };
+}
+
+/** happy-dom has no `EventSource`. */
+function eventSourceOver(request) {
+  return class extends EventTarget {
+    #closing = new AbortController();
+
+    constructor(address) {
+      super();
+      const fail = () => this.#closing.signal.aborted || this.dispatchEvent(new Event("error"));
+      this.#read(address).then(fail, fail);
+    }
+
+    close() {
+      this.#closing.abort();
+    }
+
+    async #read(address) {
+      const response = await request(address, { signal: this.#closing.signal });
+      let rest = "";
+      for await (const text of response.body.pipeThrough(new TextDecoderStream())) {
+        const lines = (rest + text).split("\n");
+        rest = lines.pop();
+        for (const line of lines.filter((candidate) => candidate.startsWith("data:")))
+          this.dispatchEvent(new MessageEvent("message", { data: line.slice("data:".length) }));
+      }
+    }
+  };
+}
+
+/** Each window has a storage of its own, so it has no other tab to talk to. */
+class SilentChannel extends EventTarget {
+  postMessage() {}
+  close() {}
+}
+
+const textOf = (element) => element.textContent.replaceAll(/\s+/g, " ").trim();
+
+export async function openWindow(link) {
+  const run = await (compiled ??= compilePage());
+  const closing = new AbortController();
+  const request = fetchWithCookies(new URL(link).origin, closing.signal);
+  const response = await request(link, { headers: { accept: "text/html" } });
+  assert.equal(response.status, 200);
+
+  const errors = [];
+  const settings = { disableCSSFileLoading: true, disableJavaScriptFileLoading: true };
+  const window = new GlobalWindow({ url: response.address, settings });
+  const { document } = window;
+  document.write((await response.text()).replaceAll(/<script.*?<\/script>|<link.*?>/gs, ""));
+  window.addEventListener("error", ({ error }) => errors.push(error));
+  Object.assign(window, FROM_NODE, {
+    BroadcastChannel: SilentChannel,
+    EventSource: eventSourceOver(request),
+    fetch: request,
+    globalThis: window,
+    reportError: (error) => errors.push(error),
+  });
+  await run(window);
+
+  const matching = (selector, text) =>
+    [...document.querySelectorAll(selector)].find((element) => textOf(element).includes(text));
+
+  /** Waits for an element that contains this text. */
+  async function find(selector, text = "") {
+    try {
+      await eventually(`${selector} shows "${text}"`, () => errors.length > 0 || Boolean(matching(selector, text)));
+    } catch (error) {
+      assert.fail(`${error.message}; the page has: ${textOf(document.body).slice(0, 2000)}`);
+    }
+    assert.ifError(errors[0]);
+    return matching(selector, text);
+  }
+
+  return {
+    document,
+    find,
+    click: async (text) => (await find(":is(a, button):not([disabled])", text)).click(),
+    async fill(label, value) {
+      const field = (await find("label", label)).querySelector("input, textarea");
+      field.value = value;
+      field.dispatchEvent(new window.Event("input", { bubbles: true }));
+      await delay(0);
+    },
+    async [Symbol.asyncDispose]() {
+      await window.happyDOM.close();
+      closing.abort();
+    },
+  };
+}
