@@ -2,6 +2,7 @@
 import { createServer } from "node:net";
 import { isDeepStrictEqual } from "node:util";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
+import { isRoomPreset, presetIn, presetOfFolder } from "../api/service/index.ts";
 import { contestsIn, rootOf, type Settings } from "../node/config/index.ts";
 import { endpointOf } from "../node/network/index.ts";
 import { loadOrganized } from "../node/organizer/index.ts";
@@ -9,6 +10,13 @@ import { chosenSettings, savedSettings, withFreePorts } from "./saved-settings.t
 
 /** These say how a port is reached from outside. */
 const OF_PORT = ["announce", "internet", "websocket", "websocketUrl"] as const;
+const OF_PORT_IN_ROOM = ["websocket"] as const;
+
+export interface NewContest {
+  /** Its contest.yaml. */
+  readonly source: string | null;
+  readonly staysInRoom: boolean;
+}
 
 export interface CommonPort {
   /** The name of a contest that has the port. */
@@ -17,7 +25,7 @@ export interface CommonPort {
 }
 
 /** Undefined if the settings ask for another port or address, or if there is no earlier contest. */
-export async function commonPort(given: Settings): Promise<CommonPort | undefined> {
+export async function commonPort(given: Settings, contest?: NewContest): Promise<CommonPort | undefined> {
   for (const { role, name, directory, isRunning } of contestsIn(rootOf(given.dataDirectory))) {
     const { listen = [] } =
       (role === "sage"
@@ -29,13 +37,20 @@ export async function commonPort(given: Settings): Promise<CommonPort | undefine
     // What a stopped contest was once started with may be long out of date.
     const saved = isRunning ? await savedSettings(directory) : {};
     const own = new Set([...(given.explicit ?? []), ...Object.keys(chosenSettings(given))]);
-    const taken = OF_PORT.filter((key) => saved[key] !== undefined && !own.has(key)).map((key) => [key, saved[key]]);
+    const keys = contest !== undefined && (await isKeptInRoom(contest, directory)) ? OF_PORT_IN_ROOM : OF_PORT;
+    const taken = keys.filter((key) => saved[key] !== undefined && !own.has(key)).map((key) => [key, saved[key]]);
     return {
       name: name ?? "another contest",
       settings: { ...(Object.fromEntries(taken) as Partial<Settings>), listen },
     };
   }
   return undefined;
+}
+
+/** A lesson or an exam takes over a public address only from another one, as in a remote course. */
+async function isKeptInRoom({ source, staysInRoom }: NewContest, other: string): Promise<boolean> {
+  if (staysInRoom) return true;
+  return source !== null && isRoomPreset(await presetOfFolder(source)) && !isRoomPreset(await presetIn(other));
 }
 
 export async function canListen(address: string): Promise<boolean> {

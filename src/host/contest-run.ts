@@ -5,7 +5,14 @@ import { currentTime, delay } from "../../system/clock/index.ts";
 import { handledElsewhere, logFailure } from "../../system/errors/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { undeliveredWarning } from "../../protocol/model/undelivered.ts";
-import { Activity, type NodeService, type TeamLogin, undeliveredAt } from "../api/service/index.ts";
+import {
+  Activity,
+  isRoomPreset,
+  type NodeService,
+  presetOfFolder,
+  type TeamLogin,
+  undeliveredAt,
+} from "../api/service/index.ts";
 import type { LinkView } from "../api/views/index.ts";
 import { type ApiServer, serveApi } from "../servers/socket/index.ts";
 import { allowWrites, writeIn } from "../../system/files/index.ts";
@@ -36,11 +43,11 @@ import { startMdnsResponder } from "./nearby.ts";
 import type { ServedTools, ToolsOptions } from "./tools.ts";
 import { StartupFiles } from "./startup-files.ts";
 import { keyOf } from "./key.ts";
-import { forgetRoomChoice, opensToOthers, withinChosenReach } from "./own-reach.ts";
+import { forgetRoomChoice, opensToOthers, portReachOf, saveRoomChoice, withinChosenReach } from "./own-reach.ts";
 import { guardIfDeleted } from "./removal.ts";
 import type { ResourceMeter } from "./resource-meter.ts";
 import { isRestored, RESTORED } from "./restored.ts";
-import { saveSettings, switchGuestsOffIfAsked } from "./saved-settings.ts";
+import { isRoomChosen, saveSettings, switchGuestsOffIfAsked } from "./saved-settings.ts";
 import type { SharedSandboxes } from "./shared-sandboxes.ts";
 import { SummaryKeeper } from "./summary.ts";
 import { version } from "./version.ts";
@@ -110,6 +117,8 @@ export interface ContestPlan {
   readonly isForGuests?: boolean;
   /** True if an option on this very contest's command line opens it to other networks. */
   readonly isOpenedByCommand?: boolean;
+  /** True for a new contest that stays on this network until its organizer chooses Elsewhere. */
+  readonly startsInRoom?: boolean;
 }
 
 /** What the contests of a process share. */
@@ -284,7 +293,9 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   parts.lock = await lockSoon(directory, LOCK_WAIT_MS);
   parts.finishWrites = allowWrites(directory);
   await markForGuests(directory, plan.isForGuests === true);
-  const settings = isOpenedByCommand ? plan.settings : await withinChosenReach(plan.settings, plan.onWarning);
+  if (plan.startsInRoom === true) await saveRoomChoice(directory, true);
+  const onKeptInRoom = plan.startsInRoom === true ? undefined : plan.onWarning;
+  const settings = isOpenedByCommand ? plan.settings : await withinChosenReach(plan.settings, onKeptInRoom);
   const secretKey = await keyOf(root);
   const signer = fastSigner(secretKey);
   parts.log = openLog(directory, settings.logLevel, { node: signer.id.slice(-6) });
@@ -300,6 +311,8 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   run.stopped.throwIfAborted();
   if (!parts.isKept) await guardIfDeleted(root, prepared.contest, store);
   const onFatal = (error: unknown): void => end(error instanceof Error ? error : new Error(String(error)));
+  const isLesson = !isReadOnly && prepared.source != null && isRoomPreset(await presetOfFolder(prepared.source));
+  const isForRoom = isLesson || (prepared.organized !== undefined && (await isRoomChosen(directory)));
   const node = await startNode({
     ...prepared,
     settings,
@@ -311,6 +324,7 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
     onFatal,
     budget: shared.budget,
     ports: shared.ports,
+    reach: () => portReachOf(settings, parts.guests?.choice, isForRoom),
   });
   parts.node = node;
   run.stopped.throwIfAborted();

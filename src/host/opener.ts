@@ -71,6 +71,12 @@ export class Opener {
     return runs.length === 0 ? options.settings : this.#besideOthers();
   }
 
+  /** Whether the command's way in from other networks was typed for its own contest, and so opens no other. */
+  get isOpenedForOneContest(): boolean {
+    const { options, runs } = this.#host;
+    return !options.isKept && runs.some(({ plan }) => plan.isOpenedByCommand === true);
+  }
+
   /** A lesson or an exam takes over the command's public address only beside another one, as in a remote course. */
   async settingsFor(folder: string): Promise<Settings> {
     const { options, runs } = this.#host;

@@ -33,3 +33,4 @@ export { isForbiddenName } from "./file-names.ts";
 export { handOverLimitMs } from "./closing.ts";
 export { formatTime, formatTimeOfDay } from "./local-time.ts";
 export { temporaryAddresses } from "./temporary-addresses.ts";
+export { hasProxyHeader } from "./proxy-headers.ts";

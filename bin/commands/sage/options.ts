@@ -20,6 +20,8 @@ export interface SageOptions extends DaemonOptions {
   readonly staged?: { readonly directory: string; readonly keepsRoster: boolean };
   /** A standby's invite has just stored the contest here, so nothing is resumed. */
   readonly isNewStandby?: boolean;
+  /** A new contest stays on this network, whatever the options of the process say. */
+  readonly startsInRoom?: boolean;
   readonly forum?: string;
   readonly verbose?: true;
   readonly stopWithInput?: true;

@@ -15,7 +15,7 @@ import type { RunningNode } from "../../../src/node/runtime/index.ts";
 import { commandLine } from "../../../system/platform/index.ts";
 import type { ContestPlan, DaemonContext, Prepared, Served } from "../../../src/host/contest-run.ts";
 import { commonPort } from "../../../src/host/common-port.ts";
-import { optionsFor } from "../../../src/host/saved-settings.ts";
+import { isRoomChosen, optionsFor } from "../../../src/host/saved-settings.ts";
 import type { Follow } from "../../../src/host/follow.ts";
 import { noticeLine } from "../../support/notices.ts";
 import { NodeNames } from "../../support/console/names.ts";
@@ -44,7 +44,10 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
   const choice = { contest: options.contest, joined, isNew: options.new === true, keys: options.keys };
   const { directory, source } = await sageFolder(rootOf(given.dataDirectory), choice);
   const isNew = joined === undefined && membershipIn(directory) === undefined;
-  const common = isNew ? await commonPort({ ...given, dataDirectory: directory }) : undefined;
+  const startsInRoom = isNew && options.startsInRoom === true;
+  const replaced = replacedBy(options, rootOf(directory));
+  const staysInRoom = startsInRoom || (replaced !== undefined && (await isRoomChosen(replaced.directory)));
+  const common = isNew ? await commonPort({ ...given, dataDirectory: directory }, { source, staysInRoom }) : undefined;
   // A machine keeps its name from one round to the next.
   const earlier = isNew
     ? contestsIn(rootOf(given.dataDirectory)).find(({ role }) => role === "sage")
@@ -55,6 +58,7 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
   return {
     settings: { ...given, ...common?.settings, name, dataDirectory: directory },
     mayJudgeAlone: true,
+    startsInRoom,
     replaces: options.replaced,
     prepare: async (context) => {
       served = await loadOrganized(directory);

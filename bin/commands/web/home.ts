@@ -90,5 +90,6 @@ async function commandFor(
     listen: (port === 0 ? undefined : SETTINGS.listen.read(String(port))) ?? given.listen,
     announce: (announce.length === 0 ? undefined : SETTINGS.announce.read(announce.join(","))) ?? given.announce,
   };
-  return { name: "sage", options: { ...output, contest: folder, ...(isNew ? { new: true } : {}) }, settings };
+  const options = { ...output, contest: folder, startsInRoom: opener.isOpenedForOneContest };
+  return { name: "sage", options: { ...options, ...(isNew ? { new: true } : {}) }, settings };
 }

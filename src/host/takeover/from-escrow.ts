@@ -6,8 +6,15 @@ import { currentTime, setTimeout, timeoutSignal } from "../../../system/clock/in
 import { FILE_ERRORS, logRoutine } from "../../../system/errors/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import type { Appearance, Medals } from "../../../protocol/contest/index.ts";
-import { type ContestId, equalBytes, type NodeId, openManifest, type Seats } from "../../../protocol/model/index.ts";
-import { parseRecoveryKey } from "../../../protocol/model/recovery-key.ts";
+import {
+  type ContestId,
+  contestIdOf,
+  equalBytes,
+  type NodeId,
+  openManifest,
+  type Seats,
+} from "../../../protocol/model/index.ts";
+import { parseRecoveryKey, recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
 import { publicIdOf } from "../../../protocol/model/secrecy.ts";
 import {
   contestsIn,
@@ -131,7 +138,8 @@ export async function findRecoverable(
   let misses = 0;
   let found: Found | "refused" | undefined;
   try {
-    found = await askAround({ ...machine, peers, signal }, async (connection, peer) => {
+    const recoveryKey = publicIdOf(recoveryKeyFor(secret, "sign"));
+    found = await askAround({ ...machine, recoveryKey, peers, signal }, async (connection, peer) => {
       const escrow = await escrowAt(connection, peer, secret);
       if (escrow !== undefined) return escrow;
       // Any stranger can connect, so only the nodes that the user named can show that the key is wrong.
@@ -144,7 +152,10 @@ export async function findRecoverable(
   }
   if (typeof found !== "object")
     throw misses === 0
-      ? new ApiError("DIKAST_UNREACHABLE", "no node of the contest answered; check its address, and that it is running")
+      ? new ApiError(
+          "DIKAST_UNREACHABLE",
+          "no node of the contest answered; check its address, that it is running, and that the key is this contest's current one",
+        )
       : new ApiError(
           "DIKAST_RECOVERY_KEY",
           "that node holds nothing that this key opens; check that both belong to the same contest and that the key has not been replaced, or try another node",
@@ -176,6 +187,7 @@ async function holderAnswers({ manifest, peer }: Found, seats: Seats, { secretKe
   const id = seats.holderOf(manifest.signer) ?? manifest.signer;
   if (id === peer) return true;
   const search = {
+    contest: contestIdOf(manifest),
     secretKey,
     peers: [{ id, addresses: seats.addressesOf(id) }],
     signal: timeoutSignal(HOLDER_WAIT_MS),

@@ -4,7 +4,7 @@
  * that proposal, and the dialer then falls back to plain `/noise`.
  */
 import { hash } from "node:crypto";
-import type { ContestId } from "../../../protocol/model/index.ts";
+import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 
 const PREFIX = "/dikast/noise/";
 const HEADER = Buffer.from("\x13/multistream/1.0.0\n");
@@ -18,6 +18,11 @@ export function connectionNameOf(contest: ContestId): string {
 /** The name of a connection to whichever contest has replaced this one. */
 export function successorNameOf(contest: ContestId): string {
   return PREFIX + hash("sha256", `dikast successor ${contest}`).slice(0, NAME_DIGITS);
+}
+
+/** The name of a connection from a machine that has only the contest's recovery key. */
+export function recoveryNameOf(recoveryKey: NodeId): string {
+  return PREFIX + hash("sha256", `dikast recovery ${recoveryKey}`).slice(0, NAME_DIGITS);
 }
 
 export type Opening =

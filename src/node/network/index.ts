@@ -12,10 +12,11 @@ export { endpointOf, entryPoints, hostAddress, isPublic, isPublicUrl, scopeOf, w
 export { hostAndPort, websocketAddress } from "./addresses.ts";
 export type { Entrances } from "./entrances.ts";
 export type { Forwarding } from "./forwarding.ts";
-export { connectionNameOf, successorNameOf } from "./connection-name.ts";
+export { connectionNameOf, recoveryNameOf, successorNameOf } from "./connection-name.ts";
 export { Budget } from "../../../sessions/sending/index.ts";
 export { sharingOf } from "./host.ts";
 export { ADDRESS_CHARACTERS_MAX } from "./limits.ts";
+export type { PortReach } from "./port-reach.ts";
 export { SharedPorts } from "./shared-ports.ts";
 export type { Connectivity } from "./connectivity.ts";
 export { createLibp2pNetwork, Libp2pNetwork, type Libp2pNetworkOptions } from "./libp2p-network.ts";

@@ -4,6 +4,7 @@ import { setTimeout } from "../../../system/clock/index.ts";
 import { DIAL_TIMEOUT_MS } from "../../../sessions/peering/index.ts";
 import type { Endpoint } from "./addresses.ts";
 import { readOpening } from "./connection-name.ts";
+import { type Origin, type PortReach, reachedFrom } from "./port-reach.ts";
 
 /** A port cannot know yet whose connections these are, so the limit is for all of its contests together. */
 const UNREAD_CONNECTIONS_MAX = 1_000;
@@ -12,7 +13,9 @@ export interface PortUser {
   /** The name of its connections. A host that does not know its contest yet has none, and takes every connection. */
   readonly name: string | undefined;
   /** Further names that lead to it. It refuses them as the encryption, so the dialer falls back to plain Noise. */
-  readonly aliases?: readonly string[];
+  readonly aliases?: () => readonly string[];
+  /** The default is `unstated`. */
+  readonly reach?: () => PortReach;
   /** Whether nodes of earlier releases can take part, which cannot name the contest. */
   readonly hasOlderNodes?: () => boolean;
   /** Whether it gives invites to machines that know only an address (`dikast join --from`). */
@@ -26,6 +29,7 @@ export interface OpenPort {
 
 /** How a port reads the beginning of a connection. */
 export interface Arrival {
+  readonly origin: Origin;
   /** Calls `onBytes` with what arrives, and `onClosed` if the connection ends. Returns a function that stops both. */
   read(onBytes: (bytes: Buffer) => void, onClosed: () => void): () => void;
   destroy(): void;
@@ -70,7 +74,8 @@ class Port<Raw> {
       if (opening.type === "incomplete") return;
       finish();
       if (opening.type === "invalid") return arrival.destroy();
-      const member = opening.type === "named" ? this.#named(opening.name) : this.#forUnnamed();
+      const { origin } = arrival;
+      const member = opening.type === "named" ? this.#named(opening.name, origin) : this.#forUnnamed(origin);
       if (member === undefined) arrival.destroy();
       else member.accept(raw, first);
     }, finish);
@@ -80,21 +85,26 @@ class Port<Raw> {
     for (const arrival of this.#unread) arrival.destroy();
   }
 
-  #named(name: string): Member<Raw> | undefined {
-    const member = this.members.find((each) => [name, undefined].includes(each.name) || each.aliases?.includes(name));
-    if (member === undefined) this.#onUnknown(name);
-    return member;
+  #named(name: string, origin: Origin): Member<Raw> | undefined {
+    const hasName = (member: Member<Raw>): boolean =>
+      [name, undefined].includes(member.name) || member.aliases?.().includes(name) === true;
+    if (!this.members.some(hasName)) this.#onUnknown(name);
+    return reachedFrom(origin, this.members).find(hasName);
   }
 
   /**
    * The contests that expect such connections get them in turn. An older node that reaches the wrong one is
    * disconnected as soon as it subscribes to its own contest (`strangers.ts`), and dials again.
    */
-  #forUnnamed(): Member<Raw> | undefined {
-    const enrolling = this.members.findLast((each) => each.enrolls?.() === true);
-    const expecting = this.members.filter((each) => each === enrolling || each.hasOlderNodes?.() === true);
+  #forUnnamed(origin: Origin): Member<Raw> | undefined {
+    const reached = reachedFrom(origin, this.members);
+    const enrolling = reached.findLast((member) => member.enrolls?.() === true);
+    const expecting = reached.filter(
+      (member) => member === enrolling || member.name === undefined || member.hasOlderNodes?.() === true,
+    );
     this.#turn += 1;
-    return expecting[this.#turn % expecting.length] ?? this.members.at(-1);
+    // A connection shows its contest's id and manifest. In the room, `dikast recover` of 0.10.0 may still have one.
+    return expecting[this.#turn % expecting.length] ?? (origin === "room" ? reached.at(-1) : undefined);
   }
 }
 

@@ -7,6 +7,7 @@ import { tcp } from "@libp2p/tcp";
 import { getThinWaistAddresses } from "@libp2p/utils";
 import type { Multiaddr } from "@multiformats/multiaddr";
 import { type Endpoint, endpointOf } from "./addresses.ts";
+import { originOf } from "./port-reach.ts";
 import type { Arrival, OpenPort, OpenServer, PortSharing } from "./shared-ports.ts";
 
 /** The transport has no option for supplying a socket. */
@@ -82,6 +83,7 @@ function serverAt({ host, port }: Endpoint): OpenServer<Socket> {
 function arrivalOf(socket: Socket): Arrival {
   socket.on("error", () => undefined);
   return {
+    origin: originOf(socket),
     read(onBytes, onClosed) {
       socket.on("data", onBytes).on("close", onClosed);
       return () => void socket.pause().off("data", onBytes).off("close", onClosed);

@@ -10,10 +10,12 @@ import type { Connection, Upgrader } from "@libp2p/interface";
 import { WebSocket, WebSocketServer } from "ws";
 import { timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
+import { hasProxyHeader } from "../../../system/platform/index.ts";
 import { DIAL_TIMEOUT_MS } from "../../../sessions/peering/index.ts";
 import { type Endpoint, hostAddress, websocketUrl } from "./addresses.ts";
 import type { Host } from "./host.ts";
 import { connectTo } from "./http-proxy.ts";
+import { bareAddress, originOf } from "./port-reach.ts";
 import { type Arrival, type OpenServer, type PortSharing, SharedPorts } from "./shared-ports.ts";
 import { WIRE_MESSAGE_BYTES_MAX, WireConnection, type WireOptions } from "./wire-connection.ts";
 
@@ -126,9 +128,9 @@ function serverAt(at: Pick<Endpoint, "host" | "port">): OpenServer<Accepted> {
     });
     server.on("upgrade", (request, raw, head) =>
       sockets.handleUpgrade(request, raw, head, (socket) => {
-        const from = (request.socket.remoteAddress ?? "0.0.0.0").replace(/^::ffff:|%.*$/g, "");
+        const from = bareAddress(request.socket.remoteAddress ?? "0.0.0.0");
         const remoteAddress = `${hostAddress(from)}/tcp/${request.socket.remotePort ?? 0}/ws`;
-        onArrival({ socket, remoteAddress }, arrivalOf(socket));
+        onArrival({ socket, remoteAddress }, arrivalOf(socket, request));
       }),
     );
     await once(server.listen({ ...at, ipv6Only: at.host.includes(":") }), "listening");
@@ -138,9 +140,10 @@ function serverAt(at: Pick<Endpoint, "host" | "port">): OpenServer<Accepted> {
   };
 }
 
-function arrivalOf(socket: WebSocket): Arrival {
+function arrivalOf(socket: WebSocket, request: IncomingMessage): Arrival {
   socket.on("error", () => undefined);
   return {
+    origin: hasProxyHeader(request.headers) ? "forwarded" : originOf(request.socket),
     read(onBytes, onClosed) {
       socket.on("message", onBytes).on("close", onClosed);
       return () => void socket.off("message", onBytes).off("close", onClosed);

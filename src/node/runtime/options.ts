@@ -10,7 +10,7 @@ import type { Sandbox } from "../../../sandbox/index.ts";
 import type { NodeRole, ParticipantConfig } from "../../../sessions/index.ts";
 import type { Settings } from "../config/index.ts";
 import type { DriverCounters } from "../driver/index.ts";
-import type { NetworkCounters, Budget, SharedPorts } from "../network/index.ts";
+import type { NetworkCounters, Budget, PortReach, SharedPorts } from "../network/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import type { Store } from "../store/index.ts";
 import type { Logger } from "./logging.ts";
@@ -38,6 +38,8 @@ export interface NodeOptions {
   readonly hardware?: Hardware | undefined;
   /** The ports that it shares with the other contests of its process. */
   readonly ports?: SharedPorts | undefined;
+  /** Whether other networks reach it through those ports. */
+  readonly reach?: () => PortReach;
   /** The upload budget that it shares with them. */
   readonly budget?: Budget | undefined;
   readonly sandbox: () => Promise<Sandbox>;

@@ -17,7 +17,7 @@ import {
 } from "../../../protocol/model/index.ts";
 import { BundleFiles, isHeldAmong, serveBundles } from "../bundles/index.ts";
 import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
-import { createLibp2pNetwork, sharingOf, successorNameOf } from "../network/index.ts";
+import { createLibp2pNetwork, recoveryNameOf, sharingOf, successorNameOf } from "../network/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
 import { ReaderGate } from "../readers/index.ts";
 import { serveAsSuccessor, serveSages } from "../sages/index.ts";
@@ -52,7 +52,11 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     contest: options.contest,
     sharing: sharingOf(options.contest, options.ports, {
       hasOlderNodes: (): boolean => versionOf(machine.manifest() ?? {}) <= UNNAMED_PROTOCOL_MAX,
-      aliases: replaced.map(successorNameOf),
+      aliases: (): readonly string[] => {
+        const recoveryKey = machine.seats()?.recoveryKey;
+        return [...replaced.map(successorNameOf), ...(recoveryKey === undefined ? [] : [recoveryNameOf(recoveryKey)])];
+      },
+      ...(options.reach && { reach: options.reach }),
       enrolls: () => Boolean(settings.judgeSecretFile || settings.standbySecretFile),
     }),
     mayReceive: (peer, message): boolean => gate.mayReceive(peer, message),

@@ -3,9 +3,11 @@ import type { Connection } from "@libp2p/interface";
 import { delay, setTimeout } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
+import { recoveryNameOf } from "../network/connection-name.ts";
 import { directSteps, race } from "../network/dialer.ts";
 import { createHost, type Host, sharingOf } from "../network/host.ts";
 import { libp2pPrivateKey } from "../network/private-key.ts";
+import { SharedPorts } from "../network/shared-ports.ts";
 import { askForCredentials, type Credentials } from "./exchange.ts";
 import { nodeIdOf } from "../network/peer-ids.ts";
 
@@ -20,8 +22,10 @@ export interface NewcomerOptions {
 export type NewcomerError = "unreachable" | "unknown";
 
 export interface Search {
-  /** Without it, a port that serves several contests may answer for any of them. */
+  /** Without it, a port may answer for any of its contests, and to other networks only if it enrolls machines. */
   readonly contest?: ContestId;
+  /** The public half of the recovery key, which leads to its contest too. */
+  readonly recoveryKey?: NodeId;
   readonly secretKey: Uint8Array;
   readonly peers: readonly { readonly id?: NodeId | undefined; readonly addresses: readonly string[] }[];
   /** Nodes that cannot be dialled can connect here. */
@@ -43,37 +47,47 @@ export async function askAsNewcomer(options: NewcomerOptions): Promise<Credentia
 
 /** Calls `ask` once for each connection, until it returns something. Undefined if the signal fires first. */
 export async function askAround<T>(
-  { contest, secretKey, peers, listen = [], signal }: Search,
+  search: Search,
   ask: (connection: Connection, peer: NodeId, host: Host) => Promise<T | undefined>,
 ): Promise<T | undefined> {
-  const host = await createHost({
-    privateKey: libp2pPrivateKey(secretKey),
-    listen,
-    topic: "/dikast/1/newcomer",
-    ...(contest && { sharing: sharingOf(contest) }),
-  });
-  await host.start();
+  const hosts = await startHosts(search);
   let isOver = false;
-  for (const { id, addresses } of peers) {
+  for (const { id, addresses } of search.peers) {
     const dial = async (): Promise<void> => {
-      if (isOver || (await race(host, directSteps(host, id, addresses), DIAL_TIMEOUT_MS)) !== undefined) return;
+      for (const host of hosts)
+        if (isOver || (await race(host, directSteps(host, id, addresses), DIAL_TIMEOUT_MS)) !== undefined) return;
       setTimeout(() => void dial(), 2 * PAUSE_MS).unref();
     };
     void dial();
   }
+
   const asked = new WeakSet<Connection>();
   try {
-    for (; !signal.aborted; await delay(PAUSE_MS)) {
-      for (const connection of host.getConnections().filter((each) => !asked.has(each))) {
-        asked.add(connection);
-        const peer = nodeIdOf(connection.remotePeer);
-        const found = peer && (await ask(connection, peer, host));
-        if (found !== undefined) return found;
-      }
-    }
+    for (; !search.signal.aborted; await delay(PAUSE_MS))
+      for (const host of hosts)
+        for (const connection of host.getConnections().filter((each) => !asked.has(each))) {
+          asked.add(connection);
+          const peer = nodeIdOf(connection.remotePeer);
+          const found = peer && (await ask(connection, peer, host));
+          if (found !== undefined) return found;
+        }
     return undefined;
   } finally {
     isOver = true;
-    await Promise.resolve(host.stop()).catch(logRoutine(NETWORK_ERRORS, "stop the temporary network"));
+    for (const host of hosts)
+      await Promise.resolve(host.stop()).catch(logRoutine(NETWORK_ERRORS, "stop the temporary network"));
   }
+}
+
+/** In the order in which they dial. Releases up to 0.10.0 close a connection that has the recovery key's name. */
+async function startHosts({ contest, recoveryKey, secretKey, listen = [] }: Search): Promise<readonly Host[]> {
+  const options = { privateKey: libp2pPrivateKey(secretKey), topic: "/dikast/1/newcomer" };
+  const host = await createHost({ ...options, listen, ...(contest && { sharing: sharingOf(contest) }) });
+  await host.start();
+  if (recoveryKey === undefined) return [host];
+
+  const sharing = { ports: new SharedPorts(), user: { name: recoveryNameOf(recoveryKey) } };
+  const named = await createHost({ ...options, listen: [], sharing });
+  await named.start();
+  return [named, host];
 }

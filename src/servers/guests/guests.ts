@@ -156,6 +156,13 @@ export class Guests extends OrganizerBackend {
     return this.#attachment?.port;
   }
 
+  /** What the organizer has chosen for this contest. `proxy` is a tunnel or a proxy, which needs no forwarded port. */
+  get choice(): "elsewhere" | "proxy" | "room" | undefined {
+    if (this.#saved.isRoomChosen) return "room";
+    if (this.#isElsewhere) return "elsewhere";
+    return this.#isPublic ? "proxy" : undefined;
+  }
+
   /** Why browsers will not trust the address, or null. */
   get warning(): string | null {
     const tls = this.#tls;

@@ -3,8 +3,9 @@
  * opens only the contests whose organizer has asked for it.
  */
 import { isIP } from "node:net";
+import { hasProxyHeader } from "../../../system/platform/index.ts";
 import { scopeOf } from "../../node/network/index.ts";
-import { hasProxyHeader, plainAddress, type ProxiedRequest } from "../http/proxies.ts";
+import { plainAddress, type ProxiedRequest } from "../http/proxies.ts";
 import { clientOf } from "../http/rate-limiter.ts";
 
 export interface Reach {

@@ -1,7 +1,7 @@
 /** Finds a client's address behind reverse proxies (`--trusted-proxies`). */
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
-import { AddressRanges } from "../../../system/platform/index.ts";
+import { AddressRanges, hasProxyHeader } from "../../../system/platform/index.ts";
 
 export interface ProxiedRequest {
   readonly socket: { readonly remoteAddress?: string | undefined };
@@ -16,7 +16,6 @@ export interface ClientAddress {
 
 export const LOOPBACK = "127.0.0.0/8, ::1";
 const OWN_MACHINE = new AddressRanges(LOOPBACK);
-const PROXY_HEADERS = ["x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip", "forwarded"];
 
 export class TrustedProxies {
   readonly #ranges: AddressRanges;
@@ -60,10 +59,6 @@ export class TrustedProxies {
 /** True if a tunnel or a proxy on this machine has passed the request on. */
 export function isTunnelled({ socket, headers }: ProxiedRequest): boolean {
   return hasProxyHeader(headers) && OWN_MACHINE.has(plainAddress(socket.remoteAddress ?? ""));
-}
-
-export function hasProxyHeader(headers: IncomingHttpHeaders): boolean {
-  return PROXY_HEADERS.some((name) => name in headers);
 }
 
 /** Removes the port that some load balancers add, the prefix of an IPv4 address on an IPv6 socket, and the zone. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
 import { Opener } from "../../../src/host/opener.ts";
-import { forgetRoomChoice, opensToOthers, withinChosenReach } from "../../../src/host/own-reach.ts";
+import { forgetRoomChoice, opensToOthers, portReachOf, withinChosenReach } from "../../../src/host/own-reach.ts";
 import { keptSettings, saveSettings } from "../../../src/host/saved-settings.ts";
 import { loadSettings, saveMembership, SCHEDULE_FILE } from "../../../src/node/config/index.ts";
 import { loadGuests, saveGuests } from "../../../src/servers/guests/index.ts";
@@ -90,5 +90,32 @@ test("own reach: the choice of this network outranks a saved or shared --interne
   assert.deepEqual(
     warnings.map((text) => text.split(",")[0]),
     ["this contest stays on this network"],
+  );
+});
+
+test("own reach: the port for nodes: a contest's options and choices decide how far it reaches", async (t) => {
+  const directory = await temporaryDirectory(t);
+  for (const [flags, choice, isForRoom, expected] of [
+    [{}, undefined, false, "unstated"],
+    [{}, undefined, true, "room"],
+    [{}, "room", false, "room"],
+    [{}, "elsewhere", true, "forwarded"],
+    [{ internet: "on" }, undefined, true, "forwarded"],
+    [{ internet: "on" }, "room", false, "room"],
+    [{ announce: "/ip4/198.51.100.7/tcp/9000" }, undefined, true, "forwarded"],
+    [{ websocket: "9001", websocketUrl: "wss://round.example.org" }, undefined, true, "forwarded"],
+    [{ guestsUrl: TUNNEL }, "proxy", true, "unstated"],
+    [{ judgeSecretFile: "secret" }, undefined, true, "unstated"],
+    [{ standbySecretFile: "secret" }, undefined, true, "unstated"],
+  ])
+    assert.equal(portReachOf(await settingsIn(directory, flags), choice, isForRoom), expected, JSON.stringify(flags));
+});
+
+test("own reach: an option was typed for one contest: those from its page start in the room", async (t) => {
+  const isForOne = async (isOpenedByCommand, isKept) =>
+    (await openerOf(t, { guestsUrl: TUNNEL }, { isKept, runs: [runOf({ isOpenedByCommand })] })).isOpenedForOneContest;
+  assert.deepEqual(
+    [await isForOne(true, false), await isForOne(false, false), await isForOne(true, true)],
+    [true, false, false],
   );
 });

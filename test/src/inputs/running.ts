@@ -24,7 +24,7 @@ export async function contestIn(directory) {
 }
 
 /** `flags` has settings as texts, and `given` the command's `contest` or `invite`. */
-export async function startRun(name, dataDirectory, flags, { invite, ...given } = {}) {
+export async function startRun(name, dataDirectory, flags, { invite, ports, ...given } = {}) {
   let output = "";
   const terminal = { isTerminal: false, write: (_, text) => void (output += text) };
   const run = await otherTerminal.run(terminal, async () => {
@@ -33,6 +33,7 @@ export async function startRun(name, dataDirectory, flags, { invite, ...given } 
     const plan = await planOf({ name, invite, options, settings: await loadSettings(sources) });
     return new ContestRun(plan, {
       root: dataDirectory,
+      ports,
       sandboxes: new SharedSandboxes(),
       guestServers: async () => new GuestServers(),
       showPage: async () => null,

@@ -4,12 +4,14 @@ import { connect } from "node:net";
 import { test } from "node:test";
 import { multiaddr } from "@multiformats/multiaddr";
 import { hashOf } from "../../../../protocol/model/index.ts";
-import { connectionNameOf, readOpening } from "../../../../src/node/network/connection-name.ts";
+import { connectionNameOf, readOpening, recoveryNameOf } from "../../../../src/node/network/connection-name.ts";
 import { createHost } from "../../../../src/node/network/host.ts";
 import { createLibp2pNetwork, endpointOf, SharedPorts, sharingOf } from "../../../../src/node/network/index.ts";
 import { libp2pPrivateKey } from "../../../../src/node/network/private-key.ts";
+import { askAround } from "../../../../src/node/sages/index.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { secretKeyFor } from "../../../support/keys.ts";
+import { answers, openingOf, THROUGH_PROXY } from "./openings.ts";
 
 const [FIRST, SECOND] = ["first", "second"].map((name) => hashOf(Buffer.from(name)));
 const LOOPBACK = "/ip4/127.0.0.1/tcp/0";
@@ -28,10 +30,14 @@ async function node(t, name, contest, options = {}) {
 }
 
 /** Two contests of one key on one port. */
-async function organizer(t, { onUnknown, user } = {}) {
+async function organizer(t, { onUnknown, user, firstUser = user } = {}) {
   const ports = new SharedPorts(onUnknown);
   const websocket = { host: "127.0.0.1", port: 0 };
-  const first = await node(t, "sage", FIRST, { listen: [LOOPBACK], websocket, sharing: sharingOf(FIRST, ports, user) });
+  const first = await node(t, "sage", FIRST, {
+    listen: [LOOPBACK],
+    websocket,
+    sharing: sharingOf(FIRST, ports, firstUser),
+  });
   const [tcp, ws] = first.network.addresses().map((each) => each.replace(/\/p2p\/.*/, ""));
   const same = { listen: [tcp], websocket: { ...websocket, port: endpointOf(ws).port } };
   const second = await node(t, "sage", SECOND, { ...same, sharing: sharingOf(SECOND, ports, user) });
@@ -97,10 +103,33 @@ test("shared ports: the sage is of an earlier release: a node still connects to 
 
 test("shared ports: the first bytes arrive one at a time, or are not libp2p's: the answer waits, or is at once", () => {
   const name = connectionNameOf(FIRST);
-  const bytes = Buffer.from(`\x13/multistream/1.0.0\n${String.fromCharCode(name.length + 1)}${name}\n`);
+  const bytes = openingOf(name);
   for (let length = 0; length < bytes.length; length += 1)
     assert.equal(readOpening(bytes.subarray(0, length)).type, "incomplete");
   assert.deepEqual(readOpening(bytes), { type: "named", name });
   assert.equal(readOpening(Buffer.from("G")).type, "invalid");
   assert.equal(readOpening(Buffer.from("\x13/multistream/1.0.0\n\x07/noise\n")).type, "unnamed");
+});
+
+test("shared ports: one contest has a proxy: it leads to that one, and only by its name", async (t) => {
+  const { ws } = await organizer(t, { firstUser: { reach: () => "forwarded" } });
+  assert.equal(await answers(endpointOf(ws).port, connectionNameOf(FIRST), THROUGH_PROXY), true);
+  assert.equal(await answers(endpointOf(ws).port, connectionNameOf(SECOND), THROUGH_PROXY), false);
+  assert.equal(await answers(endpointOf(ws).port, "/noise", THROUGH_PROXY), false);
+});
+
+test("shared ports: a machine has only a recovery key: it reaches that key's contest, though it is not the newest", async (t) => {
+  const recoveryKey = "the key's id";
+  const { first, second, tcp } = await organizer(t, { firstUser: { aliases: () => [recoveryNameOf(recoveryKey)] } });
+  const reachedWith = async (key) => {
+    const search = { secretKey: secretKeyFor(key), recoveryKey: key, peers: [{ addresses: [tcp] }], signal: t.signal };
+    return await askAround(search, async (_connection, _peer, host) => {
+      const [id, contests] = [host.peerId.toString(), [first, second]];
+      await eventually("a contest has the connection", () => contests.some(({ connected }) => connected.has(id)));
+      return contests.findIndex(({ connected }) => connected.has(id));
+    });
+  };
+  assert.equal(await reachedWith(recoveryKey), 0);
+  // A port of 0.10.0 knows no key's name either, and the machine dials again without one.
+  assert.equal(await reachedWith("another key"), 1);
 });

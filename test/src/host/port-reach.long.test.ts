@@ -1,0 +1,43 @@
+/** Real nodes on one port, of which one contest has a reverse proxy for nodes. */
+import assert from "node:assert/strict";
+import { appendFile } from "node:fs/promises";
+import path from "node:path";
+import { test } from "node:test";
+import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
+import { publicIdOf } from "../../../protocol/model/secrecy.ts";
+import { connectionNameOf, recoveryNameOf } from "../../../src/node/network/connection-name.ts";
+import { SharedPorts } from "../../../src/node/network/index.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
+import { freePort } from "../../support/ports.ts";
+import { answers, THROUGH_PROXY } from "../node/network/openings.ts";
+import { confineToLoopback } from "../inputs/loopback.ts";
+import { contestIn, LOCAL, startRun } from "../inputs/running.ts";
+
+test("port reach: a round has a proxy for nodes: a later round inherits it, and a lesson does not", async (t) => {
+  const proxyPort = await confineToLoopback(t);
+  const directory = await temporaryDirectory(t);
+  const ports = new SharedPorts();
+  const start = async (name, yaml, flags, options) => {
+    const contest = await contestIn(path.join(directory, name));
+    await appendFile(path.join(contest, "contest.yaml"), yaml);
+    return await startRun("sage", path.join(directory, "data"), { ...LOCAL, ...flags }, { contest, ports, ...options });
+  };
+  const port = await freePort();
+  const proxy = { websocket: `127.0.0.1:${port}`, websocketUrl: `ws://127.0.0.1:${proxyPort}` };
+  await using round = await start("round", "", proxy);
+  await using later = await start("later", "", {});
+  await using lesson = await start("lesson", "duration: 1h\nhide_scoreboard: true\n", {});
+  await using fromPage = await start("page", "", {}, { startsInRoom: true });
+
+  const reached = async (headers) =>
+    await Promise.all(
+      [round, later, lesson, fromPage].map(({ run }) => answers(port, connectionNameOf(run.node.contest), headers)),
+    );
+  assert.deepEqual(await reached({}), [true, true, true, true]);
+  assert.deepEqual(await reached(THROUGH_PROXY), [true, true, false, false]);
+  assert.equal(await answers(port, "/noise", THROUGH_PROXY), false);
+
+  const { recoverySecret } = round.run.node.organized;
+  const recoveryName = recoveryNameOf(publicIdOf(recoveryKeyFor(recoverySecret, "sign")));
+  assert.equal(await answers(port, recoveryName, THROUGH_PROXY), true);
+});
