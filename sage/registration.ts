@@ -307,7 +307,7 @@ export function answerContest(s: Sage, node: NodeId, missing: Missing): void {
   if (missing.memberList) {
     const hasMemberList = certificate !== null;
     // Another sage must learn of the list before it proposes its own.
-    if (hasMemberList && (s.seats.wasSage(node) || takeListCopy(s, certificate.roster.length)))
+    if (hasMemberList && (s.seats.wasSage(node) || takeListCopy(s, node, certificate.roster.length)))
       send(s, node, "roster", certificate);
     else if (!missing.manifest) send(s, node, "contest-status", { hasMemberList });
   }

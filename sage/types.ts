@@ -29,6 +29,8 @@ export interface SageConfig {
   readonly authorities?: readonly SignedMessage[];
   /** The invite token, which is needed to check expiring invites. If null, only the plain token is accepted. */
   readonly token?: string | null;
+  /** Whether a node that this sage has not admitted has shown its right to read. The default is that all have. */
+  readonly isReader?: (node: NodeId) => boolean;
   /**
    * If the manifest has no start time, the contest opens automatically at this many registrations. Null: it opens by
    * command.

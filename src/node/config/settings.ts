@@ -473,7 +473,7 @@ export const SETTINGS: Table = {
   },
   nearby: {
     variable: "DIKAST_NEARBY",
-    help: "whether a sage advertises its contest on the local network (mDNS); auto does if it runs in a terminal",
+    help: "whether a sage advertises its contest on the local network (mDNS); auto does if it runs in a terminal and anyone may join",
     read: oneOf(["auto", "on", "off"]),
     expected: "auto, on or off",
     fallback: "auto",

@@ -60,6 +60,8 @@ export interface GossipPaths {
   relayTo(peer: NodeId): NodeId | undefined;
   /** The peers that this node relays for. */
   clients(): Iterable<NodeId>;
+  /** False for a peer that has not shown its right to read. It gets no gossip, and so passes none on. */
+  mayRead(peer: NodeId): boolean;
 }
 
 export class Gossip {
@@ -87,7 +89,8 @@ export class Gossip {
     const select = this.#internals.selectPeersToForward.bind(this.#internals);
     this.#internals.selectPeersToForward = (_topic, source, excluded) => {
       // A relay would carry a copy for each pair of its clients. It gets one, and offers that to them all.
-      const meshed = [...select(topic, source, excluded)].map((peer) => paths.relayTo(peer) ?? peer);
+      const receivers = [...select(topic, source, excluded), ...this.#substitutes(source, excluded)];
+      const meshed = receivers.map((peer) => paths.relayTo(peer) ?? peer);
       return new Set([...meshed, ...this.#clients()].filter((peer) => peer !== source));
     };
     const addToMesh = this.#internals.addToMesh.bind(this.#internals);
@@ -95,6 +98,22 @@ export class Gossip {
       uplink.prepare(peer);
       return addToMesh(peer, ...rest);
     };
+  }
+
+  /**
+   * One reader from outside the mesh for each peer in it that may not read. Pruning that peer instead would keep a
+   * newcomer out of the mesh for a minute, whenever its pass arrives after its subscription.
+   */
+  #substitutes(source?: NodeId, excluded?: ReadonlySet<NodeId>): readonly NodeId[] {
+    const mesh = this.mesh();
+    const refused = [...mesh].filter((peer) => !this.#paths.mayRead(peer));
+    if (refused.length === 0) return [];
+
+    const hasIt = (peer: NodeId): boolean => peer === source || excluded?.has(peer) === true;
+    const others = [...(this.#internals.topics.get(this.#topic) ?? [])].filter(
+      (peer) => !mesh.has(peer) && !hasIt(peer),
+    );
+    return shuffled(others.filter((peer) => this.#paths.mayRead(peer))).slice(0, refused.length);
   }
 
   #clients(): readonly NodeId[] {
@@ -185,7 +204,14 @@ export class Gossip {
   #publishBeyondMesh(message: SignedMessage, served: Set<NodeId>): void {
     const wanted = receiversWanted(message, this.#paths.isCrowd());
     const others = wanted === 0 ? [] : shuffled([...(this.#internals.topics.get(this.#topic) ?? [])]);
-    for (const peer of others) if (served.size < wanted) this.#publishTo(peer, message, served);
+    for (const peer of this.#substitutes(undefined, served)) this.#publishTo(peer, message, served);
+    // Some messages are for anyone, so a peer that may not read is served too. It only does not count.
+    let refused = [...served].filter((peer) => !this.#paths.mayRead(peer)).length;
+    for (const peer of others) {
+      if (served.size - refused >= wanted) break;
+      if (!served.has(peer) && !this.#paths.mayRead(peer)) refused += 1;
+      this.#publishTo(peer, message, served);
+    }
     for (const peer of this.#clients()) if (!served.has(peer)) this.#uplink.offer(peer, message, false);
   }
 

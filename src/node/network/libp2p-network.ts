@@ -45,6 +45,8 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
   readonly sharing?: PortSharing;
   /** The default sends every message to any peer. */
   readonly mayReceive?: (peer: NodeId, message: SignedMessage) => boolean;
+  /** Whether a peer gets gossip, and so can pass it on. The default is that all do. */
+  readonly mayRead?: (peer: NodeId) => boolean;
   /** Sees each direct message before the handlers do. */
   readonly onDirectMessage?: (from: NodeId, message: SignedMessage) => void;
   /** The default is an upload budget for this contest alone. */
@@ -119,6 +121,7 @@ export class Libp2pNetwork implements Network {
         isCrowd: () => this.#book.isCrowd,
         relayTo: (peer) => this.#traversal.spreadingRelayTo(peer),
         clients: () => this.#traversal.clients(),
+        mayRead: options.mayRead ?? (() => true),
       },
     );
     this.#dht = new Dht(host, this.#book, {

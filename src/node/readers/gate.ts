@@ -66,6 +66,16 @@ export class ReaderGate {
     return this.#readers.mayReceive(peer, message) || this.#vouching.check(peer, message.kind === "log-range");
   }
 
+  /** Whether the peer gets the whole contest, as far as this node knows now. */
+  mayRead(peer: NodeId): boolean {
+    return this.#readers.mayRead(peer) || this.#vouching.isVouchedFor(peer);
+  }
+
+  /** Like {@link mayRead}, but the sages are asked about an unknown peer, for its next attempt. */
+  checkReader(peer: NodeId): boolean {
+    return this.#readers.mayRead(peer) || this.#vouching.check(peer, false);
+  }
+
   onMessage(from: NodeId, message: SignedMessage): void {
     const proof = proofIn(from, message);
     if (proof !== undefined) this.#note(from, proof);

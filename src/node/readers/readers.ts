@@ -48,6 +48,10 @@ export class Readers {
   mayReceive(peer: NodeId, { kind, signer }: SignedMessage): boolean {
     // A login is typed at the organizer's address. Another host's announcement has its owner's name.
     if (KINDS_FOR_ANYONE.has(kind) || (kind === "hosting" && this.#isSage(signer))) return true;
+    return this.mayRead(peer);
+  }
+
+  mayRead(peer: NodeId): boolean {
     return this.#machine.participant.manifest?.registration.policy === "open" || this.isReader(peer);
   }
 

@@ -36,11 +36,15 @@ export class Vouching {
 
   /** Whether a sage has said yes. If not, the sages are asked in the background, for the peer's next attempt. */
   check(peer: NodeId, isCatchingUp: boolean): boolean {
+    if (this.isVouchedFor(peer)) return true;
     const last = this.#questions.get(peer);
-    if (last?.isVouchedFor === true) return true;
     const isDue = last === undefined || monotonicTime() - last.atMs >= (isCatchingUp ? CATCHING_UP_PAUSE_MS : PAUSE_MS);
     if (isDue && this.#underWay < QUESTIONS_MAX && bestConnection(this.#host, peer) !== undefined) void this.#ask(peer);
     return false;
+  }
+
+  isVouchedFor(peer: NodeId): boolean {
+    return this.#questions.get(peer)?.isVouchedFor === true;
   }
 
   forget(peer: NodeId): void {

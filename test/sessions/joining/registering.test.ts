@@ -203,6 +203,19 @@ test("waiting: a transfer of the seat is sent until the node has it", () => {
   assert.deepEqual(node.sage.receive(requestOf(node)), ["contest-status → ada"]);
 });
 
+test("starting: nodes that may not read ask for the member list: they use up none of the allowance", () => {
+  const [observer, refused] = [stranger(400), stranger(401)];
+  const sage = new LoneSage({ isReader: (node) => node === observer.id });
+  for (let index = 0; index < 300; index += 1) sage.register(stranger(index));
+  sage.open();
+  sage.now += 10_000;
+  const getsList = (node) =>
+    sage.hear(node, "contest-request", { nonce: new Uint8Array(16) }).some((line) => line.startsWith("roster →"));
+
+  for (let request = 0; request < 100; request += 1) assert.equal(getsList(refused), false);
+  assert.deepEqual([getsList(stranger(0)), getsList(observer)], [true, true]);
+});
+
 test("starting: a crowd's sage sends few copies of the member list, and the others ask their peers", () => {
   const node = admitted();
   const { sage } = node;
