@@ -1,14 +1,15 @@
 /** Contests on the local network: a sage advertises its contest, and the start page discovers it. */
 import process from "node:process";
 import { protocolOf } from "../../protocol/model/index.ts";
+import { isForMembersOnly } from "../api/service/index.ts";
 import type { Settings } from "../node/config/index.ts";
-import type { MdnsResponder } from "../node/nearby/index.ts";
+import type { AdvertisedContest, MdnsResponder } from "../node/nearby/index.ts";
 import type { Log, RunningNode } from "../node/runtime/index.ts";
 import type { FirstPageOptions } from "../servers/page/index.ts";
 
 /**
  * Undefined if this is not a sage or advertising is off. By default, services and scripts do not advertise, because
- * they often run where there are no contestants.
+ * they often run where there are no contestants. Nor does a contest that not everyone may join.
  */
 export async function startMdnsResponder(
   node: RunningNode,
@@ -21,14 +22,22 @@ export async function startMdnsResponder(
   const { MdnsResponder } = await import("../node/nearby/index.ts");
   return new MdnsResponder({
     listen: organized.listen,
-    contest: () => {
-      const { name, phase } = node.status();
-      if (name === null || phase === "ended") return undefined;
-      const isOpen = organized.token === null;
-      return { contest: node.contest, name, sage: node.id, isOpen, protocol: protocolOf(organized.manifest) };
-    },
+    contest: () => advertisementOf(node, nearby),
     onFault: (error) => logger.warn({ err: error }, "cannot advertise the contest on the local network"),
   });
+}
+
+/** Undefined while there is nothing to advertise. */
+export function advertisementOf(
+  node: RunningNode,
+  nearby: Settings["nearby"],
+): Omit<AdvertisedContest, "address" | "port"> | undefined {
+  const { organized } = node;
+  const { name, phase } = node.status();
+  if (organized === undefined || name === null || phase === "ended") return undefined;
+  if (nearby === "auto" && isForMembersOnly(node)) return undefined;
+  const isOpen = organized.token === null;
+  return { contest: node.contest, name, sage: node.id, isOpen, protocol: protocolOf(organized.manifest) };
 }
 
 /** For the first page's button. */

@@ -1,7 +1,8 @@
 /** Which nodes advertise their contest on the local network. They have no listening address, so no socket is opened. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { discoversNearby, startMdnsResponder } from "../../src/host/nearby.ts";
+import { advertisementOf, discoversNearby, startMdnsResponder } from "../../src/host/nearby.ts";
+import { memoryNode } from "../support/memory-node.ts";
 
 type Told = Parameters<typeof startMdnsResponder>;
 const SETTINGS: readonly (readonly [
@@ -30,3 +31,14 @@ test("nearby: off: the first page does not ask either", () => {
   assert.equal(discoversNearby("off").look, undefined);
   assert.notEqual(discoversNearby("auto").look, undefined);
 });
+
+for (const [settings, isAdvertised] of [
+  ["registration: open", true],
+  ["registration: token", false],
+  ["registration: open\nexam: true", false],
+] as const)
+  test(`nearby: auto: ${JSON.stringify(settings)} is ${isAdvertised ? "advertised" : "advertised only on request"}`, async (t) => {
+    const { node } = await memoryNode(t, `name: Round\nduration: 1h\n${settings}\n`);
+    assert.equal(advertisementOf(node, "auto")?.name, isAdvertised ? "Round" : undefined);
+    assert.equal(advertisementOf(node, "on")?.name, "Round");
+  });

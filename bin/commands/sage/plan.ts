@@ -44,7 +44,8 @@ export async function planSage(options: SageOptions, given: Settings): Promise<C
   const choice = { contest: options.contest, joined, isNew: options.new === true, keys: options.keys };
   const { directory, source } = await sageFolder(rootOf(given.dataDirectory), choice);
   const isNew = joined === undefined && membershipIn(directory) === undefined;
-  const startsInRoom = isNew && options.startsInRoom === true;
+  // A replacement reaches as far as the contest that it replaces.
+  const startsInRoom = isNew && options.replaced === undefined && options.startsInRoom === true;
   const replaced = replacedBy(options, rootOf(directory));
   const staysInRoom = startsInRoom || (replaced !== undefined && (await isRoomChosen(replaced.directory)));
   const common = isNew ? await commonPort({ ...given, dataDirectory: directory }, { source, staysInRoom }) : undefined;

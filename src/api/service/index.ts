@@ -18,3 +18,4 @@ export { precautionsOf } from "../live/standbys.ts";
 export { Activity } from "../handlers/activity.ts";
 export { undeliveredAt } from "../handlers/undelivered.ts";
 export { type Offer, offerIn } from "../handlers/carriers.ts";
+export { isForMembersOnly } from "../handlers/membership.ts";
