@@ -20,6 +20,8 @@ export interface Recognized {
   readonly restBegins: string | undefined;
   /** An unfamiliar heading before the output section. It is part of the statement, because stories have their own. */
   readonly storyHeading: string | undefined;
+  /** The first line of further prose at the statement's end. Nothing shows whether it is a remark or a solution. */
+  readonly closingProse?: string;
 }
 
 /** A heading, or something else that could begin a new part. */
@@ -69,6 +71,10 @@ const ENDS_IN_COLON = /[:：]$/;
 const FIGURE_OR_TABLE = /^(?:!\[|<img|<table|\||\$\$)/i;
 /** A call, or the end of a statement. Numbers, words and drawings have neither. */
 const PROGRAM_SYNTAX = /\w\([^()\n]{0,200}\)|[;{][ \t\r]*$/m;
+/** Some scripts have no spaces, so two of their characters count as a word. */
+const WORD = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]{2}|[\p{L}\p{M}]{2,}/gu;
+/** A line of a sample may have a word or two. */
+const SENTENCE_WORDS_MIN = 3;
 const FORMULA = /[$<>=≤≥]/;
 /** Codeforces prints "input", "standard input", "output" and "standard output" above the story. */
 const STREAM = /^(?:standard |std)(?:in|out)(?:put)?$/i;
@@ -84,9 +90,12 @@ export function statementInText(text: string): Recognized | undefined {
   const end = parts.rest?.offset ?? text.length;
   const closingLines = lines.filter(({ offset }) => offset >= last.offset && offset < end);
   const rest = unmarkedRest(text.slice(0, end), closingLines, openings) ?? parts.rest;
-  if (rest === undefined) return { text, restBegins: undefined, storyHeading };
+  const keptLines = closingLines.filter(({ offset }) => offset < (rest?.offset ?? end));
+  const closingProse = closingProseOf(text, keptLines, openings);
+  const doubts = { storyHeading, ...(closingProse !== undefined && { closingProse }) };
+  if (rest === undefined) return { text, restBegins: undefined, ...doubts };
   const kept = text.slice(0, rest.offset).trimEnd();
-  return { text: `${kept}\n${neededFrom(text.slice(rest.offset), kept)}`, restBegins: rest.line, storyHeading };
+  return { text: `${kept}\n${neededFrom(text.slice(rest.offset), kept)}`, restBegins: rest.line, ...doubts };
 }
 
 /** A PDF cannot be cut, so it is the statement only if it has no rest. */
@@ -164,6 +173,28 @@ function unmarkedRest(
     [above, blocks] = [line, 0];
   }
   return undefined;
+}
+
+/**
+ * A heading accounts for the paragraph or the data below it. Sentences that follow those at the very end could be about
+ * anything, and that is where people add their solution.
+ */
+function closingProseOf(document: string, lines: readonly Line[], openings: readonly Opening[]): string | undefined {
+  const byOffset = new Map(openings.map((opening) => [opening.offset, opening]));
+  const start = lines.findLastIndex(({ offset }) => byOffset.has(offset));
+  const heading = byOffset.get(lines[start]?.offset ?? -1);
+  const section = lines.slice(start + 1).filter(({ text }) => !UNDERLINE.test(text));
+  const body = heading !== undefined && isBareLabel(heading) ? section.slice(1) : section;
+
+  // Sentences above a sample or a figure introduce it.
+  const closing = body.slice(body.findLastIndex(({ text }) => CODE_START.test(text) || FIGURE_OR_TABLE.test(text)) + 1);
+  const isIndented = ({ offset }: Line): boolean => /^(?: {4}|\t)/.test(document.slice(offset, offset + 4));
+  return closing.find((line) => line.beginsParagraph && !isIndented(line) && isSentence(line.text))?.text;
+}
+
+function isSentence(line: string): boolean {
+  const words = plainOf(line).match(WORD) ?? [];
+  return !BULLET.test(line) && words.length >= SENTENCE_WORDS_MIN;
 }
 
 /** "Notes" is one, but "Note: it is even" has its text. */

@@ -49,7 +49,30 @@ for (const ending of [
 ])
   test(`README: ${JSON.stringify(ending)} is part of the statement`, () => {
     const whole = `${STATEMENT}\n${ending}\n`;
-    assert.deepEqual(statementInText(whole), { text: whole, restBegins: undefined, storyHeading: undefined });
+    const { text, restBegins, storyHeading } = statementInText(whole);
+    assert.deepEqual([text, restBegins, storyHeading], [whole, undefined, undefined]);
+  });
+
+const PROSE = "We sort the numbers and take the two largest ones.";
+const SAMPLE = "## Example\n\n```\n1 2\n```\n\n```\n3\n```";
+
+for (const [ending, quoted] of [
+  [PROSE, PROSE],
+  [`${SAMPLE}\n\n${PROSE}\n\nThat takes only linear time in all.`, PROSE],
+  [`## Constraints\n\n- a is small\n- b is small\n\n${PROSE}`, PROSE],
+  [`## Notes\n\nIn the sample, the sum is three.\n\n${PROSE}`, PROSE],
+  [`Note: the sum is never negative.\n\n${PROSE}`, PROSE],
+  [`${PROSE}\n\n## Idea\n\nIt stays behind in any case.`, PROSE],
+  ["先把所有区间按右端点排序，然后依次选择。", "先把所有区间按右端点排序，然后依次选择。"],
+  ["", undefined],
+  [SAMPLE, undefined],
+  [`Print it on a line of its own.\n\n${SAMPLE}`, undefined],
+  ["Notes\n-----\n\nIn the sample, the sum is three,\nand that is all there is to it.", undefined],
+  ["## Example\n\n    add one and two\n\n    the sum is three", undefined],
+  ["## Constraints\n\n- both numbers are small\n\n- neither number is negative", undefined],
+])
+  test(`README: ${JSON.stringify(ending)} at the end ${quoted ? "gets a warning" : "needs no warning"}`, () => {
+    assert.equal(statementInText(`${STATEMENT}\n${ending}\n`).closingProse, quoted);
   });
 
 test("README: a program below a usual heading or its language's name stays behind", () => {
@@ -97,9 +120,13 @@ test("README: a PDF's unfamiliar heading after the output section is found", () 
 
 test("README: the import quotes what stays behind, and takes no sample from it", async (t) => {
   const rest = "## Idea\n\nSPOILED\n\n```input1\n7 1\n```\n```output1\n8\n```\n";
-  const readme = `${STATEMENT.replace("## Input", "## Trick\n\n## Input")}\n${rest}`.replaceAll("\n", "\r\n");
+  const readme = `${STATEMENT.replace("## Input", "## Trick\n\n## Input")}\n${PROSE}\n\n${rest}`.replaceAll(
+    "\n",
+    "\r\n",
+  );
   const { text, warnings, summary } = await importTree(t, { ...testsNamed("1 2"), "README.md": readme });
-  assert.match(await text("statement/problem.en.md"), /Their sum\.\n$/);
+  assert.match(await text("statement/problem.en.md"), /largest ones\.\n$/);
+  assert.match(warnings, /the closing text from "We sort the numbers.*" on is handed out/);
   assert.match(warnings, /the text from "## Idea" on is not handed out.*rename the file to statement\.md/);
   assert.match(warnings, /the unfamiliar section "## Trick" is handed out/);
   assert.equal(summary.samples + summary.shownSamples, 0);
