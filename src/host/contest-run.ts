@@ -105,6 +105,8 @@ export interface ContestPlan {
   /** The contest whose open pages move to this one. */
   readonly replaces?: string | undefined;
   readonly onWarning?: (text: string) => void;
+  /** The warnings about stored settings that are not in `settings`. The page shows them too. */
+  readonly ignoredSettings?: readonly string[];
   /** Gets the note that a hand-over is taking a while, instead of `onWarning`. */
   readonly onSlowStop?: (text: string) => void;
   /** Gets the warnings about damaged data, instead of `onWarning`. */
@@ -335,8 +337,10 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const onStop = (): void => shared.onStop(run);
   const { activity } = run;
   const options = { node, dataDirectory: directory, version: version(), activity, sandbox, meter: shared.meter };
+  const ignoredSettings = [...(plan.ignoredSettings ?? [])];
   parts.api = await serveApi({
     ...options,
+    ignoredSettings,
     teamLogin,
     pageAddress: () => page,
     helpers: () => parts.helpers,
@@ -360,7 +364,10 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
     const token = prepared.organized?.token ?? prepared.token;
     parts.guests = await openGuests(options, service, guestSettings, token, await shared.guestServers(), {
       isOptionShared: !isOpenedByCommand && opensToOthers(plan.settings),
-      onWarning: plan.onWarning,
+      onWarning: (text) => {
+        ignoredSettings.push(text);
+        plan.onWarning?.(text);
+      },
     });
     if (parts.guests.warning !== null) plan.onWarning?.(parts.guests.warning);
   }

@@ -139,3 +139,8 @@ test("warnings: the organizer's laptop is on battery: the dashboard says so", ()
   const text = "plug it in";
   assert.deepEqual(warningsOf({ ...CALM, machines: [], batteryWarning: text }), [{ type: "battery", text }]);
 });
+
+test("warnings: a stored setting was ignored: the dashboard says so", () => {
+  const text = "ignored the saved --slots";
+  assert.deepEqual(warningsOf({ ...CALM, machines: [], ignoredSettings: [text] }), [{ type: "setting", text }]);
+});

@@ -32,11 +32,18 @@ export async function planOf(command: ContestCommand, onReady?: ContestPlan["onR
     command.name === "sage"
       ? await (await import("../sage/plan.ts")).planSage(command.options, command.settings)
       : await (await import("../join/plan.ts")).planJoin(command.invite, command.options, command.settings);
-  const settings = withValidName(plan.settings);
-  const kept = command.options.resetOptions === true ? {} : await keptSettings(settings.dataDirectory, settings, warn);
+  const ignoredSettings: string[] = [];
+  const onIgnored = (text: string): void => {
+    ignoredSettings.push(text);
+    warn(text);
+  };
+  const settings = withValidName(plan.settings, onIgnored);
+  const kept =
+    command.options.resetOptions === true ? {} : await keptSettings(settings.dataDirectory, settings, onIgnored);
   return {
     ...plan,
     settings: { ...settings, ...kept },
+    ignoredSettings,
     isOpenedByCommand: opensToOthers(typedIn(command)),
     prepare: async (context) => {
       const prepared = await plan.prepare(context);
@@ -73,9 +80,9 @@ function warn(text: string): void {
 }
 
 /** A returning node keeps its name, which an earlier release may have stored unchecked. */
-function withValidName(settings: Settings): Settings {
+function withValidName(settings: Settings, onIgnored: (text: string) => void): Settings {
   const name = settings.name === "" ? "" : SETTINGS.name.read(settings.name);
-  if (name === undefined) warn(ignoredSettingText("--name", settings.name, SETTINGS.name.expected));
+  if (name === undefined) onIgnored(ignoredSettingText("--name", settings.name, SETTINGS.name.expected));
   return name === settings.name ? settings : { ...settings, name: name ?? "" };
 }
 

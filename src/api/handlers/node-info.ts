@@ -71,6 +71,8 @@ export interface ServiceOptions {
   /** The node's own sandbox. Without it, checking a package may open another. */
   readonly sandbox?: () => Promise<Sandbox>;
   readonly activity?: Activity;
+  /** One warning for each stored setting that was left out when the node started. */
+  readonly ignoredSettings?: readonly string[];
   readonly meter?: { measure(): Promise<ResourceUse> } | undefined;
 }
 

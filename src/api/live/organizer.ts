@@ -52,12 +52,13 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
     expires: node.organized?.token != null,
   }),
   registrations: async (context) => await askMachine<"registrations">(context, { type: "registrations" }),
-  machines: async ({ node }, { withoutGuests }) => ({
+  machines: async ({ node, ignoredSettings = [] }, { withoutGuests }) => ({
     type: "machines",
     ...(withoutGuests ? await nodesAndGuestCounts(node) : { machines: await machinesOf(node) }),
     organizers: organizersOf(node),
     diskWarning: node.diskWarning(),
     ...(node.load.warnings.length > 0 && { loadWarnings: node.load.warnings }),
+    ...(ignoredSettings.length > 0 && { ignoredSettings }),
   }),
   "open-contest": async (context, { inMs }) => await startContest(context, inMs),
   "trust-clock": async (context, { clock }) => await askMachine<"clock-noted">(context, { type: "trust-clock", clock }),

@@ -79,6 +79,8 @@ export interface MachinesReply {
   readonly organizers: readonly OrganizerView[];
   readonly diskWarning: string | null;
   readonly loadWarnings?: readonly string[];
+  /** One warning for each stored setting that was left out when the node started. */
+  readonly ignoredSettings?: readonly string[];
 }
 
 export const ORGANIZER_OPERATIONS = {

@@ -216,6 +216,8 @@ test("inputs: an earlier release has stored settings that fail: each is named, a
   await using sage = await startRun("sage", directory, LOCAL, { contest });
   const named = Array.from(sage.output().matchAll(/^warning: ignored the saved (?:--)?(\w+)/gm), ([, name]) => name);
   assert.deepEqual(named, ["announce", "stun", "slots", "guests", "certificate"]);
+  const { ignoredSettings } = await sage.call("machines");
+  assert.deepEqual(ignoredSettings, sage.output().match(/(?<=^warning: )ignored the saved .*/gm));
   assert.equal(sage.run.plan.settings.region, "north");
 });
 

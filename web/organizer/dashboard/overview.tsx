@@ -181,6 +181,7 @@ function warningText(each: Warning): string {
     case "disk":
     case "battery":
     case "load":
+    case "setting":
       return each.text;
     case "minority":
       return words.minority(each.cluster + 1, each.there, each.members);

@@ -112,13 +112,14 @@ export const deadLetters = computed(() => life.value?.deadLetters.filter(({ prac
 export const warnings = computed(() => {
   const state = status.value;
   if (state === null || machinesReply.value === null) return [];
-  const { machines: all, diskWarning, loadWarnings } = machinesReply.value;
+  const { machines: all, diskWarning, loadWarnings, ignoredSettings } = machinesReply.value;
   const dependents = connectionsReply.value?.network?.dependents.length ?? 0;
   return warningsOf({
     machines: all,
     diskWarning,
     batteryWarning: nodeInfo.value?.batteryWarning,
     loadWarnings,
+    ignoredSettings,
     dependents,
     status: state,
     waitingSince: activity.value?.waitingSince ?? null,

@@ -5,7 +5,7 @@ import type { Status } from "../../../sessions/index.ts";
 export type Warning =
   /** There is no central leader: nothing is received or judged. */
   | { readonly type: "leaderless" }
-  | { readonly type: "disk" | "battery" | "load"; readonly text: string }
+  | { readonly type: "disk" | "battery" | "load" | "setting"; readonly text: string }
   /** A cluster lacks a connected majority, so it cannot judge. */
   | { readonly type: "minority"; readonly cluster: number; readonly there: number; readonly members: number }
   /** An elected leader is not connected. */
@@ -28,6 +28,7 @@ interface Seen {
   readonly diskWarning: string | null;
   readonly batteryWarning?: string | undefined;
   readonly loadWarnings?: readonly string[] | undefined;
+  readonly ignoredSettings?: readonly string[] | undefined;
   readonly dependents?: number;
   readonly status: Pick<Status, "phase" | "central" | "upgrade" | "clockWarning">;
   /** When the oldest submission without a verdict was received. */
@@ -49,6 +50,7 @@ export function warningsOf({
   now,
   dependents = 0,
   loadWarnings = [],
+  ignoredSettings = [],
 }: Seen): readonly Warning[] {
   const found: Warning[] = [];
   const present = machines.filter(({ removed, role }) => removed === null && role !== "guest");
@@ -57,6 +59,7 @@ export function warningsOf({
   if (diskWarning !== null) found.push({ type: "disk", text: diskWarning });
   if (batteryWarning !== undefined) found.push({ type: "battery", text: batteryWarning });
   for (const text of loadWarnings) found.push({ type: "load", text });
+  for (const text of ignoredSettings) found.push({ type: "setting", text });
   if (isRunning) found.push(...minorities(present));
   // Only a nearly full disk is urgent. Low space is shown under People.
   const full = present.filter(({ disk }) => disk === "nearly-full").map(({ displayName }) => displayName);
