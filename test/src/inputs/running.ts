@@ -23,6 +23,19 @@ export async function contestIn(directory) {
   });
 }
 
+export function runOf(plan, root, ports) {
+  return new ContestRun(plan, {
+    root,
+    ports,
+    sandboxes: new SharedSandboxes(),
+    guestServers: async () => new GuestServers(),
+    showPage: async () => null,
+    isOfCommand: () => true,
+    onStop: (stopped) => stopped.end("asked to stop"),
+    hurried: Promise.resolve(),
+  });
+}
+
 /** `flags` has settings as texts, and `given` the command's `contest` or `invite`. */
 export async function startRun(name, dataDirectory, flags, { invite, ports, ...given } = {}) {
   let output = "";
@@ -31,16 +44,7 @@ export async function startRun(name, dataDirectory, flags, { invite, ports, ...g
     const sources = { flags: { ...flags, dataDirectory }, environment: {}, workingDirectory: dataDirectory };
     const options = { json: true, dataDir: dataDirectory, ...given };
     const plan = await planOf({ name, invite, options, settings: await loadSettings(sources) });
-    return new ContestRun(plan, {
-      root: dataDirectory,
-      ports,
-      sandboxes: new SharedSandboxes(),
-      guestServers: async () => new GuestServers(),
-      showPage: async () => null,
-      isOfCommand: () => true,
-      onStop: (stopped) => stopped.end("asked to stop"),
-      hurried: Promise.resolve(),
-    });
+    return runOf(plan, dataDirectory, ports);
   });
   await run.ready;
   return {
