@@ -135,6 +135,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   NOT_REGISTERED: "The node or guest is not registered.",
   NOT_RUNNING: "The contest's node is not running. The message says how to start it.",
   NOT_SETTLED: "The submission has no verdict yet.",
+  NOT_PUBLISHED: "The solutions are not published, or cannot be. The message says why.",
   NOT_STARTED: "The contest, or your individual window, has not started.",
   ARCHIVED: "The page shows an archived contest, where this needs a network or an organizer.",
   NO_EDITOR: "No editor on this machine is listening for Competitive Companion's format.",

@@ -7,7 +7,8 @@ import { Statement } from "../problem/statement.tsx";
 import { useResource } from "../use-resource.ts";
 import { publishedIds } from "../site/addresses.ts";
 import { siteParts } from "../site/parts.ts";
-import { virtualMs } from "../state/contest.ts";
+import { isArchived, problems, virtualMs } from "../state/contest.ts";
+import { useMeasuring } from "../submissions/exact-usage.ts";
 import { FileView } from "../submissions/source.tsx";
 import { t } from "../texts/index.ts";
 import { practiceTexts } from "../texts/en/practice.ts";
@@ -22,21 +23,24 @@ interface SolutionsProps {
 
 export function Solutions({ problem, chosen }: SolutionsProps) {
   const reply = useResource("solutions", { problem });
+  useMeasuring(reply, reply.value?.isMeasuring);
   if (reply.fault !== null) return <p class="message tone-slow">{reply.fault}</p>;
   if (reply.value === null) return <div class="empty" aria-busy="true" />;
   if (import.meta.site && chosen !== undefined && publishedIds.has(chosen))
     return <siteParts.Submission key={chosen} id={chosen} />;
-  const { editorial, solutions } = reply.value;
+  const { editorial, solutions, lacksMaterials, omitted = 0 } = reply.value;
   const solution = solutions.find(({ id }) => id === chosen);
   if (solution !== undefined) return <SolutionSource problem={problem} solution={solution} />;
   const { columns } = t().submissions;
+  const noEditorial = lacksMaterials === true ? practiceTexts().unreachable : practiceTexts().noEditorial;
   return (
     <>
-      <a class="button plain compact back" href="/practice">
+      <a class="button plain compact back" href={isArchived.value ? "/practice" : "/problems"}>
         <Icon name="back" />
-        {practiceTexts().title}
+        {isArchived.value ? practiceTexts().title : t().problems.title}
       </a>
-      {editorial === null ? <p class="muted">{practiceTexts().noEditorial}</p> : <Statement page={editorial} />}
+      {editorial === null && <h1>{headingOf(problem)}</h1>}
+      {editorial === null ? <p class="muted">{noEditorial}</p> : <Statement page={editorial} />}
       <h2>{practiceTexts().solutions}</h2>
       {solutions.length === 0 ? (
         <p class="muted">{practiceTexts().noSolutions}</p>
@@ -57,8 +61,14 @@ export function Solutions({ problem, chosen }: SolutionsProps) {
           </Table>
         </div>
       )}
+      {omitted > 0 && <p class="muted">{practiceTexts().omitted(omitted)}</p>}
     </>
   );
+}
+
+function headingOf(wanted: string): string {
+  const problem = problems.value?.find(({ id, label }) => id === wanted || label === wanted);
+  return problem === undefined ? wanted : `${problem.label}. ${problem.name}`;
 }
 
 interface SolutionProps {
@@ -95,6 +105,7 @@ function SolutionSource({ problem, solution }: SolutionProps) {
         {practiceTexts().solutions}
       </a>
       <h1>{titleOf(solution)}</h1>
+      {source.fault !== null && <p class="message tone-slow">{source.fault}</p>}
       {source.value?.files.map((file) => (
         <FileView key={file.filename} file={file} language={solution.language ?? "cpp"} before={undefined} />
       ))}

@@ -30,6 +30,11 @@ import { lazy } from "../parts/lazy.tsx";
 import { useOwnGrade } from "../state/own-grade.ts";
 
 const Summary = lazy(async () => (await import("../contestant-parts.ts")).Summary, { isQuiet: true });
+const LazyLink = lazy(async () => (await import("../practice/live.tsx")).SolutionsLink, { isQuiet: true });
+
+export function SolutionsLink({ label }: { readonly label: string }) {
+  return !import.meta.site && status.value?.final === true && !isArchived.value ? <LazyLink label={label} /> : null;
+}
 
 /** Grades are rounded. */
 const ROUNDING = 0.01;
@@ -281,6 +286,7 @@ function Row({ problem, isBefore, grade, Tools }: RowProps) {
         ) : (
           <span class={`fate ${styleOf(fate)}`}>{words.results[fate]}</span>
         )}
+        <SolutionsLink label={label} />
         {Tools && <Tools problem={id} />}
       </td>
     </tr>

@@ -18,6 +18,7 @@ import { pageOf } from "../state/pages.ts";
 import { isRestored } from "../state/restored.ts";
 import { t } from "../texts/index.ts";
 import { Letter } from "./letter.tsx";
+import { SolutionsLink } from "./list.tsx";
 import { Statement } from "./statement.tsx";
 import { languageWarning, useSubmit } from "./submit.tsx";
 import { lazy } from "../parts/lazy.tsx";
@@ -64,6 +65,7 @@ export function Workspace({ problem }: { readonly problem: ProblemView }) {
         <Split id="statement" direction="row" initial={48} label={t().problems.resize}>
           <Statement page={page}>
             {!import.meta.site && guest.value === null && <OpenInEditor problem={page.id} />}
+            <SolutionsLink label={page.label} />
           </Statement>
           {page.answers === undefined ? (
             <Solver page={page} contest={contest} />

@@ -1,5 +1,6 @@
 /** A submission's time, running time and memory, none of which claims to be more exact than it is. */
 import type { SubmissionView } from "../../sessions/index.ts";
+import type { Usage } from "../../src/api/operations/solutions.ts";
 import { formatBytesBound, formatMsBound } from "../../protocol/model/format.ts";
 import { bytes, milliseconds } from "../parts/quantity.ts";
 import { ContestTime, wallTime } from "../parts/time.tsx";
@@ -16,13 +17,12 @@ export function SubmittedAt({ submission }: { readonly submission: SubmissionVie
 }
 
 /** With secret tests, judges round both up to a tenth of the limit. Null if the program did not run. */
-export function usageOf({
-  costMax,
-  memoryBytesMax,
-  local,
-  verdict,
-  problem,
-}: SubmissionView): readonly [string, string] | null {
+export function usageOf(
+  { costMax, memoryBytesMax, local, verdict, problem }: SubmissionView,
+  exact?: Usage,
+): readonly [string, string] | null {
+  if (exact !== undefined && exact.costMax > 0)
+    return [milliseconds(virtualMs(exact.costMax)), bytes(exact.memoryBytesMax)];
   if (costMax === null || costMax === 0) return null;
   const level = status.value?.secrecy?.level;
   const [ms, used] = [virtualMs(costMax), memoryBytesMax ?? 0];

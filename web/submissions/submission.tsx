@@ -17,6 +17,7 @@ import { Output } from "../run/results.tsx";
 import { Comments } from "./comments.tsx";
 import { Outcome } from "./outcome.tsx";
 import { isSample } from "./reason.ts";
+import { useExactUsage } from "./exact-usage.ts";
 import { SubmittedAt, usageOf } from "./figures.tsx";
 import { Verification } from "./verification.tsx";
 import { guest } from "../state/guest.ts";
@@ -122,7 +123,7 @@ export function Submission({ submission: listed, others }: SubmissionProps) {
 
 function Facts({ submission }: { readonly submission: SubmissionView }) {
   const { columns } = t().submissions;
-  const usage = usageOf(submission);
+  const usage = usageOf(submission, useExactUsage()[submission.submission]);
   const facts = [
     { term: columns.time, text: <SubmittedAt submission={submission} /> },
     { term: columns.language, text: t().editor.languages[submission.language] },

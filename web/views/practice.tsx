@@ -3,10 +3,11 @@ import { Solutions } from "../practice/solutions.tsx";
 import { practice } from "../practice/state.ts";
 import { practiceTexts } from "../texts/en/practice.ts";
 import { VirtualParticipation } from "../practice/virtual.tsx";
+import { ProblemList } from "../problem/list.tsx";
 import { route } from "../router.ts";
 import { siteKind } from "../site/addresses.ts";
 import { siteParts } from "../site/parts.ts";
-import { problems } from "../state/contest.ts";
+import { isArchived, problems } from "../state/contest.ts";
 
 export function PracticeView() {
   const [, problem, solution] = route.value;
@@ -17,6 +18,8 @@ export function PracticeView() {
       </div>
     );
   }
+  // A live contest lists its solutions beside the problems.
+  if (!import.meta.site && !isArchived.value) return <ProblemList />;
   return (
     <div class="sheet practice">
       <h1>{practiceTexts().title}</h1>

@@ -5,6 +5,8 @@ import { route } from "../router.ts";
 import { labelOf, problems, submissions } from "../state/contest.ts";
 import { discard, waitingHere } from "../state/outbox.ts";
 import { Delay, SubmissionBadge } from "../submissions/badge.tsx";
+import type { Usage } from "../../src/api/operations/solutions.ts";
+import { useExactUsage } from "../submissions/exact-usage.ts";
 import { SubmittedAt, usageOf } from "../submissions/figures.tsx";
 import { Submission } from "../submissions/submission.tsx";
 import { t } from "../texts/index.ts";
@@ -29,6 +31,7 @@ export function SubmissionsView() {
 function List({ all }: { readonly all: readonly SubmissionView[] }) {
   const words = t().submissions;
   const { columns } = words;
+  const usage = useExactUsage();
   return (
     <div class="sheet">
       <div class="sheet-head">
@@ -61,7 +64,7 @@ function List({ all }: { readonly all: readonly SubmissionView[] }) {
             ]}
           >
             {all.map((each) => (
-              <Row key={each.submission} submission={each} />
+              <Row key={each.submission} submission={each} usage={usage[each.submission]} />
             ))}
           </Table>
         </div>
@@ -70,10 +73,10 @@ function List({ all }: { readonly all: readonly SubmissionView[] }) {
   );
 }
 
-function Row({ submission }: { readonly submission: SubmissionView }) {
+function Row({ submission, usage }: { readonly submission: SubmissionView; readonly usage: Usage | undefined }) {
   const { language, problem } = submission;
   const name = problems.value?.find(({ id }) => id === problem)?.name;
-  const [time, memory] = usageOf(submission) ?? ["–", "–"];
+  const [time, memory] = usageOf(submission, usage) ?? ["–", "–"];
   return (
     <tr>
       <td class="muted">

@@ -17,9 +17,16 @@ interface StoredSolution {
 const REFERENCE = /^submissions\/accepted\/([^/]+)/;
 
 export function referenceSolutionsOf(contest: UnpackedProblems, problem: string): readonly StoredSolution[] {
-  const materials = contest.materials.filter((each) => each.problem === problem && REFERENCE.test(each.path));
-  return [...Map.groupBy(materials, (each) => REFERENCE.exec(each.path)?.[1] ?? "")].map(([author, all]) => {
-    const files = all.map(({ path: inPackage, file }) => ({ name: path.basename(inPackage), file }));
+  return referenceSolutionsIn(contest.materials.filter((each) => each.problem === problem));
+}
+
+/** Groups one problem's files, which have their paths in its package. */
+export function referenceSolutionsIn<File extends { readonly path: string }>(
+  materials: readonly File[],
+): readonly { readonly solution: Solution; readonly files: readonly (File & { readonly name: string })[] }[] {
+  const references = materials.filter((file) => REFERENCE.test(file.path));
+  return [...Map.groupBy(references, (file) => REFERENCE.exec(file.path)?.[1] ?? "")].map(([author, all]) => {
+    const files = all.map((file) => ({ ...file, name: path.basename(file.path) }));
     const language = files.map(({ name }) => languageOfFile(name)).find((each) => each !== undefined) ?? null;
     const unmeasured = { costMax: null, memoryBytesMax: null, scoreMicros: null };
     return { solution: { id: `reference-${author}`, author, isReference: true, language, ...unmeasured }, files };
@@ -48,21 +55,29 @@ export function solutionOf(
   return { id, author, isReference: false, language, costMax, memoryBytesMax, scoreMicros };
 }
 
-export function byScoreAndTime(a: Solution, b: Solution): number {
-  return (b.scoreMicros ?? 0) - (a.scoreMicros ?? 0) || (a.costMax ?? 0) - (b.costMax ?? 0);
+type Figures = Pick<Solution, "scoreMicros" | "costMax"> | undefined;
+
+export function byScoreAndTime(a: Figures, b: Figures): number {
+  return (b?.scoreMicros ?? 0) - (a?.scoreMicros ?? 0) || (a?.costMax ?? 0) - (b?.costMax ?? 0);
 }
 
 export async function filesOf({ files }: Pick<StoredSolution, "files">): Promise<readonly SourceFile[]> {
   return await Promise.all(files.map(async ({ name, file }) => ({ filename: name, source: await readFile(file) })));
 }
 
-/** The editorial's files under the names of a statement, so that the statement renderer shows it. */
 export async function editorialFiles(contest: UnpackedProblems, problem: string): Promise<readonly ShownFile[]> {
-  const materials = contest.materials.filter((each) => each.problem === problem && each.path.startsWith("solution/"));
+  const materials = asStatement(contest.materials.filter((each) => each.problem === problem));
   return await Promise.all(
-    materials.map(async ({ path: inPackage, file }) => ({
-      path: inPackage.replace(/^solution\/solution(?=\.)/, "statement/problem").replace(/^solution\//, "statement/"),
-      bytes: await readFile(file),
-    })),
+    materials.map(async ({ path: name, file }) => ({ path: name, bytes: await readFile(file) })),
   );
+}
+
+/** The editorial's files under the names of a statement, so that the statement renderer shows it. */
+export function asStatement<File extends { readonly path: string }>(materials: readonly File[]): readonly File[] {
+  return materials
+    .filter((file) => file.path.startsWith("solution/"))
+    .map((file) => ({
+      ...file,
+      path: file.path.replace(/^solution\/solution(?=\.)/, "statement/problem").replace(/^solution\//, "statement/"),
+    }));
 }

@@ -58,6 +58,7 @@ export type ServiceNode = Pick<
   | "guestChannels"
   | "load"
   | "practice"
+  | "solutions"
   | "settings"
   | "subscribeUnfiltered"
   | "tracing"

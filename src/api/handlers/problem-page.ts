@@ -1,12 +1,26 @@
 /** Renders a problem's files for the page. */
 import { concat, hashOf, type Language, type NodeId } from "../../../protocol/model/index.ts";
 import { startersIn } from "../../../protocol/model/starter-code.ts";
+import type { ShownFile } from "../../../problems/packages/shown/index.ts";
 import type { ProblemText } from "../../node/runtime/index.ts";
 import type { ProblemPage } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { hasLimits } from "./devices.ts";
 import { latestLoginOf } from "./logins.ts";
 import { isForMembersOnly } from "./membership.ts";
+
+/** An editorial's files are served under the problem's short name with this suffix. A tilde would begin a secret. */
+export const LIVE_EDITORIAL = "+editorial";
+
+/** A file of an open problem that contestants may see, or of its published editorial. */
+export async function problemFile(node: ServiceNode, problem: string, path: string): Promise<ShownFile | undefined> {
+  if (!problem.endsWith(LIVE_EDITORIAL))
+    return (await node.statement(problem)).files.find((file) => file.path === path);
+  const id = node.problemNamed(problem.slice(0, -LIVE_EDITORIAL.length));
+  const materials = id === undefined ? undefined : await node.solutions.materials(id);
+  const { asStatement } = await import("../archive/solutions.ts");
+  return asStatement(materials ?? []).find((file) => file.path === path);
+}
 
 export async function renderPage(
   { files, ...text }: ProblemText,

@@ -54,6 +54,8 @@ export async function sourceFiles(node: ServiceNode, id: Hash): Promise<readonly
   const [submitter, body] = [submitterOf(node, id), await submissionIn(node, id)];
   const program = submitter && body && programOf(node.state, submitter, body);
   if (program !== undefined) return sourceFilesOf(program);
+  const published = await node.solutions.fetchProgram(id);
+  if (published !== undefined) return published.map(({ path, bytes }) => ({ filename: path, source: bytes }));
   throw new ApiError("DIKAST_NO_SOURCE", "this node does not have the source; if it is new, try again in a moment");
 }
 

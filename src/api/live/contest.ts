@@ -15,7 +15,7 @@ import {
 import { filterChoicesIn, packed, partOf, partOfRanking, wholeBoardOf } from "../../../protocol/contest/index.ts";
 import { sharedHistory } from "../handlers/board-history.ts";
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
-import { guestFolderOf, languagesOf, renderPage } from "../handlers/problem-page.ts";
+import { guestFolderOf, languagesOf, problemFile, renderPage } from "../handlers/problem-page.ts";
 import { notesFor } from "../handlers/results-review.ts";
 import { resultCheckFor } from "../handlers/result-check.ts";
 import { rulesOf } from "../handlers/rules.ts";
@@ -80,7 +80,7 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
     return { type: "statement", statement: { ...text, files: encoded } };
   },
   file: async ({ node }, request) => {
-    const file = (await node.statement(request.problem)).files.find(({ path }) => path === request.path);
+    const file = await problemFile(node, request.problem, request.path);
     return { type: "file", bytes: file === undefined ? null : Buffer.from(file.bytes).toString("base64") };
   },
   board: ({ state, guest }, { full, top }) => {

@@ -10,6 +10,7 @@ import { ORGANIZER_HANDLERS } from "./organizer.ts";
 import { OVERVIEW_HANDLERS } from "./overview.ts";
 import { ROSTER_HANDLERS } from "./roster.ts";
 import { ROUND_HANDLERS } from "./rounds.ts";
+import { SOLUTION_HANDLERS } from "./solutions.ts";
 import { STANDBY_HANDLERS } from "./standbys.ts";
 import { SUBMISSION_HANDLERS } from "./submissions.ts";
 import { VENUE_HANDLERS } from "./venue.ts";
@@ -30,6 +31,7 @@ export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...ORGANIZER_HANDLERS,
   ...ROSTER_HANDLERS,
   ...ROUND_HANDLERS,
+  ...SOLUTION_HANDLERS,
   ...STANDBY_HANDLERS,
   ...SUBMISSION_HANDLERS,
   ...OVERVIEW_HANDLERS,

@@ -94,11 +94,16 @@ export const OPERATION_ACCESS: ReadonlyMap<string, Access> = new Map(
     rules: OVERVIEW,
     "sealed-grades": OVERVIEW,
     "sealed-source": OVERVIEW,
+    "solutions-state": OVERVIEW,
     standings: OVERVIEW,
     status: OVERVIEW,
     submissions: OVERVIEW,
+    upsolved: OVERVIEW,
+    usage: OVERVIEW,
 
     clarifications: HINTS,
+    solution: HINTS,
+    solutions: HINTS,
     "test-detail": HINTS,
 
     disputes: WORK,

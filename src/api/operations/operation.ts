@@ -33,6 +33,7 @@ export type Trigger =
   | "network-changed"
   | "desk-changed"
   | "forum-changed"
+  | "solutions-changed"
   | "freeze-changed"
   | "phase-changed"
   /** The statements and the scoreboard have opened to the viewer. */

@@ -8,6 +8,7 @@ import { ORGANIZER_OPERATIONS } from "./organizer.ts";
 import { OVERVIEW_OPERATIONS } from "./overview.ts";
 import { ROSTER_OPERATIONS } from "./roster.ts";
 import { ROUND_OPERATIONS } from "./rounds.ts";
+import { SOLUTION_OPERATIONS } from "./solutions.ts";
 import { STANDBY_OPERATIONS } from "./standbys.ts";
 import { SUBMISSION_OPERATIONS } from "./submissions.ts";
 import { VENUE_OPERATIONS } from "./venue.ts";
@@ -23,6 +24,7 @@ export const OPERATIONS = {
   ...ORGANIZER_OPERATIONS,
   ...OVERVIEW_OPERATIONS,
   ...VENUE_OPERATIONS,
+  ...SOLUTION_OPERATIONS,
   ...STANDBY_OPERATIONS,
   ...ROSTER_OPERATIONS,
   ...ROUND_OPERATIONS,

@@ -18,7 +18,7 @@ import { askMachine } from "../handlers/machine.ts";
 import { isForMembersOnly } from "../handlers/membership.ts";
 import type { ServiceOptions } from "../handlers/node-info.ts";
 import { noteSeen, noteVisit } from "../handlers/presence.ts";
-import { guestFolderOf, hasSecretFolders, personalFolderOf } from "../handlers/problem-page.ts";
+import { guestFolderOf, hasSecretFolders, personalFolderOf, problemFile } from "../handlers/problem-page.ts";
 import type { Context, Hosting } from "../live/context.ts";
 import { GUEST_HANDLERS } from "../live/guests.ts";
 import { LIVE_ROUTES } from "../live/index.ts";
@@ -27,11 +27,12 @@ import { GUEST_OPERATIONS } from "../operations/guests.ts";
 import { implement, route, routeNamed, type Routes, unknownOperation } from "../operations/router.ts";
 import { STALE_AFTER } from "../operations/table.ts";
 import type { GuestHost, PageEvent, ReplyOf, StreamEvent } from "../operations/types.ts";
+import type { ProblemPage } from "../views/index.ts";
 import { guestAudience } from "./audiences.ts";
 import { ANYONE, EventHub } from "./events.ts";
 import { GuestRuns } from "./guest-runs.ts";
 import { GuestSessions } from "./guest-sessions.ts";
-import { contextOf, type ProblemFile, problemFile } from "./service.ts";
+import { contextOf, type ProblemFile } from "./service.ts";
 import { PagedStreams } from "./paged-streams.ts";
 import { LoginGate } from "./login-gate.ts";
 import { hasLimits, type Origin } from "../handlers/devices.ts";
@@ -249,8 +250,11 @@ export class GuestService {
         if (when === "window-open" && isClosed(target.state))
           throw new ApiError("DIKAST_NOT_STARTED", "your time has not started; press Start first");
         const reply = await this.#shared(name, parsed, run, isCached);
-        if (name === "problem-page") return this.#withOwnFolder(reply as ReplyOf<"problem-page">, guest, origin);
-        return this.#options.node.named(withoutOthersReasons(name, reply, guest), guest);
+        if (name === "problem-page")
+          return this.#withOwnFolder(reply, (reply as ReplyOf<"problem-page">).page, guest, origin);
+        const named = this.#options.node.named(withoutOthersReasons(name, reply, guest), guest);
+        const editorial = name === "solutions" ? (reply as ReplyOf<"solutions">).editorial : null;
+        return editorial === null ? named : this.#withOwnFolder(named, editorial, guest, origin);
       },
     });
     const { since } = (request ?? {}) as { readonly since?: unknown };
@@ -419,13 +423,12 @@ export class GuestService {
   }
 
   /** A statement is rendered once for everyone, so the guest's own addresses are put in afterwards. */
-  #withOwnFolder(reply: ReplyOf<"problem-page">, guest: NodeId, { device }: Origin): unknown {
+  #withOwnFolder(reply: unknown, { id, folder }: ProblemPage, guest: NodeId, { device }: Origin): unknown {
     const { node } = this.#options;
-    const { id, folder } = reply.page;
     const own = hasLimits(node) ? personalFolderOf(node, id, guest, device) : undefined;
-    return own === undefined || folder === undefined
-      ? reply
-      : JSON.parse(JSON.stringify(reply).replaceAll(folder, own));
+    if (own === undefined || folder === undefined) return reply;
+    // The folders differ only after the id, which an address has in its encoded form.
+    return JSON.parse(JSON.stringify(reply).replaceAll(folder.slice(id.length), own.slice(id.length)));
   }
 
   /** Undefined if browsers are not to run this language. */

@@ -1,4 +1,5 @@
 /** A live contest as the node's owner uses it. */
+import { problemFile } from "../handlers/problem-page.ts";
 import { seenBy } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { OperationHooks } from "../client/wire.ts";
@@ -110,9 +111,4 @@ export function contextOf(options: ServiceOptions, guest: NodeId | null): Contex
   const state = node.stateNow();
   if (guest !== null) return { ...options, guest, state: seenBy(state, guest), explain: (reply) => reply };
   return { ...options, guest, state, explain: (reply) => node.explain(reply) };
-}
-
-/** A file of an open problem that contestants may see. */
-export async function problemFile(node: ServiceNode, problem: string, path: string): Promise<ProblemFile | undefined> {
-  return (await node.statement(problem)).files.find((file) => file.path === path);
 }

@@ -27,6 +27,7 @@ export { slotsFor } from "./slots.ts";
 export type { NetworkChanged } from "./network-watch.ts";
 export * from "../../../compat/node-runtime.ts";
 export { DAMAGED_FOLDER, type Finding, FINDINGS_FILE, REPAIR_ADVICE } from "./damage.ts";
+export { isListedSolution } from "./published-solutions.ts";
 export { resultRecordsOf, RESULTS_PREFIX, storedReport } from "./stored-results.ts";
 export { type ForecastStatus, isWorkExpected, servesOthers, WorkForecast } from "./work-forecast.ts";
 export type { LoadChanged } from "./load-watch.ts";

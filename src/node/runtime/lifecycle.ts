@@ -19,6 +19,7 @@ import { type ConnectedNode, rememberSages } from "./contacts.ts";
 import { Preparation } from "./preparation.ts";
 import { LoadWatch } from "./load-watch.ts";
 import { networkHandlers } from "./driving.ts";
+import type { PublishedSolutions } from "./published-solutions.ts";
 import { ProblemServices } from "./problem-services.ts";
 import { updateProblems } from "./problem-notices.ts";
 
@@ -44,6 +45,7 @@ interface AssembledNode extends ConnectedNode {
   readonly escrow: Escrow;
   readonly successors: SuccessorSearch;
   readonly forum: ForumPoster;
+  readonly solutions: PublishedSolutions;
   readonly load: LoadWatch;
   stateNow(): ParticipantState;
   emit(notice: NodeNotice): void;
@@ -56,6 +58,7 @@ export async function startParts(node: AssembledNode, parts: NodeParts, sages: N
   if (node.isReadOnly) return await startReading(node, parts);
   await node.organizing.start();
   await node.escrow.start();
+  await node.solutions.start();
   await parts.copies.start();
   driver.start();
   if (node.settings.warmUp === "on") void preparation.warmUp();
@@ -82,9 +85,10 @@ export async function startParts(node: AssembledNode, parts: NodeParts, sages: N
   preparation.start();
 }
 
-async function startReading({ organizing }: AssembledNode, { driver, content }: NodeParts): Promise<void> {
+async function startReading({ organizing, solutions }: AssembledNode, { driver, content }: NodeParts): Promise<void> {
   organizing.roster.stop();
   await organizing.desk.load();
+  await solutions.load();
   driver.start();
   content.expect();
   await content.practice.submissions.load();
@@ -111,6 +115,7 @@ export function updateParts(node: AssembledNode, parts: NodeParts, notice: NodeN
 export async function stopParts(node: AssembledNode, parts: NodeParts): Promise<void> {
   const { content } = parts;
   parts.preparation.stop();
+  node.solutions.stop();
   await node.forum.stop();
   await node.organizing.mail.stop();
   await content.practice.submissions.stop();

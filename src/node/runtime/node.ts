@@ -46,6 +46,7 @@ import { budgetOf } from "../network/direct-messages.ts";
 import { LoadWatch } from "./load-watch.ts";
 import { unfinishedWork } from "./unfinished-work.ts";
 import { createDriver } from "./driving.ts";
+import { PublishedSolutions } from "./published-solutions.ts";
 import { ProblemServices } from "./problem-services.ts";
 import { type NodeParts, startParts, stopParts, updateParts } from "./lifecycle.ts";
 
@@ -68,6 +69,7 @@ export class RunningNode {
   readonly successors: SuccessorSearch;
   readonly forum: ForumPoster;
   readonly practice: Practice;
+  readonly solutions: PublishedSolutions;
   readonly load = new LoadWatch();
   readonly damage: DamageReport;
   readonly languages: LanguageLoader;
@@ -144,6 +146,15 @@ export class RunningNode {
     this.organizing = services.organizing;
     this.tracing = services.tracing;
     this.escrow = services.escrow;
+    this.solutions = new PublishedSolutions({
+      contest: options.contest,
+      dataDirectory,
+      machine,
+      network,
+      store: options.store,
+      organizing: this.organizing,
+      onChanged: () => emit({ type: "solutions-changed" } as NodeNotice),
+    });
     this.successors = new SuccessorSearch(machine, network);
     this.forum = new ForumPoster({
       machine,
@@ -172,6 +183,7 @@ export class RunningNode {
       networkWatch,
     };
     this.subscribe((notice) => this.organizing.onNotice(notice));
+    this.subscribe(() => this.solutions.update());
   }
 
   /** Answers the network's requests to this node as a sage. */

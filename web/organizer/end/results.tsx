@@ -25,6 +25,8 @@ import { Files } from "./files.tsx";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
 import { doubtsText } from "../doubts.ts";
 import { finalizingPublishes } from "./publishing.ts";
+import { PublishSolutions, publishSolutions } from "./solutions.tsx";
+import { toastError } from "../../error-text.ts";
 import { Website } from "./website.tsx";
 import { websiteTexts } from "../../texts/en/organizer/website.ts";
 import { ConfirmationProgress, confirmations } from "./confirmations.tsx";
@@ -119,12 +121,22 @@ function hasLateWork(): boolean {
 function Finalize() {
   const words = endTexts().finalize;
   const isAgain = status.value?.final === true;
-  if (isAgain && !hasLateWork()) return <p>{words.done}</p>;
+  if (isAgain && !hasLateWork())
+    return (
+      <>
+        <p>{words.done}</p>
+        <PublishSolutions />
+      </>
+    );
   const button = isAgain ? reviewTexts().finalizeAgain : words.button;
   // From protocol 7 on, work that is missing can be included later.
   const canRevise = timeRecords.value?.records != null;
   const [withholdKeys, setWithholdKeys] = useState(false);
   const [skipConfirmations, setSkipConfirmations] = useState(false);
+  // A teacher may set the same exercises again.
+  const [wantsSolutions, setWantsSolutions] = useState(!isClass.value);
+  const offersSolutions = !isAgain && !withholdKeys && status.value?.isExam !== true;
+  const publishesSolutions = offersSolutions && wantsSolutions;
   const request = useRef<AbortController | null>(null);
   const level = status.value?.secrecy?.level;
   const doubts = usePolled(doubtsReply)?.doubts ?? [];
@@ -141,13 +153,16 @@ function Finalize() {
     request.current = new AbortController();
     const { signal } = request.current;
     try {
-      return await order(
+      const outcome = await order(
         { type: "finalize", withholdKeys, skipConfirmations },
         undefined,
         // Overruling the guard would also release the keys, which a later finalization cannot take back.
         decision.force === true || canRevise ? decision : overruling(doubts),
         signal,
       );
+      // The results are final whatever happens here, and the page then offers to publish again.
+      if (publishesSolutions) await publishSolutions().catch(toastError);
+      return outcome;
     } catch (error) {
       if (signal.aborted) return undefined;
       throw error;
@@ -158,6 +173,7 @@ function Finalize() {
     isAgain ? reviewTexts().finalizeAgainMore : canRevise ? reviewTexts().finalizeMore : words.more,
     status.value?.isExam === true ? gradeTexts().noLaterSitting : "",
     isAgain ? "" : finalizingPublishes(withholdKeys),
+    publishesSolutions ? endTexts().solutions.withResults : "",
   ];
   return (
     <>
@@ -170,6 +186,16 @@ function Finalize() {
             onChange={(event) => setWithholdKeys(event.currentTarget.checked)}
           />{" "}
           {secrecyTexts().withhold}
+        </label>
+      )}
+      {offersSolutions && (
+        <label>
+          <input
+            type="checkbox"
+            checked={wantsSolutions}
+            onChange={(event) => setWantsSolutions(event.currentTarget.checked)}
+          />{" "}
+          {endTexts().solutions.choice}
         </label>
       )}
       {canFinalize && (waiting + stuck.length > 0 || skipConfirmations) && (

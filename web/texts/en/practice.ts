@@ -22,6 +22,8 @@ export const practiceTexts = translated("practice", {
   editorial: "Editorial",
   noEditorial: "The organizer did not publish an editorial for this problem.",
   noSolutions: "The organizer did not publish any solutions to this problem.",
+  unreachable: "The editorial and the reference solutions are on the organizer's computer, which cannot be reached.",
+  omitted: (count: number) => `Slower solutions that are not listed: ${count}.`,
   author: "Author",
   reference: "Reference solution",
   expected: "Expected answer",

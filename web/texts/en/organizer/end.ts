@@ -15,6 +15,16 @@ export const endTexts = translated("organizer/end", {
     more: "You will sign the final scoreboard. After that, nothing can change it. This cannot be undone.",
     done: "The results are final.",
   },
+  solutions: {
+    choice: "Publish the solutions: editorials, the jury's solutions and accepted programs",
+    withResults: "Each problem gets Solutions once the final results are shown.",
+    publish: "Publish the solutions",
+    more: "Everyone can then read the editorials, the jury's solutions and the accepted programs. This cannot be undone.",
+    waiting: "The solutions open when the scoreboard is unfrozen.",
+    open: "The solutions are published. Everyone finds them in the list of problems.",
+    lacksFolder:
+      "This machine does not have the contest's folder. Editorials and the jury's solutions appear once a machine that has it is online.",
+  },
   reveal: {
     more: "The ceremony reveals the hidden results, team by team, from last place to first.",
     open: "Open the ceremony",

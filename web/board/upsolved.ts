@@ -1,0 +1,40 @@
+/** Marks the problems that teams have solved after the end. */
+import { useEffect, useState } from "preact/hooks";
+import { poll } from "../../system/clock/index.ts";
+import { logFailure } from "../../system/errors/index.ts";
+import { type BoardRow, FAVOURITE_CHARACTERS, PART_ROWS_MAX } from "../../protocol/contest/index.ts";
+import { call, isUnreachable } from "../node.ts";
+import { classroom } from "../state/classroom.ts";
+import { status } from "../state/contest.ts";
+import { moment } from "./state.ts";
+
+/** Practice changes nothing that the node reports. */
+const POLL_MS = 15_000;
+/** Rows that only scroll past are not asked for. */
+const SETTLE_MS = 200;
+
+/** The problems' short names, by team. A class has late work instead. */
+export function useUpsolved(rows: readonly BoardRow[]): ReadonlyMap<string, readonly string[]> {
+  const [upsolved, setUpsolved] = useState<ReadonlyMap<string, readonly string[]>>(new Map());
+  const { phase, frozen } = status.value ?? {};
+  const isOver = !import.meta.site && phase === "ended" && frozen === false && moment.value === null;
+  const isShown = isOver && classroom.value?.isClass === false;
+  const teams = isShown ? rows.slice(0, PART_ROWS_MAX).map(({ team }) => team) : [];
+  useEffect(() => {
+    if (teams.length === 0) return;
+    const ask = async (): Promise<void> => {
+      const { problems } = await call("upsolved", { teams: teams.map((team) => team.slice(-FAVOURITE_CHARACTERS)) });
+      const found = teams.map((team, index) => [team, problems[index] ?? []] as const);
+      setUpsolved((before) => new Map([...before, ...found]));
+    };
+    const onError = (error: unknown): void => void (isUnreachable(error) || logFailure("read who has upsolved")(error));
+    const refresh = (): void => void (document.hidden || ask().catch(onError));
+    const timer = setTimeout(refresh, SETTLE_MS);
+    const stop = poll(refresh, POLL_MS);
+    return () => {
+      clearTimeout(timer);
+      stop();
+    };
+  }, [teams.join()]);
+  return isShown ? upsolved : new Map();
+}

@@ -1,0 +1,27 @@
+/** Publishing the solutions: with the final results, or afterwards. */
+import { call } from "../../node.ts";
+import { toast } from "../../parts/announce.tsx";
+import { solutionsState } from "../../practice/live.tsx";
+import { status } from "../../state/contest.ts";
+import { endTexts } from "../../texts/en/organizer/end.ts";
+import { ActionButton } from "../action-button.tsx";
+
+export async function publishSolutions(): Promise<void> {
+  const { hasFolder } = await call("publish-solutions", {});
+  if (!hasFolder) toast(endTexts().solutions.lacksFolder, { tone: "slow" });
+  await solutionsState.reload();
+}
+
+/** For results that are final already. */
+export function PublishSolutions() {
+  const words = endTexts().solutions;
+  const { isExam, secrecy } = status.value ?? {};
+  const state = solutionsState.value?.state;
+  if (state === undefined || isExam === true || secrecy?.keys === "withheld") return null;
+  if (state !== "unpublished") return <p>{words[state]}</p>;
+  return (
+    <ActionButton confirm={{ title: words.publish, text: words.more, yes: words.publish }} onAction={publishSolutions}>
+      {words.publish}
+    </ActionButton>
+  );
+}

@@ -1,0 +1,21 @@
+/** The way to a live contest's solutions, once the organizer has published them. */
+import { resource } from "../resource.ts";
+import { practiceTexts } from "../texts/en/practice.ts";
+import { useEffect } from "preact/hooks";
+
+export const solutionsState = resource("solutions-state", {});
+
+export function SolutionsLink({ label }: { readonly label: string }) {
+  // A node hears of a late decision only when it asks.
+  useEffect(
+    () => void (solutionsState.isKnown && solutionsState.value?.state !== "open" && solutionsState.reload()),
+    [],
+  );
+  if (solutionsState.value?.state !== "open") return null;
+  return (
+    <a class="button compact solutions-link" href={`/practice/${encodeURIComponent(label)}`}>
+      {practiceTexts().solutions}
+      <span class="visually-hidden"> {label}</span>
+    </a>
+  );
+}
