@@ -11,6 +11,8 @@ export interface Appearance {
   readonly groups: readonly TeamGroup[];
   /** The divisions from which people choose when they register. */
   readonly divisionChoices?: readonly string[];
+  /** What contest.yaml turns off. */
+  readonly turnedOff?: readonly ("balloons" | "printing")[];
 }
 
 export interface ProblemAppearance {

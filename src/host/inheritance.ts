@@ -2,7 +2,7 @@
 import { ApiError } from "../api/client/index.ts";
 import { equalBytes, type NodeId, openManifest, type Signer } from "../../protocol/model/index.ts";
 import type { KnownContest, Settings } from "../node/config/index.ts";
-import { LwwMap, STUN_KEY } from "../node/desk/index.ts";
+import { LwwMap, STUN_KEY, VENUE_PREFIX } from "../node/desk/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 import { inheritedOrders, type OrganizedContest } from "../node/organizer/index.ts";
 import { inheritFiles, inheritPeople } from "../node/roster/index.ts";
@@ -13,7 +13,7 @@ import { whileReading } from "./reading.ts";
 
 /** Marks a machine that was a standby of an earlier contest, and had not been removed. */
 const FOLLOWER_PREFIX = "may-follow/";
-const KEPT_PREFIXES = ["name/", "place/", "enrollment/", FOLLOWER_PREFIX];
+const KEPT_PREFIXES = ["name/", "place/", "enrollment/", VENUE_PREFIX, FOLLOWER_PREFIX];
 const KEPT_KEYS = new Set(["recovery-key-shown", "late-work", STUN_KEY]);
 
 /** Whether this is one of the desk's entries that do not depend on the problems, apart from the people's. */

@@ -111,6 +111,7 @@ export class ContestSetup implements EditorTarget {
           readonly isClass?: boolean;
           readonly preset?: Preset | undefined;
           readonly hidesFolderNames?: boolean;
+          readonly isWithoutVenue?: boolean;
         }
       | { readonly folder: string },
   ): Promise<void> {
@@ -123,6 +124,7 @@ export class ContestSetup implements EditorTarget {
               what.name,
               what.preset ?? (what.isClass === true ? "lesson" : undefined),
               what.hidesFolderNames,
+              what.isWithoutVenue,
             )
           : await existingFolder(home, what.folder);
       await this.uploads.clear();

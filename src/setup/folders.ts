@@ -77,8 +77,13 @@ export async function newFolder(
   name: string,
   preset?: Preset,
   hidesFolderNames = false,
+  isWithoutVenue = false,
 ): Promise<string> {
-  return await createFolder(home, name, async (folder, title) => await begin(folder, title, preset, hidesFolderNames));
+  const lines = {
+    ...(hidesFolderNames && { hide_folder_names: "hide_folder_names: true" }),
+    ...(isWithoutVenue && { balloons: "balloons: false", printing: "printing: false" }),
+  };
+  return await createFolder(home, name, async (folder, title) => await begin(folder, title, preset, lines));
 }
 
 export async function copiedFolder(home: string, from: string, options: CopyOptions): Promise<string> {
@@ -117,10 +122,10 @@ async function createFolder(
   }
 }
 
-async function begin(folder: string, name: string, preset?: Preset, hidesFolderNames = false): Promise<void> {
+async function begin(folder: string, name: string, preset?: Preset, lines: Record<string, string> = {}): Promise<void> {
   const text = contestYaml(path.basename(folder), "later", {
     ...(preset === undefined ? CONTEST_SETTINGS : presetLines(preset)),
-    ...(hidesFolderNames && { hide_folder_names: "hide_folder_names: true" }),
+    ...lines,
   });
   await writeAtomic(path.join(folder, "contest.yaml"), withValue(text, CONTEST_KEYS.name, name), { isNew: true });
   await writeFolderId(folder);

@@ -38,10 +38,28 @@ const KEYWORDS_MAX = 5;
 
 const EXAMPLES = fileURLToPath(new URL("../../examples", import.meta.url));
 
+/** Estimates for a club's round, shown and searched like a keyword. The package format has no field for them. */
+const DIFFICULTIES: Readonly<Record<string, "easy" | "medium" | "hard">> = {
+  "demo/lanterns": "medium",
+  "demo/majority": "easy",
+  "demo/notes": "hard",
+  "demo/rope": "easy",
+  "demo/tides": "easy",
+  "kinds/communication": "medium",
+  "kinds/fastest": "easy",
+  "kinds/function": "easy",
+  "kinds/generated": "medium",
+  "kinds/optimization": "hard",
+  "kinds/output-only": "hard",
+};
+
 /** The problems that come with dikast. `contest` is their folder in `examples/`. */
 export async function shippedProblems(): Promise<readonly LibraryProblem[]> {
   const folders = ["exercises", "demo", "kinds"].map((name) => ({ folder: path.join(EXAMPLES, name), name }));
-  return (await Promise.all(folders.map(problemsIn))).flat();
+  return (await Promise.all(folders.map(problemsIn))).flat().map((problem) => {
+    const difficulty = DIFFICULTIES[`${problem.contest}/${path.basename(problem.directory)}`];
+    return difficulty === undefined ? problem : { ...problem, keywords: [difficulty, ...(problem.keywords ?? [])] };
+  });
 }
 
 /** `except` is the folder of the draft that is open. */

@@ -112,7 +112,7 @@ test("page: explanations", { skip: NO_BROWSER }, async (t) => {
     await page.keyboard.insertText("input()\nprint(sum(map(int, input().split())))");
     await page.getByRole("button", { name: "Start stress test" }).click();
     await page.getByText("It is saved as custom test 1.").waitFor();
-    await page.getByText("A checked run found no bad index").waitFor();
+    await page.getByText("They found no out-of-bounds index").waitFor();
     await picture("stress");
     await page.getByRole("tab", { name: "Custom tests" }).click();
     assert.match(await page.getByLabel("Input for your program").inputValue(), /^\d\n.*10.*\n$/);

@@ -6,6 +6,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { type BoardPart, type BoardRow, lineOfPlace } from "../../protocol/contest/index.ts";
 import { sideOutOfView, useVisibleRows } from "../parts/visible-rows.ts";
 import { favourites, isWhole, ownTeam, showRows } from "./state.ts";
+import { useUpsolved } from "./upsolved.ts";
 import { Row } from "./row.tsx";
 import { boardTexts } from "../texts/en/board.ts";
 
@@ -42,6 +43,7 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
   const [overallRanks, ownOverallRank] = isWhole.value ? [part.overallRanks, part.own?.overallRank] : [];
   const start = Math.max(first, from);
   const shown = rows.slice(start - from, Math.max(0, last - from));
+  const upsolved = useUpsolved(ownRow === undefined ? shown : [ownRow, ...shown]);
   const common = {
     type: board.rules,
     problems: board.problems,
@@ -54,7 +56,14 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
   const isAbove = side === "above";
   const pinned = isOwnAway && ownRow !== undefined && (
     <div class={`board-row own pinned ${isAbove ? "above" : "below"}`} aria-hidden="true" inert>
-      <Row {...common} row={ownRow} overallRank={ownOverallRank} isOwn isFavourite={marked.includes(ownRow.team)} />
+      <Row
+        {...common}
+        row={ownRow}
+        upsolved={upsolved.get(ownRow.team)}
+        overallRank={ownOverallRank}
+        isOwn
+        isFavourite={marked.includes(ownRow.team)}
+      />
     </div>
   );
   return (
@@ -81,6 +90,7 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
             <Row
               {...common}
               row={row}
+              upsolved={upsolved.get(row.team)}
               overallRank={overallRanks?.[start - from + index]}
               isOwn={row.team === own}
               isFavourite={marked.includes(row.team)}

@@ -21,6 +21,8 @@ interface RowProps {
   readonly problems: Board["problems"];
   readonly precision: number | undefined;
   readonly measure: Measure;
+  /** The problems that it has solved in practice. */
+  readonly upsolved?: readonly string[] | undefined;
   readonly isOwn: boolean;
   readonly isFavourite: boolean;
   readonly onOpen: (row: BoardRow, problem?: string) => void;
@@ -84,6 +86,7 @@ export const Row = memo((props: RowProps) => {
             type={type}
             measure={measure}
             label={problems[index]?.label ?? ""}
+            isUpsolved={!cell.solved && props.upsolved?.includes(cell.problem) === true}
             onOpen={areProgramsPublished.value ? () => onOpen(row, cell.problem) : undefined}
           />
         ))}
@@ -97,13 +100,23 @@ interface CellProps {
   readonly type: Board["rules"];
   readonly measure: Measure;
   readonly label: string;
+  readonly isUpsolved: boolean;
   /** Opens the team's program. */
   readonly onOpen: (() => void) | undefined;
 }
 
 /** Colour is never the only signal: `+1` is solved after one rejection, `−2` is two rejections, and `?` is pending. */
-function Cell({ cell, type, measure, label, onOpen }: CellProps) {
+function Cell({ cell, type, measure, label, isUpsolved, onOpen }: CellProps) {
   const fate = resultOf(cell);
+  const remark = isUpsolved ? t().problems.results.upsolved : "";
+  if (fate === "none" && isUpsolved)
+    return (
+      <span role="cell" class="cell upsolved" data-label={label} title={`${label}: ${remark}`}>
+        <b aria-hidden="true">✓</b>
+        <small aria-hidden="true">{boardTexts().upsolved}</small>
+        <span class="visually-hidden">{`${label}: ${remark}`}</span>
+      </span>
+    );
   if (fate === "none") return <span role="cell" class="cell none" data-label={label} />;
   const wrong = cell.attempts - (cell.solved ? 1 : 0);
   const isScored = type === "ioi" && (cell.pending === 0 || cell.pointsMicros > 0);
@@ -118,14 +131,14 @@ function Cell({ cell, type, measure, label, onOpen }: CellProps) {
   const figure = measure !== undefined && cell.measured ? measured(cell.measured, measure) : undefined;
   const below = figure ?? (cell.solved || (type === "ioi" && cell.minutes !== null) ? clockOf(cell.minutes ?? 0) : "");
   const value = cell.valueMicros === undefined ? undefined : t().submissions.value(points(cell.valueMicros));
-  const words = [wordsOf(cell, type, label), figure ?? value ?? ""].join(" ").trim();
+  const words = [wordsOf(cell, type, label), figure ?? value, remark].filter(Boolean).join(" ");
   return (
-    <span role="cell" class={`cell ${fate}`} data-label={label} title={words}>
+    <span role="cell" class={`cell ${isUpsolved ? "upsolved" : fate}`} data-label={label} title={words}>
       <b aria-hidden="true">
         {result}
         {isImprovable && "?"}
       </b>
-      <small aria-hidden="true">{below}</small>
+      <small aria-hidden="true">{isUpsolved ? boardTexts().upsolved : below}</small>
       <span class="visually-hidden">{words}</span>
       {onOpen && (
         <button type="button" class="cell-link" aria-label={`${label}: ${t().submissions.source}`} onClick={onOpen} />

@@ -6,7 +6,7 @@ import type { Language } from "../../protocol/model/language.ts";
 
 const GRAMMARS: Readonly<Record<Language, () => Promise<LanguageSupport | Extension>>> = {
   c: async () => (await import("@codemirror/lang-cpp")).cpp(),
-  cpp: async () => (await import("@codemirror/lang-cpp")).cpp(),
+  cpp: async () => (await import("./cpp-names.ts")).cppWithLibraryNames(),
   python3: async () => (await import("@codemirror/lang-python")).python(),
   javascript: async () => (await import("@codemirror/lang-javascript")).javascript(),
   typescript: async () => (await import("@codemirror/lang-javascript")).javascript({ typescript: true }),

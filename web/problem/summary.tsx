@@ -1,7 +1,8 @@
 /** A contestant's result once their time is over. The list of problems below it has each problem's outcome. */
 import type { SubmissionView } from "../../sessions/index.ts";
 import { isClass } from "../state/classroom.ts";
-import { status, submissions } from "../state/contest.ts";
+import { problems as listed, resultOf, status, submissions } from "../state/contest.ts";
+import { loginTexts } from "../texts/en/login.ts";
 import { outcomeTexts } from "../texts/en/outcome.ts";
 import { t } from "../texts/index.ts";
 
@@ -17,9 +18,11 @@ interface SummaryProps {
 
 export function Summary({ total, solved, problems, rank, arePointsUnknown }: SummaryProps) {
   const words = outcomeTexts().summary;
+  const upsolved = isClass.value ? 0 : (listed.value ?? []).filter(({ id }) => resultOf(id) === "upsolved").length;
   const figures = [
     ...(rank === null ? [] : [words.rank(rank)]),
     total === null ? words.solved(solved, problems) : t().problems.total(total),
+    ...(upsolved === 0 ? [] : [loginTexts().upsolved(upsolved)]),
   ];
   return (
     <section class="card padded summary" aria-label={words.title}>

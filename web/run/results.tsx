@@ -29,7 +29,10 @@ export function Results({ state, scrolls = true, hasHead = true, runner, onSubmi
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (state.type !== "done" || !scrolls) return;
-    (element.current?.querySelector(".run.failed") ?? element.current)?.scrollIntoView({ block: "nearest" });
+    const failed = element.current?.querySelector(".run.failed");
+    (failed ?? element.current)?.scrollIntoView({ block: "nearest" });
+    // In a low window, the input and the verdict's explanation leave no room for what went wrong.
+    failed?.querySelector(".difference .differs")?.scrollIntoView({ block: "nearest" });
   }, [state]);
   useEffect(() => {
     const known = marks.peek();

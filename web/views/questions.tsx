@@ -12,6 +12,7 @@ import { clarifications, isArchived, hello, labelOf, problems, status } from "..
 import { stored } from "../state/settings.ts";
 import { clock } from "../state/time.ts";
 import { t } from "../texts/index.ts";
+import { useResource } from "../use-resource.ts";
 import { PrintRequest } from "./print-request.tsx";
 import { questionTexts } from "../texts/en/questions.ts";
 import { guest } from "../state/guest.ts";
@@ -43,6 +44,9 @@ const entries = computed<readonly Entry[]>(() => {
 
 export function QuestionsView() {
   const words = t().questions;
+  const venue = useResource("venue", {});
+  // A host of 0.10.0 cannot say, and always has printing.
+  const hasPrinting = !isArchived.value && (venue.value?.printing ?? venue.fault !== null);
   return (
     <div class="sheet questions">
       <div class="sheet-head">
@@ -52,7 +56,7 @@ export function QuestionsView() {
         {!isArchived.value && (
           <div class="questions-side">
             <Ask />
-            <PrintRequest />
+            {hasPrinting && <PrintRequest />}
           </div>
         )}
         <section aria-label={questionTexts().list}>

@@ -23,6 +23,9 @@ export const VENUE_HANDLERS: Handlers<typeof VENUE_OPERATIONS, Context> = {
   "name-desk": async ({ node }, request) => {
     await node.organizing.desk.write(`name/${node.id}`, request.name, request.name);
   },
+  venue: async ({ node }) => ({ type: "venue", ...(await node.organizing.venue.services()) }),
+  "set-venue": async ({ node }, { service, isOn }) =>
+    await node.organizing.venue.set(service, isOn, nameOf(node, node.id)),
   "place-team": async ({ node }, { team, place }) => {
     await node.organizing.desk.write(placeKeyOf(team), place.trim(), nameOf(node, node.id));
   },

@@ -100,6 +100,7 @@ export const OPERATION_ACCESS: ReadonlyMap<string, Access> = new Map(
     submissions: OVERVIEW,
     upsolved: OVERVIEW,
     usage: OVERVIEW,
+    venue: OVERVIEW,
 
     clarifications: HINTS,
     solution: HINTS,

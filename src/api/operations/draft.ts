@@ -68,7 +68,13 @@ export const DRAFT_OPERATIONS = {
   make: {
     request: v.union(
       [
-        v.object({ name: line, isClass: flag, preset: v.optional(v.picklist(PRESET_NAMES)), hidesFolderNames: flag }),
+        v.object({
+          name: line,
+          isClass: flag,
+          preset: v.optional(v.picklist(PRESET_NAMES)),
+          hidesFolderNames: flag,
+          isWithoutVenue: flag,
+        }),
         v.object({ folder: line }),
       ],
       "must have a name or a folder",

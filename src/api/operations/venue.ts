@@ -14,6 +14,13 @@ const NAMED_TEAMS_MAX = 1_000;
 export const VENUE_OPERATIONS = {
   /** Sets the name under which the other organizers see this machine. */
   "name-desk": { request: v.object({ name }), allow: ["organizer"], when: "online" },
+  /** Whether the contest has balloons and printing. Pages ask when they need it, because the desk changes often. */
+  venue: { reply: typed<{ type: "venue"; balloons: boolean; printing: boolean }>(), allow: ["owner", "guest"] },
+  "set-venue": {
+    request: v.object({ service: v.picklist(["balloons", "printing"]), isOn: v.boolean() }),
+    allow: ["organizer"],
+    when: "online",
+  },
   /** Records where a team sits. */
   "place-team": {
     request: v.object({ team: nodeId, place: v.nullish(text(60), "") }),

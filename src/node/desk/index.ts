@@ -15,3 +15,6 @@ export * from "../../../compat/node-desk.ts";
 
 /** The entry with the STUN servers that the organizer has chosen, written as for `--stun`. */
 export const STUN_KEY = "stun";
+
+/** Followed by `balloons` or `printing`: whether the contest has that. */
+export const VENUE_PREFIX = "venue/";

@@ -17,6 +17,7 @@ import { ClassLink } from "../../classroom/store/index.ts";
 import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
 import { takeMoveToDueDate } from "../organizer/due-date.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
+import { Venue } from "./venue.ts";
 import { askForName } from "../sages/index.ts";
 
 export interface OrganizingOptions {
@@ -52,6 +53,7 @@ export class Organizing {
   readonly roster: Roster;
   readonly classLink: ClassLink;
   readonly logins: Logins;
+  readonly venue: Venue;
   readonly mail: Mail;
   readonly #options: OrganizingOptions;
   readonly #sharing: LwwMapSync;
@@ -83,6 +85,7 @@ export class Organizing {
       guestName: async (guest) => await roster.guestNameOf(guest),
       terms: () => ({ divisions: divisionChoicesIn(dataDirectory) }),
     });
+    this.venue = new Venue({ contest, dataDirectory, network, desk, organizers: () => this.organizers() });
     const connected = (): readonly NodeId[] =>
       network.peers().flatMap((peer) => (peer.connected && peer.id !== network.id ? [peer.id] : []));
     this.#sharing = new LwwMapSync({
@@ -158,6 +161,7 @@ export class Organizing {
   async start(): Promise<void> {
     await this.desk.load();
     await this.logins.serve();
+    await this.venue.start();
     await this.#sharing.serve((client) => speaksForContest(this.#options.machine, client));
     this.#sharing.start();
   }

@@ -32,12 +32,18 @@ test("page: a standby joins, the key recovers the contest, and a backup continue
   await inspect(page, "standbys-alone");
   const password = async () => (await laptop.call(contest, "roster")).teams[0].password;
   const stolen = await password();
-  await page.getByRole("button", { name: "Replace the key" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "Replace the key" }).click();
+  const openKeyPage = async () => {
+    await page.locator(".dashboard-more > summary").click();
+    await page.getByRole("link", { name: "Recovery key" }).click();
+  };
+  await openKeyPage();
+  await page.getByRole("button", { name: "Replace the recovery key" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Replace the recovery key" }).click();
   await page.getByRole("button", { name: "Reset all logins" }).click();
   await page.getByText("All logins are reset").waitFor();
   assert.notEqual(await password(), stolen);
   await page.keyboard.press("Escape");
+  await page.goBack();
   await command(laptop, "backup", backup);
   await page.getByText("Your backup can continue the contest").waitFor();
   await page.getByRole("button", { name: "Add a standby" }).click();
@@ -53,11 +59,12 @@ test("page: a standby joins, the key recovers the contest, and a backup continue
   await page.getByText(/If that address stops working, open http:/).waitFor();
   await page.goto(laptop.pageOf(contest));
   await page.getByRole("link", { name: "Dashboard" }).click();
-  await page.getByRole("button", { name: "Recovery key" }).click();
+  await openKeyPage();
+  await page.getByRole("button", { name: "Show the recovery key" }).click();
   const key = await page.locator(".recovery-key").innerText();
   await inspect(page, "standbys-key");
   await page.emulateMedia({ media: "print" });
-  await page.locator(".standbys > h2").waitFor({ state: "hidden" });
+  await page.locator("main h1").waitFor({ state: "hidden" });
   await page.locator(".recovery-key").waitFor();
   await laptop.kill();
 

@@ -121,8 +121,10 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     await press("Continue anyway");
     await page.getByText("The final tests are waiting").waitFor({ state: "hidden" });
 
-    await press("Replace the key");
-    await press("Replace the key", dialog);
+    await page.locator(".dashboard-more > summary").click();
+    await page.getByRole("link", { name: "Recovery key" }).click();
+    await press("Replace the recovery key");
+    await press("Replace the recovery key", dialog);
     const key = await page.locator(".recovery-key").innerText();
     await checkView(page, "guard-new-key");
     await page.keyboard.press("Escape");

@@ -6,16 +6,17 @@ import { wallTime } from "../../parts/time.tsx";
 import { problems } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { colourOf } from "./colours.ts";
+import { VenueSwitch } from "./venue.tsx";
 import { useListFocus } from "./list-focus.ts";
 import { useReply } from "../jury/reply.ts";
 import { toastError } from "../../error-text.ts";
 
 export function BalloonsPage() {
   return (
-    <>
+    <VenueSwitch service="balloons">
       <Balloons />
       <Colours />
-    </>
+    </VenueSwitch>
   );
 }
 

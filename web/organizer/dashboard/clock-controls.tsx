@@ -1,6 +1,8 @@
 /** Controls for the contest clock: start, pause, end time and freeze. */
 import type { TargetedKeyboardEvent } from "preact";
+import { effect, untracked } from "@preact/signals";
 import { useState } from "preact/hooks";
+import { logFailure } from "../../../system/errors/index.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { isClass } from "../../state/classroom.ts";
 import { hasLobby, life, status } from "../../state/contest.ts";
@@ -49,8 +51,25 @@ const END_DELAY_MS = 5_000;
 async function end(): Promise<unknown> {
   const state = clock.peek();
   const leftMs = "leftMs" in state ? Math.round(state.leftMs) : 0;
+  const wasFrozen = life.peek()?.frozenFrom !== null;
   const result = leftMs > END_DELAY_MS ? await order({ type: "end" }) : "done";
+  if (!wasFrozen && leftMs > END_DELAY_MS) unfreezeAtEnd();
   return state.type === "paused" ? await order({ type: "resume" }) : result;
+}
+
+/** Longer than "End now" takes, and too short to outlast an extension that follows it. */
+const UNFREEZE_WAIT_MS = 60_000;
+
+/** The scheduled freeze moves with the end, so it begins with "End now". It hides nothing, but keeps programs closed. */
+function unfreezeAtEnd(): void {
+  const stop = effect(() => {
+    if (life.value?.unfinished.isRunning !== false) return;
+    queueMicrotask(() => stop());
+    // If the node refuses, the Unfreeze button is still there.
+    if (life.value.frozenFrom !== null)
+      untracked(() => void order({ type: "unfreeze" }).catch(logFailure("unfreeze the scoreboard")));
+  });
+  setTimeout(stop, UNFREEZE_WAIT_MS);
 }
 
 export function EndNow({ class: kind = "" }: { readonly class?: string }) {

@@ -39,6 +39,7 @@ export function Overview() {
     <div class="dashboard-stack">
       <StandbyNotice />
       <AddressWarning />
+      <AfterEnd />
       <OpenItems onDashboard />
       <FailedCommands />
       <Exposures />
@@ -91,6 +92,19 @@ function Warnings() {
   );
 }
 
+function AfterEnd() {
+  const words = dashboardTexts().now;
+  if (status.value?.phase !== "ended" || isClass.value) return null;
+  return (
+    <div class="card padded dashboard-bar dashboard-idle">
+      <strong>{words.over}</strong>
+      <a class="button primary" href="/results">
+        {status.value.final ? words.toResults : words.toFinalize}
+      </a>
+    </div>
+  );
+}
+
 /** Links to each kind of pending request. */
 function Waiting() {
   const words = dashboardTexts().now;
@@ -101,15 +115,7 @@ function Waiting() {
     { count: waitingPrints.value.length, text: words.prints, href: "/dashboard/printing" },
     { count: corrected, text: confirmationTexts().toReview, href: juryPath() },
   ].filter(({ count }) => count > 0);
-  if (waiting.length === 0)
-    return status.value?.phase !== "ended" || isClass.value ? null : (
-      <div class="card padded dashboard-bar dashboard-idle">
-        <strong>{words.over}</strong>
-        <a class="button primary" href="/results">
-          {words.toResults}
-        </a>
-      </div>
-    );
+  if (waiting.length === 0) return null;
   return (
     <ul class="dashboard-waiting">
       {waiting.map(({ count, text, href }) => (

@@ -6,10 +6,22 @@ import { wallTime } from "../../parts/time.tsx";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { ActionButton } from "../action-button.tsx";
 import { useListFocus } from "./list-focus.ts";
+import { VenueSwitch } from "./venue.tsx";
 import { printsReply } from "./state.ts";
 import { toastError } from "../../error-text.ts";
 
 type Files = ReplyOf<"print-pages">["files"];
+
+/** Requests that arrived while printing was on stay visible. */
+export function PrintsPage() {
+  const hasRequests = (printsReply.value?.prints.length ?? 0) > 0;
+  return (
+    <>
+      {hasRequests && <Prints />}
+      <VenueSwitch service="printing">{!hasRequests && <Prints />}</VenueSwitch>
+    </>
+  );
+}
 
 /** Uses only the operations that a helper link allows. */
 export function Prints() {

@@ -11,7 +11,7 @@ export function Standbys() {
   const words = standbyTexts();
   const reply = useStandbys();
   if (reply === null) return null;
-  const { risk, machines, hasKey, copies, precautions, logins = 0 } = reply;
+  const { risk, machines, hasKey, copies, precautions } = reply;
   // The recovery key opens only what another node holds.
   const usable = risk?.cause === "alone" ? precautions.filter((each) => each !== "recovery-key" || copies > 0) : [];
   const warning = risk && words.risk(risk.machine, words.remedies[risk.cause](risk.other));
@@ -45,7 +45,22 @@ export function Standbys() {
       {hasKey && (
         <div class="setup-buttons">
           <AddStandby />
-          <RecoveryKey copies={copies} logins={logins} />
+        </div>
+      )}
+    </section>
+  );
+}
+
+export function RecoveryPage() {
+  const words = standbyTexts();
+  const reply = useStandbys();
+  if (reply === null) return <div class="empty" aria-busy="true" />;
+  return (
+    <section class="card padded dashboard-form">
+      <p>{reply.hasKey ? words.keyPurpose : words.lacksKey}</p>
+      {reply.hasKey && (
+        <div class="setup-buttons">
+          <RecoveryKey copies={reply.copies} logins={reply.logins ?? 0} />
         </div>
       )}
     </section>
@@ -58,7 +73,7 @@ function RecoveryKey({ copies, logins }: { readonly copies: number; readonly log
   const shown = useSignal<ReplyOf<"recovery-key"> | ReplyOf<"replace-recovery-key"> | null>(null);
   return (
     <>
-      <ActionButton onAction={async () => (shown.value = await call("recovery-key", {}))}>{words.key}</ActionButton>
+      <ActionButton onAction={async () => (shown.value = await call("recovery-key", {}))}>{words.showKey}</ActionButton>
       <ActionButton
         confirm={{ title: words.replace, text: words.replaceMore, yes: words.replace }}
         onAction={async () => (shown.value = await call("replace-recovery-key", {}))}

@@ -22,6 +22,7 @@ const balloonCounts = resource("balloons", { limit: 0 });
 const publicActivity = resource("activity", {}, { isLarge: true });
 const fullActivity = resource("activity", { full: true }, { isLarge: true });
 export const printsReply = resource("prints", {});
+export const venueReply = resource("venue", {});
 export const devicesReply = resource("devices", { limit: 0 });
 export const ordersReply = resource("orders", {});
 
@@ -102,7 +103,8 @@ export const openQuestions = computed(() =>
 /** Most contests have no balloons. They count once someone has chosen a colour or delivered one. */
 export const waitingBalloons = computed(() => {
   const counts = status.value?.window === undefined && !isClass.value ? balloonCounts.value?.counts : undefined;
-  if (counts === undefined) return 0;
+  const isOn = venueReply.value?.balloons ?? venueReply.fault !== null;
+  if (counts === undefined || !isOn) return 0;
   const areUsed = counts.brought > 0 || Object.keys(counts.colours).length > 0;
   return areUsed ? counts.waiting - counts.hidden : 0;
 });

@@ -16,9 +16,10 @@ import { useMachines } from "./state.ts";
 const PAGES = {
   questions: lazy(async () => (await import("./questions.tsx")).Clarifications),
   balloons: lazy(async () => (await import("./balloons.tsx")).BalloonsPage),
-  printing: lazy(async () => (await import("./printing.tsx")).Prints),
+  printing: lazy(async () => (await import("./printing.tsx")).PrintsPage),
   statistics: lazy(async () => (await import("./statistics.tsx")).Statistics),
   orders: lazy(async () => (await import("./audit-log.tsx")).AuditLog),
+  recovery: lazy(async () => (await import("./standbys.tsx")).RecoveryPage),
 };
 type Page = keyof typeof PAGES;
 
@@ -67,7 +68,7 @@ function More() {
     // A contestant who organizes has their own submissions and questions in the navigation.
     ...(status.value?.role === "sage" ? [] : [["/jury", submissions.all] as const, page("questions")]),
     ...(isClass.value ? [] : [page("balloons")]),
-    ...(["printing", "statistics", "orders"] as const).map(page),
+    ...(["printing", "statistics", "orders", "recovery"] as const).map(page),
     ["/network", frame.network],
   ];
   return (

@@ -1,6 +1,7 @@
 /** Until the start, this button returns to the draft, where problems can be added and removed. */
 import { urlAt } from "../../base.ts";
 import { callHome } from "../../node.ts";
+import { isClass } from "../../state/classroom.ts";
 import { life, status } from "../../state/contest.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 import { useResource } from "../../use-resource.ts";
@@ -11,6 +12,7 @@ export function BackToDraft({ class: kind = "" }: { readonly class?: string }) {
   const hasFolder = useResource("contest-folder", {}).value?.folder != null;
   const { contest, phase } = status.value ?? {};
   if (contest === undefined || phase !== "waiting" || life.value !== null || !hasFolder) return null;
+  const more = isClass.value ? words.changeProblemsMore : words.changeContestProblemsMore;
   const reopen = async (): Promise<void> => {
     const { folder } = await callHome("back-to-draft", { contest });
     await callHome("make", { folder });
@@ -19,7 +21,7 @@ export function BackToDraft({ class: kind = "" }: { readonly class?: string }) {
   return (
     <ActionButton
       class={kind}
-      confirm={{ title: words.changeProblems, text: words.changeProblemsMore, yes: words.changeProblems }}
+      confirm={{ title: words.changeProblems, text: more, yes: words.changeProblems }}
       onAction={reopen}
     >
       {words.changeProblems}

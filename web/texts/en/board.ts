@@ -17,6 +17,7 @@ export const boardTexts = translated("board", {
   nobody: "No matches.",
   first: "First to solve",
   solved: "Solved",
+  upsolved: "upsolved",
   after: (time: string) => `at ${time},`,
   tries: (count: number) => (count === 1 ? "1 attempt" : `${count} attempts`),
   pending: (count: number) => `${count} pending`,

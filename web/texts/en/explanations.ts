@@ -54,7 +54,8 @@ export const explanationTexts = translated("explanations", {
   },
   searching: "Looking for the cause",
   notSearched: "The run could not be repeated to find the cause. Try again in a moment.",
-  nothingFound: "A checked run found no bad index and no overflow.",
+  nothingFound:
+    "The program was run again with extra checks. They found no out-of-bounds index and no integer overflow.",
   off: "The organizer has turned off checked runs and profiles for this contest.",
   later: "After that:",
   stack: "Call stack",

@@ -18,12 +18,26 @@ export const dashboardTexts = translated("organizer/dashboard", {
     printing: "Printing",
     statistics: "Statistics",
     orders: "Audit log",
+    recovery: "Recovery key",
     devices: "Devices",
     helpers: "Helpers",
+  },
+  venue: {
+    balloons: {
+      isOff: "Balloons are off. Turn them on to get a list of who has earned one, for each solved problem.",
+      turnOn: "Turn balloons on",
+      turnOff: "Turn balloons off",
+    },
+    printing: {
+      isOff: "Printing is off. Turn it on, and contestants can send programs to this page from Clarifications.",
+      turnOn: "Turn printing on",
+      turnOff: "Turn printing off",
+    },
   },
   now: {
     over: "The contest is over.",
     toResults: "Go to results",
+    toFinalize: "Review and finalize",
     balloons: (count: number) => (count === 1 ? "balloon to deliver" : "balloons to deliver"),
     prints: (count: number) => (count === 1 ? "print request" : "print requests"),
     judged: "Judged",

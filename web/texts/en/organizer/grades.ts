@@ -7,6 +7,8 @@ export const gradeTexts = translated("organizer/grades", {
   wholeWeight: "The whole assignment, in the grade book",
   weight: (weight: number) => `weight ${weight}`,
   changeProblems: "Change the problems",
+  changeContestProblemsMore:
+    "You can change the problems, the languages and the rules. Everyone keeps their link, name and password. Standbys, judges, helpers' links and announcements have to be set up again.",
   changeProblemsMore:
     "You can change the problems, the languages and the rules. Everyone keeps their link, name and password. Standbys, judges, assistants' links, announcements, weights, excusals and the rule for late work have to be set up again.",
   withdraw: "Withdraw",

@@ -44,6 +44,10 @@ export const standbyTexts = translated("organizer/standbys", {
   removeQuestion: (name: string) =>
     `${name} will no longer run this contest. It keeps the tests and the recovery key, so replace the key if it may be in the wrong hands.`,
   key: "Recovery key",
+  showKey: "Show the recovery key",
+  keyPurpose:
+    "With this key, another computer can continue the contest if yours is lost. Replace it to lock out a thief.",
+  lacksKey: "This machine has no recovery key for the contest.",
   keyOf: (name: string) => `Recovery key for ${name}`,
   keyMore: "Keep it away from this machine, and keep it secret: it opens every test, login and hidden result.",
   keyHow:
@@ -52,7 +56,7 @@ export const standbyTexts = translated("organizer/standbys", {
     count === 0
       ? "No other machine holds this contest yet. Browsers do not count, so a class with one laptop needs a backup."
       : `The contest can be recovered from ${counted(count, "other machine")}.`,
-  replace: "Replace the key",
+  replace: "Replace the recovery key",
   replaceMore:
     "Do this if the recovery key or one of your machines may be in the wrong hands. The old key, your standbys, your trusted judges and your earlier backups will stop working for this contest. A thief still knows the tests. You can reset the logins in the next step.",
   knowsLogins: (count: number) =>

@@ -1,0 +1,88 @@
+/**
+ * Whether a contest has balloons and printing. The answer is on the desk, so the organizer can change it at any time,
+ * and contestants' nodes ask her machines through `/dikast/venue/1`.
+ */
+import { monotonicTime } from "../../../system/clock/index.ts";
+import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
+import { type LwwMap, VENUE_PREFIX } from "../desk/index.ts";
+import type { Libp2pNetwork } from "../network/index.ts";
+import { peerIdOf } from "../network/peer-ids.ts";
+import { sendRequest, serveRequests } from "../network/requests.ts";
+import { appearanceIn } from "../organizer/appearance.ts";
+
+const SERVICES = ["balloons", "printing"] as const;
+export type VenueService = (typeof SERVICES)[number];
+
+const servicesShape = codec.struct({ balloons: codec.boolean, printing: codec.boolean });
+export type VenueServices = codec.ShapeOf<typeof servicesShape>;
+
+const PROTOCOL = { name: "/dikast/venue/1", request: codec.hash, requestBytesMax: 128, timeoutMs: 3_000 };
+/** Unlike the organizer's own `off`, this follows later edits of contest.yaml. */
+const OFF_IN_FILE = "off in contest.yaml";
+/** A node may host guests, who all ask. */
+const FRESH_MS = 15_000;
+
+interface VenueOptions {
+  readonly contest: ContestId;
+  readonly dataDirectory: string;
+  readonly network: Libp2pNetwork;
+  readonly desk: LwwMap;
+  readonly organizers: () => readonly NodeId[];
+}
+
+export class Venue {
+  readonly #options: VenueOptions;
+  #asked: { readonly atMs: number; readonly reply: Promise<VenueServices | undefined> } | undefined;
+
+  constructor(options: VenueOptions) {
+    this.#options = options;
+  }
+
+  /** Call this once the desk is loaded. */
+  async start(): Promise<void> {
+    const { contest, dataDirectory, network, desk } = this.#options;
+    await serveRequests(network.host, PROTOCOL, (wanted) =>
+      wanted === contest ? codec.encode(servicesShape, this.#onDesk()) : undefined,
+    );
+    const appearance = await appearanceIn(dataDirectory);
+    for (const service of appearance === null ? [] : SERVICES) {
+      const noted = desk.get(VENUE_PREFIX + service)?.value ?? "";
+      const inFile = appearance?.turnedOff?.includes(service) === true ? OFF_IN_FILE : "";
+      const followsFile = noted === "" || noted === OFF_IN_FILE;
+      if (followsFile && noted !== inFile) await desk.write(VENUE_PREFIX + service, inFile, "");
+    }
+  }
+
+  /** Both are on unless one of the organizer's machines says otherwise. */
+  async services(): Promise<VenueServices> {
+    const { network, organizers } = this.#options;
+    if (organizers().includes(network.id)) return this.#onDesk();
+    if (this.#asked === undefined || monotonicTime() - this.#asked.atMs > FRESH_MS)
+      this.#asked = { atMs: monotonicTime(), reply: this.#ask() };
+    return (await this.#asked.reply) ?? this.#onDesk();
+  }
+
+  async set(service: VenueService, isOn: boolean, by: string): Promise<void> {
+    await this.#options.desk.write(VENUE_PREFIX + service, isOn ? "on" : "off", by);
+  }
+
+  #onDesk(): VenueServices {
+    const isOn = (service: VenueService): boolean =>
+      this.#options.desk.get(VENUE_PREFIX + service)?.value.startsWith("off") !== true;
+    return { balloons: isOn("balloons"), printing: isOn("printing") };
+  }
+
+  async #ask(): Promise<VenueServices | undefined> {
+    const { contest, network, organizers } = this.#options;
+    const all = organizers();
+    const peer = network.peers().find(({ id, connected }) => connected && all.includes(id));
+    if (peer === undefined) return undefined;
+    const reply = { shape: servicesShape, bytesMax: PROTOCOL.requestBytesMax };
+    return await sendRequest(
+      (...args) => network.host.dialProtocol(peerIdOf(peer.id), ...args),
+      PROTOCOL,
+      contest,
+      reply,
+    );
+  }
+}
