@@ -4,7 +4,7 @@ import { seenBy } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import { assertComplete, assertOnline } from "../handlers/machine.ts";
-import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
+import type { ServiceOptions } from "../handlers/node-info.ts";
 import type { Context } from "../live/context.ts";
 import { LIVE_ROUTES } from "../live/index.ts";
 import type { Role } from "../operations/operation.ts";

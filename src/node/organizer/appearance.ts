@@ -30,7 +30,7 @@ export async function keepAppearance(directory: string, contest: Contest | Packe
   const problems = Object.fromEntries(
     signed.map(({ id, color = null, rgb = null, package: { uuid = null } }) => [id, { uuid, color, rgb }]),
   );
-  const turnedOff = (["balloons", "printing"] as const).filter((service) => contest.settings[service] === false);
+  const turnedOff = (["balloons", "printing"] as const).filter((service) => !contest.settings[service]);
   const optional = { ...choices, ...(turnedOff.length > 0 && { turnedOff }) };
   await APPEARANCE_FILE.write(directory, { formalName, medals, problems, organizations, groups, ...optional });
 }

@@ -153,7 +153,7 @@ export class RunningNode {
       network,
       store: options.store,
       organizing: this.organizing,
-      onChanged: () => emit({ type: "solutions-changed" } as NodeNotice),
+      onChanged: () => emit({ type: "solutions-changed" }),
     });
     this.successors = new SuccessorSearch(machine, network);
     this.forum = new ForumPoster({

@@ -26,11 +26,11 @@ const ENTRANCE = names("invitation enter login register hosts carriers open-chan
 const OVERVIEW = [
   ...names("node status life problems rules board standings board-part board-filters peers submissions disputable"),
   ...names("practice classroom sealed-grades own-drafts compare-copies give-back sealed-source result-notes"),
-  "result-check",
+  ...names("result-check solutions-state upsolved usage venue"),
 ];
 const PROBLEMS = [
   ...names("problem-page statement file run-kit sealed-try present submission test-detail failed-test clarifications"),
-  ...names("network proof disputes verdict-proof log events"),
+  ...names("network proof disputes verdict-proof log events solution solutions"),
 ];
 const EVERYTHING = [...OVERVIEW, ...PROBLEMS];
 const FOR_ANY_KEY = names("invitation enter login register deliver save-drafts compare-copies give-back");

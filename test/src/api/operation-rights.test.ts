@@ -32,7 +32,8 @@ const RIGHTS = {
     open-channel save-drafts sealed-grades sealed-source sealed-try verdict-proof`,
   "guest helper:jury owner": `clarifications life node problems rules status`,
   "guest owner": `board classroom disputable disputes failed-test network peers practice problem-page proof result-notes
-    result-check standings submission submissions test-detail`,
+    result-check standings submission submissions test-detail
+    solution solutions solutions-state upsolved usage venue`,
   "guest socket": `file statement`,
   "helper:balloons organizer": `balloons tick-balloon`,
   "helper:printing organizer": `print-done print-pages prints`,
@@ -47,7 +48,7 @@ const RIGHTS = {
     import-class invite join keep-backup kept-backup leave-contest library limit-resources make making medals ${REPAIR}
     link merge-people move-person open-in-editor open-registration order outline page-storage preview preview-library
     print recover refresh-backup rehearse rejoin-contest rejudging rejudgings reset-person resources restore
-    restore-generation save-draft-roster serve-guests set-setting solution solutions start-virtual start-window
+    restore-generation save-draft-roster serve-guests set-setting start-virtual start-window
     stop-contest store-for-page submit take-back take-from-library team-sign-in team-sign-out trace try
     undo-class-change upload-end draft-distribution`,
   "owner socket": `connect connections in-charge is-last-judge unofficial-board`,
@@ -60,6 +61,7 @@ const RIGHTS = {
     rejudge-and-apply rejudgeable remove-standby reopen-time replace-recovery-key replace-tests roster roster-add
     roster-edit roster-file roster-preview roster-remove roster-reset roster-reset-all
     roster-undo run-final-tests save-basics
+    publish-solutions set-venue
     correct-test read-test run-progress run-solutions try-checker
     save-problem send-message set-login-addresses settle show-failed-tests standby-invite standbys start-conditions
     exposures results-review successors team-times time-records trust-clock upload-begin upload-pieces weight write-website`,
@@ -120,10 +122,11 @@ const IN_AN_EXAM = {
   "a pupil anywhere": "hosts carriers open-channel",
   // These show times and the caller's own results.
   "a pupil in the room, even if absent": `board board-filters board-part classroom disputable life node own-drafts peers
-    practice problems result-notes rules sealed-grades sealed-source standings status submissions result-check`,
+    practice problems result-notes rules sealed-grades sealed-source standings status submissions result-check
+    solutions-state upsolved usage venue`,
   // These give the problems away, or work on them.
   "a pupil in the room": `clarifications disputes failed-test file log network present problem-page proof run-kit
-    sealed-try statement submission test-detail verdict-proof`,
+    sealed-try statement submission test-detail verdict-proof solution solutions`,
 };
 
 test("rights: an exam: every operation of guests, for every kind of guest", async (t) => {
@@ -169,6 +172,9 @@ const readsDuringFreeze = (submission, team) => ({
   status: {},
   submission: { submission },
   submissions: { of: team },
+  "solutions-state": {},
+  upsolved: { teams: [team.slice(-16)] },
+  usage: {},
 });
 /**
  * The others concern the problems, the host or the caller's own work. The exception is `log`: without secret tests,
@@ -176,7 +182,8 @@ const readsDuringFreeze = (submission, team) => ({
  */
 const UNAFFECTED_BY_FREEZE = `classroom compare-copies deliver enter failed-test file give-back hosts invitation log login
   network node own-drafts practice present problem-page problems register rules run-kit save-drafts sealed-grades
-  sealed-source sealed-try statement test-detail verdict-proof carriers open-channel`;
+  sealed-source sealed-try statement test-detail verdict-proof carriers open-channel
+  solution solutions venue`;
 
 test("rights: a freeze: a rival's verdict changes no reply to a guest or to a contestant's own node", async (t) => {
   const [host, contestant] = [await memoryNode(t, "name: Round\n"), await joiningNode(t)];

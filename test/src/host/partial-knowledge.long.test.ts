@@ -128,6 +128,7 @@ describe("partial knowledge", { concurrency: 3 }, () => {
     const key = await page.locator(".recovery-key").innerText();
     await checkView(page, "guard-new-key");
     await page.keyboard.press("Escape");
+    await page.goBack();
 
     await spare.start(["sage"]);
     const held = (text) => page.locator(".open-items [data-kind]").filter({ hasText: text });

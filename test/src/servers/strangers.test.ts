@@ -45,14 +45,16 @@ const reach = () => ({ isPublic: true, addresses: [TUNNEL] });
 /** A request for each operation that asks for as much as it can. A new operation of guests needs a row. */
 function operationRequests({ submission, team, sealed }) {
   const withoutFields = `board-filters carriers clarifications classroom disputes hosts invitation life network node
-    own-drafts peers practice problems result-check result-notes rules sealed-grades status`;
+    own-drafts peers practice problems result-check result-notes rules sealed-grades solutions-state status usage venue`;
   const ofSubmission = "disputable failed-test proof sealed-source submission verdict-proof";
   return {
     ...rows(withoutFields, {}),
     ...rows(ofSubmission, { submission }),
-    ...rows("problem-page run-kit statement", { problem: "A" }),
+    ...rows("problem-page run-kit solutions statement", { problem: "A" }),
     ...rows("login present register sealed-try", { sealed }),
     board: { full: true },
+    solution: { problem: "A", id: submission },
+    upsolved: { teams: [team?.slice(-16)] },
     "board-part": { from: 0, count: 10 },
     "compare-copies": { copies: [{ submission, at: null }] },
     deliver: { sealed, receipt: null },

@@ -60,7 +60,7 @@ async function end(): Promise<unknown> {
 /** Longer than "End now" takes, and too short to outlast an extension that follows it. */
 const UNFREEZE_WAIT_MS = 60_000;
 
-/** The scheduled freeze moves with the end, so it begins with "End now". It hides nothing, but keeps programs closed. */
+/** "End now" pulls the scheduled freeze forward. That freeze hides nothing, but would keep the programs closed. */
 function unfreezeAtEnd(): void {
   const stop = effect(() => {
     if (life.value?.unfinished.isRunning !== false) return;
