@@ -5,6 +5,7 @@
  */
 
 import { CONFIRMATION_MUTANTS } from "./confirmation.ts";
+import { NOTICE_MUTANTS } from "./notices.ts";
 import { ONE_MACHINE_MUTANTS } from "./one-machine.ts";
 import { ORGANIZED_MUTANTS } from "./organized.ts";
 import { PROOF_MUTANTS } from "./proofs.ts";
@@ -59,6 +60,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   ...ONE_MACHINE_MUTANTS.map((mutant) => one(...mutant)),
   ...GUARD_MUTANTS.map((mutant) => one(...mutant)),
+  ...NOTICE_MUTANTS.map((mutant) => one(...mutant)),
   ...STOPPING_MUTANTS.map((mutant) => one(...mutant)),
   one(
     "outbox-unordered",

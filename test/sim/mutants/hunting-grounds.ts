@@ -114,7 +114,16 @@ const returnsLate = () => ({
   safetyMs: 45_000,
 });
 
+const afterRestart = () => ({
+  ...ONE_CLUSTER,
+  ...ONE_SESSION,
+  faults: [{ type: "crash-all", atMs: 4000, downMs: [] }],
+  workload: work(5, 2, 9000),
+});
+
 const FAMILIES = {
+  "verdict-reported-twice": afterRestart,
+  "block-reported-twice": afterRestart,
   "late-work-unexplained": (seed) => ({ ...ATTACKS["finalizing drops a room that was cut off"][1], seed }),
   "council-not-drawn": () => ({
     participants: 6,
