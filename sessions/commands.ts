@@ -21,6 +21,8 @@ export type ParticipantCommand =
       readonly source: Uint8Array;
       /** The files besides the main one. */
       readonly companions?: readonly SourceFile[];
+      /** A command that repeats a recent fingerprint gets the earlier submission, and makes no other. */
+      readonly fingerprint?: Hash | undefined;
     }
   /** Replies with `submission` at every change. The `final` reply comes when it is settled. */
   | { readonly type: "watch"; readonly submission: Hash }

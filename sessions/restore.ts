@@ -20,6 +20,7 @@ import { collects, restoreCollected } from "./administration/collecting.ts";
 import type { Live, Machine } from "./state.ts";
 import { restoreRecovery } from "./recovery/councils.ts";
 import { OUTBOX_KEY_PREFIX, restoreOutboxItem } from "./submissions/outbox.ts";
+import { restoreFingerprint } from "./submissions/repeats.ts";
 import { restoreKey } from "./secrecy/key-exchange.ts";
 import { restoreJustification } from "./evidence/justification.ts";
 import { restoreAttested } from "./submissions/attesting.ts";
@@ -50,6 +51,7 @@ export function* restoring(m: Machine): Restoring<void> {
   for (const { key, value } of few) {
     restoreClusterVote(m, key, value);
     restoreKey(m, key, value);
+    restoreFingerprint(m, key, value);
     if (key.startsWith(OUTBOX_KEY_PREFIX)) restoreOutboxItem(m, value);
   }
   restoreFacts(m, few);

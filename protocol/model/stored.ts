@@ -31,6 +31,8 @@ export const STORED = {
   /** This node's submissions, and the other signed facts that it holds, until they are in the log. */
   outbox: "session/outbox/",
   letter: "session/letter/",
+  /** By the fingerprint of a request with an idempotency key: the submission that it has made. */
+  fingerprint: "session/fingerprint/",
   /** Decisions, questions and admissions from before the start, until the log has them. */
   lobby: "session/lobby/",
   /** Queued commands that failed, until their author has had time to see that. */

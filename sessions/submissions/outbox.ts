@@ -45,6 +45,7 @@ import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
 import { RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
 import { isStampPromised, provenTime, stampers } from "./attesting.ts";
+import { noteFingerprint } from "./repeats.ts";
 import { sweepWithin } from "./rush.ts";
 import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow } from "./window.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
@@ -73,6 +74,9 @@ export type SubmitCommand = Extract<ParticipantCommand, { readonly type: "submit
 /** Signs, stores and sends. */
 export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
   if (m.config.role !== "participant") return fail("not-a-participant", "only participants submit");
+  const { fingerprint } = command;
+  const earlier = fingerprint && m.outbox.fingerprints.get(fingerprint);
+  if (earlier) return earlier.submission;
   if (m.live === null) return fail("not-joined", notStartedMessage(m));
   const failure = validateNewSubmission(m, m.live, command, m.self);
   if (failure !== undefined) return failure;
@@ -89,7 +93,7 @@ export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
   const submitter = { signer: m.config.signer, contest: m.contest, manifest: m.live.basis.manifest };
   const { message, body } = signSubmission(submitter, sealOwnSubmission(m, plain));
   const id = submissionIdOf(message);
-  keepSubmission(m, id, message, body);
+  keepSubmission(m, id, message, body, fingerprint);
   return id;
 }
 
@@ -101,11 +105,18 @@ function nextSigningTime({ outbox, self, now }: Machine): number {
 }
 
 /** Adds this node's or a guest's submission, which is resent until it is logged and kept until the verdict. */
-export function keepSubmission(m: Machine, id: Hash, message: SignedMessage, submission: Submission): void {
+export function keepSubmission(
+  m: Machine,
+  id: Hash,
+  message: SignedMessage,
+  submission: Submission,
+  fingerprint?: Hash,
+): void {
   m.outbox.set(id, outboxItem(message, submission, m.now));
   if (message.signer !== m.self) enterWindow(m, id);
   beginDetail(m, id, message.signer);
-  store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) });
+  const noted = fingerprint === undefined ? [] : noteFingerprint(m, fingerprint, id);
+  store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) }, ...noted);
   deliver(m, message.signer);
 }
 

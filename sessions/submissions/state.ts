@@ -59,6 +59,8 @@ export class Outbox extends Backlog<OutboxItem> {
   readonly openWaitsMs = { own: 0, attested: 0 };
   /** When the leader last sent `congested`. */
   queueAnnouncedAt = Number.NEGATIVE_INFINITY;
+  /** See `repeats.ts`. They outlast the verdict. */
+  readonly fingerprints = new Map<Hash, { readonly submission: Hash; readonly serial: number }>();
   readonly window: SendWindow = { waiting: new Set(), underWay: new Map(), verdicts: 0, verdictAt: 0 };
 
   constructor() {

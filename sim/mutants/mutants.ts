@@ -361,7 +361,7 @@ export const MUTANTS: readonly Mutant[] = [
     "outbox-not-stored",
     "a submission is forgotten in a crash of its own node",
     "sessions/submissions/outbox.ts",
-    "store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) });",
+    "store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) }, ...noted);",
     "",
   ),
   one(

@@ -56,6 +56,7 @@ export type Field =
   | "hosts"
   | "transfers"
   | "history"
+  | "fingerprints"
   | "overview"
   | "unlogged"
   | `unlogged/${string}`;

@@ -68,6 +68,7 @@ export interface Program {
   readonly filename: string;
   readonly source: string;
   readonly companions?: readonly { readonly filename: string; readonly source: string }[];
+  readonly idempotencyKey?: string | undefined;
 }
 
 export function submissionOf(

@@ -21,6 +21,7 @@ import {
   startOf,
   submissionOf,
 } from "./messages.ts";
+import { Repeats, type Signed } from "./repeats.ts";
 import { inBackground, retryWaitMs } from "./retrying.ts";
 import type { GuestStore, Unlogged } from "./store.ts";
 
@@ -65,6 +66,7 @@ const SPREAD_MS = 2_000;
 export class GuestOutbox {
   readonly #hosts: Hosts;
   readonly #store: GuestStore;
+  readonly #repeats: Repeats;
   readonly #sealedAgain = new Set<string>();
   readonly #sourceKeys = new Map<string, number>();
   /** The messages that each host has stored. */
@@ -86,19 +88,31 @@ export class GuestOutbox {
   constructor(hosts: Hosts, store: GuestStore) {
     this.#hosts = hosts;
     this.#store = store;
+    this.#repeats = new Repeats(store);
   }
 
   /** The submission is stored first, so it survives a host failure. @throws NodeError if the contest refuses it */
   async submit(program: Program): Promise<ReplyOf<"submit">> {
     const context = this.contextAt(await this.#hosts.known());
+    const submission = await this.#repeats.once(program, {
+      sign: () => this.#sign(context, program),
+      send: async (signed) => await this.#submitSigned(signed),
+    });
+    return { type: "submitted", submission };
+  }
+
+  #sign(context: SigningContext, program: Program): Signed {
     // The signed times give the order, so they increase even if the clock does not.
     const at = Math.max(context.at, ...this.#waiting().map((each) => (each.view?.sentAt ?? 0) + 1));
     const { message, body } = submissionOf({ ...context, at }, program);
-    const submission = submissionIdOf(message);
-    const view = queuedView(submission, context.key.signer.id, body);
+    return { submission: submissionIdOf(message), message, body };
+  }
+
+  async #submitSigned({ submission, message, body }: Signed): Promise<void> {
+    const view = queuedView(submission, message.signer, body);
     this.#store.keep({ id: submission, message: toBase64(encodeMessage(message)), view });
     this.#watch();
-    const spread = this.#spreadUnlessLogged(submission, at);
+    const spread = this.#spreadUnlessLogged(submission, body.at);
     try {
       if (this.#fullHost !== undefined) throw this.#fullHost;
       const presented = this.#hosts.ask(async (host) => {
@@ -116,7 +130,6 @@ export class GuestOutbox {
       if (isBusy(error)) this.#onBusy(submission, error, await this.#hosts.known());
       else this.#hasFailed = true;
     }
-    return { type: "submitted", submission };
   }
 
   /** Sends what waits by every spare path, unless the log has this message soon. Resolves only if one has taken it. */

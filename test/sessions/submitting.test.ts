@@ -4,6 +4,8 @@ import { test } from "node:test";
 import { COMPANIONS_MAX, hashOfText } from "../../protocol/model/index.ts";
 import { onCommand } from "../../sessions/command.ts";
 import { notStartedMessage, submissionsOf } from "../../sessions/index.ts";
+import { submit as signAndKeep } from "../../sessions/submissions/outbox.ts";
+import { FINGERPRINTS_MAX, restoreFingerprint } from "../../sessions/submissions/repeats.ts";
 import { WATCHES_MAX } from "../../sessions/submissions/watches.ts";
 import { plainProblem } from "../../sim/contest/plain-manifest.ts";
 import { STARTS_AT } from "./support/contest.ts";
@@ -203,4 +205,28 @@ test("disputing: it is refused with a long reason, for an unknown submission, an
     dispute(""),
     failed("not-joined", "the contest has not started, or this node has not heard that it has"),
   );
+});
+
+test("submitting: a fingerprint is repeated: the first submission is returned, also after a restart", () => {
+  const fingerprints = Array.from({ length: FINGERPRINTS_MAX + 1 }, (_, index) => hashOfText(`${index}`));
+  const node = contestant();
+  const stored = new Map();
+  const replies = fingerprints.map((fingerprint) => {
+    node.m.now += 1;
+    const command = { type: "submit", problem: "hello", language: "cpp", ...file("a.cpp"), fingerprint };
+    const submission = signAndKeep(node.m, command);
+    const [{ writes }] = node.m.effects.splice(0).filter(({ type }) => type === "store");
+    assert.match(writes[0].key, /^session\/outbox\//, "one write has both, so no crash can separate them");
+    for (const { key, value } of writes) stored.set(key, value);
+    node.m.outbox.delete(submission);
+    return { type: "submitted", submission };
+  });
+
+  const restarted = contestant();
+  restarted.m.now += 1_000;
+  for (const [key, value] of stored) if (value !== undefined) restoreFingerprint(restarted.m, key, value);
+  assert.equal(restarted.m.outbox.fingerprints.size, FINGERPRINTS_MAX);
+  assert.deepEqual(restarted.submit({ fingerprint: fingerprints[1] }), replies[1]);
+  assert.equal(restarted.m.outbox.size, 0);
+  assert.notDeepEqual(restarted.submit({ fingerprint: fingerprints[0] }), replies[0]);
 });

@@ -6,17 +6,14 @@ import {
   type AnswersFault,
   INPUTS_FOLDER,
   matchAnswers,
-  previewOfAnswers,
   UNPACKED_BYTES_MAX,
 } from "../../protocol/model/answers.ts";
-import type { Hash } from "../../protocol/model/index.ts";
 import { zipOf } from "../../protocol/model/zip.ts";
 import { withBase } from "../base.ts";
 import { downloads } from "../downloads.ts";
-import { call, type ReplyOf } from "../node.ts";
+import { call } from "../node.ts";
 import { bytes as sizeText } from "../parts/quantity.ts";
-import { reloadSubmissions } from "../state/contest.ts";
-import { findAtNode, knownSubmissions } from "../state/outbox.ts";
+import { contestNow, reloadSubmissions } from "../state/contest.ts";
 import { kindsTexts } from "../texts/en/kinds.ts";
 import { fileAddress } from "./statement.tsx";
 
@@ -87,15 +84,8 @@ async function zipped(files: readonly Answer[]): Promise<Uint8Array<ArrayBuffer>
 
 const BASE64_PIECE_BYTES = 3 * 8192;
 
-/** The last attempt, if it ended in an error. The user then presses Submit again, but it may have arrived. */
-let unanswered: { readonly problem: string; readonly source: string; readonly others: readonly Hash[] } | undefined;
-
-async function hasArrived(problem: string, source: string, zip: Uint8Array): Promise<boolean> {
-  if (unanswered?.problem !== problem || unanswered.source !== source) return false;
-  const preview = JSON.stringify(previewOfAnswers(zip));
-  const matches = (files: ReplyOf<"source">["files"]): boolean => JSON.stringify(files) === preview;
-  return (await findAtNode({ problem, others: unanswered.others, matches })) !== undefined;
-}
+/** The key of the attempts that ended in an error. The user then presses Submit again, but one may have arrived. */
+let idempotencyKey: string | undefined;
 
 /** Answers are too large for the page's own queue, so an unreachable node is an error. @throws Error */
 export async function submitAnswers(problem: string, answers: Answers, packedBytesMax: number): Promise<void> {
@@ -108,11 +98,10 @@ export async function submitAnswers(problem: string, answers: Answers, packedByt
   for (let at = 0; at < zip.length; at += BASE64_PIECE_BYTES)
     source += btoa(String.fromCharCode(...zip.subarray(at, at + BASE64_PIECE_BYTES)));
 
-  if (!(await hasArrived(problem, source, zip))) {
-    unanswered = { problem, source, others: knownSubmissions() };
-    await call("submit", { problem, language: "text", filename: ANSWERS_FILENAME, source, companions: [] });
-  }
-  unanswered = undefined;
+  idempotencyKey ??= `answers-${contestNow()}`;
+  const file = { filename: ANSWERS_FILENAME, source };
+  await call("submit", { problem, language: "text", ...file, companions: [], idempotencyKey });
+  idempotencyKey = undefined;
   void reloadSubmissions();
 }
 

@@ -5,13 +5,12 @@
 import { signal } from "@preact/signals";
 import { logFailure } from "../../system/errors/index.ts";
 import type { Hash, Language } from "../../protocol/model/index.ts";
-import { base64Of, isSame, type SourceFile } from "../editor/files.ts";
+import { base64Of, type SourceFile } from "../editor/files.ts";
 import { onEvent, retryLater } from "../events.ts";
-import { call, isUnreachable, type ReplyOf } from "../node.ts";
+import { call, isUnreachable } from "../node.ts";
 import { oneTabAtATime } from "../tabs.ts";
-import { contestNow, reloadSubmissions, status, submissions } from "./contest.ts";
+import { contestNow, reloadSubmissions, status } from "./contest.ts";
 import { guest } from "./guest.ts";
-import { arrivedAs, type Attempt, COMPARED_MAX } from "./lost-replies.ts";
 import { stored } from "./settings.ts";
 import { askBeforeClosing } from "../before-closing.ts";
 
@@ -20,10 +19,8 @@ interface Waiting {
   readonly problem: string;
   readonly language: Language;
   readonly files: readonly SourceFile[];
-  /** When the user pressed Submit. */
+  /** When the user pressed Submit. It also serves as the idempotency key. */
   readonly at: number;
-  /** The submissions that are known to be others, although they may have the same text. */
-  readonly others?: readonly Hash[];
 }
 
 const waiting = stored<readonly Waiting[]>("outbox", [], Array.isArray);
@@ -37,24 +34,19 @@ const HANGING_MS = 3_000;
 /** The times of the solutions whose first request has not ended. They must not be sent again yet. */
 const inFlight = new Set<number>();
 
-/** The page's list may not have these yet. */
-let recentlySent: readonly Hash[] = [];
-
 /** Returns null if the node is unreachable and the solution was queued. @throws NodeError if the node refuses it */
 export async function submit(problem: string, language: Language, files: readonly SourceFile[]): Promise<Hash | null> {
   const at = contestNow();
   const contest = status.peek()?.contest;
   // A guest's client has its own queue.
-  if (contest === undefined || guest.peek() !== null) return await send(problem, language, files);
+  if (contest === undefined || guest.peek() !== null) return await send({ problem, language, files });
   // It is stored first, so that it is shown at once and survives a closed tab while the node hangs.
   inFlight.add(at);
-  waiting.value = [...waiting.peek(), { contest, problem, language, files, at, others: knownSubmissions() }];
+  waiting.value = [...waiting.peek(), { contest, problem, language, files, at }];
   const timer = setTimeout(() => (isHanging.value = true), HANGING_MS);
   let isQueued = false;
   try {
-    const submission = await send(problem, language, files);
-    markDelivered(at, submission);
-    return submission;
+    return await send({ problem, language, files }, at);
   } catch (error) {
     isQueued = isUnreachable(error);
     if (!isQueued) throw error;
@@ -80,61 +72,27 @@ export function waitingHere(): readonly (Waiting & { readonly isSending: boolean
     .map((each) => ({ ...each, isSending: !isHanging.value && inFlight.has(each.at) }));
 }
 
-async function send(problem: string, language: Language, files: readonly SourceFile[]): Promise<Hash> {
+type Solution = Pick<Waiting, "problem" | "language" | "files">;
+
+async function send({ problem, language, files }: Solution, at?: number): Promise<Hash> {
   const [main, ...companions] = files.map(({ name, text }) => ({ filename: name, source: base64Of(text) }));
   if (main === undefined) throw new RangeError("a submission has a main file");
-  const { submission } = await call("submit", { problem, language, ...main, companions });
+  const key = at === undefined ? {} : { idempotencyKey: `page-${at}` };
+  const { submission } = await call("submit", { problem, language, ...main, companions, ...key });
   void reloadSubmissions();
   return submission;
 }
 
-/** The submissions that a solution which is submitted now cannot be mistaken for. */
-export function knownSubmissions(): readonly Hash[] {
-  const listed = submissions.peek()?.slice(0, COMPARED_MAX) ?? [];
-  return [...new Set([...listed.map(({ submission }) => submission), ...recentlySent])];
-}
-
-/** Asks the node whether an attempt has reached it. @throws NodeError */
-export async function findAtNode(attempt: Attempt<ReplyOf<"source">["files"]>): Promise<Hash | undefined> {
-  const { node } = (await call("status", {})).status;
-  const { submissions: listed } = await call("submissions", { of: node, countMax: COMPARED_MAX });
-  return await arrivedAs(attempt, listed, async (submission) => (await call("source", { submission })).files);
-}
-
-function attemptOf(solution: Waiting): Attempt<ReplyOf<"source">["files"]> {
-  const hasFiles = ({ files }: Waiting, sent: ReplyOf<"source">["files"]): boolean =>
-    isSame(
-      sent.map(({ filename, text }) => ({ name: filename, text: text ?? "" })),
-      files,
-    );
-  return {
-    problem: solution.problem,
-    others: solution.others ?? [],
-    matches: (sent) => hasFiles(solution, sent),
-    isQueuedLater: (sent) => waiting.peek().some((later) => later.at !== solution.at && hasFiles(later, sent)),
-  };
-}
-
-/** Removes a solution from the queue. The others cannot be its submission, even if they have the same text. */
-function markDelivered(at: number, submission: Hash): void {
-  recentlySent = [...recentlySent.slice(1 - COMPARED_MAX), submission];
-  waiting.value = waiting
-    .peek()
-    .filter((solution) => solution.at !== at)
-    .map((solution) => ({ ...solution, others: [...(solution.others ?? []), submission] }));
-}
-
 async function deliver(): Promise<void> {
-  // Only one tab delivers at a time, so nothing is sent twice.
+  // Only one tab delivers at a time, which keeps the order.
   await oneTabAtATime("dikast-outbox", async () => {
     const { contest } = (await call("status", {})).status;
     const next = (): Waiting | undefined =>
       waiting.peek().find((each) => each.contest === contest && !inFlight.has(each.at));
     for (let each = next(); each !== undefined; each = next()) {
-      const arrived = await findAtNode(attemptOf(each));
-      const submission = arrived ?? (await send(each.problem, each.language, each.files));
-      if (arrived === undefined) delivered.value = [...delivered.peek(), { problem: each.problem, submission }];
-      markDelivered(each.at, submission);
+      const submission = await send(each, each.at);
+      delivered.value = [...delivered.peek(), { problem: each.problem, submission }];
+      discard(each.at);
     }
   });
 }

@@ -15,6 +15,7 @@ import { allWithStoredDetails, withStoredDetails } from "../handlers/stored-deta
 import type { TestDetailReply } from "../handlers/test-detail.ts";
 import { traceOf } from "../handlers/trace.ts";
 import { ownTestDetail, watchLocal } from "../handlers/upsolving.ts";
+import { fingerprintOf } from "../../../protocol/model/fingerprint.ts";
 import { GUEST_LIST_MAX } from "../operations/requests.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { SUBMISSION_OPERATIONS } from "../operations/submissions.ts";
@@ -26,12 +27,17 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
   submit: async (context, request) => {
     const { practice } = context.node;
     const id = problemId(context.node, request.problem);
-    if (!(practice.judgesAlone ?? practice.areTestsReleased)() || context.node.problemNamed(id) === undefined) {
-      assertOnline(context.node);
-      return await askMachine<"submitted">(context, { type: "submit", ...request, problem: id });
+    const fingerprint = fingerprintOf({ ...request, problem: id });
+    // The contest may have ended since the first attempt.
+    const isRepeat = fingerprint !== undefined && context.state.outbox.fingerprints.has(fingerprint);
+    const isPractice =
+      (practice.judgesAlone ?? practice.areTestsReleased)() && context.node.problemNamed(id) !== undefined;
+    if (isRepeat || !isPractice) {
+      if (!isRepeat) assertOnline(context.node);
+      return await askMachine<"submitted">(context, { type: "submit", ...request, problem: id, fingerprint });
     }
     const files = [{ filename: request.filename, source: request.source }, ...request.companions];
-    const submission = await practice.submissions.submit(id, request.language, files, context.state.now);
+    const submission = await practice.submissions.submit(id, request.language, files, context.state.now, fingerprint);
     return { type: "submitted", submission };
   },
   try: async ({ node, signal, emit }, request) => {

@@ -77,6 +77,8 @@ export const submitRequest = v.object({
   ...sourceFile.entries,
   /** Extra files beside the main one. */
   companions: v.optional(v.pipe(v.array(sourceFile), v.maxLength(COMPANIONS_MAX)), []),
+  /** If a request is repeated with the same key and program, it returns the first one's submission. */
+  idempotencyKey: v.optional(text(100)),
 });
 
 export const submissionsRequest = v.object({

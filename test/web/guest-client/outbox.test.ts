@@ -319,3 +319,36 @@ test("outbox: submissions go again in the order in which they were made, and one
     [["a", "b"], [second]],
   );
 });
+
+const KEYED = { problem: "a", language: "c", filename: "a.c", source: "", idempotencyKey: "one" };
+
+test("outbox: a request is repeated with its key: it makes no second submission, even after a restart", async (t) => {
+  const { outbox, hosts, store, sent } = await guestOf(t);
+  const [first, atOnce] = await Promise.all([outbox.submit(KEYED), outbox.submit(KEYED)]);
+  store.logged(first.submission);
+  assert.deepEqual([atOnce, await new GuestOutbox(hosts, store).submit(KEYED)], [first, first]);
+  assert.equal(sent().length, 1);
+  assert.notDeepEqual(await outbox.submit({ ...KEYED, source: "eA==" }), first);
+});
+
+test("outbox: a refused request is repeated with its key: it is never reported as submitted", async (t) => {
+  const { outbox, failWith, store } = await guestOf(t);
+  failWith("DIKAST_PAUSED");
+  const attempts = [outbox.submit(KEYED), outbox.submit(KEYED)];
+  await Promise.all(attempts.map(async (attempt) => await assert.rejects(attempt, { code: "DIKAST_PAUSED" })));
+  failWith(null);
+  assert.equal((await outbox.submit(KEYED)).submission, store.unlogged()[0].id);
+});
+
+test("outbox: answers that the storage cannot hold are repeated with their key: the host gets the same message", async (t) => {
+  const { outbox, failWith, store, sent } = await guestOf(t);
+  const answers = { ...KEYED, language: "text" };
+  t.mock.method(store, "isSaved", () => false);
+  failWith(UNREACHABLE);
+  await assert.rejects(outbox.submit(answers), { code: UNREACHABLE });
+  failWith(null);
+  await outbox.submit(answers);
+  const copies = sent();
+  assert.ok(copies.length > 1);
+  assert.deepEqual(copies.at(-1), copies[0]);
+});

@@ -13,6 +13,7 @@ import type { ProblemPage } from "../../operations/index.ts";
 import { type Handlers, implement, type Routes } from "../../operations/router.ts";
 import { OPERATIONS } from "../../operations/table.ts";
 import { TRAINEE, type TrainingSession } from "./session.ts";
+import { fingerprintOf } from "../../../../protocol/model/fingerprint.ts";
 import { clarificationsOf, contestStateOf, notesOf, problemsOf, statusOf } from "./views.ts";
 
 export interface TrainingOptions {
@@ -93,10 +94,12 @@ const SHARED_HANDLERS: Partial<LiveHandlers> = {
       onProgress: emit,
     });
   },
-  submit: async ({ training }, { problem: wanted, language, filename, source, companions }) => {
+  submit: async ({ training }, request) => {
+    const { problem: wanted, language, filename, source, companions } = request;
     const { id } = training.withTests(wanted);
     const files = [{ filename, source }, ...companions];
-    return { type: "submitted", submission: await training.submissions.submit(id, language, files, training.now()) };
+    const submission = await training.submissions.submit(id, language, files, training.now(), fingerprintOf(request));
+    return { type: "submitted", submission };
   },
   submissions: ({ training }, { countMax }) => ({
     type: "submissions",

@@ -100,8 +100,15 @@ export class SubmissionQueue {
     if (FILE_NAME.test(name)) this.#changed(withoutFiles(await this.#read(name.slice(0, -".json".length) as Hash)));
   }
 
-  /** Resolves once the submission is stored. @throws PracticeError, or errors of the disk */
-  async submit(problem: string, language: Language, sources: readonly SourceFile[], at: Instant): Promise<Hash> {
+  /** Resolves once it is stored. A known `id` is not submitted again. @throws PracticeError, or errors of the disk */
+  async submit(
+    problem: string,
+    language: Language,
+    sources: readonly SourceFile[],
+    at: Instant,
+    id = toHex(crypto.getRandomValues(new Uint8Array(32))) as Hash,
+  ): Promise<Hash> {
+    if (this.#known.has(id)) return id;
     if (this.all().filter(({ result }) => result === null).length >= QUEUED_MAX)
       throw new PracticeError("DIKAST_OUTBOX_FULL", `${QUEUED_MAX} submissions are already waiting for their verdicts`);
     if (this.#known.size >= STORED_MAX)
@@ -115,7 +122,6 @@ export class SubmissionQueue {
         "DIKAST_BAD_FILENAME",
         "file names must differ and use only letters, digits, ., _, + and -",
       );
-    const id = toHex(crypto.getRandomValues(new Uint8Array(32))) as Hash;
     const files = sources.map(({ filename, source }) => ({ filename, source: toBase64(source) }));
     await this.#write({ id, problem, language, at, result: null, files });
     this.#enqueue(id);
