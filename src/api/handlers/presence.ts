@@ -162,7 +162,9 @@ export async function recordVisit(node: ServiceNode, team: NodeId, device: strin
           .filter((host) => host !== node.id)
           .slice(-FORMER_HOSTS_MAX);
   const at = node.stateNow().now;
-  const hasMoved = earlier !== undefined && earlier.host !== node.id;
+  // A guest who types the standby's address signs in there as a new device.
+  const before = earlier === undefined ? visitsOf(node, team) : [earlier];
+  const hasMoved = before.some(({ host }) => host !== node.id);
   const movedAt = [...(earlier?.movedAt ?? []), ...(hasMoved ? [at] : [])].slice(-MOVES_MAX);
   const wasAtWork = earlier !== undefined && isAttendance(earlier, node.state.live?.basis.startsAt ?? at);
   const missedTime = !wasAtWork && isTimeOver(node, team);

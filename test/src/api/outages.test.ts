@@ -33,6 +33,16 @@ test("a request that waited in a sleeping host's socket does not show that its b
   assert.deepEqual(visitsOf(node, ADA.id)[0].movedAt, [movedAt]);
 });
 
+test("a guest signs in with a new browser: it counts as a move only at another machine", async (t) => {
+  const { node } = await memoryNode(t, LESSON, FINAL_TEST);
+  await recordVisit(node, ADA.id, "desk");
+  await recordVisit(node, ADA.id, "phone");
+  t.mock.property(node, "id", guestNamed("standby").id);
+  await recordVisit(node, ADA.id, "tablet");
+  const moves = visitsOf(node, ADA.id).map(({ movedAt }) => movedAt);
+  assert.deepEqual(moves, [undefined, undefined, [Date.now()]]);
+});
+
 test("a team with many browsers that keep changing hosts still has its latest visit recorded", async (t) => {
   const { node } = await memoryNode(t, LESSON, FINAL_TEST);
   const devices = Array.from("01234567", (digit) => digit.repeat(32));

@@ -184,8 +184,11 @@ function effectOf(outage: Outage, attendee: Attendee, facts: OutageFacts, lastBl
     const wasKeptOut = dependsOnHost && lost.gaps.length > 0 && untilMs >= own.durationMs;
     return wasKeptOut ? { gaps: lost.gaps, absence: "never-seen" } : { gaps: [] };
   }
+  // A browser that has moved to a standby, and stays there, has lost the time until it got there.
+  const hasUsedHost = working.some((visit) => hostsOf(visit).includes(outage.by));
+  if (!hasUsedHost && !dependsOnHost) return { gaps: [] };
+
   const atHost = working.filter(({ host }) => host === outage.by);
-  if (atHost.length === 0 && !dependsOnHost) return { gaps: [] };
   if (atHost.every(({ at, hasLeft }) => at >= outage.until || hasLeft === true)) return lost;
   return { ...lost, absence: working.some(({ at }) => at >= outage.until) ? "other-device" : "not-back" };
 }

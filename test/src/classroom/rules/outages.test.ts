@@ -97,11 +97,26 @@ test("giving time back: nodes carried all guests but one: only he is listed, and
   assert.deepEqual(compensationFor(open, EXAM, 40 * MINUTE, true), { extensionMs: 0, extraTimes });
 });
 
-test("outages: the standby goes off too: the time without either machine is lost", () => {
+test("outages: the standby goes off too: the time until she is back at the laptop is lost", () => {
   const outages = [off(20, 50), { ...off(23, 55), by: "standby" }];
   const ada = pupil("ada", { ...moved(21, 51), formerHosts: ["standby"] });
-  assert.equal(report(outages, [ada], EXAM, false).teams[0].lostMs, 28 * MINUTE);
+  assert.equal(report(outages, [ada], EXAM, false).teams[0].lostMs, 29 * MINUTE);
 });
+
+const atStandby = (at, device) => ({ ...moved(at), device, host: "standby" });
+
+for (const dependsOnHost of [true, false])
+  for (const [situation, visits, lostMinutes] of [
+    ["reaches the standby late, and stays", [{ ...atStandby(26, "desk"), formerHosts: ["host"] }], 6],
+    ["reaches it at once, and stays", [{ ...atStandby(20.5, "desk"), formerHosts: ["host"] }], undefined],
+    ["reaches it only after the outage", [{ ...atStandby(35, "desk"), formerHosts: ["host"] }], 10],
+    ["had moved there before", [{ ...atStandby(15, "desk"), formerHosts: ["host"] }], undefined],
+    ["signs in there late with another browser", [visit(10), atStandby(26, "phone")], 6],
+  ] as const)
+    test(`outages: a guest ${situation}, with ${dependsOnHost ? "no " : ""}nodes that judge`, () => {
+      const [affected] = report([off(20, 30)], [pupil("ada", ...visits)], EXAM, dependsOnHost)?.teams ?? [];
+      assert.equal(affected && affected.lostMs / MINUTE, lostMinutes);
+    });
 
 const standbyOff = (from, until) => ({ ...off(from, until), by: "standby" });
 const wentAndReturned = (...times) => ({ ...moved(...times), at: 61 * MINUTE, formerHosts: ["standby"] });
@@ -135,7 +150,7 @@ test("giving time back: both machines are off at once: that time counts once", (
 
 test("outages: the laptop is off, and then the standby that a guest has always used: she loses that time", () => {
   const open = report([off(20, 50), standbyOff(23, 55)], [pupil("ada", wentAndReturned(51))], EXAM, false);
-  assert.equal(open.teams[0].lostMs, 27 * MINUTE);
+  assert.equal(open.teams[0].lostMs, 28 * MINUTE);
 });
 
 const COMPENSATED = [
