@@ -16,6 +16,7 @@ export type ServiceNode = Pick<
   | "contest"
   | "organized"
   | "command"
+  | "connectedMs"
   | "status"
   | "subscribe"
   | "addresses"

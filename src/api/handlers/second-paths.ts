@@ -27,6 +27,9 @@ interface PathReport {
   readonly hasSpareAddress?: boolean | undefined;
 }
 
+/** Hosts announce themselves every 15 s, and carriers at most 22.5 s apart. */
+const ANNOUNCED_WITHIN_MS = 25_000;
+
 const counts = new WeakMap<ServiceNode, GuestCounts>();
 
 export function setGuestCounts(node: ServiceNode, service: GuestCounts): void {
@@ -72,12 +75,18 @@ export async function noteCarried(
 }
 
 export interface CountedPaths extends Required<SecondPaths> {
-  /** Whether any other machine takes channels, or serves guests at an address. */
+  /** Whether any other machine takes channels or serves guests at an address, or may be about to say so. */
   readonly hasOtherMachines: boolean;
 }
 
+/** A machine that has just connected has not said yet whether it takes browsers, so its silence means nothing. */
+function awaitsAnnouncement(node: ServiceNode): boolean {
+  const isNew = (machine: NodeId): boolean => (node.connectedMs(machine) ?? Infinity) < ANNOUNCED_WITHIN_MS;
+  return node.organizing.organizers().some((machine) => machine !== node.id && isNew(machine));
+}
+
 export async function secondPathsAt(options: Options): Promise<CountedPaths> {
-  const hasCarriers = (await offeredCarriers(options)).length > 0;
+  const hasCarriers = (await offeredCarriers(options)).length > 0 || awaitsAnnouncement(options.node);
   const hasOtherMachines = hasCarriers || offeredHosts(options.node).length > 0;
   const paths = (counts.get(options.node)?.secondPaths ?? []).map((path): SecondPath | PathFault =>
     hasCarriers || (hasOtherMachines && path === "works") ? path : "no-machine",

@@ -249,6 +249,12 @@ export class Libp2pNetwork implements Network {
     return this.#book.all().map((peer) => this.#traversal.statusOf(peer, this.#peers.isConnected(peer.id)));
   }
 
+  /** How long the connection in use has been open. Undefined if there is none. */
+  connectedMs(peer: NodeId): number | undefined {
+    const connection = bestConnection(this.host, peer);
+    return connection && currentTime() - connection.timeline.open;
+  }
+
   connectedPeers(): readonly NodeId[] {
     return this.#peers.connectedPeers();
   }

@@ -346,6 +346,10 @@ export class RunningNode {
     return this.#network.peers();
   }
 
+  connectedMs(peer: NodeId): number | undefined {
+    return this.#network.connectedMs(peer);
+  }
+
   problemDamaged(damage: LibraryDamage): void {
     this.#parts.content.onDamaged(damage);
   }

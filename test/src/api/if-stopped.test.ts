@@ -74,6 +74,22 @@ test("if this machine stopped: another machine offers channels: only what browse
   }
 });
 
+test("if this machine stopped: a standby has just connected: it is untested until it has had time to announce itself", async (t) => {
+  const room = await memoryNode(t, ROUND);
+  const report = await withGuests(room);
+  overrideState(t, room.node, { guests: { ...room.node.state.guests, pages: ["http://192.168.1.7:8080"] } });
+  t.mock.method(room.node.organizing, "organizers", () => [room.node.id, OTHER]);
+  await report({}, {});
+  for (const [connectedMs, fate] of [
+    [undefined, "stranded"],
+    [16_000, "untested"],
+    [25_000, "stranded"],
+  ]) {
+    t.mock.method(room.node, "connectedMs", () => connectedMs);
+    assert.equal(await fateIn(room), fate);
+  }
+});
+
 test("if this machine stopped: another machine has an address: it counts once it has answered a browser", async (t) => {
   const room = await memoryNode(t, ROUND);
   const report = await withGuests(room);
