@@ -22,8 +22,11 @@ export type Doubt =
   | { readonly type: "silent" | "ahead"; readonly node: NodeId; readonly name: string }
   /** A removed machine has not reported since, and neither has everyone who may have been in its room. */
   | { readonly type: "removed"; readonly node: NodeId; readonly name: string }
-  /** This machine or another took the contest over at that time, and no earlier one has confirmed this log. */
-  | { readonly type: "restored"; readonly at: number }
+  /**
+   * This machine or another took the contest over at that time, and no earlier one has confirmed this log. With
+   * `isNewStandby`, there was no takeover: this machine became a standby then.
+   */
+  | { readonly type: "restored"; readonly at: number; readonly isNewStandby?: true }
   /** This machine or another continued from a copy, or after a loss, and the members have not confirmed its log. */
   | { readonly type: "copied"; readonly at: number }
   /** So many members of the council of that time are unheard that they may have continued on their own. */
@@ -65,6 +68,8 @@ export function doubtText(doubt: Doubt): string {
     case "removed":
       return `the removed machine "${doubt.name}" may have submissions or commands that have not arrived here`;
     case "restored":
+      if (doubt.isNewStandby === true)
+        return `this machine became a standby at ${minuteText(doubt.at)}, and no other machine has confirmed yet that its data is complete`;
       return `an organizer's machine took the contest over at ${minuteText(doubt.at)}, and this one may lack what other nodes or browsers have from before`;
     case "copied":
       return `an organizer's machine continued from copied or incomplete data at ${minuteText(doubt.at)}, and this one may lack what other nodes or browsers have from before`;

@@ -99,7 +99,8 @@ function ownDoubts(m: Machine, { ledger }: Live): readonly Doubt[] {
   if (isSettled(ledger)) return [];
   const doubts: Doubt[] = [];
   const arrival = openArrival(m);
-  if (arrival !== undefined) doubts.push({ type: "restored", at: arrival.at });
+  if (arrival !== undefined)
+    doubts.push({ type: "restored", at: arrival.at, ...(arrival.type === "standby" && { isNewStandby: true }) });
   if (m.guard.copiedAt !== null) doubts.push({ type: "copied", at: m.guard.copiedAt });
   return doubts;
 }

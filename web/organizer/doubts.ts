@@ -14,6 +14,7 @@ function sentenceOf(doubt: Doubt): string {
     case "removed":
       return words.doubts[doubt.type](doubt.name);
     case "restored":
+      return doubt.isNewStandby === true ? words.doubts.newStandby : words.doubts.restored;
     case "copied":
     case "merging":
       return words.doubts[doubt.type];

@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PROTOCOL } from "../../../protocol/model/index.ts";
+import { doubtText } from "../../../protocol/model/doubts.ts";
+import { standingDoubts } from "../../../sessions/index.ts";
 import { boardOf } from "../../../sessions/view.ts";
 import { begin, type Script } from "./script.ts";
 
@@ -14,6 +16,17 @@ function finalize(s: Script, sage: number) {
   s.order({ type: "finalize", force: true }, sage);
   assert.equal(s.ledger(sage).excluded.size, 0);
 }
+
+test("standbys: the laptop dies before it has confirmed a new standby's log: no takeover is reported", () => {
+  const s = withStandby({ participants: 0, guests: [{ comesMs: 0, submissions: [] }], lateJoiners: { 1: 60_000 } });
+  const standby = () => s.contest.stateOf(s.world.hosts[1]);
+  s.world.runWhile(() => standby()?.live == null, 90_000_000);
+  s.world.crash(0);
+  s.until(150);
+  const [silent, unconfirmed] = standingDoubts(standby(), standby().live).map(doubtText);
+  assert.match(silent, /does not answer/);
+  assert.match(unconfirmed, /^this machine became a standby at/);
+});
 
 for (const participants of [1, 5]) {
   for (const [lost, left] of [

@@ -36,6 +36,7 @@ export const mergeTexts = translated("organizer/merges", {
       `The removed machine “${name}” may have submissions or commands that have not arrived here.`,
     restored:
       "The contest was taken over from a lost machine, and this one may lack its latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
+    newStandby: "This machine joined as a standby, and no other machine has confirmed yet that its data is complete.",
     copied:
       "An organizer's machine continued from copied or incomplete data, and this one may lack the latest work. Reconnect the other machines, and open the contest once in every browser that was used.",
     council: (count: number) =>

@@ -29,6 +29,7 @@ export const merges: Translation<typeof mergeTexts> = {
     removed: (name) => `La máquina retirada «${name}» puede tener envíos u órdenes que no han llegado aquí.`,
     restored:
       "Se sustituyó una máquina que se perdió, y a esta puede faltarle lo más reciente. Vuelve a conectar las demás máquinas y abre el concurso una vez en cada navegador que se usó.",
+    newStandby: "Esta máquina se unió como reserva, y ninguna otra ha confirmado aún que sus datos estén completos.",
     copied:
       "Una máquina de la organización continuó con datos copiados o incompletos, y a esta puede faltarle lo más reciente. Vuelve a conectar las demás máquinas y abre el concurso una vez en cada navegador que se usó.",
     council: (count) =>
