@@ -18,6 +18,7 @@ import type { StoredContests } from "../servers/guests/index.ts";
 import type { ContestPlan, ContestRun } from "./contest-run.ts";
 import { keptInRoom, opensToOthers, wasPublic } from "./own-reach.ts";
 import { onFreePorts, storedPlan, whileReading } from "./reading.ts";
+import { leaveReplaced } from "./replaced.ts";
 import { isRestored } from "./restored.ts";
 import { besideOthers, keptSettings, savedSettings } from "./saved-settings.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
@@ -161,6 +162,7 @@ export class Opener {
 
   /** Resumes every contest that is not over. One that fails is reported, and does not hold up the others. */
   async resumeAll(): Promise<void> {
+    await leaveReplaced(this.contests()).catch(this.#host.options.onFailure);
     for (const known of this.contests()) {
       if (known.isRunning && !this.#summarizing.has(known.directory) && !this.#reading.has(known.directory)) continue;
       try {
