@@ -48,9 +48,14 @@ async function stopUnused(old: KnownContest): Promise<void> {
   }
 }
 
-async function requireUnused(known: KnownContest, check = whyInUse): Promise<void> {
+/** The page asks this too, before it applies a draft's changes. */
+export async function whyNotReplaceable(known: KnownContest, check = whyInUse): Promise<string | undefined> {
   const options = { dataDir: rootOf(known.directory), contest: known.contest };
-  const obstacle = isRestored(known.directory) ? "it is a restored copy" : await withReading(options, check);
+  return isRestored(known.directory) ? "it is a restored copy" : await withReading(options, check);
+}
+
+async function requireUnused(known: KnownContest, check = whyInUse): Promise<void> {
+  const obstacle = await whyNotReplaceable(known, check);
   if (obstacle === undefined) return;
   throw new CommandError(
     "DIKAST_CONTEST_IN_USE",
@@ -65,7 +70,8 @@ export async function whyInUse(api: ApiClient): Promise<string | undefined> {
 
   const others = (await api.call("in-charge", {})).machines.filter(({ isSelf }) => !isSelf);
   if (others.length === 0) return undefined;
-  if (others.some(({ connected }) => !connected)) return "someone may have joined at its standby or another sage";
+  if (others.some(({ connected }) => !connected))
+    return "its standby or another sage is offline, and someone may have joined there";
 
   // A standby follows the change by dialling this machine. A partner's sage cannot follow at all.
   const { machines, risk } = await api.call("standbys", {});

@@ -14,6 +14,7 @@ import { isLink, openInvite, resolveLink } from "../../support/invites.ts";
 import type { SharedOptions } from "../../support/options.ts";
 import { CommandError } from "../../support/output.ts";
 import { type ContestCommand, planOf } from "../hosting/plans.ts";
+import { whyNotReplaceable } from "../sage/replace.ts";
 import { stageReplacement } from "../sage/staging.ts";
 import { setupPage } from "./setup.ts";
 
@@ -30,9 +31,12 @@ export function homeOf(host: PageHost, output: Pick<SharedOptions, "json">): Hom
     const old = resolved.type === "serve" && !resolved.isNew ? redraftedFrom(resolved.folder) : undefined;
     if (old === undefined) return await run(await commandFor(resolved, host, output));
 
+    await requireReplaceable(old);
     const { options, settings: given } = await commandFor(resolved, host, output);
     const kept = await keptSettings(old.directory, given);
     const staged = await stageReplacement(old, { options, settings: { ...given, ...kept } });
+    // Preparing can take minutes, in which a standby may have come or gone.
+    await requireReplaceable(old);
     return await replaceByDraft(host, old, async () => {
       return await run({ name: "sage", ...staged, options: { ...staged.options, unusedAt: currentTime() } });
     });
@@ -60,6 +64,15 @@ export function homeOf(host: PageHost, output: Pick<SharedOptions, "json">): Hom
     host,
     { open: describeInvite, start, making, directoryUrl, ...discoversNearby(nearby) },
     making.close,
+  );
+}
+
+async function requireReplaceable(old: KnownContest): Promise<void> {
+  const obstacle = await whyNotReplaceable(old);
+  if (obstacle === undefined) return;
+  throw new CommandError(
+    "DIKAST_CONTEST_IN_USE",
+    `the contest cannot be changed now, because ${obstacle}. Your changes are saved. If a standby is the cause, remove it on the dashboard, apply them, and add it again`,
   );
 }
 

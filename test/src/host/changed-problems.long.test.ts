@@ -78,6 +78,14 @@ test("changed problems: people, machines, announcements and links all carry over
   assert.equal(host.known(first).usedAt, usedAt, "it was never stopped");
   await rm(path.join(folder, "roster.csv"));
 
+  // The page refuses what `sage --replace` refuses.
+  await spare.kill();
+  const isSpareGone = async () => (await host.call(first, "in-charge")).machines.at(-1).connected === false;
+  await until("the standby is offline", isSpareGone);
+  await assert.rejects(host.ask(null, "open-registration", { port: 0, announce: "" }), /standby .* is offline/);
+  await spare.start(["sage", "--guests", spareAddress]);
+  await until("the standby is back", async () => await hasMachines(first));
+
   await host.ask(null, "open-registration", { port: 0, announce: "" });
   await until("the old contest is gone", async () => contestsIn(host.root).length === 1);
   const { status } = await host.call(contestsIn(host.root)[0].contest, "status");
