@@ -8,9 +8,9 @@
  * the judges catch up, twelve scoreboards and the organizer's page open, and then each kind of event happens `count`
  * times. The history is generated once a day. With ten judges, 25,000 guests need 10 GB of memory.
  *
- *     node bench/scale.ts rate [--standbys 0,3] [--submissions 3000] [--rounds 3]
+ *     node bench/scale.ts rate [--standbys 0,3] [--guests 1000] [--submissions 3000] [--rounds 3]
  *
- * keeps 300 submissions under way among 1,000 open pages, with two judges and each number of standbys.
+ * keeps 300 submissions under way among the guests' open pages, with two judges and each number of standbys.
  *
  *     --against FOLDER   the lone host of this other checkout takes turns with them, and the ratios are printed
  *     --etcd PROGRAM     also measures five members of etcd, with writes of a submission's size
@@ -39,6 +39,7 @@ const { values, positionals } = parseArgs({
     count: { type: "string", default: "20" },
     chromium: { type: "boolean", default: true },
     standbys: { type: "string", default: "0,3" },
+    guests: { type: "string", default: "1000" },
     submissions: { type: "string", default: "3000" },
     rounds: { type: "string", default: "3" },
     against: { type: "string" },
@@ -85,7 +86,7 @@ async function compareRates(): Promise<void> {
   const submissions = Number(values.submissions);
   const runs = [];
   for (const { name, ...plan } of plans) {
-    const contest = await BusyContest.start({ ...plan, folder: path.join(scratch, name) });
+    const contest = await BusyContest.start({ ...plan, guests: Number(values.guests), folder: path.join(scratch, name) });
     print({ name, warmUp: (await contest.round(submissions)).perSecond });
     runs.push({ name, contest, rounds: [] as Round[] });
   }

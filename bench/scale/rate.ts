@@ -7,8 +7,6 @@ import { writeContest } from "./contest.ts";
 import { MeasuredNode } from "./node.ts";
 import { inParallel, Visitor } from "./visitor.ts";
 
-/** One guest may submit every two seconds, so more of them allow a higher rate. */
-const GUESTS = 1000;
 const UNDER_WAY = 300;
 const JUDGES = 2;
 const JUDGE_SLOTS = 16;
@@ -20,6 +18,8 @@ export interface RatePlan {
   readonly folder: string;
   /** They take equal shares of the guests, and so does the sage, which also leads. */
   readonly standbys: number;
+  /** Each may submit every two seconds, so more of them allow a higher rate. */
+  readonly guests: number;
 }
 
 export interface Round {
@@ -39,7 +39,7 @@ export class BusyContest {
     this.#guests = guests;
   }
 
-  static async start({ standbys: count, ...place }: RatePlan): Promise<BusyContest> {
+  static async start({ standbys: count, guests: pages, ...place }: RatePlan): Promise<BusyContest> {
     await writeContest(place.folder);
     const sage = await MeasuredNode.sage({ ...place, slots: 0 });
     const add = async (role: "judge" | "standby", length: number, slots: number) =>
@@ -50,7 +50,7 @@ export class BusyContest {
 
     const hosts = [sage, ...standbys];
     const guests: Visitor[] = [];
-    await inParallel(GUESTS, JOINING_AT_ONCE, async (index) => {
+    await inParallel(pages, JOINING_AT_ONCE, async (index) => {
       const visitor = await Visitor.arrive((hosts[index % hosts.length] as MeasuredNode).guestsOrigin);
       await visitor.guest.register(visitor.name, null);
       guests.push(await visitor.open("events"));
