@@ -90,22 +90,29 @@ function isNearDeadline({ live, now }: Machine, { kind, signer }: SignedMessage)
 
 /** Messages to this node bypass the network. Messages to a guest go through the nodes that serve guests. */
 function dispatch(m: Machine, to: NodeId, message: SignedMessage): void {
-  if (to === m.self) m.local.push(message);
-  else if (m.live?.ledger.maps.guests.has(to) === true) {
-    // A team's own node is its host when no other answers.
-    const own = m.live.ledger.attendance.mandates.get(to)?.holder ?? null;
-    // After a restart, a verdict can be faster than the guests' server.
-    const wasHost = message.kind === "detail" && m.detailUsage.guests.count > 0;
-    // A contestant who only carries learns that a message was refused, and nothing about a rival's tests.
-    const isForCarrier = (node: NodeId): boolean =>
-      message.kind === "refusal" || m.joining.seats?.isHolder(node) === true;
-    const isCarried = m.guests.isCarrying && isForCarrier(m.self);
-    if (m.guests.pages.length > 0 || own === m.self || wasHost || isCarried) m.local.push(message);
-    for (const node of m.guests.carriers.keys())
-      if (isForCarrier(node) && node !== own && !m.guests.hosts.has(node)) transmit(m, node, message);
-    for (const host of m.guests.hosts.keys()) transmit(m, host, message);
-    if (own !== null && own !== m.self && !m.guests.hosts.has(own)) transmit(m, own, message);
-  } else transmit(m, to, message);
+  const isGuest = to !== m.self && m.live?.ledger.maps.guests.has(to) === true;
+  for (const node of isGuest ? hostsToTell(m, to, message.kind) : [to]) {
+    if (node === m.self) m.local.push(message);
+    else transmit(m, node, message);
+  }
+}
+
+/** The nodes that get a message for this guest. This node may be one of them. */
+export function hostsToTell(m: Machine, guest: NodeId, kind: string): readonly NodeId[] {
+  const { pages, isCarrying, carriers, hosts } = m.guests;
+  // A team's own node is its host when no other answers.
+  const own = m.live?.ledger.attendance.mandates.get(guest)?.holder ?? null;
+  // After a restart, a verdict can be faster than the guests' server.
+  const wasHost = kind === "detail" && m.detailUsage.guests.count > 0;
+  // A contestant who only carries learns that a message was refused, and nothing about a rival's tests.
+  const isForCarrier = (node: NodeId): boolean => kind === "refusal" || m.joining.seats?.isHolder(node) === true;
+
+  const nodes: NodeId[] = [];
+  if (pages.length > 0 || own === m.self || wasHost || (isCarrying && isForCarrier(m.self))) nodes.push(m.self);
+  for (const node of carriers.keys()) if (isForCarrier(node) && node !== own && !hosts.has(node)) nodes.push(node);
+  nodes.push(...hosts.keys());
+  if (own !== null && own !== m.self && !hosts.has(own)) nodes.push(own);
+  return nodes;
 }
 
 export function publish(m: Machine, message: SignedMessage): void {

@@ -45,6 +45,7 @@ import { onCheckpoint, onCheckpointRequest } from "./guests/checkpoints.ts";
 import { onCarrying } from "./guests/carrying.ts";
 import { onHosting } from "./guests/hosts.ts";
 import { onGuestAdmitted, onGuestRejected } from "./guests/registering.ts";
+import { askToTrim, onTrimRequest } from "./guests/trimming.ts";
 import { isSage, JOINING_ROUTES, wasRemoved } from "./joining/joining.ts";
 import { LOBBY_ROUTES } from "./lobby/exchange.ts";
 import { onLateAdmission } from "./joining/late-joiner.ts";
@@ -400,10 +401,12 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   detail: evaluators("detail", {
     handle(m, live, body, signer, from, message) {
       relayToTeammates(m, live, body.submission, from, message);
+      askToTrim(m, signer, body);
       const verdict = live.ledger.submissions.get(body.submission)?.verdict ?? null;
       return heardDetail(m, body.submission, verdict, signer, body) ? ACCEPT : ignore("not-mine");
     },
   }),
+  "trim-request": route("trim-request", { handle: onTrimRequest }),
   verdict: evaluators("verdict", {
     selfCertifying: true,
     handle(m, live, body) {

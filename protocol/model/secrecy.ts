@@ -247,6 +247,14 @@ export function sealDetail(channel: Uint8Array, plain: Detail): Detail {
 
 const DETAIL_BLOCK_BYTES = 20 * 1024;
 
+/** What {@link sealDetail} has made of `plain`, up to the mark at which its padding begins. */
+export function trimmedDetail(plain: Detail, padded: Detail): Detail {
+  const { sealed } = padded;
+  invariant(sealed !== undefined, "only an encrypted detail has padding");
+  const length = TAG_BYTES + encode(detail, plain).length + 1;
+  return { ...padded, sealed: sealed.slice(0, length), sealedBytes: sealed.length };
+}
+
 export function openDetail(channel: Uint8Array, submission: Hash, sealed: Uint8Array): Detail | undefined {
   const padded = decryptDeterministic(deriveKey(channel, "detail", submission), sealed);
   return padded && decode(detail, padded.subarray(0, padded.lastIndexOf(0x80)), DETAIL_BYTES_MAX);

@@ -38,6 +38,7 @@ import {
   evaluationOf,
   mayAskDirectly,
   protectDetail,
+  samplesOf,
   NO_KEY,
   protectStatement,
   publicReason,
@@ -58,6 +59,7 @@ import { makeRoomForTask, stopIdleRun } from "./idle.ts";
 import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
 import { collect } from "../administration/collecting.ts";
 import { keepForUnheardHosts } from "../guests/hosts.ts";
+import { sendSealedDetail } from "../guests/trimming.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** Takes the place of a task's id in the name of a timer. */
@@ -490,6 +492,7 @@ export function sendDetail(
     compileLog: compileLog.toWellFormed().slice(0, 16_384),
   };
   const body = protectDetail(m, live, logged, detail);
-  send(m, logged.submitter, "detail", body);
+  if (body.sealed === undefined) send(m, logged.submitter, "detail", body);
+  else sendSealedDetail(m, logged.submitter, samplesOf(detail), body);
   if (live.ledger.maps.guests.has(logged.submitter)) keepForUnheardHosts(m, body);
 }

@@ -58,7 +58,8 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   // Under overload, a refusal must cost less than verifying a signature.
   if (message.kind === SUBMISSION_KIND && !hasRoomFor(m, message) && !isKnown(m, live, submissionIdOf(message)))
     return respond(failed("host-busy", "this host is busy with other submissions"), true);
-  if (!verifyMessage(m.config.verifier, m.contest, message))
+  // If this node also leads, it gets the message again in a moment.
+  if (!verifyMessage(live.rules.verifier, m.contest, message))
     return respond(failed("not-a-guest", "this message was not signed by the guest it names"), true);
   if (message.kind === SUBMISSION_KIND) return respond(submitForGuest(m, live, message), true);
   if (message.kind !== QUESTION_KIND && message.kind !== DISPUTE_KIND && message.kind !== START_KIND)

@@ -14,6 +14,10 @@ export interface Guests {
   readonly carriers: Map<NodeId, Omit<GuestHost, "pages">>;
   /** The test results that this node has recently sent to guests, oldest first. See `hosts.ts`. */
   readonly sentDetails: SentDetail[];
+  /** When this host last asked each judge to leave out the reports' padding. See `trimming.ts`. */
+  readonly askedToTrim: Map<NodeId, Instant>;
+  /** When each sage last asked this judge. */
+  readonly trimsFor: Map<NodeId, Instant>;
   /** The admissions of guests who registered here, until the log or the member list has them. */
   readonly admissions: Map<NodeId, SignedMessage>;
   /** Commands that wait for a sage's answer, by guest. */
@@ -56,6 +60,8 @@ export function newGuests(): Guests {
     isCarrying: false,
     carriers: new Map(),
     sentDetails: [],
+    askedToTrim: new Map(),
+    trimsFor: new Map(),
     admissions: new Map(),
     registering: new Map(),
     attempt: 0,

@@ -129,12 +129,16 @@ export function hidesTests({ basis, administration }: Live["ledger"]): boolean {
 /** At a secret level, or if tests are hidden, the submitter gets the results of the samples only. */
 export function protectDetail(m: Machine, { ledger }: Live, logged: LedgerSubmission, detail: Detail): Detail {
   const channel = channelFor(m, logged);
-  const samples = { ...detail, tests: detail.tests.filter(({ id }) => id.startsWith("sample/")).slice(0, SAMPLES_MAX) };
+  const samples = samplesOf(detail);
   if (channel === undefined) return hidesTests(ledger) ? samples : detail;
   return ledger.maps.guests.has(logged.submitter) ? sealDetail(channel, samples) : samples;
 }
 
 const SAMPLES_MAX = 100;
+
+export function samplesOf(detail: Detail): Detail {
+  return { ...detail, tests: detail.tests.filter(({ id }) => id.startsWith("sample/")).slice(0, SAMPLES_MAX) };
+}
 
 /** A failing validator may quote a test or a source, and the reason of an abstention can end up in the log. */
 export function publicReason(m: Machine, reason: string): string {

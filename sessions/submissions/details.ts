@@ -166,6 +166,7 @@ function noteDetail(m: Machine, id: Hash, own: SubmissionDetail, report: Evaluat
   own.tests = report.tests;
   own.compileLog = report.compileLog;
   own.sealed = report.sealed;
+  own.sealedBytes = report.sealedBytes;
   own.attempt = report.attempt;
   save(m, id, own, report);
   forgetOldest(
@@ -214,7 +215,7 @@ function usageOf({ detailUsage }: Machine, isGuests: boolean): DetailUsage["own"
   return isGuests ? detailUsage.guests : detailUsage.own;
 }
 
-export type Report = Pick<SubmissionDetail, "tests" | "compileLog" | "sealed" | "attempt">;
+export type Report = Pick<SubmissionDetail, "tests" | "compileLog" | "sealed" | "sealedBytes" | "attempt">;
 
 function bytesOf({ tests, compileLog, sealed }: Report): number {
   let bytes = (tests?.length ?? 0) * TEST_BYTES + (compileLog?.length ?? 0) + (sealed?.length ?? 0);

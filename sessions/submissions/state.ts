@@ -92,6 +92,8 @@ export interface SubmissionDetail {
   compileLog: string | null;
   /** For a guest at a secret level: the test results and compiler output, which only its browser can decrypt. */
   sealed?: Uint8Array | undefined;
+  /** Its length with the padding, if that is missing. */
+  sealedBytes?: number | undefined;
   /** The attempt that `tests` belongs to. */
   attempt?: number | undefined;
   /** Reports from evaluators that knew the verdict before this node did. details.ts bounds them. */
@@ -113,6 +115,7 @@ export interface EvaluatorReport {
   readonly tests: readonly TestResult[] | null;
   readonly compileLog: string | null;
   readonly sealed?: Uint8Array;
+  readonly sealedBytes?: number;
 }
 
 /** Attestations of one submission that the log does not reflect yet. */

@@ -11,6 +11,9 @@ import { LEADERLESS, shortageText, shortageMessage } from "../evaluation/shortag
 import type { SubmissionView } from "../views.ts";
 import { ownOutbox } from "./outbox.ts";
 import { isSealed } from "../../protocol/ledger/submission.ts";
+import { DETAIL_ID_BYTES } from "../../protocol/model/detail-id.ts";
+import { withDetailPadding } from "../../protocol/model/secrecy.ts";
+import { channelFor } from "../secrecy/keyring.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import { provenTime } from "./attesting.ts";
 import { logShowsRush } from "./rush.ts";
@@ -29,6 +32,15 @@ import { refusalOf } from "./delivery.ts";
 
 /** `stored` is the report that the caller has read from the disk, for the attempt that {@link missingReport} named. */
 export function submissionView(m: Machine, id: Hash, stored?: Report): SubmissionView | undefined {
+  return viewOf(m, id, stored, false);
+}
+
+/** The same with `detailId` in place of `sealedDetail`, which takes far longer to make than all the rest. */
+export function submissionSummaryOf(m: Machine, id: Hash): SubmissionView | undefined {
+  return viewOf(m, id, undefined, true);
+}
+
+function viewOf(m: Machine, id: Hash, stored: Report | undefined, isSummary: boolean): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
   const item = m.outbox.get(id);
   if (logged !== undefined) {
@@ -49,7 +61,8 @@ export function submissionView(m: Machine, id: Hash, stored?: Report): Submissio
     const problem = m.manifest?.problems.find(({ id: name }) => name === logged.problem);
     return {
       ...withOverride(view, problem, readable.override),
-      ...sealedParts(m, logged, detail),
+      ...sealedParts(m, logged),
+      ...sealedDetailOf(m, logged, detail, isSummary),
       ...placeOf(m, logged),
       ...confirmationOf(m, logged),
       ...changesTo(m, logged),
@@ -153,19 +166,30 @@ export function isHidden(m: Machine, logged: LedgerSubmission): boolean {
 }
 
 /** What a guest's host cannot read, and passes on to the guest's browser. */
-function sealedParts(
-  m: Machine,
-  logged: LedgerSubmission,
-  detail: SubmissionDetail | undefined,
-): Pick<SubmissionView, "sealedVerdict" | "sealedDetail" | "sealedOverride"> {
+function sealedParts(m: Machine, logged: LedgerSubmission): Pick<SubmissionView, "sealedVerdict" | "sealedOverride"> {
   const verdict = isSealed(readableSubmission(m, logged)) ? logged.verdict?.statement.sealed : undefined;
-  const sealed = logged.submitter === m.self ? detail?.sealed : undefined;
   const ruling = verdict === undefined ? undefined : logged.sealedOverride;
   return {
     ...(ruling === undefined ? {} : { sealedOverride: { at: ruling.at, box: toHex(ruling.box) } }),
     ...(verdict === undefined ? {} : { sealedVerdict: toHex(verdict) }),
-    ...(sealed === undefined ? {} : { sealedDetail: toHex(sealed) }),
   };
+}
+
+/** It always leaves with its padding, because a rival may see the length of a reply. */
+function sealedDetailOf(
+  m: Machine,
+  logged: LedgerSubmission,
+  detail: SubmissionDetail | undefined,
+  isSummary: boolean,
+): Pick<SubmissionView, "sealedDetail" | "detailId"> {
+  if (logged.submitter !== m.self || detail?.sealed === undefined) return {};
+  const { sealed, sealedBytes } = detail;
+  if (isSummary) return { detailId: toHex(sealed.subarray(0, DETAIL_ID_BYTES)) };
+  if (sealedBytes === undefined) return { sealedDetail: toHex(sealed) };
+
+  const channel = channelFor(m, logged);
+  if (channel === undefined) return {};
+  return { sealedDetail: toHex(withDetailPadding(channel, logged.id, sealed, sealedBytes)) };
 }
 
 const HIDDEN = {

@@ -93,6 +93,7 @@ const RIGHTS = [
   ["verdict", "leader", JUDGING, "other-branch"],
   ["progress", "follower", JUDGING, "ok"],
   ["detail", "follower", JUDGING, "not-mine"],
+  ["trim-request", "follower", ["sage"], "ok"],
   ["sandbox", "organizer", SERVING, "ok"],
   ["dispute", "leader", CONTESTANTS, "not-settled"],
   ["confirmation", "leader", JUDGING, "nothing-to-confirm"],

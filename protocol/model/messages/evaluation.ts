@@ -308,7 +308,12 @@ export const detail = struct({
   compileLog: text(16_384),
   /** For a guest at a secret level: the fields above, encrypted. */
   sealed: optional(bytes(DETAIL_BYTES_MAX / 2)),
+  /** The length of `sealed` with its padding, if that was left out. Only a host that has asked for it gets this. */
+  sealedBytes: optional(integer(1024, DETAIL_BYTES_MAX / 2)),
 });
+
+/** A busy sage to a judge: it restores the padding of encrypted details itself. */
+export const trimRequest = struct({});
 
 /** Council members and leaders fetch the submissions that belong to receipts from each other, this many at a time. */
 export const SUBMISSIONS_ASKED_MAX = 256;

@@ -34,6 +34,7 @@ import {
   RESULT_BYTES_MAX,
   submissionHeader,
   HEADER_BYTES_MAX,
+  trimRequest,
 } from "./evaluation.ts";
 import { EVIDENCE_BYTES_MAX, evidence } from "./evidence.ts";
 import {
@@ -575,6 +576,14 @@ export const MESSAGES = {
     "evaluator",
     "submitter",
     "results of single tests, and the compiler's output",
+  ),
+  "trim-request": row(
+    trimRequest,
+    16,
+    "normal",
+    "sage",
+    "evaluator",
+    "asks for encrypted details without their padding",
   ),
   sandbox: row(sandboxReport, 128, "normal", "member", "sage, member", "its sandbox is not the contest's"),
   "judge-status": row(

@@ -11,7 +11,7 @@ export async function withStoredDetails<View extends SubmissionView>(
 ): Promise<View> {
   const attempt = missingReport(state, view.submission);
   if (attempt === undefined) return view;
-  const report = await storedReport(node.archived.store, node.state, view.submission, attempt);
+  const report = await storedReport(node.archived.store, view.submission, attempt);
   return report === undefined ? view : { ...view, ...submissionOf(state, view.submission, report) };
 }
 

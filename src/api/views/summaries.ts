@@ -1,13 +1,11 @@
 /** What a guest's page is sent in lists and events. It reads the details when it shows them. */
 import type { ScoringRules } from "../../../protocol/contest/index.ts";
+import { DETAIL_ID_BYTES } from "../../../protocol/model/detail-id.ts";
 import type { SubmissionView } from "../../../sessions/index.ts";
-
-/** An encrypted detail begins with its tag, which depends on all of its content. */
-const DETAIL_ID_CHARACTERS = 16;
 
 /** An encrypted detail is padded to 20 KiB, whatever the verdict. */
 export function submissionSummary({ sealedDetail, ...view }: SubmissionView): SubmissionView {
-  return sealedDetail === undefined ? view : { ...view, detailId: sealedDetail.slice(0, DETAIL_ID_CHARACTERS) };
+  return sealedDetail === undefined ? view : { ...view, detailId: sealedDetail.slice(0, 2 * DETAIL_ID_BYTES) };
 }
 
 /** The ledger's rules carry each problem's whole manifest entry, with its hashes and keys. */

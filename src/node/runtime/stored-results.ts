@@ -12,7 +12,7 @@ import {
   type StoreWrite,
   toHex,
 } from "../../../protocol/model/index.ts";
-import { withDetailPadding, withoutDetailPadding } from "../../../protocol/model/secrecy.ts";
+import { withoutDetailPadding } from "../../../protocol/model/secrecy.ts";
 import type { Machine } from "../driver/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
 
@@ -45,9 +45,9 @@ export class StoredResults implements Machine {
     const state = this.#machine.participant;
     const records = await store.read({ from: RESULTS_PREFIX, to: RESULTS_PREFIX + KEY_END, ...LOADED });
     const results = records.map((record) => ({ id: record.key.split("/")[1] as Hash, ...resultIn(record) }));
-    // The machine forgets the oldest first. A report that needs its padding back is left on the disk until it is read.
+    // The machine forgets the oldest first.
     for (const { id, ...result } of results.toSorted((a, b) => a.at - b.at))
-      restoreDetail(state, id, result.isGuests, result.sealedBytes === undefined ? reportOf(result) : NO_REPORT);
+      restoreDetail(state, id, result.isGuests, reportOf(result));
     state.detailUsage.unsaved = [];
   }
 
@@ -58,14 +58,15 @@ export class StoredResults implements Machine {
     const unsaved = state.detailUsage.unsaved?.splice(0) ?? [];
     if (unsaved.length === 0) return result;
 
-    const writes = unsaved.map(({ id, isGuests, report: { tests, compileLog, attempt, sealed } }): StoreWrite => {
+    const writes = unsaved.map(({ id, isGuests, report }): StoreWrite => {
+      const { tests, compileLog, attempt } = report;
       const stored: StoredResult = {
         at: event.at,
         isGuests,
         tests,
         compileLog,
         attempt,
-        ...sealedFields(state, id, sealed),
+        ...sealedFields(state, id, report),
       };
       return { key: `${RESULTS_PREFIX}${id}/${attempt}`, value: new TextEncoder().encode(JSON.stringify(stored)) };
     });
@@ -77,47 +78,36 @@ export class StoredResults implements Machine {
   }
 }
 
-const NO_REPORT = { tests: null, compileLog: null };
-
 /** All of a submission's records: one for each attempt that was reported. */
 export async function resultRecordsOf(store: Store, id: Hash): Promise<readonly StoredRecord[]> {
   return await store.read({ from: RESULTS_PREFIX + id, to: RESULTS_PREFIX + id + KEY_END });
 }
 
 /** The report on this attempt. Failing that, an earlier one still has the compiler's messages. */
-export async function storedReport(
-  store: Store,
-  state: State,
-  id: Hash,
-  attempt: number,
-): Promise<DetailReport | undefined> {
+export async function storedReport(store: Store, id: Hash, attempt: number): Promise<DetailReport | undefined> {
   const result = (await resultRecordsOf(store, id))
     .map(resultIn)
     .filter((stored) => (stored.attempt ?? 0) <= attempt)
     .sort((a, b) => (a.attempt ?? 0) - (b.attempt ?? 0))
     .at(-1);
-  if (result === undefined) return undefined;
-
-  const report = reportOf(result);
-  if (result.sealedBytes === undefined || report.sealed === undefined) return report;
-  const channel = channelOf(state, id);
-  return channel && { ...report, sealed: withDetailPadding(channel, id, report.sealed, result.sealedBytes) };
+  return result && reportOf(result);
 }
 
 function resultIn({ value }: StoredRecord): StoredResult {
   return JSON.parse(new TextDecoder().decode(value)) as StoredResult;
 }
 
-function reportOf({ tests, compileLog, attempt, sealed }: StoredResult): DetailReport {
-  return { tests, compileLog, attempt, sealed: sealed === undefined ? undefined : fromHex(sealed) };
+function reportOf({ tests, compileLog, attempt, sealed, sealedBytes }: StoredResult): DetailReport {
+  return { tests, compileLog, attempt, sealed: sealed === undefined ? undefined : fromHex(sealed), sealedBytes };
 }
 
 function sealedFields(
   state: State,
   id: Hash,
-  sealed: Uint8Array | undefined,
+  { sealed, sealedBytes }: DetailReport,
 ): Pick<StoredResult, "sealed" | "sealedBytes"> {
   if (sealed === undefined) return {};
+  if (sealedBytes !== undefined) return { sealed: toHex(sealed), sealedBytes };
   const channel = channelOf(state, id);
   if (channel === undefined) return { sealed: toHex(sealed) };
   return { sealed: toHex(withoutDetailPadding(channel, id, sealed)), sealedBytes: sealed.length };

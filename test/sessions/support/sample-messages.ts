@@ -124,6 +124,7 @@ export function sampleBodies(network, state, source, signer) {
     verdict: { statement: result, votes: [{ evaluator: node, signature }] },
     progress: { ...task, done: 0, total: 0 },
     detail: { submission, attempt, tests: [], compileLog: "" },
+    "trim-request": {},
     sandbox: { judgeProfile: hash, at },
     "judge-status": { slots: 1, languages: [], locked: [], tasks: [] },
     "judge-request": { name: "Judge", proof: hash },
