@@ -72,8 +72,8 @@ function takeEvent(parts: GuestParts, event: PageEvent, host: HostConnection): P
   if (event.type === "standings")
     return { ...event, submissions: withOwnVerdicts(event.submissions, decrypter.frozen) };
   if (event.type === "submission") {
-    takeSubmission(parts, event.submission, host);
-    return { ...event, submission: decrypter.submission(event.submission) };
+    takeSubmission(parts, event.submission, host, event.voucher);
+    return { type: "submission", submission: decrypter.submission(event.submission) };
   }
   return event.type === "status" ? { type: "status", status: takeStatus(parts, event.status, host) } : event;
 }

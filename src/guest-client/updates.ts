@@ -1,5 +1,5 @@
 /** What the client does with a status or a submission, whether it came in a reply or in an event. */
-import type { Status, SubmissionView } from "../../sessions/index.ts";
+import type { IssuedVoucher, Status, SubmissionView } from "../../sessions/index.ts";
 import { isCarrier } from "./carriers.ts";
 import type { HostConnection } from "./host.ts";
 import type { GuestParts } from "./parts.ts";
@@ -17,10 +17,13 @@ export function takeSubmission(
   { store, account, verdicts }: GuestParts,
   view: SubmissionView,
   host: HostConnection,
+  voucher?: IssuedVoucher<string>,
 ): void {
   const { submission, receivedAt } = view;
   const confirm = (): void => {
-    if (store.received(submission)) account.keeper.compare();
+    if (!store.received(submission)) return;
+    if (voucher?.submission === submission && !isCarrier(host)) store.copies.addVoucher(voucher);
+    else account.keeper.compare();
   };
   if (receivedAt !== null && !isCarrier(host)) confirm();
   else if (receivedAt !== null && store.unlogged().some(({ id }) => id === submission))

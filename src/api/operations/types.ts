@@ -1,6 +1,6 @@
 /** The types of all operations, for clients. They are derived from `table.ts`; this file has no code. */
 import type { Language } from "../../../protocol/model/language.ts";
-import type { Notice, Status, SubmissionView } from "../../../sessions/index.ts";
+import type { IssuedVoucher, Notice, Status, SubmissionView } from "../../../sessions/index.ts";
 import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
 import type { Instant, NodeId } from "../../../protocol/model/index.ts";
 import type { TypesOf } from "./operation.ts";
@@ -72,8 +72,8 @@ export type PageEvent =
   | { readonly type: "ended"; readonly code: string; readonly message: string; readonly movedTo?: string }
   | { readonly type: "status"; readonly status: Status }
   | { readonly type: "notice"; readonly at: number; readonly notice: Notice }
-  /** One of the viewer's own submissions changed. */
-  | { readonly type: "submission"; readonly submission: SubmissionView }
+  /** One of the viewer's own submissions changed. A guest may get its voucher with the receipt. */
+  | { readonly type: "submission"; readonly submission: SubmissionView; readonly voucher?: IssuedVoucher<string> }
   /** Submissions in the standings are new or have changed. */
   | {
       readonly type: "standings";

@@ -1,7 +1,15 @@
 /** How the events of the node's owner differ from those of guests. */
 import { currentTime } from "../../../system/clock/index.ts";
-import { later } from "../../../protocol/model/index.ts";
-import { clarificationLedger, type Notice, seenBy, type Status, statusOf } from "../../../sessions/index.ts";
+import { toBase64 } from "../../../protocol/model/base64.ts";
+import { encodeMessage, later } from "../../../protocol/model/index.ts";
+import {
+  clarificationLedger,
+  compareCopies,
+  type Notice,
+  seenBy,
+  type Status,
+  statusOf,
+} from "../../../sessions/index.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
 import { guestStatus } from "../views/index.ts";
 import type { Role, Trigger } from "../operations/operation.ts";
@@ -111,6 +119,11 @@ export function guestAudience({ node, version }: ServiceOptions): Audience {
       return notice.toAll
         ? ANYONE
         : clarificationLedger(node.state)?.administration.questions.get(notice.question)?.asker;
+    },
+    // Otherwise the browser would ask for it, and each submission would take two requests.
+    voucherFor: (guest, submission) => {
+      const [voucher] = compareCopies(node.state, guest, [{ submission, at: null }]).receipts;
+      return voucher && { ...voucher, receipt: toBase64(encodeMessage(voucher.receipt)) };
     },
     staleDelayMs: (trigger) => (THROTTLED.has(trigger) ? 5_000 : 150),
   };

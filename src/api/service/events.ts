@@ -3,7 +3,14 @@
  * viewers is computed once and is one object, so that servers can also encode it once.
  */
 import { currentTime, defer, monotonicTime, poll, setInterval } from "../../../system/clock/index.ts";
-import { isClosed, type Notice, standingsChange, type Status, submissionOf } from "../../../sessions/index.ts";
+import {
+  isClosed,
+  type Notice,
+  standingsChange,
+  type Status,
+  submissionOf,
+  submissionSummaryOf,
+} from "../../../sessions/index.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
 import { submitterOf } from "../handlers/source.ts";
@@ -12,6 +19,7 @@ import type { Role, Trigger } from "../operations/operation.ts";
 import { allows, STALE_AFTER } from "../operations/table.ts";
 
 type Listener = (event: PageEvent) => void;
+type SubmissionEvent = Extract<PageEvent, { readonly type: "submission" }>;
 
 /** Stands for all viewers of a hub. As a guest, it sees only what everyone may see. */
 export const ANYONE = "" as NodeId;
@@ -29,6 +37,8 @@ export interface Audience {
   readonly isStatusThrottled: boolean;
   /** Who receives the notice: one viewer, {@link ANYONE}, or no one. */
   readonly recipientOf: (notice: Notice) => NodeId | undefined;
+  /** The host's signed word that the log has this submission of the viewer, if the viewer keeps such things. */
+  readonly voucherFor?: (viewer: NodeId, submission: Hash) => SubmissionEvent["voucher"];
   /** How long to collect stale operations before pages are told to read them again. */
   readonly staleDelayMs: (trigger: Trigger) => number;
 }
@@ -54,6 +64,10 @@ export class EventHub {
   readonly #node: ServiceNode;
   readonly #audience: Audience;
   readonly #listeners = new Map<NodeId, Set<Listener>>();
+  /** The listeners that read encrypted details only when they show them, and take vouchers with their receipts. */
+  readonly #takingSummaries = new WeakSet<Listener>();
+  /** Submissions that have got their receipt, until their submitter is told. */
+  readonly #accepted = new Set<Hash>();
   /** Submissions whose standings entry changed since the last flush. */
   readonly #changed = new Set<Hash>();
   /** Guests' submissions that had a notice since the last flush. One block brings several for each. */
@@ -75,7 +89,8 @@ export class EventHub {
     this.#audience = audience;
   }
 
-  listen(viewer: NodeId, listener: Listener): () => void {
+  listen(viewer: NodeId, listener: Listener, takesSummaries = false): () => void {
+    if (takesSummaries) this.#takingSummaries.add(listener);
     listener(this.#hello(viewer));
     const status = this.#audience.status(viewer);
     listener({ type: "status", status });
@@ -116,6 +131,7 @@ export class EventHub {
   }
 
   #onNotice(notice: Notice): void {
+    if (notice.type === "submission-accepted") this.#accepted.add(notice.submission);
     if ("submission" in notice) {
       // A page that gets the notice itself needs the submission first.
       const mayWait = this.#audience.isStatusThrottled && this.#audience.recipientOf(notice) === undefined;
@@ -207,11 +223,17 @@ export class EventHub {
   /** Only the submitter follows a submission's progress. */
   #emitSubmission(id: Hash): void {
     this.#places.delete(id);
+    const isNew = this.#accepted.delete(id);
     const submitter = submitterOf(this.#node, id);
-    if (submitter === undefined || !this.#listeners.has(submitter)) return;
-    const submission = submissionOf(this.#audience.stateOf(submitter), id);
+    const listeners = submitter && this.#listeners.get(submitter);
+    if (submitter === undefined || listeners === undefined) return;
+
+    const isSummary = [...listeners].every((listener) => this.#takingSummaries.has(listener));
+    const submission = (isSummary ? submissionSummaryOf : submissionOf)(this.#audience.stateOf(submitter), id);
     if (submission === undefined) return;
-    this.#emit(submitter, { type: "submission", submission });
+    const voucher = isNew && isSummary ? this.#audience.voucherFor?.(submitter, id) : undefined;
+    this.#emit(submitter, { type: "submission", submission, ...(voucher && { voucher }) });
+
     if (submission.place !== undefined) this.#places.set(id, submission.place);
     if (submission.phase !== "settled" || submission.compileLog !== null || this.#awaited.has(id)) return;
     this.#awaited.set(id, monotonicTime() + DETAILS_TIMEOUT_MS);
@@ -226,7 +248,7 @@ export class EventHub {
     this.#placesAt = now;
     for (const [id, { message }] of outbox) {
       if (live?.ledger.pending.has(id) !== true || !this.#listeners.has(message.signer)) continue;
-      const place = submissionOf(this.#audience.stateOf(message.signer), id)?.place;
+      const place = submissionSummaryOf(this.#audience.stateOf(message.signer), id)?.place;
       if (place !== this.#places.get(id)) this.#emitSubmission(id);
     }
   }

@@ -313,7 +313,7 @@ export class GuestService {
       isClosedToGuest = event.status.window?.isClosed;
       if (isSubscribed) announce();
     };
-    const stop = this.listen(session, onEvent, true, address);
+    const stop = this.listen(session, onEvent, true, address, true);
     const unsubscribe = this.#statements.subscribe(announce);
     isSubscribed = true;
     announce();
@@ -324,7 +324,13 @@ export class GuestService {
   }
 
   /** Sends `hello` before it returns, then every event until the returned function is called. @throws ApiError */
-  listen(session: string | null, listener: (event: PageEvent) => void, isPaged = false, address = ""): () => void {
+  listen(
+    session: string | null,
+    listener: (event: PageEvent) => void,
+    isPaged = false,
+    address = "",
+    takesSummaries = false,
+  ): () => void {
     this.#assertOpen();
     let hasEnded = false;
     const guest = this.#guestOf(session);
@@ -348,7 +354,8 @@ export class GuestService {
       },
     );
     this.#noteVisit(guest, origin);
-    const stop = this.#events.listen(guest, isPaged ? (event) => this.#paged.deliver(guest, send, event) : send);
+    const deliver = isPaged ? (event: PageEvent): void => this.#paged.deliver(guest, send, event) : send;
+    const stop = this.#events.listen(guest, deliver, takesSummaries);
     const leave = this.#options.activity?.begin();
     const closePage = this.#options.node.organizing.presence.keep(guest);
     return () => {
