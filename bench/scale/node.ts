@@ -127,9 +127,11 @@ export class MeasuredNode {
     return this.threadsMs().reduce((sum, ms) => sum + ms, 0);
   }
 
-  peakMebibytes(): number {
+  /** `peak` includes the store's files that are mapped, which the system can take back. `own` is without them, now. */
+  mebibytes(): { readonly peak: number; readonly own: number } {
     const status = readFileSync(`/proc/${this.#child.pid}/status`, "utf8");
-    return Math.round(Number(/VmHWM:\s*(\d+)/.exec(status)?.[1]) / 1024);
+    const read = (name: string): number => Math.round(Number.parseInt(status.split(`${name}:`)[1] ?? "", 10) / 1024);
+    return { peak: read("VmHWM"), own: read("RssAnon") };
   }
 
   /** Ask one question at a time. */

@@ -22,6 +22,7 @@ const VERDICTS_PER_TAB = 3;
 export interface SizePlan {
   readonly folder: string;
   readonly guests: number;
+  /** Without any, the sage judges, and has no standby either. */
   readonly judges: number;
   /** How often each event is measured. */
   readonly count: number;
@@ -35,7 +36,7 @@ type Report = (step: string, figures: object) => void;
 
 interface Fleet {
   readonly sage: MeasuredNode;
-  readonly standby: MeasuredNode;
+  readonly standby: MeasuredNode | undefined;
   readonly judges: readonly MeasuredNode[];
 }
 
@@ -52,15 +53,15 @@ export async function measureSize(plan: SizePlan, report: Report): Promise<Figur
   const page = plan.chromium && (await OrganizersPage.open(plan.chromium, sage.organizersPage));
   if (page !== undefined) await measureTabs(page, watchers, report);
   Object.assign(costs, await measureEvents(plan, fleet, report));
-  report("memory", {
-    hostMiB: sage.peakMebibytes(),
-    standbyMiB: standby.peakMebibytes(),
-    judgeMiB: judges[0]?.peakMebibytes(),
+  report("mebibytes", {
+    host: sage.mebibytes(),
+    standby: standby?.mebibytes(),
+    judge: judges[0]?.mebibytes(),
   });
 
   await page?.close();
   Visitor.closeAll();
-  await Promise.all([sage, standby, ...judges].map(async (node) => await node.stop("SIGKILL")));
+  await Promise.all([sage, standby, ...judges].map(async (node) => await node?.stop("SIGKILL")));
   return costs;
 }
 
@@ -71,14 +72,15 @@ async function saveProfile({ profiles, guests }: SizePlan, node: MeasuredNode, s
 async function startFleet(plan: SizePlan, report: Report): Promise<{ fleet: Fleet; costs: Figures }> {
   const { folder } = plan;
   const profilesStart = plan.profiles !== undefined;
-  const sage = await MeasuredNode.sage({ folder, slots: 0, profilesStart });
+  const sage = await MeasuredNode.sage({ folder, slots: plan.judges === 0 ? 1 : 0, profilesStart });
   await until("the sage leads", async () => (await sage.status()).isCentralLeader);
   const restart = Math.round(sage.processorMs());
   const { guests, judged, blocks } = await sage.status();
   if (guests !== plan.guests || judged !== plan.guests * SUBMISSIONS_EACH)
     throw new Error(`the generated log has only ${guests} guests and ${judged} verdicts`);
-  report("restart", { hostMs: restart, blocks, hostMiB: sage.peakMebibytes() });
+  report("restart", { hostMs: restart, blocks, mebibytes: sage.mebibytes() });
   await saveProfile(plan, sage, "restart");
+  if (plan.judges === 0) return { fleet: { sage, standby: undefined, judges: [] }, costs: { restart } };
 
   const catchUp = async (role: "judge" | "standby", number: number) => {
     const isFirst = number === 1;
@@ -117,13 +119,13 @@ async function measureTabs(page: OrganizersPage, authors: readonly Visitor[], re
 }
 
 /** Returns what the fleet has used while `work` ran and its changes spread. */
-async function usageOf({ sage, standby, judges: [judge = standby] }: Fleet, work: () => Promise<unknown>) {
+async function usageOf({ sage, standby, judges: [judge] }: Fleet, work: () => Promise<unknown>) {
   const read = async () => ({
     seconds: performance.now() / 1000,
     hostMs: sage.processorMs(),
-    standbyMs: standby.processorMs(),
-    judgeBytes: await judge.ask("receivedBytes"),
-    standbyBytes: await standby.ask("receivedBytes"),
+    standbyMs: standby?.processorMs() ?? 0,
+    judgeBytes: (await judge?.ask("receivedBytes")) ?? 0,
+    standbyBytes: (await standby?.ask("receivedBytes")) ?? 0,
   });
   const before = await read();
   await Promise.all([work().then(async () => await delay(2 * PAUSE_MS)), delay(SPREAD_MS)]);
