@@ -68,3 +68,11 @@ export function withTitles<T>(
   }
   return (copy ?? value) as T;
 }
+
+/** False if {@link withTitles} would leave the value as it is, whatever the titles. */
+export function mayNameProblems(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  if (Array.isArray(value)) return value.some(mayNameProblems);
+  if (Object.getPrototypeOf(value) !== Object.prototype) return false;
+  return "label" in value || Object.values(value).some(mayNameProblems);
+}

@@ -13,16 +13,17 @@ import { guestNameOf } from "./registering.ts";
 /** The prefix of a hex text that only the guest's browser can decrypt. */
 export const SEALED_TEXT = "sealed:";
 
+const GUESTS_LETTER_BOX = {
+  seal: (): Uint8Array => new Uint8Array(0),
+  open: (box: Uint8Array) => new TextEncoder().encode(SEALED_TEXT + toHex(box)),
+};
+
 /** A read-only view of this node's state from a guest's perspective. */
 export function seenBy(m: Machine, guest: NodeId): Machine {
-  const letterBox = {
-    seal: (): Uint8Array => new Uint8Array(0),
-    open: (box: Uint8Array) => new TextEncoder().encode(SEALED_TEXT + toHex(box)),
-  };
   const isKnown = guestNameOf(m, guest) !== undefined;
   return Object.create(m, {
     self: { value: guest },
-    config: { value: { ...m.config, role: "participant", letterBox } },
+    config: { value: { ...m.config, role: "participant", letterBox: GUESTS_LETTER_BOX } },
     // Views check only whether there is an admission.
     admission: { value: isKnown ? (m.admission ?? {}) : null },
   }) as Machine;

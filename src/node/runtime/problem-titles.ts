@@ -1,5 +1,5 @@
 /** Which of the problems' titles this node can read, and who may be told. The manifest has them only encrypted. */
-import { openTitles, type TitleKeys, withTitles } from "../../../protocol/model/hidden-titles.ts";
+import { mayNameProblems, openTitles, type TitleKeys, withTitles } from "../../../protocol/model/hidden-titles.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { isClosed, seenBy } from "../../../sessions/index.ts";
@@ -43,12 +43,13 @@ export class ProblemTitles {
 
   /** Puts the titles that `guest`, or else this node's owner, may know into plain data. */
   fillIn<T>(value: T, guest?: NodeId): T {
-    if (guest === undefined) return withTitles(value, this.forOwner(), this.#entries());
     if (typeof value !== "object" || value === null || this.#withoutProblems.has(value)) return value;
-    const titles = this.#forGuest(guest);
-    const titled = withTitles(value, titles, this.#entries());
-    if (titles.size > 0 && titled === value) this.#withoutProblems.add(value);
-    return titled;
+    // Few events and replies name a problem, and collecting the titles costs more than looking.
+    if (!mayNameProblems(value)) {
+      if (guest !== undefined) this.#withoutProblems.add(value);
+      return value;
+    }
+    return withTitles(value, guest === undefined ? this.forOwner() : this.#forGuest(guest), this.#entries());
   }
 
   /** With individual windows, a node that has signed in as a team may get no keys. The team's host tells it then. */
