@@ -26,7 +26,7 @@ import { ImportWork } from "../class/import-work.tsx";
 import { juryPath, mainFilter, questionsPath, teamPath } from "../jury/paths.ts";
 import { saveGrades } from "./save-grades.ts";
 
-export const openReply = resource("open-items", { previews: true, phrases: true, joinsOutages: true });
+export const openReply = resource("open-items", { previews: true, phrases: true, joinsOutages: true, isPolled: true });
 
 /** Null until loaded. */
 export const openItems = computed(() => {

@@ -93,3 +93,13 @@ test("outage: it costs a guest no penalty minute: giving the time back still cou
   await exam.answer("lost-time", "accept");
   assert.equal(exam.s.ledger().submissions.get(id).at, sentAt);
 });
+
+test("outage: a page that polls is sent only the first team of each item", async (t) => {
+  const { exam } = await afterOutage(t);
+  const outageFor = async (isPolled) =>
+    (await exam.call("open-items", { joinsOutages: true, isPolled })).items.find(({ kind }) => kind === "outage");
+  const [whole, polled] = [await outageFor(false), await outageFor(true)];
+  assert.ok(whole.teams.length > 1);
+  assert.deepEqual([polled.id, polled.text, polled.teams], [whole.id, whole.text, whole.teams.slice(0, 1)]);
+  assert.ok(polled.parts.every(({ teams }) => teams.length <= 1));
+});
