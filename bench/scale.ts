@@ -86,7 +86,11 @@ async function compareRates(): Promise<void> {
   const submissions = Number(values.submissions);
   const runs = [];
   for (const { name, ...plan } of plans) {
-    const contest = await BusyContest.start({ ...plan, guests: Number(values.guests), folder: path.join(scratch, name) });
+    const contest = await BusyContest.start({
+      ...plan,
+      guests: Number(values.guests),
+      folder: path.join(scratch, name),
+    });
     print({ name, warmUp: (await contest.round(submissions)).perSecond });
     runs.push({ name, contest, rounds: [] as Round[] });
   }

@@ -145,7 +145,7 @@ export { HAND_OVER_MS_MAX, type HandOverOutcome } from "./stopping/state.ts";
 export { OTHER_SANDBOX } from "./upgrades/own-sandbox.ts";
 export { factsToAccept, knownDecisions, loggedResult } from "./administration/deciding.ts";
 export { hasLateFacts } from "../protocol/ledger/facts/finalizing.ts";
-export { type OutageRecord, outagesOf } from "../protocol/ledger/facts/reports.ts";
+export { type OutageRecord, outagesOf, outageTimesOf } from "../protocol/ledger/facts/reports.ts";
 export { ownOutages } from "./stamps/contact.ts";
 export { START_IS_FIXED } from "./administration/faults.ts";
 export {

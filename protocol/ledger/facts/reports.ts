@@ -24,13 +24,22 @@ export interface OutageRecord {
 }
 
 /** In the order of their beginnings. */
-export function outagesOf({ facts }: Ledger): readonly OutageRecord[] {
-  const { outages, authority, decided, outcomes } = facts.result;
+export function outagesOf(ledger: Ledger): readonly OutageRecord[] {
+  const { outages, outcomes } = ledger.facts.result;
   const resting = groupedBy(
     outages.size === 0 ? [] : [...outcomes.values()].filter(({ status }) => status === "counts"),
     ({ time }) => time.outage,
   );
-  const records = new Map<string, OutageRecord>();
+  return outageTimesOf(ledger).map((outage) => ({
+    ...outage,
+    submissions: resting.get(outageKey(outage.machine, outage.from))?.map(({ fact }) => fact.id) ?? [],
+  }));
+}
+
+/** The same without their submissions, which are found only by reading all of the contest's. */
+export function outageTimesOf({ facts }: Ledger): readonly Omit<OutageRecord, "submissions">[] {
+  const { outages, authority, decided } = facts.result;
+  const records = new Map<string, Omit<OutageRecord, "submissions">>();
   for (const stamp of outages.values()) {
     if (stamp.outage === undefined || !hasAuthority(authority, stamp)) continue;
     const { from, until, off } = stamp.outage;
@@ -43,7 +52,6 @@ export function outagesOf({ facts }: Ledger): readonly OutageRecord[] {
       until: Math.max(until, known?.until ?? until),
       off: off === undefined ? others : [...others, off].sort((a, b) => a.from - b.from),
       isRejected: actionInForce(decided, "reject-outage", key)?.out === true,
-      submissions: resting.get(key)?.map(({ fact }) => fact.id) ?? [],
     });
   }
   return [...records.values()].sort((a, b) => a.from - b.from);

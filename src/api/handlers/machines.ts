@@ -12,7 +12,6 @@ import {
 } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { presenceAt } from "./presence.ts";
 
 /** Someone who has just joined looks for their own name among these. */
 const NEWEST_SHOWN = 12;
@@ -75,7 +74,7 @@ export async function nodesAndGuestCounts(
   const { onNodes, guestCount, isGuest } = await participantsOf(node);
   const machines = (await machinesOf(node, onNodes)).filter(({ role }) => role !== "guest");
   const listed = new Set(machines.map((machine) => machine.node));
-  const online = presenceAt(node).online.filter((id) => isGuest(id) && !listed.has(id));
+  const online = node.organizing.presence.online().filter((id) => isGuest(id) && !listed.has(id));
   // The list is in the order of the guests' first requests, so its end has those who have just registered.
   const newestOnline = (await machinesOf(node, online.slice(-LIST_ROWS_MAX)))
     .map(({ displayName, registeredAt }) => ({ displayName, registeredAt }))

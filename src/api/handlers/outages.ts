@@ -20,7 +20,7 @@ import { nameOf } from "./jury.ts";
 import { assertOnline, sendToLog, startedContest } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { visitsOf } from "./presence.ts";
-import { outagesOf, ownOutages } from "../../../sessions/index.ts";
+import { outageTimesOf, ownOutages } from "../../../sessions/index.ts";
 import { endOf, isOverForAll, withOvertime } from "../../../protocol/contest/index.ts";
 import { TIME_GIVEN_BACK } from "../../../protocol/ledger/administration/announced.ts";
 import { allowsExtraTime } from "../../../protocol/ledger/administration/windows.ts";
@@ -45,7 +45,7 @@ function keyOf({ by, from }: Outage): string {
 export function outagesAt(node: ServiceNode): readonly Outage[] {
   const state = node.stateNow();
   if (state.live === null) return [];
-  const logged = outagesOf(state.live.ledger).flatMap(({ machine, off }) =>
+  const logged = outageTimesOf(state.live.ledger).flatMap(({ machine, off }) =>
     off.map((each) => ({ ...each, by: machine })),
   );
   // The grades must not look settled in the moment before the log has this machine's own outage.
@@ -155,7 +155,7 @@ export function outagesBehind(
 ): ReadonlyMap<Hash, Period> {
   if (claims.length === 0) return new Map();
   const { ledger } = startedContest(node.state);
-  const cutOff = outagesOf(ledger).map(({ machine, from, until }) => ({ by: machine, from, until }));
+  const cutOff = outageTimesOf(ledger).map(({ machine, from, until }) => ({ by: machine, from, until }));
   const outages = [...outagesAt(node), ...cutOff];
   const late = new Set(madeLate.map(({ submission }) => submission));
   return new Map(

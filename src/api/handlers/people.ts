@@ -11,7 +11,6 @@ import {
 } from "../views/index.ts";
 import { machinesOf } from "./machines.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { presenceAt } from "./presence.ts";
 import { teamViews, withGuestPassword } from "./roster.ts";
 import { namedTimeOf } from "./team-times.ts";
 
@@ -124,7 +123,7 @@ async function viewsOf(node: ServiceNode, entries: readonly Entry[]): Promise<re
   if (entries.length === 0) return [];
   const ids = entries.map(({ id }) => id);
   const machines = new Map((await machinesOf(node, ids)).map((machine) => [machine.node, machine]));
-  const online = new Set<NodeId>(presenceAt(node).online);
+  const online = new Set<NodeId>(node.organizing.presence.online());
   const ledger = node.state.live?.ledger;
   return entries.map(({ id, name, team }) => {
     const machine = machines.get(id);

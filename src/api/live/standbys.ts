@@ -15,6 +15,7 @@ import { ApiError, malformed } from "../client/errors.ts";
 import { nodeAddresses } from "../handlers/addresses.ts";
 import { organizersOf } from "../handlers/machines.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
+import { CrowdCache } from "../handlers/crowd-cache.ts";
 import { teamsWithLogins } from "../handlers/roster.ts";
 import { secondPathsAt } from "../handlers/second-paths.ts";
 import { spareAddressesAt } from "../handlers/spare-hosts.ts";
@@ -30,6 +31,11 @@ import { unofficialBoard } from "../handlers/unofficial.ts";
 const INVITE_VALID_MS = 3_600_000;
 /** The organizers' note that names the recovery key which a person has last looked at. */
 const KEY_SHOWN = "recovery-key-shown";
+
+/** The number only labels a button. Among 25,000 it is counted every four minutes. */
+const LOGINS_KEPT_MS_PER_TEAM = 10;
+
+const loginCounts = new CrowdCache<number>(LOGINS_KEPT_MS_PER_TEAM);
 
 export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
   standbys: async ({ node, state, dataDirectory }) => {
@@ -63,7 +69,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     const ready = machines.filter((each) => each.state === "ready").map((each) => each.node);
     const spare = await spareAddressesAt(node, ready);
     const reply = { type: "standbys", machines, risk, hasKey, copies, precautions, spare, stun } as const;
-    const logins = (await teamsWithLogins(node)).length;
+    const logins = await loginCounts.get(node, "", async () => (await teamsWithLogins(node)).length);
     if (state.live?.ledger.administration.finalized == null) {
       const { hasOtherMachines, ...secondPaths } = paths;
       const needsStun = stun.isMissing && hasOtherMachines && facts.guests !== "carried";

@@ -62,12 +62,13 @@ test("trimming: the guest reads the same bytes as if the padding had travelled",
   assert.deepEqual(fromHex(sealedDetail), padded.sealed);
 });
 
+function requestsOf({ m, sent }, isBusy) {
+  if (isBusy) for (let count = 0; count < 1000; count += 1) addLoad(m);
+  for (let count = 0; count < 3; count += 1) askToTrim(m, JUDGE.id, PADDED);
+  return sent().map(({ to, kind }) => [to, kind]);
+}
+
 test("trimming: only a busy sage asks, and not again for each report", () => {
-  const requestsOf = ({ m, sent }, isBusy) => {
-    for (let count = 0; isBusy && count < 1000; count += 1) addLoad(m);
-    for (let count = 0; count < 3; count += 1) askToTrim(m, JUDGE.id, PADDED);
-    return sent().map(({ to, kind }) => [to, kind]);
-  };
   const sage = nodeWithKeys(SAGE);
   assert.deepEqual(requestsOf(sage, false), []);
   assert.deepEqual(requestsOf(nodeWithKeys(ANN), true), []);
