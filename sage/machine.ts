@@ -30,6 +30,7 @@ import {
   merge,
   REMOVAL_KEY_PREFIX,
   sendAuthorities,
+  newcomerRefusal,
 } from "./registration.ts";
 import {
   askForMemberList,
@@ -359,6 +360,11 @@ function onCommand(s: Sage, command: SageCommand): SageReply {
       return giveBack(s, command.seat, command.addresses, command.accepts);
     case "reclaim":
       return takeOwnSeatBack(s, command);
+    case "check-newcomer": {
+      if (!isSage(s)) return NO_AUTHORITY;
+      const refusal = newcomerRefusal(s, command.displayName, command.node);
+      return refusal === undefined ? { type: "done" } : { type: "newcomer-refused", ...refusal };
+    }
     case "enroll":
       if (!isSage(s)) return NO_AUTHORITY;
       enroll(s, command.teams);

@@ -23,6 +23,7 @@ import {
   type SignedMessage,
   STORED,
 } from "../protocol/model/index.ts";
+import { needsConfirmedAddress } from "../protocol/model/account.ts";
 import { mayContinue } from "../protocol/model/judge-profile.ts";
 import { isValidTeamProof, type TeamProof } from "../protocol/model/messages/mandates.ts";
 import type { Missing } from "../protocol/model/messages/contest-request.ts";
@@ -178,6 +179,37 @@ export const refusalOf = rule((s: Sage, request: Register, node: NodeId): Refuse
   if (removal !== undefined) return refuse("banned", removedReason(s, removal));
   // A guest has no command line.
   const isGuest = request.role === "guest";
+  const closed = closedRefusal(s, isGuest);
+  if (closed !== undefined) return closed;
+  if (Math.abs(request.at - s.now) > CLOCK_SKEW_MS_MAX) {
+    return refuse(
+      "clock",
+      `your clock is ${Math.round(Math.abs(request.at - s.now) / 1000)} s off; set it and try again`,
+    );
+  }
+  if (registration.policy === "token") {
+    const fault = validateToken(s, request.token, registration.tokenHash);
+    if (fault !== undefined) return fault;
+  }
+  if (needsConfirmedAddress(registration)) {
+    const next = isGuest ? "" : ", then join with --role observer and run `dikast login`";
+    return refuse("not-allowed", `this contest needs a confirmed email address; register on its page${next}`);
+  }
+  if (registration.policy === "allow-list" && !registration.allowed.includes(node)) {
+    return refuse("not-allowed", `this node is not on this contest's allow list; give the organizer its id: ${node}`);
+  }
+  const wrongDivision = divisionFault(s.divisionChoices, request);
+  if (wrongDivision !== undefined) return refuse("not-allowed", wrongDivision);
+  return placeRefusal(s, request.displayName, node, isGuest);
+});
+
+/** Why a guest whose address the organizer's machine has confirmed cannot be enrolled. */
+export function newcomerRefusal(s: Sage, displayName: string, node: NodeId): Refused | undefined {
+  return closedRefusal(s, true) ?? placeRefusal(s, displayName, node, true);
+}
+
+function closedRefusal(s: Sage, isGuest: boolean): Refused | undefined {
+  const { registration } = s.manifest;
   if (registration.opensAt !== null && s.now < registration.opensAt) {
     return refuse("not-open-yet", `registration opens at ${secondText(registration.opensAt)}`);
   }
@@ -196,27 +228,16 @@ export const refusalOf = rule((s: Sage, request: Register, node: NodeId): Refuse
         ? "registration is closed until the contest starts; try again then"
         : "registration is closed until the contest starts; this node will then register automatically as a late joiner",
     );
-  if (Math.abs(request.at - s.now) > CLOCK_SKEW_MS_MAX) {
-    return refuse(
-      "clock",
-      `your clock is ${Math.round(Math.abs(request.at - s.now) / 1000)} s off; set it and try again`,
-    );
-  }
-  if (registration.policy === "token") {
-    const fault = validateToken(s, request.token, registration.tokenHash);
-    if (fault !== undefined) return fault;
-  }
-  if (registration.policy === "allow-list" && !registration.allowed.includes(node)) {
-    return refuse("not-allowed", `this node is not on this contest's allow list; give the organizer its id: ${node}`);
-  }
-  const wrongDivision = divisionFault(s.divisionChoices, request);
-  if (wrongDivision !== undefined) return refuse("not-allowed", wrongDivision);
-  const conflict = nameConflict(s, request.displayName, node);
+  return undefined;
+}
+
+function placeRefusal(s: Sage, displayName: string, node: NodeId, isGuest: boolean): Refused | undefined {
+  const conflict = nameConflict(s, displayName, node);
   if (conflict !== undefined)
     return refuse("name-taken", `${conflict}; choose another one${isGuest ? "" : " with --name"}`);
   if (s.admitted.size >= MEMBERS_MAX || s.space.isFull) return refuse("full", "the contest is full");
   return undefined;
-});
+}
 
 export const nameConflict = rule((s: Sage, name: string, node: NodeId): string | undefined => {
   const keys = lookAlikeKeys(name);

@@ -104,6 +104,8 @@ export type SageCommand =
   | { readonly type: "guest-waiting" }
   /** The organizer has edited the divisions from which people choose. */
   | { readonly type: "offer-divisions"; readonly choices: readonly string[] }
+  /** Whether the times, the name and the size of the contest let this guest in. It changes nothing. */
+  | { readonly type: "check-newcomer"; readonly node: NodeId; readonly displayName: string }
   /** Admits teams of the organizer's roster as guests, whatever the registration policy, or renames known teams. */
   | { readonly type: "enroll"; readonly teams: readonly { readonly id: NodeId; readonly displayName: string }[] }
   | { readonly type: "ban"; readonly node: NodeId; readonly reason: string };
@@ -112,6 +114,7 @@ export type SageReply =
   | { readonly type: "opening" }
   | { readonly type: "registrations"; readonly registrations: readonly RegistrationView[] }
   | { readonly type: "done" }
+  | { readonly type: "newcomer-refused"; readonly code: string; readonly reason: string }
   | { readonly type: "transferred"; readonly seats: readonly NodeId[]; readonly to: NodeId }
   | {
       readonly type: "failed";

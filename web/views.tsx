@@ -25,6 +25,7 @@ const VIEWS = Object.fromEntries(Object.entries(SCRIPTS).map(([name, load]) => [
 const HelperPage = lazy(async () => (await import("./organizer/dashboard/helper-view.tsx")).HelperView);
 const StartView = lazy(async () => (await import("./homework/start.tsx")).StartView);
 const SignIn = lazy(async () => (await import("./views/guest.tsx")).SignIn);
+const AccountView = lazy(async () => (await import("./guest-views/mailed-links.tsx")).AccountView);
 const FirstPage = lazy(async () => (await import("./views/first-page.tsx")).FirstPageView);
 
 function Starting() {
@@ -53,6 +54,7 @@ export function prepareView(): void {
 /** Views read the rest of their path from `route`. */
 export function Views() {
   if (import.meta.site && siteKind() === "list") return <siteParts.List />;
+  if (guest.value !== null && route.value[0] === "account") return <AccountView guest={guest.value} />;
   if (guest.value !== null && (guest.value.name.value === null || guest.value.refusal.value !== null))
     return <SignIn guest={guest.value} />;
   if (hello.value === null) return <div class="empty" aria-busy="true" />;

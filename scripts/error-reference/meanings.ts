@@ -52,6 +52,10 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   DISK_FULL: "The disk is full. Existing data is intact.",
   LOGIN_REFUSED:
     "The contest limits its logins, and this device, address or host is not allowed. See `dikast team devices`.",
+  LINK_ADDRESS: "A link was requested for a text that is not an email address.",
+  LINK_BUSY: "Too many links were requested from one network, or too many messages are waiting. Try again later.",
+  LINK_INVALID: "A mailed link is incomplete, has expired or was already used. Ask for a new one.",
+  LINK_NO_MAIL: "No link can be sent, because the organizer has not set up mail or guest access.",
   LOGIN_RESET: "The organizers have reset the team's login. Sign in with the new password.",
   LOGIN_LOCKED: "Too many wrong passwords were tried for this login. Wait, or ask the organizers to reset it.",
   NEWER_FILE: "A newer version of dikast wrote a file in the data directory.",

@@ -62,6 +62,7 @@ const SAGE_COMMANDS: ReadonlySet<string> = new Set([
   "enroll",
   "guest-waiting",
   "offer-divisions",
+  "check-newcomer",
   "transfer",
   "give-back",
   "reclaim",

@@ -28,6 +28,7 @@ export class Account {
   readonly needsToken = signal(false);
   readonly hasLogins = signal(false);
   readonly divisions = signal<readonly string[]>([]);
+  readonly mail = signal<{ readonly hasMail?: boolean; readonly confirmsAddresses?: true }>({});
   readonly isPractice = signal(false);
   readonly isReset = signal(false);
   readonly refusal = signal<LoginRefusal | null>(null);
@@ -65,6 +66,7 @@ export class Account {
     this.#showPassword();
     this.needsToken.value = invitation.needsToken;
     this.divisions.value = invitation.divisions ?? [];
+    this.mail.value = invitation;
     this.isReset.value = connection.isReset;
     this.refusal.value = connection.refusal;
     if (connection.refusal?.reason === "host") this.#hosts.moveOn();

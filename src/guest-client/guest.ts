@@ -146,6 +146,7 @@ function assemble({
     grades: async () => await gradesOf(parts),
 
     connect: () => void hosts.connect().catch(logRoutine(FETCH_ERRORS, "connect to a host")),
+    host: async () => await hosts.connect(),
     switchHost: async (typed) => await hosts.switchTo(typed),
     pageReport: () => ({}),
     report: () => reportNow(hosts, workReport()),
@@ -159,6 +160,7 @@ function assemble({
     password: account.password,
     needsToken: account.needsToken,
     divisions: account.divisions,
+    mail: account.mail,
     hasLogins: account.hasLogins,
     isReset: account.isReset,
     refusal: account.refusal,

@@ -7,7 +7,7 @@ import type { SubmissionView } from "../../sessions/index.ts";
 import type { PeerClass } from "./channel.ts";
 import type { ConnectionState } from "./connection.ts";
 import type { Drafts } from "./drafts.ts";
-import type { SavedConnection } from "./host.ts";
+import type { HostConnection, SavedConnection } from "./host.ts";
 import type { WorkReport } from "./host-watch.ts";
 import type { HostStatus } from "./hosts.ts";
 import type { Checked } from "./log-checker.ts";
@@ -43,6 +43,8 @@ export interface Guest extends Transport {
   readonly name: ReadonlySignal<string | null>;
   /** The divisions from which a newcomer chooses. */
   readonly divisions: ReadonlySignal<readonly string[]>;
+  /** Whether the organizers can send links by mail, and whether a newcomer needs one. */
+  readonly mail: ReadonlySignal<{ readonly hasMail?: boolean; readonly confirmsAddresses?: true }>;
   /** With the name, it signs in a guest who joined by name. Null until {@link makeLogin} has succeeded. */
   readonly password: ReadonlySignal<string | null>;
   readonly needsToken: ReadonlySignal<boolean>;
@@ -84,6 +86,8 @@ export interface Guest extends Transport {
   readonly statements: Statements;
   /** Looks for a host. A failure is ignored, because every request connects again. */
   connect(): void;
+  /** For the requests of views that load later. @throws NodeError */
+  host(): Promise<HostConnection>;
   /** @throws NodeError with the sage's reason (`DIKAST_REJECTED_NAME_TAKEN`, …) */
   register(name: string, token: string | null, isUnofficial?: boolean, division?: string): Promise<void>;
   /** Gives a guest who joined by name a password. The organizers then hold the key. @throws NodeError */

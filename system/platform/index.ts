@@ -34,3 +34,4 @@ export { handOverLimitMs } from "./closing.ts";
 export { formatTime, formatTimeOfDay } from "./local-time.ts";
 export { temporaryAddresses } from "./temporary-addresses.ts";
 export { hasProxyHeader } from "./proxy-headers.ts";
+export { clientOf, type Rate, RateLimiter } from "./rate-limiter.ts";

@@ -133,6 +133,7 @@ export function LoginForm({ guest, name }: { readonly guest: Guest; readonly nam
       <button type="submit" class="button primary" disabled={isSigningIn.value}>
         {isSigningIn.value ? words.signingIn : words.signIn}
       </button>
+      {guest.mail.value.hasMail && <a href="/account">{words.forgot}</a>}
       {fault.value === words.wrong && (
         <a href={urlAt()} data-leaves>
           {homeTexts().otherContests}

@@ -15,6 +15,7 @@ import { fault as loginFault, guestName as name, LoginForm } from "./login.tsx";
 import { Refused } from "./refused.tsx";
 
 const DivisionField = lazy(async () => (await import("./division-field.tsx")).DivisionField);
+const LinkRequest = lazy(async () => (await import("./mailed-links.tsx")).LinkRequest);
 
 const NAME_CHARACTERS_MAX = 60;
 const CONNECT_EVERY_MS = 2_000;
@@ -95,6 +96,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
       </div>
     );
   const asksForLogin = hasLogins || guest.isReset.value;
+  const isByMail = guest.mail.value.confirmsAddresses === true;
   const mayBeReturning = isTaken.value || closed !== null || loginFault.value !== "";
   const byName = (
     <>
@@ -177,12 +179,13 @@ function Entrance({ guest }: { readonly guest: Guest }) {
       <header>
         <Mark />
         <h1>{contest}</h1>
-        {hasLogins && <p>{loginTexts().lead}</p>}
+        {hasLogins && !isByMail && <p>{loginTexts().lead}</p>}
         {!asksForLogin && <p>{isPractice ? words.practice : words.lead}</p>}
       </header>
+      {isByMail && closed === null && !guest.isReset.value && <LinkRequest guest={guest} isForNewcomers />}
       {asksForLogin && <LoginForm guest={guest} name={hasLogins ? undefined : name.value} />}
       {!asksForLogin && byName}
-      {hasLogins && !guest.isReset.value && !guest.isExam.value && (
+      {hasLogins && !isByMail && !guest.isReset.value && !guest.isExam.value && (
         <details class="without-login" open={fault.value !== "" || undefined}>
           <summary>{loginTexts().without}</summary>
           {byName}

@@ -65,7 +65,7 @@ export async function reportChanges(
     const opened = await openContestSource(source, work, keys);
     const contest = opened.type === "folder" ? await readContest(opened.directory) : opened.contest;
     await keepAppearance(node.settings.dataDirectory, contest);
-    await node.organizing.offerDivisions();
+    await node.organizing.divisionChoices.share();
     const { files = {}, folderNames, problemKeys } = organized;
     // A pack that was installed or removed since the start is not a change of the contest's files.
     const languages = [

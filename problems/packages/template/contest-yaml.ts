@@ -25,7 +25,7 @@ const FIRST: Readonly<Partial<Record<SettingName, string>>> = {
   rules: "Ranking: pass-fail (ICPC) or score (IOI). If omitted, any points mean score.",
   languages: "",
   evaluators: "Who judges and sees the tests: all, or solvers or organizers for secret tests.",
-  registration: "Who may join: token (anyone with the invite), open or allow-list.",
+  registration: "Who may join: token (anyone with the invite), open, email or allow-list.",
   start: "",
 };
 

@@ -121,12 +121,13 @@ export const CONTEST_SETTINGS = {
   registration: {
     keys: ["registration"],
     section: "people",
-    storedIn: { manifest: "registration.policy" },
+    storedIn: { manifest: "registration.policy", spellings: { email: "allow-list" } },
     kind: {
       type: "choice",
       choices: {
         token: "anyone who has the invite, which contains a secret",
         open: "anyone with the invite, or on the local network",
+        email: "anyone with the link who confirms an email address, once for each address; it needs a mail server",
         "allow-list": "only the machines on a list",
       },
     },

@@ -1,5 +1,6 @@
 /** Signs a browser in with a login of the roster (`protocol/model/login.ts`). */
 import { teamsWithFirstLogin, teamsWithVault } from "../../../protocol/ledger/administration/vaults.ts";
+import { needsConfirmedAddress } from "../../../protocol/model/account.ts";
 import { counted, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -13,6 +14,8 @@ export interface Unlocked {
 }
 
 export async function hasLoginsAt(node: ServiceNode): Promise<boolean> {
+  const registration = node.manifest()?.registration;
+  if (registration !== undefined && needsConfirmedAddress(registration)) return true;
   const ledger = node.state.live?.ledger;
   // A reset also enrolls a team that joined by name. Only the organizers' machines can always tell the two apart.
   for (const id of ledger === undefined ? [] : teamsWithFirstLogin(ledger))

@@ -8,6 +8,7 @@ import {
   submissionIdOf,
   contestIdOf,
 } from "../../../protocol/model/index.ts";
+import { needsConfirmedAddress } from "../../../protocol/model/account.ts";
 import { START_KIND } from "../../../protocol/model/messages/jury.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { carrierCountOf, offeredCarriers, passOffer } from "../handlers/carriers.ts";
@@ -48,7 +49,7 @@ const LOGINS_ONLY = "this exam is only for the class list; sign in with your log
 
 export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting> = {
   invitation: async ({ node, state, addresses }, { known }) => {
-    const [hasLogins, { divisions }] = await Promise.all([hasLoginsAt(node), node.organizing.logins.terms()]);
+    const [hasLogins, { divisions, hasMail }] = await Promise.all([hasLoginsAt(node), node.organizing.logins.terms()]);
     const { manifestMessage, manifest, joining, now } = state;
     if (manifestMessage === null || manifest === null)
       throw new ApiError("DIKAST_STARTING", "this node has not received the contest yet");
@@ -63,6 +64,8 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       hasLogins,
       needsToken: manifest.registration.policy === "token",
       ...(divisions.length > 0 && { divisions }),
+      ...(hasMail !== null && { hasMail }),
+      ...(needsConfirmedAddress(manifest.registration) && { confirmsAddresses: true as const }),
       keepsDrafts: node.organizing.isOrganizer,
       ...(node.organizing.classLink.record !== undefined && { hasClass: true as const }),
       ...(node.organized?.predecessors && { replaces: node.organized.predecessors.map(contestIdOf) }),
@@ -123,6 +126,12 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const request = parseRequest(loginAttempt, JSON.parse(new TextDecoder().decode(unseal(node, sealed))));
     const { from, box } = await unlock(node, request.locator, request.box);
     return { type: "unlocked", from, box: toBase64(box) };
+  },
+  account: async ({ node, clientAddress }, request) => {
+    const box = await node.organizing.accountRouter.ask(request.box, clientAddress);
+    if (box === null)
+      throw new ApiError("DIKAST_NO_SAGE", "the organizer's machine is not responding; try again in a moment");
+    return { type: "account", box: toBase64(box) };
   },
   register: async ({ node, caller, signal }, { sealed }) => {
     const isKnown = guestNameOf(node.state, caller) !== undefined || node.organizing.roster.recordOf(caller) !== null;

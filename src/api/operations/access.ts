@@ -62,6 +62,7 @@ export const OPERATION_ACCESS: ReadonlyMap<string, Access> = new Map(
     invitation: { needs: "address" },
     enter: { needs: "address" },
     login: { needs: "address" },
+    account: { needs: "address" },
     register: { needs: "key" },
 
     // On a shared computer, these send work that someone else left in the browser. Their handlers apply the limits to

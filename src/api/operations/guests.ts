@@ -5,6 +5,7 @@
  */
 import * as v from "valibot";
 import type { Hash, Instant, NodeId, Problem } from "../../../protocol/model/index.ts";
+import { ACCOUNT_REQUEST_BYTES_MAX } from "../../../protocol/model/account.ts";
 import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
 import { DRAFT_CHARACTERS_MAX, DRAFTS_AT_ONCE } from "../../../protocol/model/guest-draft.ts";
 import { LOGIN_BYTES_MAX } from "../../../protocol/model/login.ts";
@@ -41,6 +42,10 @@ interface Invitation extends Hosts {
   readonly needsToken: boolean;
   /** The divisions from which a newcomer chooses. */
   readonly divisions?: readonly string[];
+  /** Whether the organizers can send links by mail. It is left out if the host cannot tell. */
+  readonly hasMail?: boolean;
+  /** A newcomer registers by a mailed link. */
+  readonly confirmsAddresses?: true;
   /** True at an organizer's host. Hosts of 0.4.0 and earlier omit it. */
   readonly keepsDrafts?: boolean;
   /** The contest belongs to a class. Only an organizer's host knows that. */
@@ -132,6 +137,13 @@ export const GUEST_OPERATIONS = {
   login: {
     request: sealedRequest,
     reply: typed<{ type: "unlocked"; from: "organizer" | "vault"; box: string }>(),
+    allow: ["visitor"],
+    when: "online",
+  },
+  /** Asks for a link by mail, or uses one. Only the organizers can open the box (`protocol/model/account.ts`). */
+  account: {
+    request: v.object({ box: v.pipe(base64, v.maxLength(ACCOUNT_REQUEST_BYTES_MAX)) }),
+    reply: typed<{ type: "account"; box: string }>(),
     allow: ["visitor"],
     when: "online",
   },

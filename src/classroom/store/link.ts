@@ -131,9 +131,7 @@ export class ClassLink {
 
   /** Puts the names in place of the log's pseudonyms, in a reply or an event. */
   named<T>(value: T): T {
-    this.#names ??= new Map(
-      this.#options.store.records().flatMap(({ pseudonym, name }) => (pseudonym ? [[pseudonym, name] as const] : [])),
-    );
+    this.#names ??= this.#options.store.namesBehindPseudonyms();
     if (this.#names.size === 0 || typeof value !== "object" || value === null) return withNames(value, this.#names);
     if (!this.#named.has(value)) this.#named.set(value, withNames(value, this.#names));
     return this.#named.get(value) as T;

@@ -2,6 +2,7 @@
  * Compares a contest's folder with the contest that was created from it. A contest is signed once, so later edits have
  * no effect, and the organizer is warned about them.
  */
+import { needsConfirmedAddress } from "../../../protocol/model/account.ts";
 import { CONTEST_SETTINGS, type ManifestField, type Setting } from "../../../protocol/contest/settings/index.ts";
 import { HIDDEN_FREEZE_MS } from "../../../protocol/model/hidden-scoreboard.ts";
 import type { Language, Manifest } from "../../../protocol/model/index.ts";
@@ -122,6 +123,8 @@ function formatSetting(manifest: Manifest, row: Setting, field: ManifestField): 
     return value === HIDDEN_FREEZE_MS ? "hide_scoreboard" : span(Number(value ?? 0));
   if (row.kind.type === "duration" && field.unitMs === undefined) return span(Number(value ?? 0));
   if (value === undefined) return NOT_SET;
+  if (row === CONTEST_SETTINGS.registration)
+    return needsConfirmedAddress(manifest.registration) ? "email" : String(value);
   if (row.kind.type === "time" || row === CONTEST_SETTINGS.start)
     return new Date(Number(value)).toISOString().replace(".000Z", "Z");
   return Object.entries(field.spellings ?? {}).find(([, spelling]) => spelling === value)?.[0] ?? String(value);

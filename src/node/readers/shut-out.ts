@@ -1,6 +1,7 @@
 /** Peers just send nothing to a node that may not read, so the node itself tells its owner why. */
 import { claimedExpiryOf } from "../../../sage/index.ts";
 import { takesPart } from "../../../protocol/ledger/clusters/history.ts";
+import { needsConfirmedAddress } from "../../../protocol/model/account.ts";
 import { hashOfText } from "../../../protocol/model/index.ts";
 import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
 import type { ParticipantState } from "../../../sessions/index.ts";
@@ -15,6 +16,8 @@ export function shutOutWarning(state: ParticipantState, nowMs: number): string |
   const belongs = joining.admission !== null || joining.teamProof != null || joining.seats?.wasSage(self) === true;
   if (policy === "open" || belongs || (live !== null && takesPart(live.ledger.maps, self))) return undefined;
 
+  if (needsConfirmedAddress(manifest.registration))
+    return "only those who have registered may watch this contest; register on its page, and sign in with `dikast login`";
   if (policy === "allow-list")
     return allowed.includes(self)
       ? undefined

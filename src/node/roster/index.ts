@@ -16,6 +16,8 @@ export {
   TeamError,
   type TeamRecord,
 } from "./records.ts";
+export { DivisionChoices } from "./division-choices.ts";
+export { mailboxOf } from "./mailbox.ts";
 export type { RosterNode } from "./publisher.ts";
 export { externalIdsIn, TeamStore } from "./store.ts";
 export { Roster, type TeamChange } from "./roster.ts";

@@ -53,10 +53,12 @@ const CURVE_ORDER = "fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd03
 const TERMS_QUESTION = new TextEncoder().encode("terms");
 const termsShape = codec.struct({
   divisions: codec.list(codec.text(DIVISION_CHOICE_CHARACTERS_MAX), DIVISION_CHOICES_MAX),
+  /** Null if no organizer's machine has said whether it can send links. */
+  hasMail: codec.nullable(codec.boolean),
 });
 /** What the form for registering needs to know, and the manifest does not say. */
 export type Terms = codec.ShapeOf<typeof termsShape>;
-const NO_TERMS: Terms = { divisions: [] };
+const NO_TERMS: Terms = { divisions: [], hasMail: null };
 
 /** A null box asks only whether the contest has logins. */
 const question = codec.struct({ contest: codec.hash, box: codec.nullable(codec.bytes(LOGIN_BYTES_MAX)) });
@@ -165,9 +167,10 @@ export class Logins {
   async #ask(box: Uint8Array | null, timeoutMs: number): Promise<LoginAnswer | undefined> {
     if (this.#isOrganizer) return await this.#answer(box);
     const { host, contest, organizers } = this.#options;
+    const mayDial = box !== null && box !== TERMS_QUESTION;
     const isConnected = (id: NodeId): number => Math.min(1, host.getConnections(peerIdOf(id)).length);
     for (const organizer of organizers().toSorted((a, b) => isConnected(b) - isConnected(a))) {
-      if (timeoutMs === OFFER_TIMEOUT_MS && isConnected(organizer) === 0) break;
+      if (!mayDial && isConnected(organizer) === 0) break;
       let stream: Stream | undefined;
       try {
         const signal = timeoutSignal(timeoutMs);

@@ -3,23 +3,24 @@ import type { NodeId } from "../../../protocol/model/index.ts";
 
 export class Lookup {
   readonly #teams = new Map<string, readonly NodeId[]>();
-  readonly #keys = new Map<NodeId, string>();
+  readonly #keys = new Map<NodeId, readonly string[]>();
 
   /** Undefined takes the team out. */
   set(team: NodeId, key: string | undefined): void {
-    const before = this.#keys.get(team);
-    if (before === key) return;
+    this.setAll(team, key === undefined ? [] : [key]);
+  }
 
-    if (before !== undefined) {
-      const others = this.get(before).filter((id) => id !== team);
-      if (others.length === 0) this.#teams.delete(before);
-      else this.#teams.set(before, others);
-      this.#keys.delete(team);
+  setAll(team: NodeId, keys: readonly string[]): void {
+    const before = this.#keys.get(team) ?? [];
+    for (const key of before.filter((old) => !keys.includes(old))) {
+      const others = this.get(key).filter((id) => id !== team);
+      if (others.length === 0) this.#teams.delete(key);
+      else this.#teams.set(key, others);
     }
-    if (key !== undefined) {
-      this.#teams.set(key, [...this.get(key), team]);
-      this.#keys.set(team, key);
-    }
+    for (const key of new Set(keys)) if (!before.includes(key)) this.#teams.set(key, [...this.get(key), team]);
+
+    if (keys.length === 0) this.#keys.delete(team);
+    else this.#keys.set(team, keys);
   }
 
   get(key: string): readonly NodeId[] {

@@ -44,10 +44,12 @@ export async function registrationsAt(
   return reply?.type === "registrations" ? reply.registrations : [];
 }
 
-export async function publishToSage(node: RosterNode, store: TeamStore): Promise<void> {
+/** Looks at `only`, or at all. */
+export async function publishToSage(node: RosterNode, store: TeamStore, only?: readonly NodeId[]): Promise<void> {
   if (node.machine.sage()?.holdsSeat !== true) return;
-  const registered = new Map((await registrationsAt(node)).map((each) => [each.node, each]));
-  const teams = [...store.all()].filter(([id]) => registered.get(id)?.removed !== true);
+  const registered = new Map((await registrationsAt(node, only)).map((each) => [each.node, each]));
+  const stored = only === undefined ? [...store.all()] : storedAmong(store, only);
+  const teams = stored.filter(([id]) => registered.get(id)?.removed !== true);
   const ledger = node.machine.participant.live?.ledger;
   for (const [id, { record }] of teams) {
     // A team that is already in the log would be disqualified by a ban.

@@ -1,7 +1,7 @@
 /** The operations on a roster. They run one at a time, and each is durable before it is published. */
 import Mutex from "p-mutex";
-import { delay, setTimeout } from "../../../system/clock/index.ts";
-import { type Team, teamDetailsOf } from "../../../protocol/contest/index.ts";
+import { currentTime, delay, setTimeout } from "../../../system/clock/index.ts";
+import { isOver, type Team, teamDetailsOf } from "../../../protocol/contest/index.ts";
 import {
   contactOf,
   droppedOfficialNotes,
@@ -64,9 +64,14 @@ export class Roster {
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
   #copy: string | null | undefined;
-  /** What the last publication of all teams depended on. While that stays the same, only late joiners need a look. */
+  /** What the last publication of all teams depended on. While that stays the same, only changes need a look. */
   #published: readonly unknown[] | undefined;
-  readonly #lateJoiners = new Set<NodeId>();
+  /** The store's counters at the last publication. */
+  #publishedRevision = 0;
+  #copiedChanges = 0;
+  /** Those who have registered while they already had a record. */
+  readonly #newcomers = new Set<NodeId>();
+  readonly #dueInLog = new Set<NodeId>();
   #isAllDueInLog = false;
 
   constructor(options: RosterOptions) {
@@ -95,8 +100,8 @@ export class Roster {
     const isNewcomer = node !== undefined && (type === "latecomer" || type === "admitted");
     if (isNewcomer) {
       // Another machine may have edited or removed the team before this one heard of its registration.
-      if (this.#options.store.revisionOf(node) > 0) this.#published = undefined;
-      if (type === "latecomer") this.#lateJoiners.add(node);
+      if (this.#options.store.revisionOf(node) > 0) this.#newcomers.add(node);
+      if (type === "latecomer") this.#dueInLog.add(node);
     }
     if (isNewcomer || type === "desk-changed") this.#publishSoon(GATHER_MS);
   }
@@ -138,6 +143,11 @@ export class Roster {
     if (logged !== undefined) return logged.displayName;
     const [registration] = await registrationsAt(this.#options, [id]);
     return registration?.role === "guest" && !registration.removed ? registration.displayName : undefined;
+  }
+
+  async isBanned(id: NodeId): Promise<boolean> {
+    const [registration] = await registrationsAt(this.#options, [id]);
+    return registration?.removed === true;
   }
 
   /** Null unless the team joined by name in a browser, and has not been reset. */
@@ -217,6 +227,52 @@ export class Roster {
       const [record] = await this.#store(this.#plan(teams, [row]));
       return (record as TeamRecord).id;
     });
+  }
+
+  /** Adds someone who registers herself, under the contest's rules. It reads no other team. @throws TeamError */
+  async admit(newcomer: Pick<TeamRecord, "name" | "division" | "email" | "language">): Promise<NodeId> {
+    const { machine, store, command, appearance } = this.#options;
+    const { name, division } = newcomer;
+    return await this.#editOne(async () => {
+      const { live } = machine.participant;
+      if (live !== null && isOver(live.ledger.administration.timeline, currentTime()))
+        throw new TeamError("DIKAST_REJECTED_CLOSED", "the contest is over");
+      const key = newSecretKey();
+      const id = idOfKey(key);
+      const reply =
+        machine.sage() == null ? undefined : await command({ type: "check-newcomer", node: id, displayName: name });
+      if (reply?.type === "newcomer-refused")
+        throw new TeamError(`DIKAST_REJECTED_${reply.code.toUpperCase().replaceAll("-", "_")}`, reply.reason);
+      if (reply?.type !== "done")
+        throw new TeamError("DIKAST_NO_SAGE", "this machine cannot admit anyone at the moment");
+      if (store.withUsername(name).length > 0)
+        throw new TeamError("DIKAST_REJECTED_NAME_TAKEN", `the name ${name} is taken; choose another one`);
+
+      const login: Login = { username: name, ...passwordFields(""), key, loginKey: null, isSelfMade: true };
+      const details = {
+        ...defaultDetails(name, await appearance()),
+        ...(division && { division }),
+        ...contactOf(newcomer),
+      };
+      await store.write([{ id, name, ...details, login }]);
+      return id;
+    });
+  }
+
+  /** A reset at the team's own request. It reads no other team, and works in a final contest too. @throws TeamError */
+  async resetOwn(id: NodeId): Promise<NodeId> {
+    const { store } = this.#options;
+    return await this.#editOne(async () => {
+      const team = found(store.recordOf(id) ?? undefined);
+      const record = this.#afterReset({ ...team, login: team.login ?? this.selfMadeLoginOf(id) }, "");
+      await store.write([record], record.id === id ? [] : [id]);
+      return record.id;
+    });
+  }
+
+  /** Resolves when the log has the changes so far, or when that takes too long and continues in the background. */
+  async untilLogged(): Promise<void> {
+    await Promise.race([this.#log(), delay(LOGGED_MS, undefined, { ref: false })]);
   }
 
   /** Applies one change to all of these teams. @throws TeamError */
@@ -300,7 +356,7 @@ export class Roster {
       await this.#publishLocally();
       return true;
     });
-    if (isChanged && !this.#isStopped) await Promise.race([this.#log(), delay(LOGGED_MS, undefined, { ref: false })]);
+    if (isChanged && !this.#isStopped) await this.untilLogged();
   }
 
   #plan(teams: readonly TeamRecord[], rows: readonly RosterRow[], answers?: ImportAnswers): ImportPlan {
@@ -383,26 +439,40 @@ export class Roster {
       await this.#publishLocally();
       return done;
     });
-    await Promise.race([this.#log(), delay(LOGGED_MS, undefined, { ref: false })]);
+    await this.untilLogged();
     return result;
   }
 
-  async #publishLocally(): Promise<void> {
+  async #editOne(work: () => Promise<NodeId>): Promise<NodeId> {
+    return await this.#editLock.withLock(async () => {
+      const id = await work();
+      await this.#publishIfChanged();
+      return id;
+    });
+  }
+
+  /** Looks at `only`, or at all teams. */
+  async #publishLocally(only?: readonly NodeId[]): Promise<void> {
     this.#published = this.#circumstances();
+    this.#publishedRevision = this.#options.store.revision;
+    this.#newcomers.clear();
     try {
-      await this.#publishToSageAndFile();
+      await this.#publishToSageAndFile(only);
     } catch (error) {
       this.#published = undefined;
       throw error;
     }
-    this.#isAllDueInLog = true;
+    if (only === undefined) this.#isAllDueInLog = true;
+    for (const id of only ?? []) this.#dueInLog.add(id);
   }
 
-  async #publishToSageAndFile(): Promise<void> {
+  async #publishToSageAndFile(only?: readonly NodeId[]): Promise<void> {
     const { store, dataDirectory } = this.#options;
     if (store.all().size === 0) return;
-    if (!this.#isStopped) await store.restoreResets();
-    if (!this.#isStopped) await publishToSage(this.#options, store);
+    if (!this.#isStopped) await store.restoreResets(only);
+    if (!this.#isStopped) await publishToSage(this.#options, store, only);
+    if (only !== undefined && store.listedChanges === this.#copiedChanges) return;
+    this.#copiedChanges = store.listedChanges;
     const text = await this.file();
     if (text === this.#copy) return;
     await writeIn(dataDirectory, async () => {
@@ -419,9 +489,9 @@ export class Roster {
       this.#logging = this.#logLock
         .withLock(async () => {
           this.#isLoggingQueued = false;
-          const only = this.#isAllDueInLog ? undefined : [...this.#lateJoiners];
+          const only = this.#isAllDueInLog ? undefined : [...this.#dueInLog];
           this.#isAllDueInLog = false;
-          this.#lateJoiners.clear();
+          this.#dueInLog.clear();
           if (only?.length !== 0) await publishToLog(this.#options, this.#options.store, only);
         })
         .catch((error: unknown) => this.#retry(error));
@@ -435,9 +505,9 @@ export class Roster {
   }
 
   #circumstances(): readonly unknown[] {
-    const { machine, store } = this.#options;
+    const { machine } = this.#options;
     const ledger = machine.participant.live?.ledger;
-    return [store.revision, machine.sage()?.holdsSeat, ledger, ledger?.administration.finalized];
+    return [machine.sage()?.holdsSeat, ledger, ledger?.administration.finalized];
   }
 
   #publishAllSoon(inMs: number): void {
@@ -447,7 +517,11 @@ export class Roster {
 
   async #publishIfChanged(): Promise<void> {
     const isCurrent = this.#circumstances().every((value, index) => value === this.#published?.[index]);
-    if (!isCurrent) await this.#publishLocally();
+    if (!isCurrent) return await this.#publishLocally();
+    const { store } = this.#options;
+    const edited = store.revision === this.#publishedRevision ? [] : store.changedSince(this.#publishedRevision);
+    const changed = new Set([...this.#newcomers, ...edited]);
+    if (changed.size > 0) await this.#publishLocally([...changed]);
   }
 
   #publishSoon(inMs: number): void {
@@ -457,7 +531,8 @@ export class Roster {
       const { machine, isOrganizer } = this.#options;
       if (!isOrganizer() || !supports(machine.manifest() ?? {}, "teams")) {
         this.#published = undefined;
-        return this.#lateJoiners.clear();
+        this.#newcomers.clear();
+        return this.#dueInLog.clear();
       }
       this.#editLock
         .withLock(async () => await this.#publishIfChanged())

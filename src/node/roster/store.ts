@@ -2,9 +2,11 @@
 import type { ExternalIdOf } from "../../../protocol/contest/export/index.ts";
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
 import { asGeneratedPassword, usernameKey } from "../../../protocol/model/login.ts";
+import { addressesOf } from "../../classroom/rules/roster/index.ts";
 import { type LwwEntry, LwwMap } from "../desk/index.ts";
 import { section, type Store } from "../store/index.ts";
 import { Lookup } from "./lookup.ts";
+import { mailboxOf } from "./mailbox.ts";
 import { type Login, RETIRED, type TeamRecord } from "./records.ts";
 
 const PREFIX = "team/";
@@ -31,8 +33,12 @@ class TeamIndex {
   readonly teams = new Map<NodeId, StoredTeam>();
   readonly byUsername = new Lookup();
   readonly byPerson = new Lookup();
+  readonly byMailbox = new Lookup();
+  /** The real name behind each team's pseudonym. */
+  readonly pseudonyms = new Map<NodeId, readonly [pseudonym: string, name: string]>();
   /** The teams whose login the organizers have made. */
   readonly listed = new Set<NodeId>();
+  listedChanges = 0;
   readonly selfMadeByUsername = new Lookup();
   readonly selfMadeByPassword = new Lookup();
   revision = 0;
@@ -43,7 +49,13 @@ class TeamIndex {
     this.teams.set(id, { record, revision: at });
     this.byUsername.set(id, login && usernameKey(login.username));
     this.byPerson.set(id, record?.person);
-    if (login !== undefined && !login.isSelfMade) this.listed.add(id);
+    this.byMailbox.setAll(id, addressesOf(record ?? {}).map(mailboxOf));
+    if (record?.pseudonym) this.pseudonyms.set(id, [record.pseudonym, record.name]);
+    else this.pseudonyms.delete(id);
+
+    const isListed = login !== undefined && !login.isSelfMade;
+    if (isListed || this.listed.has(id)) this.listedChanges += 1;
+    if (isListed) this.listed.add(id);
     else this.listed.delete(id);
   }
 
@@ -83,6 +95,25 @@ export class TeamStore {
     return this.#desk.revisionOf([PREFIX, RESET_PREFIX]);
   }
 
+  /** The teams whose record or reset has changed after this revision of the map. */
+  changedSince(revision: number): readonly NodeId[] {
+    return Array.from(this.#desk.changesSince(revision)).flatMap(({ key }) => {
+      const prefix = [PREFIX, RESET_PREFIX].find((section) => key.startsWith(section));
+      const id = key.slice(prefix?.length) as NodeId;
+      return prefix === undefined ? [] : [id];
+    });
+  }
+
+  /** Grows when a team changes whose login the organizers have made. */
+  get listedChanges(): number {
+    return this.#index.listedChanges;
+  }
+
+  /** The real names, by pseudonym. */
+  namesBehindPseudonyms(): ReadonlyMap<string, string> {
+    return new Map(this.#index.pseudonyms.values());
+  }
+
   /** Later changes show in this map, so copy it before you wait for anything. */
   all(): ReadonlyMap<NodeId, StoredTeam> {
     return this.#index.teams;
@@ -96,6 +127,11 @@ export class TeamStore {
   /** Letter case and surrounding spaces do not matter. */
   withUsername(username: string): readonly TeamRecord[] {
     return this.#index.byUsername.get(usernameKey(username)).flatMap((id) => this.recordOf(id) ?? []);
+  }
+
+  /** The teams that have this address, in any of its spellings. */
+  teamsOfMailbox(address: string): readonly NodeId[] {
+    return this.#index.byMailbox.get(mailboxOf(address));
   }
 
   teamsOfPerson(person: string): readonly NodeId[] {
@@ -176,8 +212,9 @@ export class TeamStore {
   }
 
   /** A machine that had not heard of a reset may have edited the team later, and so brought the old login back. */
-  async restoreResets(): Promise<void> {
-    const restored = this.records().flatMap((record) => {
+  async restoreResets(only?: readonly NodeId[]): Promise<void> {
+    const records = only?.flatMap((id) => this.recordOf(id) ?? []) ?? this.records();
+    const restored = records.flatMap((record) => {
       const [reset, { login }] = [this.#resetOf(record.id), record];
       if (reset === null || login === null || login.issue === RETIRED) return [];
       return reset.replacedKeys.includes(login.loginKey) ? [{ ...record, login: reset.login }] : [];

@@ -1,4 +1,4 @@
-/** Tells the organizer or a trusted judge when the line or the judges fall behind, and what would help. */
+/** Tells the organizer or a trusted judge what falls behind or keeps people out, and what would help. */
 import { monotonicTime, setInterval } from "../../../system/clock/index.ts";
 import { judgingDelayMs, type ParticipantState } from "../../../sessions/index.ts";
 
@@ -26,7 +26,7 @@ export interface LoadChanged {
 }
 
 interface WatchedNode {
-  readonly organizing: { readonly isOrganizer: boolean };
+  readonly organizing: { readonly isOrganizer: boolean; readonly accounts?: { readonly warning: string | undefined } };
   stateNow(): ParticipantState;
 }
 
@@ -52,11 +52,12 @@ export class LoadWatch {
   start(node: WatchedNode, onChanged: (notice: LoadChanged) => void): void {
     const look = (): void => {
       const state = node.stateNow();
-      const { isOrganizer } = node.organizing;
+      const { isOrganizer, accounts } = node.organizing;
       const delayMs = this.warnings.includes(WARNINGS.judges) ? DELAY_MS.caughtUp : DELAY_MS.behind;
       const warnings: string[] = [];
       if (monotonicTime() - this.#slowPagesMs < STAYS_SLOW_MS) warnings.push(WARNINGS.pages);
       if (monotonicTime() - this.#turnedAway.atMs < STAYS_SLOW_MS) warnings.push(this.#turnedAway.warning);
+      if (isOrganizer && accounts?.warning !== undefined) warnings.push(accounts.warning);
       if (isOrganizer && state.line.isSlow) warnings.push(WARNINGS.peers);
       if (judgingDelayMs(state) >= delayMs || (isOrganizer && hasQueue(state, delayMs))) warnings.push(WARNINGS.judges);
       if (warnings.join() === this.warnings.join()) return;

@@ -1,5 +1,6 @@
 /** Connects the services for organizers to a node. Any node may become a sage, so all nodes have them. */
 import { logFailure } from "../../../system/errors/index.ts";
+import { contestIdOf } from "../../../protocol/model/messages/manifest.ts";
 import type { SageConfig } from "../../../sage/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import type { Signer } from "../../../protocol/model/index.ts";
@@ -57,6 +58,7 @@ export function organizerServices(
     problems: () => problems.views(),
     files,
     predecessors: organized?.nodeKeys === undefined ? [] : [...organized.nodeKeys.slice(1), secretKey].map(publicIdOf),
+    formerContests: organized?.predecessors?.map(contestIdOf),
     onNotesChanged: () => emit({ type: "desk-changed" }),
     onError: (error) => logger.warn({ err: error }, "the roster could not be published"),
   });

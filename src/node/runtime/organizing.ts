@@ -3,6 +3,7 @@ import { hostname } from "node:os";
 import { logFailure, logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { AccountRouter, Accounts } from "../accounts/index.ts";
 import { LwwMap, LwwMapSync, type Presence } from "../desk/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import { Mail } from "../mail/index.ts";
@@ -12,7 +13,7 @@ import type { Store } from "../store/index.ts";
 import { speaksForContest } from "./authority.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { appearanceIn, divisionChoicesIn } from "../organizer/appearance.ts";
-import { Logins, Roster, type RosterNode, TeamStore } from "../roster/index.ts";
+import { DivisionChoices, Logins, Roster, type RosterNode, type TeamRecord, TeamStore } from "../roster/index.ts";
 import { ClassLink } from "../../classroom/store/index.ts";
 import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
 import { takeMoveToDueDate } from "../organizer/due-date.ts";
@@ -35,6 +36,8 @@ export interface OrganizingOptions {
   readonly onError: (error: unknown) => void;
   /** The machines whose backups this one continues. If they return, they may have newer notes. */
   readonly predecessors?: readonly NodeId[];
+  /** The contests that this one has replaced before their start. */
+  readonly formerContests?: readonly ContestId[] | undefined;
 }
 
 /** A node whose last block is this recent has caught up. */
@@ -52,9 +55,12 @@ export class Organizing {
   readonly desk: LwwMap;
   readonly roster: Roster;
   readonly classLink: ClassLink;
+  readonly divisionChoices: DivisionChoices;
   readonly logins: Logins;
   readonly venue: Venue;
   readonly mail: Mail;
+  readonly accounts: Accounts;
+  readonly accountRouter: AccountRouter;
   readonly #options: OrganizingOptions;
   readonly #sharing: LwwMapSync;
   readonly #machines: OtherMachines;
@@ -75,6 +81,7 @@ export class Organizing {
     this.roster = new Roster({ machine, store, dataDirectory, command, appearance, isOrganizer, onError });
     const { desk, roster } = this;
     this.classLink = new ClassLink({ contest, dataDirectory, machine, desk, store, roster, isOrganizer, onError });
+    this.divisionChoices = new DivisionChoices({ machine, command, desk, own: () => divisionChoicesIn(dataDirectory) });
     this.logins = new Logins({
       contest,
       self: network.id,
@@ -83,7 +90,7 @@ export class Organizing {
       open: (box) => machine.participant.config.letterBox?.open(box),
       organizers: () => this.organizers(),
       guestName: async (guest) => await roster.guestNameOf(guest),
-      terms: () => ({ divisions: divisionChoicesIn(dataDirectory) }),
+      terms: () => ({ divisions: this.divisionChoices.names, hasMail: this.accounts.canSend }),
     });
     this.venue = new Venue({ contest, dataDirectory, network, desk, organizers: () => this.organizers() });
     const connected = (): readonly NodeId[] =>
@@ -108,6 +115,25 @@ export class Organizing {
       sharedRevision: () => this.#sharing.sharedRevision(),
       watch: () => this.#sharing.watch(),
       onChanged: options.onNotesChanged,
+    });
+    this.accounts = new Accounts({
+      contest,
+      machine,
+      desk,
+      store,
+      roster,
+      mail: this.mail,
+      formerContests: options.formerContests ?? [],
+      issuers: () => [...this.organizers(), ...this.organizerMachines().replaced],
+      divisions: () => this.divisionChoices.names,
+      resetLogin: async (team) => await this.#resetLogin(team),
+    });
+    this.accountRouter = new AccountRouter({
+      contest,
+      self: network.id,
+      host: network.host,
+      organizers: () => this.organizers(),
+      decide: async (box, client) => await this.accounts.answer(box, client),
     });
     this.#machines = new OtherMachines({
       contest,
@@ -162,6 +188,8 @@ export class Organizing {
     await this.desk.load();
     await this.logins.serve();
     await this.venue.start();
+    await this.accountRouter.serve();
+    this.accounts.start();
     await this.#sharing.serve((client) => speaksForContest(this.#options.machine, client));
     this.#sharing.start();
   }
@@ -169,31 +197,38 @@ export class Organizing {
   stop(): void {
     this.#sharing.stop();
     this.roster.stop();
+    this.accounts.stop();
     this.classLink.stop();
     this.#isOnline = false;
   }
 
   /** Call this once the node's machines run. */
   async resume(): Promise<void> {
+    await this.divisionChoices.start();
     await this.roster.start();
     await this.classLink.start();
     this.#isOnline = true;
     this.#moveToDueDate();
   }
 
-  /** Call this after contest.yaml was read again. */
-  async offerDivisions(): Promise<void> {
-    const { machine, command, dataDirectory } = this.#options;
-    if (machine.sage() != null) await command({ type: "offer-divisions", choices: divisionChoicesIn(dataDirectory) });
-  }
-
   onNotice(notice: { readonly type: string }): void {
     this.roster.onNotice(notice);
     this.classLink.onNotice(notice);
+    if (this.#isOnline && (notice.type === "desk-changed" || notice.type === "authority-passed"))
+      setImmediate(() => void this.divisionChoices.offerToSage().catch(this.#options.onError));
     if (MEETINGS.has(notice.type)) setImmediate(() => this.#askForNames());
     const isAwaited = notice.type === "block-committed" && this.#moveAwaitsLog;
     // Deferred, because the machine is in the middle of a step.
     if (notice.type === "roster" || isAwaited) setImmediate(() => this.#moveToDueDate());
+  }
+
+  /** A member of a class has one login in all of its contests. */
+  async #resetLogin({ id, person }: TeamRecord): Promise<NodeId> {
+    const { roster, classLink } = this;
+    const { record } = classLink;
+    if (record === undefined || person === undefined) return await roster.resetOwn(id);
+    const { classRoster } = await import("../../classroom/store/editing/index.ts");
+    return await classRoster(roster, classLink, record).reset(id, "");
   }
 
   #moveToDueDate(): void {

@@ -117,7 +117,7 @@ export class Operations {
     this.#lines.assign(response, desk, lane);
     if (operation === "enter") this.#admission.limitAddress("entriesOfAddress", address);
     if (operation === "register") this.#admission.limitAddress("registrationsOfAddress", address);
-    if (operation === "login") this.#admission.limitAddress("loginsOfAddress", address);
+    if (operation === "login" || operation === "account") this.#admission.limitAddress("loginsOfAddress", address);
     const isMessage = operation === "present" || operation === "deliver";
     // No guest may be late because of the others.
     const isUrgent = isMessage && desk.isLastMinute?.(session) === true;

@@ -7,6 +7,7 @@ import { generatePassword, passwordOfKey } from "../../../protocol/model/login.t
 import { newKey, secretBytes } from "../../../src/guest-client/key.ts";
 import { depositKey, unlockKey } from "../../../src/guest-client/login.ts";
 import { defaultDetails, idOfKey, TeamStore } from "../../../src/node/roster/index.ts";
+import { visitorOf, withMail } from "../../support/mailed-links.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
 const [SMALL, LARGE] = [10, 410];
@@ -92,14 +93,56 @@ async function costsAmong(t, size) {
   return { "before the start": early, "after the start": late };
 }
 
+async function mailedCostsAmong(t, size) {
+  const room = await withMail(await memoryNode(t, "name: Open\nevaluators: organizers\nregistration: email\n"));
+  const { node, guests, pass, settle, until } = room;
+  const admit = async (_, index) =>
+    await node.organizing.roster.admit({ name: `Team ${index}`, email: `t${index}@example.org` });
+  await settle(Promise.all(Array.from({ length: size }, admit)));
+  const visitor = await visitorOf(room);
+
+  async function costsOf(name) {
+    const address = `${name}@example.org`;
+    const events = {
+      async "registration by mail"() {
+        await settle(guests.call("invitation", {}, { signal: t.signal, session: null }));
+        await visitor.browserFor(await visitor.register(await visitor.linkFor(address), name));
+      },
+      reset: async () =>
+        await visitor.browserFor(await visitor.ask({ type: "reset", link: await visitor.linkFor(address) })),
+    };
+    const costs = {};
+    for (const [event, work] of Object.entries(events))
+      costs[event] = await stepsOf(async () => await work().then(async () => await pass(500)));
+    return costs;
+  }
+
+  await pass(1000);
+  await costsOf("Ann");
+  const early = await costsOf("Bob");
+  await room.start();
+  await until("the log has the roster", () => node.state.live.ledger.administration.teams.size >= size, 100);
+  await pass(2000);
+  await costsOf("Cat");
+  return { "before the start": early, "after the start": await costsOf("Dan") };
+}
+
 test("a crowd: a registration, a sign-in, a wrong password and a visit do not read the others", async (t) => {
+  await assertSameCosts(t, costsAmong);
+});
+
+test("a crowd: a registration and a reset by mail do not read the others", async (t) => {
+  await assertSameCosts(t, mailedCostsAmong);
+});
+
+async function assertSameCosts(t, measure) {
   const costs = new Map();
   for (const size of [SMALL, LARGE])
-    await t.test(`among ${size}`, async (each) => void costs.set(size, await costsAmong(each, size)));
+    await t.test(`among ${size}`, async (each) => void costs.set(size, await measure(each, size)));
   for (const [stage, events] of Object.entries(costs.get(LARGE)))
     for (const [event, steps] of Object.entries(events)) {
       const usual = costs.get(SMALL)[stage][event];
       // A single pass over half of the crowd would take twice this margin.
       assert.ok(steps - usual < (LARGE - SMALL) / 4, `${event} ${stage}: ${steps - usual} more steps`);
     }
-});
+}

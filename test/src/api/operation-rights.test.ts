@@ -26,7 +26,7 @@ const REPAIR = "mend";
 
 /** The operations, under the roles that may call them. An organizer is also an owner, and so is the socket. */
 const RIGHTS = {
-  visitor: `enter helper invitation login sealed-call`,
+  visitor: `account enter helper invitation login sealed-call`,
   "guest organizer": `board-filters board-part`,
   guest: `carriers compare-copies deliver give-back hosts log own-drafts present register run-kit
     open-channel save-drafts sealed-grades sealed-source sealed-try verdict-proof`,
@@ -113,7 +113,7 @@ function classOf(overrides) {
 /** The operations of guests, by who may call them during an exam. */
 const IN_AN_EXAM = {
   // These sign in.
-  anyone: "invitation enter login",
+  anyone: "invitation enter login account",
   // These show nothing of the problems, or apply the limits to the author of the work that they bring.
   "any session": "register deliver save-drafts",
   // These bring back what a restored host has lost.
@@ -180,7 +180,7 @@ const readsDuringFreeze = (submission, team) => ({
  * The others concern the problems, the host or the caller's own work. The exception is `log`: without secret tests,
  * a freeze restricts only what nodes show, and the log has every verdict.
  */
-const UNAFFECTED_BY_FREEZE = `classroom compare-copies deliver enter failed-test file give-back hosts invitation log login
+const UNAFFECTED_BY_FREEZE = `account classroom compare-copies deliver enter failed-test file give-back hosts invitation log login
   network node own-drafts practice present problem-page problems register rules run-kit save-drafts sealed-grades
   sealed-source sealed-try statement test-detail verdict-proof carriers open-channel
   solution solutions venue`;

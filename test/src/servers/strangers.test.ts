@@ -52,6 +52,7 @@ function operationRequests({ submission, team, sealed }) {
     ...rows(ofSubmission, { submission }),
     ...rows("problem-page run-kit solutions statement", { problem: "A" }),
     ...rows("login present register sealed-try", { sealed }),
+    account: { box: sealed },
     board: { full: true },
     solution: { problem: "A", id: submission },
     upsolved: { teams: [team?.slice(-16)] },

@@ -59,6 +59,8 @@ export class Room {
     languages = "python3",
     problems = ["sum"],
     protocol = PROTOCOL,
+    hasSecondSage = false,
+    onNotice = () => {},
   } = {}): Promise<Room> {
     const folder = await writeFolder({
       ...FILES,
@@ -75,11 +77,13 @@ export class Room {
       clusterSize: MACHINES,
       sandbox,
       protocol,
+      hasSecondSage,
+      onNotice,
       isOpenedByHand: true,
     });
     const room = new Room(folder, network);
     await eventually("everybody is registered", async () => {
-      return (await room.service("sage").ask("machines", {})).machines.length === machines;
+      return (await room.service("sage").ask("machines", {})).machines.length >= machines;
     });
     const { contest } = network.node("sage");
     await saveMembership(room.#at("sage"), { role: "sage", contest, sages: [], token: null });

@@ -7,6 +7,7 @@ export const loginTexts = translated("login", {
   password: "Password",
   signIn: "Sign in",
   signingIn: "Signing in…",
+  forgot: "Forgot your password?",
   without: "Join without a login",
   reset: "The organizers have reset your login. Sign in with the new password. Your submissions are kept.",
   refused: {

@@ -16,6 +16,7 @@ import { bookOf } from "../../../../src/classroom/store/index.ts";
 import { teamsFor } from "../../../../src/classroom/store/teams.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
 import { ClassLink } from "../../../../src/classroom/store/link.ts";
+import { TeamStore } from "../../../../src/node/roster/index.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
 
@@ -143,7 +144,8 @@ test("teams: a person's key is derived as in earlier releases, and differs in ea
 test("pseudonyms: a pupil is renamed: a reply that was shown before has the new name", async () => {
   const team = { pseudonym: "Pupil 3F9A61C07B2E", name: "Ann" };
   const desk = new LwwMap(new MemoryStore(), () => link.onNotice({ type: "desk-changed" }));
-  const link = new ClassLink({ dataDirectory: "unused", store: { records: () => [team] }, desk });
+  const link = new ClassLink({ dataDirectory: "unused", store: new TeamStore(desk), desk });
+  await desk.write("team/1", JSON.stringify(team), "");
   const reply = { displayName: team.pseudonym };
   assert.deepEqual(link.named(reply), { displayName: "Ann" });
   team.name = "Anne";

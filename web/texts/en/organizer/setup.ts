@@ -86,6 +86,7 @@ export const setupTexts = translated("organizer/setup", {
     admission: {
       token: "Join with the link",
       open: "Anyone can join",
+      email: "Confirmed email address",
       "allow-list": "Listed machines only",
       "class-list": "Class list only",
     },

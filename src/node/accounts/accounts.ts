@@ -1,0 +1,282 @@
+/** Decides a browser's request about an account, on one of the organizer's machines. */
+import Mutex from "p-mutex";
+import { currentTime, delay, monotonicTime } from "../../../system/clock/index.ts";
+import { clientOf, type Rate, RateLimiter } from "../../../system/platform/index.ts";
+import { isOverForAll } from "../../../protocol/contest/index.ts";
+import { codec, type ContestId, counted, type NodeId } from "../../../protocol/model/index.ts";
+import {
+  ACCOUNT_REQUEST_BYTES_MAX,
+  type AccountAction,
+  type AccountReply,
+  accountReply,
+  accountRequest,
+  needsConfirmedAddress,
+} from "../../../protocol/model/account.ts";
+import { readDisplayName } from "../../../protocol/model/display-name.ts";
+import { divisionAmong } from "../../../protocol/model/messages/registration.ts";
+import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
+import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { addressesOf, readAddress } from "../../classroom/rules/roster/index.ts";
+import type { LwwMap } from "../desk/index.ts";
+import type { Mail } from "../mail/index.ts";
+import {
+  type Login,
+  mailboxOf,
+  RETIRED,
+  type Roster,
+  TeamError,
+  type TeamRecord,
+  type TeamStore,
+} from "../roster/index.ts";
+import { type Grant, idOfGrant, openLink, signLink, stampOf } from "./links.ts";
+import { REGISTER_HOURS, registerMessage, RESET_HOURS, resetMessage } from "./messages.ts";
+
+const HOUR_MS = 3_600_000;
+/** The links that were sent stay valid, so a stranger who uses up someone's allowance does not lock her out. */
+const OF_MAILBOX: Rate = { burst: 3, perSecond: 1 / 3_600 };
+/** A school's computer lab has one network address. */
+const OF_CLIENT: Rate = { burst: 100, perSecond: 1 / 60 };
+/** With a longer queue, the links would be stale when they arrive. */
+const WAITING_MAX = 2_000;
+/** Longer than it takes to queue a message, so that the time of the reply does not show whether there was one. */
+const SEND_REPLY_MS = 400;
+/** A coach's address can belong to several teams, and each gets its own message. */
+const TEAMS_OF_REQUEST_MAX = 5;
+const USED_PREFIX = "used-link/";
+
+const INVALID = "this link is not valid; copy all of it from the message, or ask for a new one";
+const USED = "this link was already used, or a newer password has replaced it; ask for a new one";
+const NO_SERVER = "mail is off. Name your mail server with `dikast mail setup`, or on the dashboard.";
+const NO_PAGE = "this machine has no page for the links. Turn on guest access.";
+
+export interface AccountsOptions {
+  readonly contest: ContestId;
+  readonly machine: NodeMachine;
+  readonly desk: LwwMap;
+  readonly store: TeamStore;
+  readonly roster: Roster;
+  readonly mail: Pick<Mail, "isOn" | "link" | "waiting" | "send">;
+  /** The contests that this one has replaced. */
+  readonly formerContests: readonly ContestId[];
+  /** The organizer's machines of now and of the past, except those that were locked out. */
+  readonly issuers: () => readonly NodeId[];
+  readonly divisions: () => readonly string[];
+  /** Gives the team a generated password, in its class if it has one. Returns the team's id, which may be new. */
+  readonly resetLogin: (team: TeamRecord) => Promise<NodeId>;
+}
+
+interface Account {
+  readonly team: TeamRecord;
+  readonly login: Login;
+}
+
+/** The contests of this process. A pupil has one login in all of her class's. */
+const running = new Set<Accounts>();
+
+export class Accounts {
+  readonly #options: AccountsOptions;
+  readonly #mailboxes = new RateLimiter(OF_MAILBOX);
+  readonly #clients = new RateLimiter(OF_CLIENT);
+  /** Held from checking a link until it is used up. */
+  readonly #lock = new Mutex();
+
+  constructor(options: AccountsOptions) {
+    this.#options = options;
+  }
+
+  start(): void {
+    running.add(this);
+  }
+
+  stop(): void {
+    running.delete(this);
+  }
+
+  get canSend(): boolean {
+    return this.#base !== undefined;
+  }
+
+  /** Tells the organizer why no one can register, if that is so. */
+  get warning(): string | undefined {
+    const { mail, machine } = this.#options;
+    const isFinal = machine.participant.live?.ledger.administration.finalized != null;
+    if (!this.#takesNewcomers() || isFinal || this.canSend) return undefined;
+    return `No one can register, because the contest asks for a confirmed email address and ${mail.isOn ? NO_PAGE : NO_SERVER}`;
+  }
+
+  /** The contest's own link, which no request can influence. Undefined while no link can be sent. */
+  get #base(): string | undefined {
+    const { mail } = this.#options;
+    return mail.isOn ? mail.link() : undefined;
+  }
+
+  /** Returns the encrypted reply, or null if the box is not a request for this machine. */
+  async answer(box: Uint8Array, client: string): Promise<Uint8Array | null> {
+    const plain = this.#options.machine.participant.config.letterBox?.open(box);
+    const request = plain && codec.decode(accountRequest, plain, ACCOUNT_REQUEST_BYTES_MAX);
+    if (request === undefined) return null;
+    const reply = await this.#carryOut(request.action, client).catch((error: unknown): AccountReply => {
+      if (!(error instanceof TeamError)) throw error;
+      return { type: "refused", code: error.code, reason: error.message };
+    });
+    return encryptDeterministic(request.replyKey, codec.encode(accountReply, reply));
+  }
+
+  async #carryOut(action: AccountAction, client: string): Promise<AccountReply> {
+    if (action.type === "send-link") return await this.#sendLink(action, client);
+    const grant = this.#open(action.link);
+    if (action.type === "read-link") return await this.#describe(grant);
+
+    const id = await this.#lock.withLock(async () => {
+      if (action.type === "register" && grant.type === "register") return await this.#register(grant, action);
+      if (action.type === "reset" && grant.type === "reset") return await this.#reset(grant);
+      throw new TeamError("DIKAST_LINK_INVALID", INVALID);
+    });
+    const { username, password } = (this.#options.store.recordOf(id) as TeamRecord).login as Login;
+    // After the start, a login works only once the log has it.
+    await this.#options.roster.untilLogged();
+    return { type: "login", username, password };
+  }
+
+  /** Every refusal comes before the address is looked up, so the reply is the same with and without an account. */
+  async #sendLink(
+    { address: typed, language }: Extract<AccountAction, { type: "send-link" }>,
+    client: string,
+  ): Promise<AccountReply> {
+    const { mail } = this.#options;
+    const [address, base] = [readAddress(typed), this.#base];
+    if (base === undefined)
+      throw new TeamError(
+        "DIKAST_LINK_NO_MAIL",
+        "the organizers have not set up mail yet, so no link can be sent; tell them",
+      );
+    if (address === undefined) throw new TeamError("DIKAST_LINK_ADDRESS", "this is not an email address");
+    if (mail.waiting >= WAITING_MAX)
+      throw new TeamError("DIKAST_LINK_BUSY", "many messages are waiting to be sent; try again in a few minutes");
+    const seconds = Math.ceil(this.#clients.take(clientOf(client), monotonicTime()));
+    if (seconds > 0)
+      throw new TeamError(
+        "DIKAST_LINK_BUSY",
+        `too many links were requested from your network; try again in ${counted(seconds, "second")}`,
+      );
+
+    const isAllowed = this.#mailboxes.take(mailboxOf(address), monotonicTime()) === 0;
+    await Promise.all([isAllowed && this.#send(address, language, base), delay(SEND_REPLY_MS)]);
+    return { type: "sent" };
+  }
+
+  async #send(address: string, language: string, base: string): Promise<void> {
+    const { machine, contest, store, mail } = this.#options;
+    const contestName = machine.manifest()?.name ?? "";
+    const linkFor = (grant: Grant): string =>
+      `${base}account#link=${signLink(machine.participant.config.signer, contest, grant)}`;
+
+    const teams = store.teamsOfMailbox(address);
+    if (teams.length === 0 && this.#takesNewcomers()) {
+      const until = currentTime() + REGISTER_HOURS * HOUR_MS;
+      const link = linkFor({ type: "register", address, language, until });
+      await mail.send({ to: address, ...registerMessage(contestName, link), expiresAt: until });
+    }
+
+    const othersCount = Math.max(0, teams.length - TEAMS_OF_REQUEST_MAX);
+    for (const id of teams.slice(0, TEAMS_OF_REQUEST_MAX)) {
+      const account = await this.#accountOf(id);
+      if (account === undefined) continue;
+      const { team, login } = account;
+      // The link goes to the address on record. At some provider, the typed spelling may be someone else's.
+      const to = addressesOf(team).find((own) => mailboxOf(own) === mailboxOf(address));
+      const until = currentTime() + RESET_HOURS * HOUR_MS;
+      const link = linkFor({ type: "reset", team: id, stamp: stampOf(login, team.email), until });
+      const message = resetMessage(contestName, team.name, link, othersCount);
+      if (to !== undefined) await mail.send({ to, ...message, team: id, expiresAt: until });
+    }
+  }
+
+  #takesNewcomers(): boolean {
+    const registration = this.#options.machine.manifest()?.registration;
+    return registration !== undefined && needsConfirmedAddress(registration);
+  }
+
+  /** @throws TeamError */
+  #open(link: string): Grant {
+    const { machine, contest, formerContests, issuers } = this.#options;
+    const { verifier } = machine.participant.config;
+    const grant = openLink(link, { verifier, machines: issuers(), contests: [contest, ...formerContests] });
+    if (grant === undefined) throw new TeamError("DIKAST_LINK_INVALID", INVALID);
+    if (currentTime() >= grant.until)
+      throw new TeamError("DIKAST_LINK_INVALID", "this link has expired; ask for a new one");
+    return grant;
+  }
+
+  async #describe(grant: Grant): Promise<AccountReply> {
+    if (grant.type === "reset") return { type: "may-reset", name: (await this.#teamToReset(grant)).name };
+    this.#assertUnused(grant);
+    return { type: "may-register", address: grant.address, divisions: this.#options.divisions() };
+  }
+
+  #assertUnused(grant: Extract<Grant, { type: "register" }>): void {
+    const { desk, store } = this.#options;
+    if (!this.#takesNewcomers()) throw new TeamError("DIKAST_LINK_INVALID", INVALID);
+    if (store.teamsOfMailbox(grant.address).length > 0)
+      throw new TeamError(
+        "DIKAST_LINK_INVALID",
+        "this address already has an account; sign in, or ask for a new password",
+      );
+    if (desk.get(USED_PREFIX + idOfGrant(grant)) !== undefined) throw new TeamError("DIKAST_LINK_INVALID", USED);
+  }
+
+  async #register(
+    grant: Extract<Grant, { type: "register" }>,
+    chosen: Extract<AccountAction, { type: "register" }>,
+  ): Promise<NodeId> {
+    const { desk, roster, divisions } = this.#options;
+    this.#assertUnused(grant);
+    const [name, choices] = [readDisplayName(chosen.name), divisions()];
+    const division = divisionAmong(choices, chosen.division);
+    if (name === undefined)
+      throw new TeamError("DIKAST_REJECTED_NOT_ALLOWED", "a name must be one line of 1 to 60 characters");
+    if (division === undefined && (choices.length > 0 || chosen.division !== ""))
+      throw new TeamError("DIKAST_REJECTED_NOT_ALLOWED", "choose one of the contest's divisions");
+
+    const id = await roster.admit({ name, division, email: grant.address, language: grant.language });
+    // The address alone would not do: the organizers may remove it while the link is still valid.
+    await desk.write(USED_PREFIX + idOfGrant(grant), "", "");
+    this.#mailboxes.giveBack(mailboxOf(grant.address), monotonicTime());
+    return id;
+  }
+
+  async #reset(grant: Extract<Grant, { type: "reset" }>): Promise<NodeId> {
+    const team = await this.#teamToReset(grant);
+    const id = await this.#options.resetLogin(team);
+    for (const address of addressesOf(team)) this.#mailboxes.giveBack(mailboxOf(address), monotonicTime());
+    return id;
+  }
+
+  /** @throws TeamError */
+  async #teamToReset(grant: Extract<Grant, { type: "reset" }>): Promise<TeamRecord> {
+    const { team, login } = (await this.#accountOf(grant.team)) ?? {};
+    if (team === undefined || login === undefined || stampOf(login, team.email) !== grant.stamp)
+      throw new TeamError("DIKAST_LINK_INVALID", USED);
+    // A reset frees the login for another device, which is for the organizers to decide.
+    const sharing = team.person === undefined ? [this] : [...running];
+    if (sharing.some((contest) => contest.#tiesToDevice(team)))
+      throw new TeamError("DIKAST_LOGIN_REFUSED", "this login is tied to one device for now; ask the organizers");
+    return team;
+  }
+
+  #tiesToDevice(team: TeamRecord): boolean {
+    const { machine, roster } = this.#options;
+    const { live } = machine.participant;
+    if (live?.basis.manifest.registration.oneDevice !== true) return false;
+    return !isOverForAll(live.ledger.administration.timeline, currentTime()) && roster.teamsLike(team).length > 0;
+  }
+
+  /** Undefined for a team without a password, and for one that is banned, which a new key would let back in. */
+  async #accountOf(id: NodeId): Promise<Account | undefined> {
+    const { store, roster } = this.#options;
+    const team = store.recordOf(id);
+    const login = team?.login ?? store.selfMadeLoginOf(id);
+    if (team === null || login === null || login.issue === RETIRED) return undefined;
+    return (await roster.isBanned(id)) ? undefined : { team, login };
+  }
+}

@@ -1,0 +1,142 @@
+/** An open contest with a real mail server, two of the organizer's machines and Chromium. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { eventually } from "../../support/eventually.ts";
+import { mailServer, NEEDS_MAILPIT } from "../../support/mail-server.ts";
+import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { enter, newPage, submit } from "./actions.ts";
+import { RIGHT, Room } from "./room.ts";
+
+const DIVISIONS = "evaluators: organizers\ndivision_choices: [Europe, Latin America]\n";
+
+async function open(t, options) {
+  const room = await Room.open({ machines: 0, ...options });
+  t.after(async () => await room.close());
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const visit = async (url) => {
+    const page = await newPage(browser);
+    page.setDefaultTimeout(30_000);
+    await page.goto(url);
+    return page;
+  };
+  return { room, visit };
+}
+
+/** Returns the first link in the address's next message. */
+async function linkAfter(server, address, cause) {
+  const inbox = async () => (await server.messages()).filter(({ to }) => to === address);
+  const { length } = await inbox();
+  await cause();
+  await eventually(`${address} has a message`, async () => (await inbox()).length > length, 30_000);
+  const { text } = (await inbox()).at(-1);
+  return { text, link: /http:\S+/.exec(text)[0] };
+}
+
+async function askForLink(server, page, address) {
+  const { link } = await linkAfter(server, address, async () => {
+    await page.getByLabel("Your email address").fill(address);
+    await page.getByRole("button", { name: "Send me a link" }).click();
+    await page.getByText(`Look for a message at ${address}`).waitFor();
+  });
+  return link;
+}
+
+/** Returns the password that the page showed. */
+async function proceed(page) {
+  const password = await page.locator(".new-login code").nth(1).textContent();
+  await page.getByRole("button", { name: "Continue to the contest" }).click();
+  await page.getByRole("link", { name: "Scoreboard" }).waitFor();
+  return password;
+}
+
+async function register(page, name, division) {
+  await page.getByLabel("Your name on the scoreboard").fill(name);
+  await page.getByLabel("Your division").selectOption(division);
+  await page.getByRole("button", { name: "Register" }).click();
+  return await proceed(page);
+}
+
+async function solve(page) {
+  await page.getByRole("link", { name: /Sum/ }).first().click();
+  await submit(page, RIGHT);
+  await page.locator(".mine").getByText("Accepted").first().waitFor();
+}
+
+test("an open contest: a stranger registers, confirms, chooses a region, forgets her password, and gets her result", {
+  skip: NO_BROWSER || NEEDS_MAILPIT,
+}, async (t) => {
+  const server = await mailServer(t);
+  const refusals = [];
+  const onNotice = (_node, { type, reason }) => type === "registration-rejected" && refusals.push(reason);
+  const { room, visit } = await open(t, { yaml: `${DIVISIONS}registration: email\n`, hasSecondSage: true, onNotice });
+  const { network } = room;
+  const addresses = { sage: await room.serveGuests("sage"), sage2: await room.serveGuests("sage2") };
+  const [home] = network
+    .node("sage")
+    .organizing.organizers()
+    .map((id) => (id === network.node("sage").id ? "sage" : "sage2"));
+  const other = home === "sage" ? "sage2" : "sage";
+
+  // She comes under another name for the host, which must not get into her link.
+  const laptop = await visit(addresses[other].replace(/\/\/[^:]+/, "//127.0.0.1"));
+  await laptop.getByText("the organizers have not set up mail yet").waitFor();
+  await network.node("sage").organizing.mail.configure(server.settings);
+  await eventually("both machines have the server", () => network.node("sage2").organizing.mail.isOn, 30_000);
+  await laptop.reload();
+  const link = await askForLink(server, laptop, "zoe@example.org");
+  assert.ok(link.startsWith(`${addresses[home]}/c/`), link);
+
+  const scanner = await visit(link);
+  await scanner.getByText("finish registering zoe@example.org").waitFor();
+  await laptop.goto(link.replace(addresses[home], addresses[other]));
+  const forgotten = await register(laptop, "Zoë <b>", "Latin America");
+  await scanner.getByLabel("Your name on the scoreboard").fill("Twin");
+  await scanner.getByLabel("Your division").selectOption("Europe");
+  await scanner.getByRole("button", { name: "Register" }).click();
+  await scanner.getByText("this address already has an account").waitFor();
+
+  await network.startParticipant("node");
+  await eventually("the node is refused", () => /confirmed email address/.test(refusals.join()));
+  await network.stop("node");
+
+  await room.service("sage").ask("open-contest", { inMs: 0 });
+  await solve(laptop);
+  await scanner.goto(addresses[home]);
+  await scanner.goto(await askForLink(server, scanner, "ben@example.org"));
+  await register(scanner, "Ben", "Europe");
+  await solve(scanner);
+
+  const phone = await visit(addresses[other]);
+  await phone.getByRole("link", { name: "Forgot your password?" }).click();
+  await phone.getByText("a link for a new password").waitFor();
+  const resetLink = await askForLink(server, phone, "zoe@example.org");
+  // Ben's browser stands for a second scanner.
+  await scanner.goto(resetLink);
+  await scanner.getByText("A new password for Zoë <b>").waitFor();
+  await phone.goto(resetLink);
+  await phone.getByRole("button", { name: "Reset my password" }).click();
+  assert.notEqual(await proceed(phone), forgotten);
+  await laptop.getByText("reset your login").waitFor();
+  await scanner.reload();
+  await scanner.getByText("this link was already used").waitFor();
+
+  await scanner.getByRole("link", { name: "Scoreboard" }).click();
+  const ranks = scanner.locator(".board-rows .rank");
+  await eventually("both rows have ranks", async () => (await ranks.locator(".overall").count()) === 2);
+  await scanner.getByLabel("Division").selectOption("Latin America");
+  await scanner.locator("[aria-rowcount='3']").waitFor();
+  assert.equal(await ranks.textContent(), "1Overall rank (1)");
+});
+
+test("an open contest: without mail, a guest chooses her division at a contestant's node", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const { room, visit } = await open(t, { yaml: DIVISIONS, machines: 1 });
+  const page = await visit(await room.serveGuests("p1"));
+  await page.getByLabel("Your division").selectOption("Europe");
+  await enter(page, "Ada");
+  await page.getByText("The problems will appear here when the contest starts.").waitFor();
+  const { teams } = await room.service("sage").ask("roster", {});
+  assert.equal(teams.find(({ name }) => name === "Ada").division, "Europe");
+});

@@ -1,0 +1,206 @@
+/** Asking for a link by mail, and the page that the link opens. Only a press of its button uses the link up. */
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
+import { type AccountAction, type AccountReply, LINK_CHARACTERS_MAX } from "../../protocol/model/account.ts";
+import { DISPLAY_NAME_CHARACTERS_MAX } from "../../protocol/model/display-name.ts";
+import type { Guest } from "../../src/guest-client/index.ts";
+import { askAboutAccount } from "../../src/guest-client/mailed-links.ts";
+import { withBase } from "../base.ts";
+import { errorText } from "../error-text.ts";
+import { CopyButton } from "../parts/copy-button.tsx";
+import { Mark } from "../parts/icon.tsx";
+import { accountTexts } from "../texts/en/accounts.ts";
+import { loginTexts } from "../texts/en/login.ts";
+import { humanLanguage } from "../texts/index.ts";
+import { DivisionField } from "./division-field.tsx";
+
+const ADDRESS_CHARACTERS_MAX = 254;
+
+interface GuestProps {
+  readonly guest: Guest;
+}
+
+/** One request at a time. `reply` is the last one that was not refused. */
+function useAccount(guest: Guest) {
+  const reply = useSignal<AccountReply | null>(null);
+  const fault = useSignal("");
+  const isBusy = useSignal(false);
+  const ask = async (action: AccountAction): Promise<void> => {
+    [isBusy.value, fault.value] = [true, ""];
+    try {
+      reply.value = await askAboutAccount(await guest.host(), action);
+    } catch (error) {
+      fault.value = errorText(error);
+    }
+    isBusy.value = false;
+  };
+  return { reply, fault: fault.value, isBusy: isBusy.value, ask };
+}
+
+interface FormProps {
+  readonly account: Pick<ReturnType<typeof useAccount>, "fault" | "isBusy">;
+  readonly button: string;
+  readonly onSubmit: () => Promise<void>;
+  readonly children: ComponentChildren;
+}
+
+function Form({ account, button, onSubmit, children }: FormProps) {
+  return (
+    <form
+      class="card padded"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void onSubmit();
+      }}
+    >
+      {children}
+      <Fault text={account.fault} />
+      <button type="submit" class="button primary" disabled={account.isBusy}>
+        {button}
+      </button>
+    </form>
+  );
+}
+
+function Fault({ text }: { readonly text: string }) {
+  if (text === "") return null;
+  return (
+    <p class="message tone-bad" role="alert">
+      {text}
+    </p>
+  );
+}
+
+/** With `isForNewcomers`, it offers to register. The organizers decide which link the address gets. */
+export function LinkRequest({ guest, isForNewcomers = false }: GuestProps & { readonly isForNewcomers?: boolean }) {
+  const words = accountTexts();
+  const account = useAccount(guest);
+  const address = useSignal("");
+  const { hasMail, confirmsAddresses } = guest.mail.value;
+  if (isForNewcomers && hasMail === false) return <p class="message tone-slow">{words.noMail}</p>;
+
+  const send = async (): Promise<void> => {
+    account.reply.value = null;
+    await account.ask({ type: "send-link", address: address.value.trim(), language: humanLanguage.value });
+  };
+  return (
+    <Form account={account} button={account.isBusy ? words.sending : words.send} onSubmit={send}>
+      <p>{isForNewcomers ? words.registerLead : words.resetLead}</p>
+      <label class="field">
+        {words.address}
+        <input
+          class="input"
+          type="email"
+          required
+          autocomplete="email"
+          maxLength={ADDRESS_CHARACTERS_MAX}
+          value={address.value}
+          onInput={(event) => ([address.value, account.reply.value] = [event.currentTarget.value, null])}
+        />
+      </label>
+      {account.reply.value !== null && (
+        <p class="message tone-good" role="status">
+          {(confirmsAddresses ? words.sent : words.sentIfKnown)(address.value.trim())} {words.fewMessages}
+        </p>
+      )}
+    </Form>
+  );
+}
+
+function linkInAddress(): string | undefined {
+  return /^#link=([\w-]+)/.exec(location.hash)?.[1]?.slice(0, LINK_CHARACTERS_MAX);
+}
+
+/** The view at `/account`. Without a link, it is for someone who has forgotten her password. */
+export function AccountView({ guest }: GuestProps) {
+  const link = useSignal(linkInAddress());
+  // A link may differ from the open page's address in its fragment only, and then no page loads.
+  useEffect(() => {
+    const follow = (): void => void (link.value = linkInAddress());
+    addEventListener("hashchange", follow);
+    return () => removeEventListener("hashchange", follow);
+  }, []);
+  return (
+    <div class="sheet entrance">
+      <header>
+        <Mark />
+        <h1>{guest.contest.value}</h1>
+      </header>
+      {link.value === undefined ? (
+        <LinkRequest guest={guest} />
+      ) : (
+        <OpenedLink key={link.value} guest={guest} link={link.value} />
+      )}
+      <a href="/">{accountTexts().toSignIn}</a>
+    </div>
+  );
+}
+
+function OpenedLink({ guest, link }: GuestProps & { readonly link: string }) {
+  const words = accountTexts();
+  const account = useAccount(guest);
+  const [name, division] = [useSignal(""), useSignal("")];
+  useEffect(() => void account.ask({ type: "read-link", link }), []);
+
+  const reply = account.reply.value;
+  if (reply?.type === "login") return <NewLogin username={reply.username} password={reply.password} />;
+  if (reply?.type === "may-reset")
+    return (
+      <Form account={account} button={words.reset} onSubmit={async () => await account.ask({ type: "reset", link })}>
+        <p>{words.resetFor(reply.name)}</p>
+      </Form>
+    );
+  if (reply?.type !== "may-register")
+    return account.fault === "" ? (
+      <div class="empty" aria-busy="true">
+        <span class="spinner" /> {loginTexts().byName.looking}
+      </div>
+    ) : (
+      <>
+        <Fault text={account.fault} />
+        <LinkRequest guest={guest} />
+      </>
+    );
+
+  const register = async (): Promise<void> =>
+    await account.ask({ type: "register", link, name: name.value, division: division.value });
+  return (
+    <Form account={account} button={words.register} onSubmit={register}>
+      <p>{words.confirm(reply.address)}</p>
+      <label class="field">
+        {loginTexts().byName.name}
+        <input
+          class="input"
+          required
+          autocomplete="nickname"
+          maxLength={DISPLAY_NAME_CHARACTERS_MAX}
+          value={name.value}
+          onInput={(event) => (name.value = event.currentTarget.value)}
+        />
+      </label>
+      {reply.divisions.length > 0 && <DivisionField choices={reply.divisions} chosen={division} />}
+    </Form>
+  );
+}
+
+function NewLogin({ username, password }: { readonly username: string; readonly password: string }) {
+  const words = loginTexts();
+  // The link of a login card signs her in, and asks first if someone else is signed in on this browser.
+  const proceed = (): void => location.replace(withBase(`/#login=${encodeURIComponent(username)}:${password}`));
+  return (
+    <div class="card padded new-login">
+      <p>{accountTexts().writeDown}</p>
+      <p class="guest-password">
+        {words.username}: <code>{username}</code>
+      </p>
+      <p class="guest-password">
+        {words.password}: <code>{password}</code>
+        <CopyButton text={password} label={words.password} />
+      </p>
+      <button type="button" class="button primary" onClick={proceed}>
+        {accountTexts().proceed}
+      </button>
+    </div>
+  );
+}
