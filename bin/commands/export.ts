@@ -18,7 +18,7 @@ import { withExternalIds } from "./export/external-ids.ts";
 import { API_VERSIONS, type ApiVersion } from "../../src/clics/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { Status } from "../../sessions/index.ts";
-import type { ArchiveSource } from "../../src/archive/index.ts";
+import type { ArchiveSource, ExportProgress, OnExportProgress } from "../../src/archive/index.ts";
 import { rootOf } from "../../src/node/config/index.ts";
 import { checked, withApi, withReading } from "../support/api.ts";
 import { concealmentAt } from "../support/hidden-board.ts";
@@ -32,6 +32,7 @@ import {
   printJson,
   printNote,
   printVerbatimNote,
+  Progress,
   styled,
   usageError,
 } from "../support/output.ts";
@@ -194,8 +195,16 @@ async function exportFeed(options: ExportOptions, file: string): Promise<void> {
     notes = [],
   } = await byNodeOrStore(
     options,
-    async (api) =>
-      checked(await api.request({ type: "export-feed", file, version: apiVersion, ...(division && { division }) })),
+    async (api, onProgress) =>
+      finalReply(
+        checked(
+          await api.request(
+            { type: "export-feed", file, version: apiVersion, ...(division && { division }), withProgress: true },
+            undefined,
+            onProgress,
+          ),
+        ),
+      ),
     async (source) => await (await import("../../src/archive/index.ts")).exportFeed(source, file, apiVersion, division),
   );
   if (options.json === true) {
@@ -211,7 +220,16 @@ async function exportPackage(options: ExportOptions, directory: string): Promise
   const { apiVersion } = options;
   const { frozen, finalized, sources } = await byNodeOrStore(
     options,
-    async (api) => checked(await api.request({ type: "export-contest-package", directory, version: apiVersion })),
+    async (api, onProgress) =>
+      finalReply(
+        checked(
+          await api.request(
+            { type: "export-contest-package", directory, version: apiVersion, withProgress: true },
+            undefined,
+            onProgress,
+          ),
+        ),
+      ),
     async (source) => {
       const { exportContestPackage } = await import("../../src/archive/index.ts");
       const given = { version: apiVersion, programVersion: version(), costPerVirtualMs: null };
@@ -255,7 +273,8 @@ async function exportFile(
 ): Promise<Exported> {
   return await byNodeOrStore<Exported>(
     options,
-    async (api) => checked(await api.request({ type: "export", ...wanted })),
+    async (api, onProgress) =>
+      finalReply(checked(await api.request({ type: "export", ...wanted, withProgress: true }, undefined, onProgress))),
     async (stored) => {
       const { exportArchive, exportSubmissions } = await import("../../src/archive/index.ts");
       const missing: string[] = [];
@@ -285,15 +304,28 @@ function noteAge(status: Pick<Status, "final" | "asOf" | "hasLateFacts">, isFroz
   notedAge = line;
 }
 
+/** Only the updates before it are of the other type. */
+function finalReply<Reply>(reply: Reply): Exclude<Reply, { readonly type: "export-progress" }> {
+  return reply as Exclude<Reply, { readonly type: "export-progress" }>;
+}
+
+const STEPS = { log: "verifying the log", sources: "collecting the sources", writing: "writing" };
+
+function progressText({ step, done, total }: ExportProgress): string {
+  return total === null ? `${STEPS[step]}: ${done}` : `${STEPS[step]}: ${done} of ${total}`;
+}
+
 /** Uses the running node, or the store if the node is stopped. */
 async function byNodeOrStore<T>(
   options: ExportOptions,
-  running: (api: ApiClient) => Promise<T>,
+  running: (api: ApiClient, onProgress: OnExportProgress) => Promise<T>,
   stopped: (source: ArchiveSource) => Promise<T>,
 ): Promise<T> {
+  const line = new Progress();
+  const onProgress: OnExportProgress = (progress) => line.show(progressText(progress));
   try {
     return await withApi(options, async (api) => {
-      const result = await running(api);
+      const result = await running(api, onProgress).finally(() => line.clear());
       noteAge((await api.call("status", {})).status);
       await warnOfOpenItems(api);
       return result;
@@ -305,7 +337,10 @@ async function byNodeOrStore<T>(
     const { GRADES_FILE } = await import("../../src/classroom/store/index.ts");
     for (const text of GRADES_FILE.read(directory)?.grades.warnings ?? [])
       printVerbatimNote(`warning: ${printable(text)}\n`);
-    return await withStored(directory, async (source) => await stopped({ ...source, onAge: noteAge }));
+    return await withStored(
+      directory,
+      async (source) => await stopped({ ...source, onAge: noteAge, onProgress }),
+    ).finally(() => line.clear());
   }
 }
 

@@ -46,6 +46,7 @@ import { ArchiveError, type ArchiveRecord } from "./format.ts";
 import type { LockedBundle, PackEntry } from "../../protocol/model/messages/manifest.ts";
 import { keyIndexOf } from "../../protocol/model/secrecy.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
+import { inSlices, type OnExportProgress } from "./progress.ts";
 import { ContestSecrets, type SourceOpener } from "./secrets.ts";
 
 export interface ArchiveParts {
@@ -66,6 +67,7 @@ export interface ArchiveSource {
   readonly at?: number;
   /** Called for each source that this node lacks. The archive lists it as missing. */
   readonly onMissing?: (submission: Hash, isErased: boolean) => void;
+  readonly onProgress?: OnExportProgress | undefined;
   /** Called once the log has been read. */
   readonly onAge?: (age: ResultsAge) => void;
   /** Colours, medals and team affiliations from contest.yaml. */
@@ -100,11 +102,11 @@ export async function* recordsOf(source: ArchiveSource, parts: ArchiveParts): As
   yield { name: "roster", payload: memberList };
   const keys = await valueOf(store, STORED.problemKeys);
   if (keys !== undefined) yield { name: "keys", payload: keys };
-  for await (const group of logOf(store, audit)) yield { name: "log", payload: group };
+  for await (const group of logOf(store, audit, source.onProgress)) yield { name: "log", payload: group };
   assertMayExport(audit, source, parts.sources);
   source.onAge?.(resultsAgeOf(audit.ledger));
-  if (parts.sources) yield* sourcesOf(source, auditedContest(audit).submissions);
-  if (parts.bundles) yield* bundlesOf(files, bundlesIn(manifest, auditedContest(audit)));
+  if (parts.sources) yield* sourcesOf(source, [...audit.ledger.submissions.values()]);
+  if (parts.bundles) yield* bundlesOf(files, bundlesIn(manifest, audit.ledger.administration));
   if (parts.bundles && parts.packs !== false) yield* bundlesOf(files, packBundlesIn(audit.ledger.basis.manifest));
 }
 
@@ -150,13 +152,14 @@ export async function contestIn(
 /** A store's log with the frozen verdicts that its owner can decrypt. @throws ArchiveError when it is damaged. */
 export async function readableLogIn({
   onAge,
+  onProgress,
   store,
   rootKeys,
-}: Pick<ArchiveSource, "store" | "rootKeys" | "onAge">): Promise<{
+}: Pick<ArchiveSource, "store" | "rootKeys" | "onAge" | "onProgress">): Promise<{
   readonly audit: LogAudit;
   readonly open: SourceOpener;
 }> {
-  const audit = await logIn(store);
+  const audit = await logIn(store, onProgress);
   onAge?.(resultsAgeOf(audit.ledger));
   const secrets = new ContestSecrets(audit.ledger, rootKeys?.());
   secrets.openFrozenVerdicts();
@@ -174,9 +177,9 @@ export async function beginningIn(store: Store): Promise<LogAudit> {
 }
 
 /** A store's log, checked and folded. @throws ArchiveError when it is damaged. */
-export async function logIn(store: Store): Promise<LogAudit> {
+export async function logIn(store: Store, onProgress?: OnExportProgress): Promise<LogAudit> {
   const audit = await beginningIn(store);
-  for await (const _ of logOf(store, audit));
+  for await (const _ of logOf(store, audit, onProgress));
   return audit;
 }
 
@@ -213,9 +216,10 @@ export async function storedSubmission(
 const unlessEncrypted: SourceOpener = (_submitter, body) => (keyIndexOf(body) === undefined ? body : undefined);
 
 /** Committed groups, each without blocks that an earlier one holds. */
-async function* logOf(store: Store, audit: LogAudit): AsyncGenerator<Uint8Array> {
+async function* logOf(store: Store, audit: LogAudit, onProgress?: OnExportProgress): AsyncGenerator<Uint8Array> {
   let next = 0;
-  for await (const value of valuesFrom(store, LOG_PREFIX)) {
+  const report = (): void => onProgress?.({ step: "log", done: next, total: null });
+  for await (const value of inSlices(valuesFrom(store, LOG_PREFIX), report)) {
     const group = codec.decode(committed, value, LOG_RANGE_BYTES_MAX);
     if (group === undefined) throw lacks("the stored log is damaged");
     const fresh: Committed["blocks"][number][] = [];
@@ -236,10 +240,11 @@ async function* logOf(store: Store, audit: LogAudit): AsyncGenerator<Uint8Array>
 
 /** A missing source is replaced by the submission's id, so the archive itself says what it lacks. */
 async function* sourcesOf(
-  { store, onMissing }: ArchiveSource,
+  { store, onMissing, onProgress }: ArchiveSource,
   received: readonly { readonly id: Hash }[],
 ): AsyncGenerator<NewRecord> {
-  for (const { id } of received) {
+  const report = (done: number): void => onProgress?.({ step: "sources", done, total: received.length });
+  for await (const { id } of inSlices(received, report)) {
     const stored = await valueOf(store, BODY_PREFIX + id);
     const payload = isErased(stored) ? undefined : stored;
     if (payload === undefined) onMissing?.(id, isErased(stored));

@@ -13,7 +13,6 @@ import {
   endpointsOf,
   informationOf,
   NO_KNOWLEDGE,
-  resolverFeedOf,
   SOURCES_FILE,
   submissionIdOf,
   viewOf,
@@ -24,7 +23,8 @@ import type { Hash } from "../../protocol/model/index.ts";
 import { zipFiles } from "../../problems/packages/archive/index.ts";
 import { type ArchiveSource, readableLogIn, sourceOf } from "./collect.ts";
 import { storedTitles } from "./titles.ts";
-import type { ExportedFeed } from "./feed.ts";
+import { inSlices } from "./progress.ts";
+import { type ExportedFeed, writeFeed } from "./feed.ts";
 import { ArchiveError } from "./format.ts";
 
 export interface ExportedPackage extends Omit<ExportedFeed, "bytes"> {
@@ -42,7 +42,7 @@ export interface PackageOptions {
 
 /** `directory` must be new or empty, and is written atomically. @throws ArchiveError */
 export async function exportContestPackage(
-  source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "externalIds" | "rootKeys">,
+  source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "externalIds" | "rootKeys" | "onProgress">,
   directory: string,
   { version, programVersion, costPerVirtualMs }: PackageOptions,
 ): Promise<ExportedPackage> {
@@ -58,7 +58,9 @@ export async function exportContestPackage(
   try {
     await mkdir(partial, { recursive: true });
     const held = new Set<Hash>();
-    for (const submission of role === "admin" ? viewOf(given).submissions : []) {
+    const wanted = role === "admin" ? [...viewOf(given).submissions] : [];
+    const reportSources = (done: number): void => source.onProgress?.({ step: "sources", done, total: wanted.length });
+    for await (const submission of inSlices(wanted, reportSources)) {
       const files = await sourceOf(store, submission.id, open);
       if (files === undefined) continue;
       held.add(submission.id);
@@ -82,8 +84,7 @@ export async function exportContestPackage(
       await writeFile(path.join(partial, `${name}.json`), `${JSON.stringify(value, null, 2)}\n`);
     await write("api", informationOf(version, programVersion));
     for (const [endpoint, objects] of Object.entries(endpointsOf(view))) await write(endpoint, objects);
-    const lines = [...resolverFeedOf(view)].map((event) => `${JSON.stringify(event)}\n`);
-    await writeFile(path.join(partial, "event-feed.ndjson"), lines.join(""));
+    await writeFeed(path.join(partial, "event-feed.ndjson"), view, source.onProgress);
     await rmdir(directory).catch(ifMissing(undefined));
     await move(partial, directory);
     return {

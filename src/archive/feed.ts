@@ -2,6 +2,7 @@
 import { currentTime } from "../../system/clock/index.ts";
 import {
   type ApiVersion,
+  type ContestView,
   type FeedEvent,
   NO_KNOWLEDGE,
   resolverFeedOf,
@@ -13,6 +14,7 @@ import { ArchiveError } from "./format.ts";
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { writeStream } from "./files.ts";
 import { type ArchiveSource, readableLogIn } from "./collect.ts";
+import { inSlices, type OnExportProgress } from "./progress.ts";
 import { storedTitles } from "./titles.ts";
 
 export interface ExportedFeed {
@@ -29,7 +31,7 @@ export interface ExportedFeed {
  * is damaged.
  */
 export async function exportFeed(
-  source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "externalIds" | "rootKeys">,
+  source: Pick<ArchiveSource, "store" | "reader" | "at" | "appearance" | "externalIds" | "rootKeys" | "onProgress">,
   file: string,
   version: ApiVersion,
   divisionName?: string,
@@ -46,7 +48,7 @@ export async function exportFeed(
     throw new ArchiveError("DIKAST_ARCHIVE_REFUSED", unknownDivisionText(board, divisionName), 0);
   // If this machine's clock is behind, the log's time is used.
   const view = viewOf({ ledger, at: Math.max(at, ledger.blockAt), role, version, knowledge, division });
-  const bytes = await writeStream(file, linesOf(resolverFeedOf(view)));
+  const bytes = await writeFeed(file, view, source.onProgress);
   const notes = unexpressedRulesOf(view).map(
     (rule) =>
       `the Contest API cannot express ${rule}: the feed's awards are right, but the resolver's order may differ`,
@@ -57,7 +59,13 @@ export async function exportFeed(
   return { bytes, frozen: view.hiddenFrom !== null, finalized, ...(notes.length > 0 && { notes }) };
 }
 
-async function* linesOf(events: Iterable<FeedEvent>): AsyncGenerator<Uint8Array> {
+/** Returns its size in bytes. */
+export async function writeFeed(file: string, view: ContestView, onProgress?: OnExportProgress): Promise<number> {
+  const report = (done: number): void => onProgress?.({ step: "writing", done, total: null });
+  return await writeStream(file, linesOf(inSlices(resolverFeedOf(view), report)));
+}
+
+async function* linesOf(events: AsyncIterable<FeedEvent>): AsyncGenerator<Uint8Array> {
   const encoder = new TextEncoder();
-  for (const event of events) yield encoder.encode(`${JSON.stringify(event)}\n`);
+  for await (const event of events) yield encoder.encode(`${JSON.stringify(event)}\n`);
 }

@@ -13,6 +13,7 @@ import type { Hash, Manifest, SourceFile } from "../../protocol/model/index.ts";
 import { zipFiles, type ZipInput } from "../../problems/packages/archive/index.ts";
 import { type ArchiveParts, type ArchiveSource, contestIn, isSourceErased, recordsOf, sourceOf } from "./collect.ts";
 import { writeArchive } from "./format.ts";
+import { inSlices } from "./progress.ts";
 import { replaceFile } from "../../system/files/index.ts";
 import { isFull, pointsOf, teamDetailsOf } from "../../protocol/contest/index.ts";
 import type { AuditedContest } from "../../protocol/ledger/audit.ts";
@@ -50,7 +51,8 @@ export async function exportSubmissions(
   });
   // File names are in the sources.
   const named = new Map<Hash, readonly SourceFile[]>();
-  for (const { id } of exported) {
+  const reportSources = (done: number): void => source.onProgress?.({ step: "sources", done, total: exported.length });
+  for await (const { id } of inSlices(exported, reportSources)) {
     const files = await sourceOf(source.store, id, open);
     if (files === undefined) source.onMissing?.(id, await isSourceErased(source.store, id));
     else named.set(id, files);
@@ -61,7 +63,8 @@ export async function exportSubmissions(
       return { ...each, filename: files?.[0]?.filename ?? "source", missing: files === undefined };
     }),
   );
-  return await writeStream(file, zipFiles(zipInputs(places, named)));
+  const report = (done: number): void => source.onProgress?.({ step: "writing", done, total: places.length });
+  return await writeStream(file, zipFiles(zipInputs(places, named, report)));
 }
 
 /** A package can accept a partial solution, and "AC" would read as full marks. */
@@ -86,12 +89,13 @@ function labelOf(manifest: Manifest, problem: string): string {
   return manifest.problems.find(({ id }) => id === problem)?.label ?? problem;
 }
 
-function* zipInputs(
+async function* zipInputs(
   places: readonly SubmissionPlace[],
   named: ReadonlyMap<Hash, readonly SourceFile[]>,
-): Generator<ZipInput> {
+  report: (done: number) => void,
+): AsyncGenerator<ZipInput> {
   yield { path: "submissions.csv", bytes: new TextEncoder().encode(submissionsCsv(places)) };
-  for (const { path, submission } of places) {
+  for await (const { path, submission } of inSlices(places, report)) {
     const [main, ...companions] = named.get(submission.id) ?? [];
     if (main === undefined) continue;
     yield { path, bytes: main.source };

@@ -47,3 +47,4 @@ export {
   recordOfArchive,
   recordOfMessages,
 } from "./own-record.ts";
+export type { ExportProgress, OnExportProgress } from "./progress.ts";

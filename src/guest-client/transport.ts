@@ -68,7 +68,12 @@ export async function answerIn<Reply>(
   throw new NodeError(UNREACHABLE, "the reply was cut off");
 }
 
-const PROGRESS_TYPES: ReadonlySet<string> = new Set<AnyProgress["type"]>(["try-progress", "try-run", "sent"]);
+const PROGRESS_TYPES: ReadonlySet<string> = new Set<AnyProgress["type"]>([
+  "try-progress",
+  "try-run",
+  "sent",
+  "export-progress",
+]);
 
 function isProgress(body: unknown): boolean {
   const type = (body as { readonly type?: unknown } | null)?.type;

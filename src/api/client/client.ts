@@ -49,8 +49,15 @@ export class ApiClient {
   }
 
   /** Sends a command and returns its final reply. @throws ApiError */
-  async request<Command extends ApiCommand>(command: Command, signal?: AbortSignal): Promise<AnswerTo<Command>> {
-    for await (const { body, final } of this.#answers(command, signal)) if (final) return body as AnswerTo<Command>;
+  async request<Command extends ApiCommand>(
+    command: Command,
+    signal?: AbortSignal,
+    onProgress?: (progress: never) => void,
+  ): Promise<AnswerTo<Command>> {
+    for await (const { body, final } of this.#answers(command, signal)) {
+      if (final) return body as AnswerTo<Command>;
+      onProgress?.(body as never);
+    }
     throw new ApiError("DIKAST_API_CLOSED", "the node stopped before it answered");
   }
 

@@ -10,6 +10,7 @@ import {
   standingsJson,
   standingsTsv,
 } from "../../../protocol/contest/export/index.ts";
+import type { OnExportProgress } from "../../archive/index.ts";
 import { API_VERSIONS } from "../../clics/index.ts";
 import { ifMissing, statOf, writeAtomic } from "../../../system/files/index.ts";
 import type { Hash } from "../../../protocol/model/index.ts";
@@ -44,23 +45,34 @@ export interface Written {
   readonly isFrozen: boolean;
 }
 
+interface Write {
+  readonly written: Promise<Written>;
+  readonly listeners: Set<OnExportProgress>;
+}
+
 /** Concurrent requests for the same file share one write. */
-const writing = new Map<string, Promise<Written>>();
+const writing = new Map<string, Write>();
 
 /** @throws ApiError, ArchiveError */
 export async function writeDownload(
   { node, dataDirectory }: ServiceOptions,
   what: DownloadKind,
   full = false,
+  onProgress?: OnExportProgress,
 ): Promise<{ readonly type: "download"; readonly file: string } & Written> {
   const contestName = node.manifest()?.name ?? "Contest";
   const name = FILES[what](contestName);
   const file = full ? unfrozen(name) : name;
   const target = path.join(dataDirectory, FOLDER, file);
-  const work =
-    writing.get(target) ?? write(node, what, target, contestName, full).finally(() => writing.delete(target));
-  writing.set(target, work);
-  return { type: "download", file, ...(await work) };
+
+  const listeners = writing.get(target)?.listeners ?? new Set();
+  if (onProgress !== undefined) listeners.add(onProgress);
+  const report: OnExportProgress = (progress) => listeners.forEach((listener) => listener(progress));
+  const written =
+    writing.get(target)?.written ??
+    write(node, what, target, contestName, full, report).finally(() => writing.delete(target));
+  writing.set(target, { written, listeners });
+  return { type: "download", file, ...(await written) };
 }
 
 function unfrozen(name: string): string {
@@ -92,6 +104,7 @@ async function write(
   target: string,
   contestName: string,
   full: boolean,
+  onProgress: OnExportProgress,
 ): Promise<Written> {
   await mkdir(path.dirname(target), { recursive: true, mode: 0o700 });
   if (isStandings(what)) {
@@ -110,10 +123,10 @@ async function write(
   }
   if (what !== "feed") {
     const parts = what === "archive" ? { sources: true, bundles: true } : null;
-    return { ...(await writeArchive(node, target, parts)), isFrozen: false };
+    return { ...(await writeArchive(node, target, parts, onProgress)), isFrozen: false };
   }
   const { exportFeed } = await import("../../archive/index.ts");
-  const { bytes, frozen } = await exportFeed(node.archived, target, API_VERSIONS[0]);
+  const { bytes, frozen } = await exportFeed({ ...node.archived, onProgress }, target, API_VERSIONS[0]);
   return { bytes, missing: [], isFrozen: frozen };
 }
 
@@ -122,6 +135,7 @@ export async function writeArchive(
   node: ServiceNode,
   target: string,
   parts: { readonly sources: boolean; readonly bundles: boolean } | null,
+  onProgress?: OnExportProgress,
 ): Promise<Omit<Written, "isFrozen">> {
   const { exportArchive, exportSubmissions } = await import("../../archive/index.ts");
   const missing: Hash[] = [];
@@ -130,7 +144,7 @@ export async function writeArchive(
     missing.push(submission);
     if (isErased) erased.push(submission);
   };
-  const source = { ...node.archived, onMissing };
+  const source = { ...node.archived, onMissing, onProgress };
   const bytes =
     parts === null
       ? await exportSubmissions(source, target, (_team, name) => node.named(name))

@@ -1,6 +1,7 @@
 /** Handlers for the node itself, its exports, and its copy of the owner's drafts and preferences. */
 import { isKeptFor } from "../../../protocol/model/page-storage.ts";
 import { malformed } from "../client/errors.ts";
+import { exportReporter } from "../handlers/export-progress.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { nodeInfo } from "../handlers/node-info.ts";
 import { storedEntries, storeEntry } from "../handlers/page-storage.ts";
@@ -39,23 +40,26 @@ export const NODE_HANDLERS: Handlers<typeof NODE_OPERATIONS, Context> = {
     await askMachine<"status">(context, { type: "confirm-original" });
   },
   withdraw: async (context) => await askMachine<"withdrawn">(context, { type: "withdraw" }),
-  download: async (context, { what, full }) => {
+  download: async (context, { what, full, withProgress }) => {
     const { writeDownload } = await import("../handlers/downloads.ts");
-    return await writeDownload(context, what, full);
+    return await writeDownload(context, what, full, exportReporter(context, withProgress));
   },
-  export: async ({ node }, { file, archive }) => {
+  export: async (context, { file, archive, withProgress }) => {
     const { writeArchive } = await import("../handlers/downloads.ts");
-    return { type: "exported", file, ...(await writeArchive(node, file, archive)) };
+    const onProgress = exportReporter(context, withProgress);
+    return { type: "exported", file, ...(await writeArchive(context.node, file, archive, onProgress)) };
   },
-  "export-feed": async ({ node }, request) => {
+  "export-feed": async (context, request) => {
+    const source = { ...context.node.archived, onProgress: exportReporter(context, request.withProgress) };
     const { exportFeed } = await import("../../archive/index.ts");
-    const written = await exportFeed(node.archived, request.file, request.version, request.division);
+    const written = await exportFeed(source, request.file, request.version, request.division);
     return { type: "exported-feed", file: request.file, ...written };
   },
-  "export-contest-package": async ({ node, version: programVersion }, request) => {
+  "export-contest-package": async ({ node, emit, version: programVersion }, request) => {
+    const source = { ...node.archived, onProgress: exportReporter({ node, emit }, request.withProgress) };
     const { exportContestPackage } = await import("../../archive/index.ts");
     const options = { version: request.version, programVersion, costPerVirtualMs: node.profile.costPerVirtualMs };
-    const written = await exportContestPackage(node.archived, request.directory, options);
+    const written = await exportContestPackage(source, request.directory, options);
     return { type: "exported-contest-package", directory: request.directory, ...written };
   },
   "page-storage": async ({ dataDirectory }) => ({ type: "page-storage", entries: await storedEntries(dataDirectory) }),

@@ -5,6 +5,7 @@ import { API_VERSIONS } from "../../clics/versions/index.ts";
 import type { Connectivity, PeerStatus } from "../../node/network/index.ts";
 import type { Readiness } from "../../node/readiness/index.ts";
 import type { Written } from "../handlers/downloads.ts";
+import type { ExportUpdate } from "../handlers/export-progress.ts";
 import type { MachineReply } from "../handlers/machine.ts";
 import type { StoredEntry } from "../handlers/page-storage.ts";
 import {
@@ -66,7 +67,8 @@ export const NODE_OPERATIONS = {
   /** Writes a file under `downloads/` in the data directory. The page fetches it with `GET /downloads/FILE`. */
   download: {
     /** With `full`, an organizer's standings include the results that the freeze hides. */
-    request: v.object({ what: v.picklist(DOWNLOAD_KINDS), full: flag }),
+    request: v.object({ what: v.picklist(DOWNLOAD_KINDS), full: flag, withProgress: flag }),
+    progress: typed<ExportUpdate>(),
     reply: typed<{ type: "download"; file: string } & Written>(),
     allow: ["owner"],
     when: "complete",
@@ -76,21 +78,30 @@ export const NODE_OPERATIONS = {
     request: v.object({
       file: absolutePath,
       archive: v.nullable(v.object({ sources: flag, bundles: flag, packs: v.optional(flag) })),
+      withProgress: flag,
     }),
+    progress: typed<ExportUpdate>(),
     reply: typed<{ type: "exported"; file: string } & Omit<Written, "isFrozen">>(),
     allow: ["socket"],
     when: "complete",
   },
   /** Writes the Contest API's event feed. */
   "export-feed": {
-    request: v.object({ file: absolutePath, version, division: v.optional(v.pipe(v.string(), v.maxLength(200))) }),
+    request: v.object({
+      file: absolutePath,
+      version,
+      division: v.optional(v.pipe(v.string(), v.maxLength(200))),
+      withProgress: flag,
+    }),
+    progress: typed<ExportUpdate>(),
     reply: typed<{ type: "exported-feed"; file: string } & ExportedFeed>(),
     allow: ["socket"],
     when: "complete",
   },
   /** Writes a CLICS contest package into a new folder. */
   "export-contest-package": {
-    request: v.object({ directory: absolutePath, version }),
+    request: v.object({ directory: absolutePath, version, withProgress: flag }),
+    progress: typed<ExportUpdate>(),
     reply: typed<{ type: "exported-contest-package"; directory: string } & ExportedPackage>(),
     allow: ["socket"],
     when: "complete",

@@ -1,9 +1,9 @@
 /** The exports. The node writes each file on request. */
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import type { DownloadKind } from "../../../src/api/operations/index.ts";
+import type { DownloadKind, ProgressOf } from "../../../src/api/operations/index.ts";
 import { withBase } from "../../base.ts";
-import { call } from "../../node.ts";
+import { stream } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { Icon } from "../../parts/icon.tsx";
 import { bytes } from "../../parts/quantity.ts";
@@ -51,10 +51,11 @@ function File({ kind, full }: { readonly kind: DownloadKind; readonly full: bool
   const { name, about } = words.kinds[kind];
   const [size, setSize] = useState<number | null>(null);
   const [isBusy, setBusy] = useState(false);
+  const [progress, setProgress] = useState<ProgressOf<"download"> | null>(null);
   const save = async (): Promise<void> => {
     setBusy(true);
     try {
-      const written = await call("download", { what: kind, full });
+      const written = await stream("download", { what: kind, full, withProgress: true }, setProgress);
       setSize(written.bytes);
       const link = document.createElement("a");
       Object.assign(link, { href: withBase(`/downloads/${written.file}`), download: written.file });
@@ -65,6 +66,7 @@ function File({ kind, full }: { readonly kind: DownloadKind; readonly full: bool
       toastError(error);
     } finally {
       setBusy(false);
+      setProgress(null);
     }
   };
   return (
@@ -81,7 +83,7 @@ function File({ kind, full }: { readonly kind: DownloadKind; readonly full: bool
         {name}
       </button>
       <span class="muted small">
-        {about}
+        {progress === null ? about : words.progress(words.steps[progress.step], progress.done, progress.total)}
         {size !== null && ` · ${bytes(size)}`}
       </span>
     </li>

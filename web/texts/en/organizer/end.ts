@@ -36,6 +36,9 @@ export const endTexts = translated("organizer/end", {
   files: {
     more: "Keep at least the archive: it contains the whole contest.",
     menu: "Choose a download",
+    steps: { log: "Verifying the log", sources: "Collecting the sources", writing: "Writing" },
+    progress: (step: string, done: number, total: number | null) =>
+      total === null ? `${step}: ${done}` : `${step}: ${done} of ${total}`,
     noBackup:
       "Until you show the scoreboard, the archive's verdicts are encrypted, and only this machine can read its grades. To keep them elsewhere, download the grades, or a backup from the home page.",
     kinds: {

@@ -1,0 +1,26 @@
+/** Tells the caller of an export how far it is. */
+import { monotonicTime } from "../../../system/clock/index.ts";
+import type { ExportProgress, OnExportProgress } from "../../archive/index.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+/** A small export is over by then, and reports nothing. */
+const EVERY_MS = 300;
+
+export interface ExportUpdate extends ExportProgress {
+  readonly type: "export-progress";
+}
+
+/** Undefined unless it was asked for, because a client of 0.10.0 would take an update for the reply. */
+export function exportReporter(
+  { node, emit }: { readonly node: ServiceNode; readonly emit: (update: ExportUpdate) => void },
+  isWanted: boolean,
+): OnExportProgress | undefined {
+  if (!isWanted) return undefined;
+  let lastMs = monotonicTime();
+  return ({ step, done, total }) => {
+    if (monotonicTime() - lastMs < EVERY_MS) return;
+    lastMs = monotonicTime();
+    const blocks = step === "log" ? Math.max(done, node.status().blocks) : null;
+    emit({ type: "export-progress", step, done, total: total ?? blocks });
+  };
+}
