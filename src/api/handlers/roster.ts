@@ -104,9 +104,3 @@ export async function teamsWithLogins(node: ServiceNode): Promise<readonly TeamR
     return current !== null && current.issue !== RETIRED && isErased !== true;
   });
 }
-
-export async function teamView(node: ServiceNode, id: string): Promise<RosterTeam> {
-  const team = (await rosterView(node)).find((each) => each.id === id);
-  if (team === undefined) throw new ApiError("DIKAST_UNKNOWN_TEAM", "the team was removed meanwhile");
-  return team;
-}

@@ -9,9 +9,8 @@ import {
   rosterView,
   rowsToImport,
   teamsWithLogins,
-  teamView,
 } from "../handlers/roster.ts";
-import { teamsMatching } from "../handlers/people.ts";
+import { teamsMatching, teamView } from "../handlers/people.ts";
 import type { ROSTER_OPERATIONS } from "../operations/roster.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";

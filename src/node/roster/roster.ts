@@ -12,7 +12,7 @@ import {
   type ImportAnswers,
   type RosterRow,
 } from "../../classroom/rules/roster/index.ts";
-import { describedTeamsOf } from "../../../protocol/ledger/administration/teams.ts";
+import { describedTeamOf, describedTeamsOf } from "../../../protocol/ledger/administration/teams.ts";
 import { lookAlikeKeys, type NodeId, supports, withoutJoiners } from "../../../protocol/model/index.ts";
 import { usernameKey } from "../../../protocol/model/login.ts";
 import { writeIn } from "../../../system/files/index.ts";
@@ -106,10 +106,10 @@ export class Roster {
     if (isNewcomer || type === "desk-changed") this.#publishSoon(GATHER_MS);
   }
 
-  /** All competing teams, whether they have a login or registered themselves. */
-  async teams(): Promise<readonly TeamRecord[]> {
+  /** All competing teams, or `only` these, whether they have a login or registered themselves. */
+  async teams(only?: readonly NodeId[]): Promise<readonly TeamRecord[]> {
     const { machine, store, appearance } = this.#options;
-    const [registrations, looks] = [await registrationsAt(this.#options), await appearance()];
+    const [registrations, looks] = [await registrationsAt(this.#options, only), await appearance()];
     const ledger = machine.participant.live?.ledger;
     const competing: readonly Team[] =
       ledger === undefined
@@ -118,14 +118,17 @@ export class Roster {
               ? []
               : [{ id, displayName, ...(unofficial && { unofficial }), ...(division && { division }) }],
           )
-        : describedTeamsOf(ledger);
+        : (only?.flatMap((id) => describedTeamOf(ledger, id) ?? []) ?? describedTeamsOf(ledger));
     const teams = new Map<NodeId, TeamRecord>();
     for (const team of competing) {
       const { id, displayName: name } = team;
       teams.set(id, { id, name, ...defaultDetails(name, looks), ...teamDetailsOf(team), login: null });
     }
     const banned = new Set(registrations.flatMap(({ node, removed }) => (removed ? [node] : [])));
-    for (const [id, { record }] of store.all()) {
+    const stored = store.all();
+    for (const id of only ?? stored.keys()) {
+      const record = stored.get(id)?.record;
+      if (record === undefined) continue;
       if (record === null) teams.delete(id);
       else if (teams.has(id) || (record.login !== null && !banned.has(id))) teams.set(id, record);
     }

@@ -67,6 +67,11 @@ async function costsAmong(t, size) {
       },
       "sign-in": async () => await signIn(passwordOfKey(node.contest, key.secret)),
       "wrong password": async () => await assert.rejects(signIn("aaaa-bbbb-cccc"), { code: "DIKAST_WRONG_LOGIN" }),
+      "the organizer's list of people after it": async () => {
+        // Before the start, the rows' machines are looked up in all registrations.
+        const limit = node.status().phase === "running" ? 5 : 0;
+        assert.equal((await room.call("people", { search: name, limit })).matching, 1);
+      },
       async visit() {
         if (node.status().phase === "running") await browser.call("problem-page", { problem: "sum" });
         await browser.call("hosts", { hasUndelivered: false, heardAt: Date.now(), isLeaving: true });

@@ -145,6 +145,33 @@ test("organizer's lists: in a contest that doubles", async (t) => {
     assert.notEqual(sharedHistory(laptop.node, 400), history);
     assert.equal(sharedHistory(laptop.node), undefined, "a small contest's history is always fresh");
   });
+
+  await t.test("single arrivals and edits give the list that sorting everyone gives", async () => {
+    const idOf = async (search) => (await call("people", { search })).people[0].id;
+    const changes = [
+      async () => await (await laptop.browserOf(guestNamed("late"))).register("Team 100 late"),
+      async () => await call("roster-edit", { teams: [await idOf("Team 333")], name: "Aardvarks" }),
+      async () => await call("roster-edit", { teams: [await idOf("Team 334")], organization: "Academy" }),
+      async () => await call("roster-reset", { team: await idOf("Team 335") }),
+      async () => await call("roster-add", { name: "Zebras" }),
+    ];
+    for (const change of changes) {
+      await change();
+      await laptop.pass(1_000);
+      const { teams } = await call("roster");
+      assert.deepEqual((await call("roster", { search: "" })).teams, teams);
+      const { logins, groups } = await call("people", { limit: 0 });
+      assert.equal(logins, teams.filter(({ username }) => username !== null).length);
+      const organizations = Map.groupBy(
+        teams.filter(({ organization }) => organization),
+        (team) => team.organization,
+      );
+      assert.deepEqual(
+        groups.organization,
+        [...organizations.keys()].sort().map((name) => ({ name, teams: organizations.get(name).length })),
+      );
+    }
+  });
 });
 
 test("organizer's lists: a long preview of a rejudging: every kind of change stays, and all teams are counted", () => {
