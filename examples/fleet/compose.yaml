@@ -1,6 +1,7 @@
 # A sage, a standby and any number of judges. See docs/guides/fleet.md.
 #
 #   echo DIKAST_HOST=contest.example.org > .env
+#   echo COMPOSE_FILE=compose.yaml:one-address.yaml >> .env
 #   docker compose up --detach --wait --scale judge=4
 name: dikast-fleet
 
@@ -17,7 +18,7 @@ x-node: &node
   stop_grace_period: 30s
   cpus: 2
   mem_limit: 4g
-  environment:
+  environment: &environment
     DIKAST_LISTEN: "9000"
     DIKAST_API: 0.0.0.0:9080
     DIKAST_WEB: "off"
@@ -39,12 +40,14 @@ services:
       - --contest=/input/contest
       - --announce=${DIKAST_HOST:-localhost}:9000,sage:9000
       - --guests=8080
-      - --guests-url=http://${DIKAST_HOST:-localhost}:8080
       - --jury-port=8090
       - --jury-url=http://${DIKAST_HOST:-localhost}:8090
       # The sage creates these two files at its first start.
       - --judge-secret-file=/secrets/judge/secret
       - --standby-secret-file=/secrets/standby/secret
+    environment:
+      <<: *environment
+      DIKAST_GUESTS_URL: http://${DIKAST_HOST:-localhost}:8080
     # Without UDP, nodes behind home routers could only talk through the sages.
     ports: ["9000:9000", "9000:9000/udp", "8080:8080", "8090:8090", "127.0.0.1:9080:9080"]
     volumes:
@@ -62,10 +65,12 @@ services:
       - --secret-file=/secrets/standby/secret
       - --announce=${DIKAST_HOST:-localhost}:9001,standby:9000
       - --guests=8080
-      - --guests-url=http://${DIKAST_HOST:-localhost}:8081
       - --jury-port=8090
       - --jury-url=http://${DIKAST_HOST:-localhost}:8091
       - --judge-secret-file=/secrets/judge/secret
+    environment:
+      <<: *environment
+      DIKAST_GUESTS_URL: http://${DIKAST_HOST:-localhost}:8081
     ports: ["9001:9000", "9001:9000/udp", "8081:8080", "8091:8090", "127.0.0.1:9081:9080"]
     volumes:
       - standby:/data

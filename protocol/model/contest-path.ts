@@ -34,3 +34,8 @@ export function splitPath(pathname: string): readonly [place: string, rest: stri
   const place = PLACE.exec(pathname)?.[0] ?? "";
   return [place, pathname.slice(place.length) || "/"];
 }
+
+/** Begins whatever a machine gives a page, so that another machine behind the same address can tell whose it is. */
+export function machineTagOf(node: string): string {
+  return node.slice(-10);
+}

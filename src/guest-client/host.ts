@@ -3,6 +3,7 @@ import { currentTime, setTimeout, timeoutSignal } from "../../system/clock/index
 import type { GuestOperations, GuestReplyOf, GuestRequestOf } from "../api/operations/guests.ts";
 import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
 import { type ContestId, type NodeId, parseHash } from "../../protocol/model/ids.ts";
+import { hashOfText } from "../../protocol/model/hashing.ts";
 import { sealPayload } from "../../protocol/model/sealed-box.ts";
 import { authority, AUTHORITY_BYTES_MAX, Seats } from "../../protocol/model/messages/authority.ts";
 import { decode } from "../../protocol/model/codec.ts";
@@ -85,7 +86,10 @@ export class HostConnection {
     this.#session = entered.session;
   }
 
-  /** `wanted` is the expected contest id, or null for any. `earlier` saves sending the manifest. @throws NodeError */
+  /**
+   * `wanted` is the expected contest id, or null for any. `earlier` saves sending the manifest. Behind a load balancer,
+   * the session is not opened at `avoided`. @throws NodeError
+   */
   static async enter(
     address: string,
     keyFor: (contest: string, replaces?: readonly string[]) => GuestKey,
@@ -93,6 +97,7 @@ export class HostConnection {
     device = "",
     earlier?: Pick<Invitation, "contest" | "manifest">,
     send = overHttp,
+    avoided?: NodeId,
   ): Promise<HostConnection> {
     const endpoint = { address, send, contest: wanted };
     const timeout = timeoutSignal(ENTER_MS_MAX);
@@ -105,21 +110,26 @@ export class HostConnection {
       const contest = contestOf(invitation);
       if (wanted !== null && contest.id !== wanted)
         throw new NodeError("DIKAST_GUEST_CONTEST", "that host serves another contest");
-      const at = Math.round(currentTime() + offsetMs);
-      const entry = toBase64(
-        encodeMessage(
-          entryTo({ key: keyFor(contest.id, invitation.replaces), contest: contest.id, at }, invitation.host.node),
-        ),
+
+      const key = keyFor(contest.id, invitation.replaces);
+      const enterAt = async (host: Invitation): Promise<HostConnection> => {
+        const at = Math.round(currentTime() + offsetMs);
+        const entry = toBase64(encodeMessage(entryTo({ key, contest: contest.id, at }, host.host.node)));
+        const entered = await post(
+          { ...endpoint, contest: contest.id },
+          "",
+          "enter",
+          { entry, device },
+          () => {},
+          timeout,
+        );
+        return new HostConnection(endpoint, host, contest, offsetMs, entered);
+      };
+      // A channel leads to one machine, past the load balancer.
+      const home = send === overHttp ? atHome(invitation, key.signer.id, avoided) : undefined;
+      return (
+        (home && (await enterAt(home).catch(logRoutine(FETCH_ERRORS, "enter at home")))) ?? (await enterAt(invitation))
       );
-      const entered = await post(
-        { ...endpoint, contest: contest.id },
-        "",
-        "enter",
-        { entry, device },
-        () => {},
-        timeout,
-      );
-      return new HostConnection(endpoint, invitation, contest, offsetMs, entered);
     } catch (error) {
       if (timeout.aborted) throw new NodeError(UNREACHABLE, "the host does not answer");
       throw error;
@@ -229,6 +239,20 @@ export class HostConnection {
       signal.removeEventListener("abort", unsubscribe);
     }
   }
+}
+
+/**
+ * Behind a load balancer, the invitation as the guest's home would have sent it. Her key chooses that machine, so all
+ * her tabs and devices meet their drafts there, and a machine that fails moves only its own guests. Undefined if it
+ * is the one that has answered.
+ */
+function atHome(invitation: Invitation, guest: NodeId, avoided: NodeId | undefined): Invitation | undefined {
+  const hosts = [invitation.host, ...invitation.others];
+  const [host] = hosts
+    .filter(({ node }) => node !== avoided && invitation.homes?.includes(node))
+    .sort((a, b) => (hashOfText(guest + a.node) < hashOfText(guest + b.node) ? -1 : 1));
+  if (host === undefined || host === invitation.host) return undefined;
+  return { ...invitation, host, others: hosts.filter((other) => other !== host) };
 }
 
 async function post<N extends keyof GuestOperations>(

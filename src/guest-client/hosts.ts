@@ -58,6 +58,8 @@ export class Hosts {
   #typed: string | undefined;
   /** True after leaving a host on purpose, which the page then does not return to. */
   #hasChosen = false;
+  /** The host that it has left. Behind a load balancer, the others have the same address. */
+  #full: NodeId | undefined;
   #returnTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #onReplaced = new Set<() => void>();
 
@@ -164,7 +166,7 @@ export class Hosts {
   /** Connects to a second host. Returns undefined if none is known. @throws NodeError */
   async another(): Promise<HostConnection | undefined> {
     const address = this.#otherAddress();
-    return address === undefined ? undefined : await this.#enter(address);
+    return address === undefined ? undefined : await this.#enter(address, this.#known?.host);
   }
 
   /** Continues at a host that none of the known ones has named. @throws NodeError */
@@ -185,9 +187,10 @@ export class Hosts {
     const other = this.#otherAddress();
     this.#hasChosen ||= other !== undefined;
     this.#last = other ?? this.#last;
+    this.#full = this.#known?.host;
   }
 
-  async #enter(address: string): Promise<HostConnection> {
+  async #enter(address: string, avoided = this.#full): Promise<HostConnection> {
     const { contest, memory } = this.#store;
     const node = nodeOfChannel(address);
     const send = node && this.spares?.sendTo(node);
@@ -199,6 +202,7 @@ export class Hosts {
       memory.device(),
       this.#known?.invitation,
       send && onlyCarried(send, () => this.#isOrganizers(node)),
+      avoided,
     );
     if (node !== undefined && connection.host !== node)
       throw new NodeError(UNREACHABLE, "another machine has answered");

@@ -38,6 +38,19 @@ test("manifests: every option and variable exists and has a valid value", async 
     assert.notEqual(settings.find(([, { variable }]) => variable === name)?.[1].read(value), undefined, name);
 });
 
+const urlOf = ({ env }) => env.find(({ name }) => name === "DIKAST_GUESTS_URL").value;
+
+test("manifests: on Kubernetes, the sage and the standby have one address, whose Service selects both", () => {
+  const files = ["kubernetes/sage.yaml", "kubernetes/standby.yaml"];
+  for (const containers of [files.flatMap(containersIn), containersIn("ingress/addresses.yaml")])
+    assert.deepEqual(containers.map(urlOf), [urlOf(containers[0]), urlOf(containers[0])]);
+
+  const [{ metadata, spec }] = documentsIn("kubernetes/guests.yaml");
+  assert.ok(urlOf(containersIn(files[0])[0]).startsWith(`http://${metadata.name}.`));
+  for (const file of files)
+    assert.partialDeepStrictEqual(documentsIn(file).at(-1).spec.template.metadata.labels, spec.selector);
+});
+
 test("manifests: each node gets exactly the secrets that it uses, and a judge only its own", () => {
   for (const { name, args, mounts } of nodes) {
     const used = new Set(args.join(" ").match(/\/secrets\/\w+/g));

@@ -23,6 +23,6 @@ spec:
       containers:
         - name: dikast
           env:
-            - { name: DIKAST_GUESTS_URL, value: "https://standby.example.org" }
+            - { name: DIKAST_GUESTS_URL, value: "https://contest.example.org" }
             - { name: DIKAST_JURY_URL, value: "https://jury.example.org" }
             - { name: DIKAST_TRUSTED_PROXIES, value: 10.244.0.0/16 }

@@ -19,7 +19,7 @@ spec:
   # `kubectl get ingressclass` lists your cluster's classes. Without one, only a default controller would serve this.
   ingressClassName: nginx
   tls:
-    - hosts: [contest.example.org, standby.example.org, jury.example.org]
+    - hosts: [contest.example.org, jury.example.org]
       secretName: dikast-tls
   rules:
     - host: contest.example.org
@@ -28,14 +28,7 @@ spec:
           - path: /
             pathType: Prefix
             backend:
-              service: { name: sage-guests, port: { name: guests } }
-    - host: standby.example.org
-      http:
-        paths:
-          - path: /
-            pathType: Prefix
-            backend:
-              service: { name: standby-guests, port: { name: guests } }
+              service: { name: guests, port: { name: guests } }
     - host: jury.example.org
       http:
         paths:

@@ -5,6 +5,7 @@ resources:
   - namespace.yaml
   - sage.yaml
   - standby.yaml
+  - guests.yaml
   - judge.yaml
   - disruption-budgets.yaml
 

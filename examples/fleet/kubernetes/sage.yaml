@@ -10,15 +10,6 @@ spec:
     - { name: nodes, port: 9000 }
     - { name: api, port: 9080 }
 ---
-apiVersion: v1
-kind: Service
-metadata:
-  name: sage-guests
-spec:
-  selector: { app.kubernetes.io/name: sage }
-  ports:
-    - { name: guests, port: 8080 }
----
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -57,8 +48,8 @@ spec:
             - --slots=1
           env:
             - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
-            # Guests fail over to this address, so it must outlive the pod. ingress/ replaces it with the public one.
-            - { name: DIKAST_GUESTS_URL, value: "http://sage-guests.$(NAMESPACE).svc.cluster.local:8080" }
+            # The sage and every standby have the same address. ingress/ replaces it with the public one.
+            - { name: DIKAST_GUESTS_URL, value: "http://guests.$(NAMESPACE).svc.cluster.local:8080" }
           resources:
             requests: { cpu: "1", memory: 2Gi }
             limits: { cpu: "2", memory: 4Gi }

@@ -1,5 +1,6 @@
 /** What a host does for its guests: it opens their messages, relays registrations, and serves the log. */
 import { timeoutSignal } from "../../../system/clock/index.ts";
+import { DIKAST_ERRORS, logRoutine } from "../../../system/errors/index.ts";
 import { hostsOf } from "../../../sessions/index.ts";
 import { isOver } from "../../../protocol/contest/index.ts";
 import { encodeCertificate } from "../../../protocol/ledger/certificates/member-list.ts";
@@ -56,16 +57,23 @@ export async function register(node: ServiceNode, message: SignedMessage, signal
   throw new ApiError("DIKAST_NO_SAGE", "the organizer's machine is not responding; try again in a moment");
 }
 
-/** Until the start, a host knows a guest only once she has registered there, even if its sage has admitted her. */
+/**
+ * Until the start, a host knows a guest only once she has registered there, even if its sage has admitted her. She may
+ * come from a contest that was replaced or, behind a load balancer, from another machine.
+ */
 export async function inheritedRegistration(
   caller: { readonly node: ServiceNode; readonly signal: AbortSignal },
   guest: NodeId,
+  isBalanced = false,
 ): Promise<{ readonly name: string; readonly isUnofficial: boolean } | undefined> {
   const { organized, state } = caller.node;
-  if (organized?.predecessors === undefined || state.live !== null || state.guests.admissions.has(guest))
-    return undefined;
-  const { registrations } = await askMachine<"registrations">(caller, { type: "registrations" });
-  const found = registrations.find(({ node, removed }) => node === guest && !removed);
+  const mayHaveMoved = isBalanced || organized?.predecessors !== undefined;
+  if (!mayHaveMoved || state.live !== null || state.guests.admissions.has(guest)) return undefined;
+  // A standby is a sage only a moment after it has got its seat.
+  const reply = await askMachine<"registrations">(caller, { type: "registrations", nodes: [guest] }).catch(
+    logRoutine(DIKAST_ERRORS, "look up a registration"),
+  );
+  const found = reply?.registrations.find(({ removed }) => !removed);
   return found && { name: found.displayName, isUnofficial: found.unofficial === true };
 }
 

@@ -57,6 +57,7 @@ export type ServiceNode = Pick<
   | "forBrowsers"
   | "budget"
   | "guestChannels"
+  | "guestPipes"
   | "load"
   | "practice"
   | "solutions"

@@ -25,6 +25,7 @@ export interface Hosting {
   readonly addresses: readonly string[];
   /** How many pages listen to this host. Before the start, the log has no guests to count. */
   readonly openPages: number;
+  readonly partners: { readonly isPossible: boolean; homes(): readonly NodeId[] | undefined };
   /** Notes whether the calling page can reach another machine. */
   readonly noteSecondPath: (path: SecondPath) => void;
   readonly enter: (

@@ -48,7 +48,8 @@ const OFFERED_CARRIERS_MAX = 6;
 const LOGINS_ONLY = "this exam is only for the class list; sign in with your login";
 
 export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting> = {
-  invitation: async ({ node, state, addresses }, { known }) => {
+  invitation: async ({ node, state, addresses, partners }, { known }) => {
+    const homes = partners.homes();
     const [hasLogins, { divisions, hasMail }] = await Promise.all([hasLoginsAt(node), node.organizing.logins.terms()]);
     const { manifestMessage, manifest, joining, now } = state;
     if (manifestMessage === null || manifest === null)
@@ -61,6 +62,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       host: hostForVisitors(node, hostOf(node, node.id, addresses)),
       others: offeredHosts(node).map((host) => hostForVisitors(node, host)),
       ...carrierCountOf(node),
+      ...(homes && { homes }),
       hasLogins,
       needsToken: manifest.registration.policy === "token",
       ...(divisions.length > 0 && { divisions }),
@@ -110,9 +112,9 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const answer = await passOffer(context, context.caller, offer);
     return { type: "channel", answer: answer === undefined ? null : toBase64(answer) };
   },
-  enter: async ({ node, enter, signal }, { entry, device }) => {
+  enter: async ({ node, enter, partners, signal }, { entry, device }) => {
     const { guest, session, isReset, refusal } = enter(entry, device);
-    const inherited = isReset ? undefined : await inheritedRegistration({ node, signal }, guest);
+    const inherited = isReset ? undefined : await inheritedRegistration({ node, signal }, guest, partners.isPossible);
     return {
       type: "entered",
       session,

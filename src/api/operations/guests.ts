@@ -38,6 +38,8 @@ interface Invitation extends Hosts {
   /** The manifest as its organizer signed it, and the signed transfers of authority. */
   readonly manifest: string;
   readonly authorities: readonly string[];
+  /** Behind a load balancer, the machines that can keep a session at this address. */
+  readonly homes?: readonly NodeId[];
   readonly hasLogins: boolean;
   readonly needsToken: boolean;
   /** The divisions from which a newcomer chooses. */

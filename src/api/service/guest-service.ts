@@ -34,6 +34,7 @@ import { GuestRuns } from "./guest-runs.ts";
 import { GuestSessions } from "./guest-sessions.ts";
 import { contextOf, type ProblemFile } from "./service.ts";
 import { PagedStreams } from "./paged-streams.ts";
+import { Partners } from "./partners.ts";
 import { LoginGate } from "./login-gate.ts";
 import { hasLimits, type Origin } from "../handlers/devices.ts";
 import { setGuestCounts } from "../handlers/second-paths.ts";
@@ -64,6 +65,7 @@ export function isLargeOperation(name: string): boolean {
 
 /** Answers guests between `open(["http://192.168.1.7:8080"])` and `close()`. Both calls notify the other hosts. */
 export class GuestService {
+  readonly partners: Partners;
   readonly #options: ServiceOptions;
   readonly #isAnnounced: boolean;
   readonly #sessions: GuestSessions;
@@ -90,13 +92,16 @@ export class GuestService {
     const { node } = options;
     this.#options = options;
     this.#sessions = new GuestSessions(node.contest, node.id, fastVerifier);
+    this.partners = new Partners(node);
     this.#statements = new SealedStatements(node);
     this.#gate = new LoginGate(options);
     this.#events = new EventHub(node, guestAudience(options));
     if (isAnnounced) setGuestCounts(node, this);
   }
 
-  open(addresses: readonly string[]): void {
+  /** `given` is the one that the organizer has named, which other machines may share. */
+  open(addresses: readonly string[], given?: string): void {
+    this.partners.setAddress(given);
     this.#followProblems();
     this.#announce(addresses);
   }
@@ -117,6 +122,7 @@ export class GuestService {
 
   close(): void {
     this.#sessions.clear();
+    this.partners.setAddress(undefined);
     if (!this.#takesChannels) {
       this.#unsubscribe?.();
       this.#unsubscribe = undefined;
@@ -163,7 +169,7 @@ export class GuestService {
   /** The nodes for which a login must be encrypted, so that this host can have it checked. */
   get loginReaders(): readonly NodeId[] {
     const { id, organizing } = this.#options.node;
-    return organizing.isOrganizer ? [id] : organizing.organizers();
+    return organizing.isOrganizer ? [id, ...this.partners.list()] : organizing.organizers();
   }
 
   /** Every host can tell, even one that has joined with another invite. */
@@ -456,6 +462,7 @@ export class GuestService {
       clientAddress: origin.address,
       addresses: this.#addresses,
       openPages: this.#paged.size,
+      partners: this.partners,
       noteSecondPath: (path) => void this.#secondPaths.set(caller, path),
       admit: (guest) => this.#gate.admit(guest, origin, "delivery"),
       enter: (entry, device) => {

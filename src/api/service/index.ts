@@ -19,3 +19,5 @@ export { Activity } from "../handlers/activity.ts";
 export { undeliveredAt } from "../handlers/undelivered.ts";
 export { type Offer, offerIn } from "../handlers/carriers.ts";
 export { isForMembersOnly } from "../handlers/membership.ts";
+export type { Partners } from "./partners.ts";
+export { hostOfEntry } from "./guest-sessions.ts";

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { timeoutSignal } from "../../../system/clock/index.ts";
 import { reasonOf } from "../../../system/http-client/index.ts";
-import { contestPath, nodesPath } from "../../../protocol/model/contest-path.ts";
+import { contestPath, machineTagOf, nodesPath } from "../../../protocol/model/contest-path.ts";
 import { type Answer, askWebServer } from "./asking.ts";
 import { hostCard } from "./joining.ts";
 
@@ -28,7 +28,9 @@ export async function testLink(address: string, contest: string, node: string): 
   let answer: Answer;
   try {
     const url = `${address}${contestPath(contest)}/guest/host-card`;
-    answer = await askWebServer(url, timeoutSignal(TIMEOUT_MS), { "x-forwarded-for": FORGED_ADDRESS });
+    // Behind a load balancer, the tag leads to the wanted machine as a guest's session would.
+    const headers = { "x-forwarded-for": FORGED_ADDRESS, "x-dikast": machineTagOf(node) };
+    answer = await askWebServer(url, timeoutSignal(TIMEOUT_MS), headers);
   } catch (error) {
     return { outcome: "no-answer", detail: reasonOf(error) };
   }

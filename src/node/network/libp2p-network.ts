@@ -22,6 +22,7 @@ import { Dht } from "./dht.ts";
 import { Discovery } from "./discovery.ts";
 import type { Entrances } from "./entrances.ts";
 import type { GuestChannels } from "./guest-channels.ts";
+import { GuestPipes } from "./guest-pipes.ts";
 import { Gossip } from "./gossip.ts";
 import { createHost, type Host, sharingOf, startHost } from "./host.ts";
 import type { Network, NetworkCounters, NetworkHandlers, PeerStatus } from "./network.ts";
@@ -80,6 +81,7 @@ const PROVIDERS_DIALLED = 2;
 export class Libp2pNetwork implements Network {
   readonly id: NodeId;
   readonly host: Host;
+  readonly guestPipes: GuestPipes;
   readonly #options: Libp2pNetworkOptions;
   readonly #book: AddressBook;
   readonly #peers: PeerManager;
@@ -106,6 +108,7 @@ export class Libp2pNetwork implements Network {
   ) {
     this.host = host;
     this.id = id;
+    this.guestPipes = new GuestPipes(host);
     this.#options = options;
     this.#book = new AddressBook(id);
     this.#gossip = new Gossip(
@@ -204,6 +207,7 @@ export class Libp2pNetwork implements Network {
     await this.#discovery.serve();
     await this.#dht.serve();
     await serveTime(this.host);
+    await this.guestPipes.start();
     await this.#traversal.handleProtocols();
     await startHost(this.host, this.#options.listen);
     this.#gossip.start({

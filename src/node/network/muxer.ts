@@ -53,6 +53,12 @@ export function lastHeardMs(connection: Connection): number {
   return heard.get(muxerOf(connection) ?? connection)?.atMs ?? currentTime();
 }
 
+/** Raises Yamux's limit of 1,000 streams each way, for one trusted peer. */
+export function allowStreams(connection: Connection, count: number): void {
+  // These fields are private to Yamux; `test/src/node/network/guest-pipes.test.ts` fails if they change.
+  Object.assign(muxerOf(connection) ?? {}, { maxInboundStreams: count, maxOutboundStreams: count });
+}
+
 /** libp2p does not expose it; `test/src/node/network/muxer.test.ts` fails if it moves. */
 function muxerOf(connection: Connection): Partial<Muxer> | undefined {
   return (connection as unknown as { readonly muxer?: Partial<Muxer> }).muxer;

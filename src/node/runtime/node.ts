@@ -316,6 +316,10 @@ export class RunningNode {
     return this.settings.guestsRun === "browser" ? this.#parts.content.access : undefined;
   }
 
+  get guestPipes(): Libp2pNetwork["guestPipes"] {
+    return this.#network.guestPipes;
+  }
+
   /** The channels of guests' browsers to this node. */
   get guestChannels(): Libp2pNetwork["guestChannels"] {
     return this.#network.guestChannels;

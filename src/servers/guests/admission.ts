@@ -22,6 +22,8 @@ export interface Caller {
 export interface Visitor extends Caller {
   /** The client's whole address, for the limits on logins. */
   readonly from: string;
+  /** True if another machine has passed the request on. It is never passed on again. */
+  readonly isForwarded: boolean;
 }
 
 export class Admission {

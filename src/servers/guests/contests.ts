@@ -7,11 +7,12 @@ import { contestPath } from "../../../protocol/model/contest-path.ts";
 import { contestIdOf, type SignedMessage } from "../../../protocol/model/index.ts";
 import { READERS_MAX } from "../../../protocol/model/sealed-box.ts";
 import type { EntryCodes } from "./entry-code.ts";
+import type { Forwarder } from "./forwarding.ts";
 import type { LinkKeeper } from "./link-keeper.ts";
 import type { Arrival, Reach } from "./reach.ts";
 
 export type Desk = Pick<GuestService, "call" | "contest" | "listen" | "file" | "others"> &
-  Partial<Pick<GuestService, "noteTurnedAway" | "teamOf" | "predecessors">> &
+  Partial<Pick<GuestService, "noteTurnedAway" | "teamOf" | "predecessors" | "partners">> &
   Partial<Pick<GuestService, "acceptsLogin" | "acceptsToken" | "isForMembersOnly" | "loginReaders">> &
   Partial<Pick<GuestService, "describe" | "isLastMinute" | "takesAnswers" | "toolchain">> &
   Partial<Pick<GuestService, "listenWithPatches" | "noteSlowLine" | "sealedFile" | "budget" | "startsInMs">>;
@@ -19,6 +20,8 @@ export type Desk = Pick<GuestService, "call" | "contest" | "listen" | "file" | "
 export interface ServedContest {
   readonly desk: Desk;
   readonly codes: EntryCodes;
+  /** Undefined if the desk can have no partners. */
+  readonly forwarder: Forwarder | undefined;
   /** The origin of an address that the organizer has added, such as a name for the school's router. */
   readonly publicOrigin: () => string | undefined;
   /** Undefined if the server exists for this contest alone, so that whatever leads to it is the contest's own. */
@@ -118,13 +121,18 @@ export class ReachedContests {
     return current !== undefined && this.isShown(current) ? current : undefined;
   }
 
+  /** Like {@link at}, but it opens none. */
+  openAt(path: string): ServedContest | undefined {
+    return path === "" ? this.front() : this.open.find(({ desk }) => contestPath(desk.contest) === path);
+  }
+
   /** `path` is a contest's path. A finished contest is opened for the guest. */
   async at(path: string): Promise<ServedContest | undefined> {
-    const find = (): ServedContest | undefined => this.open.find(({ desk }) => contestPath(desk.contest) === path);
-    if (find() !== undefined) return find();
+    const open = this.openAt(path);
+    if (open !== undefined || path === "") return open;
     const closed = (await this.closed()).find(({ contest }) => contestPath(contest) === path);
     if (closed !== undefined) await this.#closed?.open(closed.contest).catch(logFailure("open a contest for a guest"));
-    return find();
+    return this.openAt(path);
   }
 
   /** The contest that has replaced the one at `path`, and the manifest of the old one. */

@@ -300,7 +300,7 @@ export class Guests extends OrganizerBackend {
     const own = url === undefined ? addressesOf(place.address, this.#attachment.port, this.#tls?.cert) : [url];
     const best = this.#named ?? this.#keeper?.publicAddress ?? [];
     const addresses = [...new Set([best, own].flat())].slice(0, PAGES_MAX);
-    if (addresses.join() !== desk.addresses.join()) desk.open(addresses);
+    if (addresses.join() !== desk.addresses.join()) desk.open(addresses, this.#named);
   }
 
   async #end(): Promise<void> {

@@ -2,10 +2,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { currentTime } from "../../../system/clock/index.ts";
 import { toBase64 } from "../../../protocol/model/base64.ts";
-import { encodeMessage } from "../../../protocol/model/index.ts";
+import { encodeMessage, type NodeId } from "../../../protocol/model/index.ts";
 import { listRequest } from "../../api/operations/contest-list.ts";
 import { parseRequest } from "../../api/operations/schemas.ts";
-import { isLargeOperation } from "../../api/service/index.ts";
+import { hostOfEntry, isLargeOperation } from "../../api/service/index.ts";
 import { OWN_HEADER } from "../http/guard.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { answerOperation } from "../http/operation-requests.ts";
@@ -94,12 +94,13 @@ export class Operations {
   }
 
   async answer(
-    { desk, codes, link }: ServedContest,
+    served: ServedContest,
     operation: string,
     caller: Visitor,
     request: IncomingMessage,
     response: ServerResponse,
   ): Promise<void> {
+    const { desk, codes, link } = served;
     const { method } = request;
     if (method === "OPTIONS") return void response.writeHead(204, { ...pageHeaders(), ...PREFLIGHT }).end();
     const { address, session } = caller;
@@ -107,7 +108,7 @@ export class Operations {
     const subscriber = { ...caller, desk, request };
     if (method === "GET" && operation === "events") return this.#stream(subscriber, response);
     if (method !== "POST") throw methodNotAllowed("POST");
-    if (operation === "echo") return await this.#echo(desk, request, response);
+    if (operation === "echo") return await this.#echo(served, caller, request, response);
     if (operation === "poll")
       return this.#polls.answer(subscriber, parseJson(await readBody(request, TINY_BYTES_MAX)), response);
     if (operation === "host-card" && link !== undefined)
@@ -115,7 +116,6 @@ export class Operations {
     if (operation === "invitation") link?.noteVisitor(this.#proxies.clientOf(request), request.headers.host);
     const lane = laneOfOperation(operation);
     this.#lines.assign(response, desk, lane);
-    if (operation === "enter") this.#admission.limitAddress("entriesOfAddress", address);
     if (operation === "register") this.#admission.limitAddress("registrationsOfAddress", address);
     if (operation === "login" || operation === "account") this.#admission.limitAddress("loginsOfAddress", address);
     const isMessage = operation === "present" || operation === "deliver";
@@ -128,6 +128,12 @@ export class Operations {
     const largeMax = isMessage && desk.takesAnswers === true ? ANSWERS_REQUEST_BYTES_MAX : REQUEST_BYTES_MAX;
     const bytesMax = isLargeOperation(operation) ? largeMax : SMALL_BYTES_MAX;
     this.#reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax) || 0, bytesMax), address, response);
+
+    const entry = operation === "enter" ? await readBody(request, bytesMax) : undefined;
+    const home = entry && !caller.isForwarded ? homeOfEntry(desk, entry) : undefined;
+    if (home !== undefined) return await served.forwarder?.forward(home, request, response, entry);
+    if (operation === "enter") this.#admission.limitAddress("entriesOfAddress", address);
+
     // The other lanes have large replies, which must wait for the line.
     const isKeptAlive = lane === "urgent" && request.url?.endsWith("&keepalive") === true;
     await answerOperation(
@@ -139,7 +145,7 @@ export class Operations {
         if (operation === "login") this.#admission.refundLogin(address);
         return reply;
       },
-      request,
+      entry ?? request,
       response,
       bytesMax,
       async (reply) => await sendReply(response, operation, reply),
@@ -152,10 +158,18 @@ export class Operations {
     if (team !== undefined) this.#admission.refundEntry(address, team);
   }
 
-  async #echo(desk: Desk, request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { id, at } = (parseJson(await readBody(request, TINY_BYTES_MAX)) ?? {}) as { id?: unknown; at?: unknown };
+  async #echo(
+    { desk, forwarder }: ServedContest,
+    { isForwarded }: Visitor,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<void> {
+    const body = await readBody(request, TINY_BYTES_MAX);
+    const { id, at } = (parseJson(body) ?? {}) as { id?: unknown; at?: unknown };
     if (typeof id !== "string" || !Number.isSafeInteger(at)) throw httpError(400, "the confirmation is invalid");
-    this.#lines.of(request, desk)?.probes.confirm(id, at as number);
+    const issuer = isForwarded ? undefined : desk.partners?.issuerOf(id);
+    if (issuer !== undefined) return await forwarder?.forward(issuer, request, response, body);
+    this.#lines.of(request, desk)?.probes.confirm(id.slice(desk.partners?.tag.length), at as number);
     response.writeHead(204).end();
   }
 
@@ -179,6 +193,13 @@ export class Operations {
     this.#bodyBytes += bytes;
     response.on("close", () => (this.#bodyBytes -= bytes));
   }
+}
+
+/** The partner that a request to enter is meant for. @throws ApiError */
+function homeOfEntry({ partners }: Desk, body: Buffer): NodeId | undefined {
+  const { entry } = (parseJson(body) ?? {}) as { readonly entry?: unknown };
+  const host = typeof entry === "string" ? hostOfEntry(Buffer.from(entry, "base64")) : undefined;
+  return partners?.list().find((partner) => partner === host);
 }
 
 function lastForwardedFor({ headers }: IncomingMessage): string | null {

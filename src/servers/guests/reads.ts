@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { logFailure } from "../../../system/errors/index.ts";
 import { contestPath, HOME_PATH } from "../../../protocol/model/contest-path.ts";
+import { ApiError } from "../../api/client/index.ts";
 import { type GuestRoute, ROUTE_ACCESS } from "../../api/operations/access.ts";
 import { checkRead } from "../http/guard.ts";
 import { fileHeaders, pageHeaders } from "../http/headers.ts";
@@ -61,10 +62,25 @@ export class Reads {
 
   async answer(target: Target, visitor: Visitor, request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed("GET, HEAD");
-    const { base, pathname, served, contests } = target;
+    const { base, served, contests } = target;
     // A page that was opened at the bare address belongs to the contest that is current, or was there first.
     const owner = served ?? (base === "" ? (contests.current() ?? contests.open[0]) : undefined);
-    const desk = owner?.desk;
+    try {
+      await this.#send(target, owner?.desk, visitor, request, response);
+    } catch (error) {
+      const mayBeElsewhere = isMissing(error) && !visitor.isForwarded && readRouteOf(target.pathname) !== undefined;
+      if (!mayBeElsewhere || (await owner?.forwarder?.forwardToAny(request, response)) !== true) throw error;
+    }
+  }
+
+  async #send(
+    target: Target,
+    desk: Desk | undefined,
+    visitor: Visitor,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<void> {
+    const { pathname, served } = target;
     this.#lines.assign(response, desk, laneOfPath(pathname));
 
     const route = readRouteOf(pathname);
@@ -115,6 +131,11 @@ export class Reads {
     if (!this.#isSecure) delete headers["cross-origin-opener-policy"];
     send(response, 200, HTML_TYPE, html, headers);
   }
+}
+
+function isMissing(error: unknown): boolean {
+  if (error instanceof ApiError) return error.status === 404;
+  return (error as { readonly code?: unknown }).code === "DIKAST_PROBLEM_SEALED";
 }
 
 /** The row of the access table for a path that browsers read. Undefined if it has none. */

@@ -13,6 +13,7 @@
  * - `POST /guest/contests` lists the contests at this address, for the page at `/home`.
  *
  * `src/api/operations/access.ts` says what each of these needs, and `reach.ts` which contests a request can reach.
+ * Behind a load balancer, `forwarding.ts` brings a request to the machine that has its session.
  * A request names its contest with a path such as `/c/5f0c19a2e7b4`, or with `?contest=ID`.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
@@ -22,6 +23,7 @@ import { logFailure } from "../../../system/errors/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import { proxyAddress } from "../../api/views/index.ts";
 import { contestPath, nodesPath, splitPath, successorPath } from "../../../protocol/model/contest-path.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { scopeOf } from "../../node/network/index.ts";
 import { foreignOrigin, isKnownHost, isOwnHost, OWN_HEADER } from "../http/guard.ts";
 import { LOOPBACK, TrustedProxies } from "../http/proxies.ts";
@@ -40,6 +42,7 @@ import {
   type ServedContest,
 } from "./contests.ts";
 import { EntryCodes } from "./entry-code.ts";
+import { Forwarder, restoreArrival } from "./forwarding.ts";
 import { GUEST_LIMITS, type GuestLimits } from "./limits.ts";
 import { Lines } from "./lines.ts";
 import { Operations } from "./operations.ts";
@@ -80,6 +83,7 @@ export class GuestServer {
   readonly #reads: Reads;
   readonly #operations: Operations;
   readonly #contests = new Set<ServedContest>();
+  readonly #pipes = new WeakMap<Duplex, { readonly desk: Desk; readonly peer: NodeId }>();
   readonly #url: PublicUrl | undefined;
   readonly #proxies: TrustedProxies;
   readonly #admission: Admission;
@@ -124,13 +128,7 @@ export class GuestServer {
         take: (request, socket, head) => this.#takeNode(request, socket, head),
       },
       sendError: sendErrorOrPage,
-      handle: async (url, request, response) => {
-        const visitor = this.#visitorOf(request);
-        this.#admission.admitRequest(visitor, this.#streams.countAt(visitor.address));
-        // With TLS, the browser has already checked the name against the certificate.
-        if (tls === undefined) this.#checkHost(request);
-        await this.#route(url, visitor, request, response);
-      },
+      handle: async (url, request, response) => await this.#route(url, request, response),
     });
   }
 
@@ -154,6 +152,7 @@ export class GuestServer {
     const served = {
       desk,
       codes,
+      forwarder: desk.partners && new Forwarder(desk.partners),
       publicOrigin,
       reach,
       link,
@@ -168,7 +167,8 @@ export class GuestServer {
     };
   }
 
-  #disconnect({ desk, nodes }: ServedContest): void {
+  #disconnect({ desk, forwarder, nodes }: ServedContest): void {
+    forwarder?.close();
     this.#streams.end(desk);
     for (const socket of nodes) socket.destroy();
   }
@@ -184,18 +184,32 @@ export class GuestServer {
     this.#http.accept(connection);
   }
 
+  /** Serves the requests for this contest that one of its machines passes on. */
+  acceptForwarded(pipe: Duplex, desk: Desk, peer: NodeId): void {
+    this.#pipes.set(pipe, { desk, peer });
+    this.#http.acceptForwarded(pipe);
+  }
+
   async close(): Promise<void> {
     clearInterval(this.#learning);
     for (const served of this.#contests) this.#disconnect(served);
     await this.#http.close();
   }
 
-  async #route(url: URL, visitor: Visitor, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #route(url: URL, request: IncomingMessage, response: ServerResponse): Promise<void> {
+    if (this.#pipes.has(request.socket)) this.#admitForwarded(request);
+    const visitor = this.#visitorOf(request);
     const [base, pathname] = splitPath(this.#url?.withoutBase(url.pathname) ?? url.pathname);
     const named = url.searchParams.get("contest");
     const path = pathOf(base, named);
     const contests = this.#reachedBy(request);
-    const served = path === "" ? contests.front() : await contests.at(path);
+    // Only the home knows whether the session is a team's, and so which limits apply.
+    if (await this.#forwardToHome(contests, path, visitor, request, response)) return;
+
+    this.#admission.admitRequest(visitor, this.#streams.countAt(visitor.address));
+    // With TLS, the browser has already checked the name against the certificate.
+    if (this.#options.tls === undefined) this.#checkHost(request);
+    const served = await contests.at(path);
     if (served === undefined && contests.isFromOutside) this.#noteOutOfReach(contests, path);
     const target = { base, pathname, path, served, contests };
     const [, operation] = /^\/guest\/([a-z-]{1,40})$/.exec(pathname) ?? [];
@@ -209,10 +223,40 @@ export class GuestServer {
     await this.#operations.answer(served, operation, visitor, request, response);
   }
 
+  /** Returns false unless a partner has the request's session. @throws ApiError */
+  async #forwardToHome(
+    contests: ReachedContests,
+    path: string,
+    { isForwarded, session }: Visitor,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<boolean> {
+    if (isForwarded || session === null) return false;
+    const served = contests.openAt(path);
+    const home = served?.desk.partners?.issuerOf(session);
+    if (home !== undefined) await served?.forwarder?.forward(home, request, response);
+    return home !== undefined;
+  }
+
+  /** A pipe stays open, so it may outlast its machine's right. @throws ApiError */
+  #admitForwarded(request: IncomingMessage): void {
+    const pipe = this.#pipes.get(request.socket);
+    if (pipe?.desk.partners?.isTrusted(pipe.peer) !== true) throw notOnline();
+    restoreArrival(request);
+  }
+
   #reachedBy(request: IncomingMessage): ReachedContests {
     const { url, closed, trustedProxies } = this.#options;
     const given = [url ?? [], this.#publicOrigins()].flat();
-    return new ReachedContests(this.#contests, closed, new Arrival(request, given, trustedProxies === "none"));
+    const arrival = new Arrival(request, given, trustedProxies === "none");
+    const pipe = this.#pipes.get(request.socket);
+    if (pipe === undefined) return new ReachedContests(this.#contests, closed, arrival);
+    // One contest's standby has no say in the others on this server.
+    return new ReachedContests(
+      new Set([...this.#contests].filter(({ desk }) => desk === pipe.desk)),
+      undefined,
+      arrival,
+    );
   }
 
   /** The visitor is told nothing, but the organizer may have forgotten to open her contest. */
@@ -261,6 +305,7 @@ export class GuestServer {
       from: isProxy ? proxyAddress(address) : address,
       session: sessionOf(request),
       team: this.#teamOf(request),
+      isForwarded: this.#pipes.has(request.socket),
     };
   }
 

@@ -52,7 +52,10 @@ export class GuestServers {
     return await this.#lock.withLock(async () => {
       const server = await this.#serverFor(listening, ports, contest.formerPort);
       const remove = server.add(contest.desk, contest.token, contest.publicOrigin, contest.link, contest.reach);
+      const { desk } = contest;
+      desk.partners?.serve((pipe, peer) => server.acceptForwarded(pipe, desk, peer));
       const detach = async (): Promise<void> => {
+        desk.partners?.serve(undefined);
         remove();
         if (server.isUnused && this.#servers.delete(server)) await server.close();
       };

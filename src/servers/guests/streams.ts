@@ -59,7 +59,9 @@ export class Streams {
     const withPatches = query.has("patches") ? desk.listenWithPatches?.(session, emit, from) : undefined;
     const unsubscribe = withPatches ?? desk.listen(session, emit, query.has("paged"), from);
     const isProbed = withPatches !== undefined && outlet.isImmediate;
-    const stopProbing = isProbed ? line?.probes.add((id) => emit({ type: "probe", id }), address) : undefined;
+    // The confirmation has no session, so the id must lead it back here.
+    const probe = (id: string): void => emit({ type: "probe", id: (desk.partners?.tag ?? "") + id });
+    const stopProbing = isProbed ? line?.probes.add(probe, address) : undefined;
     const release = this.#ofAddress.add(address);
     const close = (): void => {
       if (!this.#open.delete(stream)) return;

@@ -21,11 +21,12 @@ const DISCONNECTED = new Error("the client disconnected");
 
 /**
  * With `keepaliveMs`, a slow reply is preceded by empty lines, so that no proxy closes the request as idle.
+ * `request` may be its body, if that has been read already.
  * @throws whatever fails before the first line
  */
 export async function answerOperation(
   run: (body: unknown, hooks: CallHooks) => Promise<unknown>,
-  request: IncomingMessage,
+  request: IncomingMessage | Buffer,
   response: ServerResponse,
   bytesMax?: number,
   sendReply: (reply: unknown) => void | Promise<void> = (reply) => sendJson(response, 200, reply),
@@ -38,7 +39,7 @@ export async function answerOperation(
   const writeLine = (value: unknown): void => writeText(jsonLine(value));
   try {
     const hooks = { signal: closed.signal, onProgress: writeLine, onNews: writeLine };
-    const body = parseJson(await readBody(request, bytesMax));
+    const body = parseJson(Buffer.isBuffer(request) ? request : await readBody(request, bytesMax));
     const keepalive = keepaliveMs === undefined ? undefined : setInterval(() => writeText("\n"), keepaliveMs);
     const reply = await run(body, hooks).finally(() => clearInterval(keepalive));
     if (write === undefined) return await sendReply(reply);

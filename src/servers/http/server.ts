@@ -58,6 +58,7 @@ export class HttpServer {
   readonly #options: HttpServerOptions;
   readonly #server: Server;
   readonly #connections: Connections;
+  readonly #forwarded = new WeakSet<Duplex>();
   #loopback: Listener | undefined;
 
   constructor(options: HttpServerOptions) {
@@ -88,6 +89,7 @@ export class HttpServer {
     });
     if (upgrades !== undefined) this.#server.on("upgrade", (...upgrade) => upgrades.take(...upgrade));
     this.#server.on("connection", (socket) => {
+      if (this.#forwarded.has(socket)) return;
       options.onConnection?.();
       total += 1;
       socket.on("close", () => (total -= 1));
@@ -120,6 +122,12 @@ export class HttpServer {
   /** Serves a connection that did not come through the port. */
   accept(connection: Duplex): void {
     this.#server.emit("connection", connection);
+  }
+
+  /** Serves a connection on which another server passes on requests. That one has done TLS, and counted its clients. */
+  acceptForwarded(connection: Duplex): void {
+    this.#forwarded.add(connection);
+    this.#server.emit(this.#options.tls ? "secureConnection" : "connection", connection);
   }
 
   /** The caller ends its open streams first. */

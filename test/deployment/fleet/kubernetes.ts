@@ -59,7 +59,7 @@ await shell(`
 const guests = new Guests();
 try {
   for (const name of ["statefulset/sage", "statefulset/standby", "deployment/judge"]) await rolledOut(name);
-  await guests.join(["sage", "standby"].map((name) => `http://${name}-guests.dikast.svc.cluster.local:8080`));
+  await guests.join(["http://guests.dikast.svc.cluster.local:8080"]);
   await dikast("contest start");
   await untilJudges(dikast, 1);
   await guests.keepSubmitting();

@@ -11,6 +11,11 @@ const apply = () => shell("kubectl apply -k . --dry-run=server --validate=strict
 
 enterCopyOfExample();
 await shell("docker compose config --quiet");
+const balanced = JSON.parse(await shell("docker compose -f compose.yaml -f one-address.yaml config --format json"));
+const { sage, standby, balancer } = balanced.services;
+assert.equal(sage.environment.DIKAST_GUESTS_URL, standby.environment.DIKAST_GUESTS_URL);
+const publishesGuests = ({ ports }) => ports.some(({ target }) => target === 8080);
+assert.deepEqual([sage, standby, balancer].map(publishesGuests), [false, false, true]);
 await shell("touch judge.secret standby.secret contest.keys.json; kubectl apply -f kubernetes/namespace.yaml");
 assert.match(await apply(), /deployment.apps\/judge created/);
 
