@@ -60,6 +60,7 @@ async function trafficOf(laptop, guest) {
 test("organizer's lists: in a contest that doubles", async (t) => {
   const laptop = await memoryNode(t, "name: Open\nregistration: open\nevaluators: organizers\n");
   const { call } = laptop;
+  const idOf = async (search) => (await call("people", { search })).people[0].id;
   await laptop.start({ Ann: ANN, Bob: BOB, Cid: CID });
   await importTeams(laptop, 0, 210);
 
@@ -147,7 +148,6 @@ test("organizer's lists: in a contest that doubles", async (t) => {
   });
 
   await t.test("single arrivals and edits give the list that sorting everyone gives", async () => {
-    const idOf = async (search) => (await call("people", { search })).people[0].id;
     const changes = [
       async () => await (await laptop.browserOf(guestNamed("late"))).register("Team 100 late"),
       async () => await call("roster-edit", { teams: [await idOf("Team 333")], name: "Aardvarks" }),
@@ -168,7 +168,9 @@ test("organizer's lists: in a contest that doubles", async (t) => {
       );
       assert.deepEqual(
         groups.organization,
-        [...organizations.keys()].sort().map((name) => ({ name, teams: organizations.get(name).length })),
+        [...organizations.keys()]
+          .sort((a, b) => a.localeCompare(b))
+          .map((name) => ({ name, teams: organizations.get(name).length })),
       );
     }
   });
