@@ -42,11 +42,14 @@ const WAITING_MAX = 2_000;
 const SEND_REPLY_MS = 400;
 /** A coach's address can belong to several teams, and each gets its own message. */
 const TEAMS_OF_REQUEST_MAX = 5;
+const WARNING_MS = 300_000;
 const USED_PREFIX = "used-link/";
 
 const INVALID = "this link is not valid; copy all of it from the message, or ask for a new one";
 const USED = "this link was already used, or a newer password has replaced it; ask for a new one";
-const NO_SERVER = "mail is off. Name your mail server with `dikast mail setup`, or on the dashboard.";
+const TURNED_AWAY =
+  "One network has asked for too many links by mail, and now gets one a minute. If all visitors come through a proxy, name it with --trusted-proxies.";
+const NO_SERVER = "mail is off. Name your mail server with `dikast mail setup`, or in the page.";
 const NO_PAGE = "this machine has no page for the links. Turn on guest access.";
 
 export interface AccountsOptions {
@@ -79,6 +82,7 @@ export class Accounts {
   readonly #clients = new RateLimiter(OF_CLIENT);
   /** Held from checking a link until it is used up. */
   readonly #lock = new Mutex();
+  #turnedAwayAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: AccountsOptions) {
     this.#options = options;
@@ -96,8 +100,9 @@ export class Accounts {
     return this.#base !== undefined;
   }
 
-  /** Tells the organizer why no one can register, if that is so. */
+  /** Tells the organizer what keeps people out, if anything does. */
   get warning(): string | undefined {
+    if (monotonicTime() - this.#turnedAwayAtMs < WARNING_MS) return TURNED_AWAY;
     const { mail, machine } = this.#options;
     const isFinal = machine.participant.live?.ledger.administration.finalized != null;
     if (!this.#takesNewcomers() || isFinal || this.canSend) return undefined;
@@ -154,11 +159,13 @@ export class Accounts {
     if (mail.waiting >= WAITING_MAX)
       throw new TeamError("DIKAST_LINK_BUSY", "many messages are waiting to be sent; try again in a few minutes");
     const seconds = Math.ceil(this.#clients.take(clientOf(client), monotonicTime()));
-    if (seconds > 0)
+    if (seconds > 0) {
+      this.#turnedAwayAtMs = monotonicTime();
       throw new TeamError(
         "DIKAST_LINK_BUSY",
         `too many links were requested from your network; try again in ${counted(seconds, "second")}`,
       );
+    }
 
     const isAllowed = this.#mailboxes.take(mailboxOf(address), monotonicTime()) === 0;
     await Promise.all([isAllowed && this.#send(address, language, base), delay(SEND_REPLY_MS)]);

@@ -1,8 +1,11 @@
 /** Registering with a confirmed address, and resetting a password alone. The journey in a browser is a long test. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createClass, importUndoably } from "../../../src/classroom/store/editing/index.ts";
+import { editRegistry, personNamed, put, readRegistry } from "../../../src/classroom/store/index.ts";
 import { signLink } from "../../../src/node/accounts/links.ts";
 import { mailboxOf } from "../../../src/node/roster/index.ts";
+import { rowOf } from "../classroom/store/school.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 import { visitorOf, withMail } from "../../support/mailed-links.ts";
 
@@ -144,6 +147,7 @@ test("mailed links: a stranger gets the same reply for any address, and cannot f
   await Promise.all(Array.from({ length: 100 }, async (_, index) => await send(`p${index}@example.org`, flooder)));
   const neighbour = await visitorOf(room, "2001:db8::2");
   for (const address of [ANN, "new@example.org"]) await assert.rejects(send(address, neighbour), /from your network/);
+  assert.match(room.node.organizing.accounts.warning, /--trusted-proxies/);
   await send(ANN);
   t.mock.getter(room.node.organizing.mail, "waiting", () => 2_000);
   for (const address of [ANN, "new@example.org"]) await assert.rejects(send(address), /many messages are waiting/);
@@ -170,4 +174,26 @@ test("mailed links: without a mail server, the organizer and the visitor are tol
   );
   await withMail(room);
   await room.until("the warning ends", () => room.node.load.warnings.length === 0, 500);
+});
+
+test("mailed links: a pupil resets her login for the whole class, and erasing her ends her links", async (t) => {
+  const { room, visitor } = await open(t, PLAIN);
+  const { classLink, desk } = room.node.organizing;
+  const edit = async (work) => await room.settle(editRegistry(classLink.root, work));
+  await edit((registry) => {
+    const record = createClass(registry, "9A", "class");
+    importUndoably(registry, record, [rowOf("Ann", { email: ANN })], "add");
+    registry.contests.set(room.node.contest, record.id);
+  });
+  await room.start();
+
+  const login = await visitor.ask({ type: "reset", link: await visitor.linkFor(ANN) });
+  const ann = personNamed(readRegistry(classLink.root), "Ann");
+  assert.ok(JSON.stringify(ann).includes(login.password));
+  await (await visitor.browserFor(login)).call("status");
+
+  const link = await visitor.linkFor(ANN);
+  await edit((registry) => put(registry.people, { id: ann.id, revision: 0, mergedInto: null }));
+  await assert.rejects(visitor.read(link), INVALID);
+  assert.doesNotMatch(JSON.stringify(desk.entries().filter(({ key }) => !key.startsWith("mail"))), /ann@/);
 });
