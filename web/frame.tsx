@@ -32,6 +32,15 @@ const WaitingCount = lazy(async () => (await import("./organizer/dashboard/waiti
   isQuiet: true,
 });
 
+const ClubBar = lazy(async () => (await import("./club/bar.tsx")).ClubBar, { isQuiet: true });
+
+/** A node's page must ask whether its contest has a club, and so must a browser once the contest could have got one. */
+const mayHaveClub = computed(() => {
+  if (hello.value?.state !== "contest" || hello.value.organizes === true || isArchived.value) return false;
+  const isFront = route.value.length < 2 && ["problems", "board", "season"].includes(route.value[0] ?? "problems");
+  return isFront && (guest.value?.hasClub.value !== false || (status.value?.phase === "ended" && !isClass.value));
+});
+
 const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
 
 /** If everyone uses a browser, the organizer's machine does everything, and there is no network to show. */
@@ -128,6 +137,7 @@ export function Frame({ view }: { readonly view?: ComponentChildren }) {
           {!import.meta.site && <QuitButton hasLabel={!hasContest} />}
         </div>
         {import.meta.site ? <siteParts.Banner /> : <Connection />}
+        {!import.meta.site && mayHaveClub.value && <ClubBar />}
       </header>
       <main id="content" class="content" tabIndex={-1} ref={main}>
         {view ?? <Views />}

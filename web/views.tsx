@@ -19,6 +19,7 @@ const SCRIPTS: Readonly<Record<string, () => Promise<ComponentType>>> = {
   /** `/network/SUBMISSION` shows a verdict's proof. */
   network: async () => (await import("./views/network.tsx")).NetworkView,
   practice: async () => (await import("./views/practice.tsx")).PracticeView,
+  season: async () => (await import("./club/view.tsx")).SeasonView,
   thanks: async () => (await import("./organizer/end/thanks.tsx")).ThanksView,
 };
 const VIEWS = Object.fromEntries(Object.entries(SCRIPTS).map(([name, load]) => [name, lazy(load)]));

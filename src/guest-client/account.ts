@@ -29,6 +29,7 @@ export class Account {
   readonly hasLogins = signal(false);
   readonly divisions = signal<readonly string[]>([]);
   readonly mail = signal<{ readonly hasMail?: boolean; readonly confirmsAddresses?: true }>({});
+  readonly hasClub = signal(false);
   readonly isPractice = signal(false);
   readonly isReset = signal(false);
   readonly refusal = signal<LoginRefusal | null>(null);
@@ -63,6 +64,7 @@ export class Account {
 
   onEntered(connection: HostConnection): void {
     const { invitation, name } = connection;
+    this.hasClub.value = invitation.hasClub === true;
     this.#showPassword();
     this.needsToken.value = invitation.needsToken;
     this.divisions.value = invitation.divisions ?? [];
@@ -102,6 +104,7 @@ export class Account {
     };
     const reply = await retrying(async () => await this.#hosts.ask(ask), REGISTER_MS_MAX);
     this.#store.bindKey();
+    this.#store.noteName(reply.name);
     this.name.value = reply.name;
     this.#store.copies.add(null);
     this.keeper.compare();
@@ -110,8 +113,8 @@ export class Account {
   /** The password gives the key to teammates, so it must open no other contest. */
   async #takeOwnKey(): Promise<void> {
     const { invitation } = await retrying(async () => await this.#hosts.connect(), REGISTER_MS_MAX);
-    // A grade book recognizes a pupil who is not on the class list by the key.
-    if (invitation.hasClass === true) return;
+    // A grade book recognizes a pupil who is not on the class list by the key. A club gives her a login.
+    if (invitation.hasClass === true && invitation.hasClub !== true) return;
     // Entering has bound the key if it already has a name here.
     if (!this.#store.isKeyBorrowed()) return;
     this.#store.useNewKey();
@@ -130,8 +133,11 @@ export class Account {
     return passwordOfKey(contest as ContestId, secret);
   }
 
+  /** A club's member has no card, so she can look her password up in every round. */
   #showPassword(): void {
-    this.password.value = this.#store.isDeposited() ? this.#passwordOf(this.#store.key()) : null;
+    const store = this.#store;
+    const ofClub = this.hasClub.peek() && !store.hasJoinedByName() ? store.memory.login()?.password : undefined;
+    this.password.value = store.isDeposited() ? this.#passwordOf(store.key()) : (ofClub ?? null);
   }
 
   async signIn(username: string, password: string): Promise<string> {
@@ -149,10 +155,13 @@ export class Account {
     const joinedIn = [invitation.contest, ...(invitation.replaces ?? [])].find(
       (contest) => passwordKey(password) === passwordKey(this.#passwordOf(key, contest)),
     );
-    if (key.login === undefined && joinedIn !== undefined) {
+    // A member's first round still takes the password that it gave her, which is her club's login now.
+    const isOwnLogin = invitation.hasClub === true || memory.isSignedInWith(login);
+    if (key.login === undefined && joinedIn !== undefined && !isOwnLogin) {
       if (memory.login() !== null) signOut(memory);
       this.#store.saveKeyForContest(key);
       this.#store.noteDeposit(key, joinedIn);
+      this.#store.noteName(username);
     } else {
       switchTo(memory, login, this.#store.contest ?? "", key);
       this.#store.saveKey(key, username);
@@ -167,16 +176,20 @@ export class Account {
   }
 
   async signInAgain(): Promise<boolean> {
-    const login = this.#store.memory.login();
-    if (login === null || !this.#store.isFirstTry(login.username)) return false;
-    try {
-      await this.#signIn(login, true);
-      this.#store.forgetTry();
-      return true;
-    } catch (error) {
-      if ((error as NodeError).code !== "DIKAST_WRONG_LOGIN") this.#store.forgetTry();
-      return false;
+    const remembered = this.#store.memory.login();
+    // Someone who joined a club's round by name has become a member, with that name and password.
+    const logins = remembered === null ? (this.hasClub.peek() ? this.#store.selfMadeLogins() : []) : [remembered];
+    if (logins[0] === undefined || !this.#store.isFirstTry(logins[0].username)) return false;
+    for (const login of logins) {
+      try {
+        await this.#signIn(login, remembered !== null);
+        this.#store.forgetTry();
+        return true;
+      } catch (error) {
+        if ((error as NodeError).code !== "DIKAST_WRONG_LOGIN") this.#store.forgetTry();
+      }
     }
+    return false;
   }
 
   async importKey(text: string): Promise<void> {

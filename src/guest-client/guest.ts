@@ -162,6 +162,7 @@ function assemble({
     divisions: account.divisions,
     mail: account.mail,
     hasLogins: account.hasLogins,
+    hasClub: account.hasClub,
     isReset: account.isReset,
     refusal: account.refusal,
     closed: account.closed,

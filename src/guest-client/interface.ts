@@ -50,6 +50,8 @@ export interface Guest extends Transport {
   readonly needsToken: ReadonlySignal<boolean>;
   /** Whether the contest has a roster with logins. */
   readonly hasLogins: ReadonlySignal<boolean>;
+  /** Whether the contest is a round of a club. Only an organizer's host knows that. */
+  readonly hasClub: ReadonlySignal<boolean>;
   /** Whether the contest is an exam, which admits no one without a login if it has a roster. */
   readonly isExam: ReadonlySignal<boolean>;
   /** Whether the signed manifest lets the organizers read the last draft of each problem. */

@@ -50,6 +50,7 @@ export type Field =
   | "key"
   | "new-key"
   | "user"
+  | "name"
   | "tried"
   | "deposited"
   | "password-of"

@@ -2,15 +2,18 @@
 import { signal } from "@preact/signals-core";
 import { currentTime } from "../../system/clock/index.ts";
 import type { GuestHost } from "../api/operations/guests.ts";
-import type { Hash } from "../../protocol/model/ids.ts";
+import type { ContestId, Hash } from "../../protocol/model/ids.ts";
+import { passwordOfKey } from "../../protocol/model/login.ts";
 import { Copies } from "./copies.ts";
 import { type GuestKey, keyIn, newKey } from "./key.ts";
-import { type Field, GuestMemory, type GuestStorage, LATEST_KEY, nameIn, type Unlogged } from "./memory.ts";
+import { type Field, GuestMemory, type GuestStorage, LATEST_KEY, type Login, nameIn, type Unlogged } from "./memory.ts";
 
 export type { GuestStorage, Unlogged };
 
 /** A wrong login must not be sent so often that it locks out a namesake in another class. */
 const TRY_AGAIN_MS = 15 * 60_000;
+/** Each one that is wrong counts as a guess, and a login has five. */
+const SELF_MADE_TRIED_MAX = 3;
 
 export class GuestStore {
   /** Changes whenever a message is stored or dropped. */
@@ -52,7 +55,7 @@ export class GuestStore {
     if (contest === null || from === undefined || memory.keyIn(contest) !== null) return;
     const old = (field: Field): string | null => memory.read(nameIn(from, field));
     memory.saveKeyIn(contest, old("key") ?? "");
-    for (const field of ["user", "deposited"] as const) memory.write(this.#name(field), old(field));
+    for (const field of ["user", "deposited", "name"] as const) memory.write(this.#name(field), old(field));
     if (old("deposited") !== null) memory.write(this.#name("password-of"), old("password-of") ?? from);
   }
 
@@ -100,6 +103,26 @@ export class GuestStore {
   noteDeposit(key: GuestKey | null, joinedIn = this.contest): void {
     this.memory.write(this.#name("password-of"), joinedIn === this.contest ? null : joinedIn);
     this.memory.write(this.#name("deposited"), key?.signer.id ?? null);
+  }
+
+  /** The name with which the guest's own password signs in. */
+  noteName(name: string): void {
+    this.memory.write(this.#name("name"), name);
+  }
+
+  /** The logins that this browser got by joining other contests by name, latest first. */
+  selfMadeLogins(): readonly Login[] {
+    const { memory } = this;
+    const logins = memory.contests().flatMap((contest) => {
+      const key = keyIn(memory.keyIn(contest) ?? "");
+      if (key == null || contest === this.contest || memory.read(nameIn(contest, "deposited")) !== key.signer.id)
+        return [];
+      // 0.10.0 remembered only the latest name.
+      const username = memory.read(nameIn(contest, "name")) ?? memory.parsed("dikast/name");
+      const joinedIn = (memory.read(nameIn(contest, "password-of")) ?? contest) as ContestId;
+      return typeof username === "string" ? [{ username, password: passwordOfKey(joinedIn, key.secret) }] : [];
+    });
+    return logins.reverse().slice(0, SELF_MADE_TRIED_MAX);
   }
 
   /** True the first time for each login, and again after a while, because its owner may have been added since. */

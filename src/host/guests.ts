@@ -20,7 +20,7 @@ import { pageClient } from "./page.ts";
 
 export type { Guests };
 
-type EarlierAddress = SavedGuests & { readonly directory: string };
+type EarlierAddress = SavedGuests & { readonly directory: string; readonly isLastRound: boolean };
 
 /** @throws ApiError if the node cannot listen on the requested address */
 export async function openGuests(
@@ -44,9 +44,16 @@ export async function openGuests(
   try {
     const isAsked = guests !== "off" || url !== undefined;
     const downloads = path.join(rootOf(directory), DOWNLOADS_FOLDER);
-    const earlier = await earlierAddresses(directory);
+    const earlier = await earlierAddresses(directory, options.node.organized?.previousRound);
     const staysInRoom = await isBackInRoom(options, earlier[0]);
-    const shared = { client: pageClient(), servers, downloads, earlier, staysInRoom };
+    const shared = {
+      client: pageClient(),
+      servers,
+      downloads,
+      earlier,
+      staysInRoom,
+      lastRound: earlier.find(({ isLastRound }) => isLastRound),
+    };
     const isReadOnly = options.node.isReadOnly;
     const listening = { place, tls, url, trustedProxies };
     const contest = { node, linked: options.node, desk, directory, token };
@@ -67,13 +74,17 @@ export async function openGuests(
   }
 }
 
-/** The guests' addresses of the other contests that had one, latest first. */
-async function earlierAddresses(own: string): Promise<readonly EarlierAddress[]> {
+/** The guests' addresses of the other contests that had one: first the club's last round, and then the latest. */
+async function earlierAddresses(own: string, lastRound: string | undefined): Promise<readonly EarlierAddress[]> {
   const others = contestsIn(rootOf(own)).filter(({ directory }) => directory !== own);
   const saved = await Promise.all(
-    others.map(async ({ directory }) => ({ ...(await loadGuests(directory)), directory })),
+    others.map(async ({ contest, directory }) => ({
+      ...(await loadGuests(directory)),
+      directory,
+      isLastRound: contest === lastRound,
+    })),
   );
-  return saved.filter(({ port }) => port !== 0);
+  return saved.filter(({ port }) => port !== 0).toSorted((a, b) => Number(b.isLastRound) - Number(a.isLastRound));
 }
 
 /** A lesson or an exam is for the room. It takes over a public address only from another one, as in a remote course. */

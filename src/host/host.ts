@@ -26,6 +26,7 @@ import { ResourceMeter } from "./resource-meter.ts";
 import { SharedSandboxes } from "./shared-sandboxes.ts";
 import { StartupFiles } from "./startup-files.ts";
 import { awaitSuccessor, prepareToFollow } from "./succession.ts";
+import { followNextRound } from "./takeover/next-round.ts";
 
 export interface HostOptions {
   readonly root: string;
@@ -186,6 +187,11 @@ export class Host {
       .catch((error: unknown) => {
         if (!run.isEnding) logFailure("look for a contest that replaces this one")(error);
       });
+    run.ready
+      .then(async () => await this.#watchForNextRound(run), handledElsewhere)
+      .catch((error: unknown) => {
+        if (!run.isEnding) logFailure("follow the club to its next round")(error);
+      });
     return run;
   }
 
@@ -221,6 +227,13 @@ export class Host {
     await markLeft(run.directory, true);
     plan.onWarning?.("the organizer has changed the problems; add this machine again, with a new invite");
     run.end("replaced");
+  }
+
+  async #watchForNextRound({ node, plan, stopped }: ContestRun): Promise<void> {
+    if (node?.organized?.nodeKeys === undefined || node.isReadOnly) return;
+    const contest = await followNextRound(node, stopped);
+    const next = await this.options.resume(contest, plan.settings);
+    if (this.runIn(next.settings.dataDirectory) === undefined) await this.opener.start(next);
   }
 
   async #move(

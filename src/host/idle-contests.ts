@@ -3,6 +3,7 @@ import { currentTime, setInterval } from "../../system/clock/index.ts";
 import { hasLeft, isFinished } from "../node/config/index.ts";
 import type { ContestRun } from "./contest-run.ts";
 import { isStillOn, type Opener, type OpeningHost } from "./opener.ts";
+import { awaitsNextRound } from "./takeover/next-round.ts";
 
 const CHECKS_PER_WAIT = 10;
 
@@ -53,6 +54,7 @@ function isNeeded({ runs, opener }: Host, run: ContestRun): boolean {
   // Other nodes, tools and the jury's links have no way to open it again.
   if (node.organizing.isOrganizer && node.peers().some(({ connected }) => connected)) return true;
   if (run.servesToolsOrJury) return true;
+  if (awaitsNextRound(node) && node.organizing.classLink.club !== undefined) return true;
   // Guests can open it only at an address that some open contest serves.
   const sharesAddress = runs.some((other) => other !== run && !other.isEnding && other.guestsPort === guestsPort);
   return guestsPort !== undefined && !sharesAddress;

@@ -65,7 +65,7 @@ export function mayFollow(node: RunningNode): boolean {
 }
 
 /** An address behind a tunnel or a proxy names its contest. */
-function movedTo(contest: ContestId, old: ContestId, sages: KnownContest["sages"]): KnownContest["sages"] {
+export function movedTo(contest: ContestId, old: ContestId, sages: KnownContest["sages"]): KnownContest["sages"] {
   const [before, after] = [nodesPath(old).slice(1), nodesPath(contest).slice(1)];
   return sages.map(({ id, addresses }) => ({
     id,

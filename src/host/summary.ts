@@ -37,8 +37,8 @@ export class SummaryKeeper {
   readonly #addedAt: number | undefined;
   readonly #written = new Map<string, string>();
   readonly #stops: readonly (() => void)[];
-  /** While the contest is open, the saved grades serve only to give its archives their names and marks. */
-  #savedRevision: bigint | undefined;
+  /** While the contest is open, the saved grades serve only its archives and its club's standings. */
+  #savedRevision: string | undefined;
   #timer: NodeJS.Timeout | undefined;
   readonly #saveLock = new Mutex();
 
@@ -88,9 +88,10 @@ export class SummaryKeeper {
       addedAt: this.#addedAt,
       organizes: node.organizing.isOrganizer,
       ...(awaitsNodes && { awaitsNodes }),
+      ...(passesOnStandbys(node) && { passesOnStandbys: true }),
     };
     await this.#write(SCHEDULE_FILE, schedule);
-    const revision = gradesRevision(node);
+    const revision = `${gradesRevision(node)} ${standingsRevision(node)}`;
     if (revision !== this.#savedRevision) await saveGrades(node, false);
     this.#savedRevision = revision;
     if (node.state.config.role === "sage") return;
@@ -112,4 +113,17 @@ export class SummaryKeeper {
     await writeIn(dataDirectory, async () => await file.write(dataDirectory, value));
     this.#written.set(file.name, text);
   }
+}
+
+/** Changes with whatever a finished round adds to its club's standings. */
+function standingsRevision(node: RunningNode): string {
+  if (node.organizing.classLink.club === undefined) return "";
+  const { phase, frozen, judged } = node.status();
+  return phase === "ended" && !frozen ? `public ${judged}` : "hidden";
+}
+
+/** A standby that was removed may still have the recovery key, and must not get into the next round with it. */
+function passesOnStandbys({ organizing }: RunningNode): boolean {
+  const { current, removed } = organizing.organizerMachines();
+  return organizing.isOrganizer && current.length > 1 && removed.length === 0;
 }

@@ -29,6 +29,8 @@ export interface Draft {
   readonly isEmpty?: true;
   /** What an empty draft is, unless it is a contest. */
   readonly emptyPreset?: Preset;
+  /** Set for a lesson, homework or an exam that is not empty. */
+  readonly hasPreset?: true;
 }
 
 /** Newest first; deleted folders are omitted. */
@@ -44,15 +46,16 @@ async function draftOf(folder: string): Promise<Draft | undefined> {
     const name = writtenIn(settings?.text ?? "", CONTEST_KEYS.name);
     const ofClass = writtenIn(settings?.text ?? "", CONTEST_KEYS.class);
     const names = (await readdir(folder)).filter((each) => each !== FOLDER_ID_FILE);
-    const stated = names.length === 1 ? settingsIn(settings?.text ?? "") : undefined;
-    const emptyPreset = stated && presetOf(stated.settings);
+    const stated = settingsIn(settings?.text ?? "");
+    const preset = stated && presetOf(stated.settings);
+    const isEmpty = stated !== undefined && names.length === 1;
     return {
       folder,
       name: typeof name === "string" ? name : path.basename(folder),
       changedAt: Math.round(mtimeMs),
       ...(typeof ofClass === "string" && { class: ofClass }),
-      ...(stated && { isEmpty: true }),
-      ...(emptyPreset && { emptyPreset }),
+      ...(isEmpty && { isEmpty }),
+      ...(preset && (isEmpty ? { emptyPreset: preset } : { hasPreset: true })),
     };
   } catch (error) {
     // tidy-allow: a draft that cannot be read stays in the list, and opening it gives the reason.
@@ -90,7 +93,8 @@ export async function copiedFolder(home: string, from: string, options: CopyOpti
   return await createFolder(
     home,
     options.name,
-    async (to, name) => await copyContest(from, to, { ...options, name, classId: classOfFolder(home, from) }),
+    async (to, name) =>
+      await copyContest(from, to, { ...options, name, classId: options.classId ?? classOfFolder(home, from) }),
   );
 }
 

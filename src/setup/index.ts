@@ -12,6 +12,7 @@
  * `sandbox`.
  */
 export { copyContest } from "./copy.ts";
+export { copiedFolder, draftsIn } from "./folders.ts";
 export { HostedContest, type HostedOperations } from "./hosted-contest.ts";
 export { SetupError } from "./errors.ts";
 export { ContestSetup } from "./contest-setup.ts";

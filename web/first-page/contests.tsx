@@ -7,7 +7,7 @@ import { Ago, wallTime } from "../parts/time.tsx";
 import { go } from "../router.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { type Removal, RemovalDialog } from "./removal.tsx";
-import { type Contest, listing, listingOf, loadListing as load } from "./state.ts";
+import { type Contest, hasNextRound, listing, listingOf, loadListing as load } from "./state.ts";
 import type { ClassView } from "../../src/api/operations/index.ts";
 import { ActionButton } from "../organizer/action-button.tsx";
 import { lazy } from "../parts/lazy.tsx";
@@ -74,6 +74,9 @@ export function Contests({ of }: { readonly of?: ClassView }) {
         {isReadOnly === true && button("", words.continueHere, async () => await continueHere(each))}
         {source != null && <CopyFolder name={nameOf(each)} folder={source} />}
         {remove("delete", each)}
+        {of === undefined &&
+          hasNextRound(each) &&
+          button(`next/${contest}`, words.nextRound, async () => await openNextRound(contest))}
         {button(contest, words.continue, async () => await openContest(contest))}
       </div>
     );
@@ -164,6 +167,10 @@ export async function openContest(contest: string): Promise<void> {
 export async function openDraft(folder: string): Promise<void> {
   await call("make", { folder });
   go("/make");
+}
+
+export async function openNextRound(contest: string): Promise<void> {
+  await openDraft((await call("next-round", { contest })).folder);
 }
 
 function nameOf({ name, contest }: Contest): string {

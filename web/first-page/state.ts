@@ -19,6 +19,8 @@ interface Listing {
 const POLL_INTERVAL_MS = 3_000;
 
 export const listing = signal<(Listing & { readonly canSearch: boolean }) | null>(null);
+/** The folders of lessons, homework and exams. */
+const schoolFolders = signal<readonly string[]>([]);
 export const listingFault = signal("");
 
 export async function loadListing(): Promise<void> {
@@ -29,6 +31,7 @@ export async function loadListing(): Promise<void> {
       classesReply.reload(),
     ]);
     const drafts = made.drafts.filter(({ folder }) => !earlier.some(({ source }) => source === folder));
+    schoolFolders.value = made.drafts.flatMap(({ folder, hasPreset }) => (hasPreset ? [folder] : []));
     listing.value = { contests: earlier, drafts, canSearch: looks };
     listingFault.value = "";
   } catch (error) {
@@ -52,4 +55,9 @@ export function listingOf(of?: ClassView): Listing {
     contests: contests.filter(({ contest }) => classes.find((each) => each.contests.includes(contest))?.id === of?.id),
     drafts: drafts.filter((draft) => classNamed(draft.class ?? "")?.id === of?.id),
   };
+}
+
+export function hasNextRound({ stage, organizes, source, isReadOnly }: Contest): boolean {
+  const isOwnContest = organizes && source != null && !schoolFolders.value.includes(source);
+  return isOwnContest && stage === "finished" && isReadOnly !== true;
 }

@@ -9,6 +9,7 @@ import { GUEST_CONTEST } from "../base.ts";
 import { stored } from "../state/settings.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { ContinueAt, mayBeBlocked } from "./blocked-hosts.tsx";
+import { memory } from "./contests.ts";
 import { hasChannelTo, move } from "./failover.ts";
 import { SaveKey } from "./key.tsx";
 import { hasLogin } from "./login.tsx";
@@ -112,7 +113,9 @@ function PasswordReminder({ guest }: { readonly guest: Guest }) {
   const words = loginTexts().byName;
   const [isOpen, setOpen] = useState(false);
   const name = guest.name.value;
-  if (name === null || isReminded.value || !isAtProblemList.value) return null;
+  // A club's member has had this reminder in her first round.
+  const isMember = guest.hasClub.value && memory.login()?.password === guest.password.value;
+  if (name === null || isMember || isReminded.value || !isAtProblemList.value) return null;
   return (
     <>
       <div class="banner tone-pending">

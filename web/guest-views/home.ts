@@ -12,6 +12,7 @@ import { t } from "../texts/index.ts";
 import { askForContests, guestIn, hasLeft, keepDelivering, memory, noteContests } from "./contests.ts";
 import { prepareBrowser } from "./leaving.tsx";
 import { loginInLink } from "./login.tsx";
+import { updateSeason } from "./own-club.ts";
 import { type Overview, overviewIn, updateOverview } from "./overview.ts";
 
 const LIST_EVERY_MS = 4_000;
@@ -161,12 +162,18 @@ async function updateAll(): Promise<void> {
   for (const each of asked()) {
     const id = `${each.contest} ${each.stage} ${each.hasLogins === false}`;
     const isFresh = performance.now() - (askedMs.get(id) ?? Number.NEGATIVE_INFINITY) < OVERVIEW_EVERY_MS[each.stage];
-    const isKnown = each.hasLogins === null && own.peek().get(each.contest) != null;
+    const isKnown = each.hasLogins === null && own.peek().get(each.contest) != null && !isLatestRound(each);
     if (isFresh || isKnown || isBusy.peek() || hasLeft.peek()) continue;
     askedMs.set(id, performance.now());
     await update(each).catch(logFailure("update a contest's overview"));
     showOwn();
   }
+}
+
+/** A club's standings need one of its rounds, even if all are closed. */
+function isLatestRound({ contest }: ListedContest): boolean {
+  const latest = contests.peek().find((listed) => own.peek().get(listed.contest)?.grade?.term?.kind === "club");
+  return latest?.contest === contest;
 }
 
 async function update({ contest, hasLogins }: ListedContest): Promise<void> {
@@ -178,4 +185,5 @@ async function update({ contest, hasLogins }: ListedContest): Promise<void> {
   // One login opens all contests of its class.
   if ((key === null || guest.isReset.peek()) && !(await guest.signInAgain())) return;
   await updateOverview(guest, contest);
+  await updateSeason(guest, contests.peek());
 }

@@ -69,7 +69,9 @@ export function GuestPassword({ guest }: { readonly guest: Guest }) {
       </div>
     );
   const { host } = guest.status.value;
-  const login = `#login=${encodeURIComponent(guest.name.value ?? "")}:${password}`;
+  // A club's member may have a username that is not her name.
+  const username = memory.login()?.password === password ? memory.login()?.username : guest.name.value;
+  const login = `#login=${encodeURIComponent(username ?? "")}:${encodeURIComponent(password)}`;
   const link = host && `${host.addresses[0]}/?contest=${GUEST_CONTEST ?? ""}${login}`;
   return (
     <div class="setting">

@@ -101,7 +101,7 @@ export function LoginForm({ guest, name }: { readonly guest: Guest; readonly nam
     >
       {guest.isReset.value && <p class="message tone-slow">{words.reset}</p>}
       <label class="field">
-        {name === undefined ? words.username : words.byName.joinedAs}
+        {name === undefined ? words[guest.hasClub.value ? "member" : "username"] : words.byName.joinedAs}
         <input
           class="input"
           required

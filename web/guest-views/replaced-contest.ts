@@ -4,6 +4,7 @@ import { contestPath } from "../../protocol/model/contest-path.ts";
 import { GUEST_CONTEST, urlAt } from "../base.ts";
 import { status } from "../state/contest.ts";
 import { listContests } from "./contests.ts";
+import { tokenFragment } from "./sign-in.tsx";
 
 const LOOK_EVERY_MS = 3_000;
 
@@ -18,7 +19,8 @@ export async function followReplacement(guest: Guest): Promise<void> {
       listed.find(({ replaces }) => replaces?.includes(GUEST_CONTEST ?? "")) ??
       // The organizer has deleted a trial, and hosts the same folder again.
       listed.find(({ name, stage }) => !hasStarted() && name === guest.contest.peek() && stage !== "finished");
-    if (next !== undefined) return location.replace(urlAt(contestPath(next.contest)));
+    if (next !== undefined)
+      return location.replace(urlAt(contestPath(next.contest), `/${next.replaces ? tokenFragment() : ""}`));
   }
 }
 

@@ -16,12 +16,21 @@ import { Refused } from "./refused.tsx";
 
 const DivisionField = lazy(async () => (await import("./division-field.tsx")).DivisionField);
 const LinkRequest = lazy(async () => (await import("./mailed-links.tsx")).LinkRequest);
+const ClubLead = lazy(async () => (await import("../club/entrance.tsx")).ClubLead, { isQuiet: true });
 
 const NAME_CHARACTERS_MAX = 60;
 const CONNECT_EVERY_MS = 2_000;
 /** The entry code in the fragment of the guests' URL. */
 const TOKEN = /[#&]token=([^&]+)/;
-const shown = stored<string>("guest-token", "", (value) => typeof value === "string");
+/** Each contest has its own code. */
+const shown = stored<string>(`guest-token/${GUEST_CONTEST}`, "", (value) => typeof value === "string");
+/** The code of the latest registration, which is repeated at another host, or in a contest that has replaced it. */
+const used = stored<string>("guest-token", "", (value) => typeof value === "string");
+
+/** Takes the entry code along to a contest that has replaced this one. */
+export function tokenFragment(): string {
+  return shown.peek() === "" ? "" : `#token=${encodeURIComponent(shown.peek())}`;
+}
 
 /** Moves the entry code from the URL to the storage. */
 export function takeToken(): void {
@@ -51,6 +60,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
   const isPractice = guest.isPractice.value;
   const needsToken = guest.needsToken.value;
   const hasLogins = guest.hasLogins.value;
+  const hasClub = guest.hasClub.value;
   const divisions = isPractice ? [] : guest.divisions.value;
   const isIncomplete = name.value.trim() === "" || (divisions.length > 0 && division.value === "");
 
@@ -70,12 +80,12 @@ function Entrance({ guest }: { readonly guest: Guest }) {
   const register = async (): Promise<void> =>
     await attempt(async () => {
       // A team with a login is known to the sage, and has no entry code.
+      const code = shown.value.trim() || used.value;
       const token =
-        needsToken && shown.value.trim() !== ""
-          ? await tokenFor(location.origin + PROXY_BASE, shown.value.trim(), GUEST_CONTEST)
-          : null;
+        needsToken && code !== "" ? await tokenFor(location.origin + PROXY_BASE, code, GUEST_CONTEST) : null;
       await guest.register(name.value.trim(), token, isUnofficial.value, division.value);
       registered.value = `${guest.id}/${contest}`;
+      used.value = code;
       requestPersistence();
     });
   useEffect(() => {
@@ -179,15 +189,15 @@ function Entrance({ guest }: { readonly guest: Guest }) {
       <header>
         <Mark />
         <h1>{contest}</h1>
-        {hasLogins && !isByMail && <p>{loginTexts().lead}</p>}
+        {hasLogins && !isByMail && (hasClub ? <ClubLead /> : <p>{loginTexts().lead}</p>)}
         {!asksForLogin && <p>{isPractice ? words.practice : words.lead}</p>}
       </header>
       {isByMail && closed === null && !guest.isReset.value && <LinkRequest guest={guest} isForNewcomers />}
       {asksForLogin && <LoginForm guest={guest} name={hasLogins ? undefined : name.value} />}
       {!asksForLogin && byName}
       {hasLogins && !isByMail && !guest.isReset.value && !guest.isExam.value && (
-        <details class="without-login" open={fault.value !== "" || undefined}>
-          <summary>{loginTexts().without}</summary>
+        <details class="without-login" open={fault.value !== "" || hasClub || undefined}>
+          <summary>{hasClub ? loginTexts().newcomer : loginTexts().without}</summary>
           {byName}
         </details>
       )}

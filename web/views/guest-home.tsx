@@ -1,8 +1,10 @@
 /** The guests' home page: the contests at this address, the guest's own first. */
+import { Fragment } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
 import { urlAt } from "../base.ts";
+import { SeasonTable } from "../club/table.tsx";
 import { History } from "../first-page/history.tsx";
 import { StorageBlocked } from "../guest-views/blocked.tsx";
 import { memory } from "../guest-views/contests.ts";
@@ -20,12 +22,14 @@ import {
 } from "../guest-views/home.ts";
 import { signOutGuest } from "../guest-views/leaving.tsx";
 import { hasLogin } from "../guest-views/login.tsx";
+import { isCurrentRound, seasons } from "../guest-views/own-club.ts";
 import type { Overview } from "../guest-views/overview.ts";
 import { Icon } from "../parts/icon.tsx";
 import { points } from "../parts/quantity.ts";
 import { calendarTime } from "../parts/time.tsx";
 import { route } from "../router.ts";
 import { isStorageBlocked } from "../state/settings.ts";
+import { clubTexts } from "../texts/en/club.ts";
 import { homeTexts } from "../texts/en/home.ts";
 import { loginTexts } from "../texts/en/login.ts";
 import { t } from "../texts/index.ts";
@@ -100,6 +104,12 @@ function Contests() {
           </section>
         );
       })}
+      {Array.from(seasons.value, ([club, season]) => (
+        <Fragment key={club}>
+          <h2>{clubTexts().title(club)}</h2>
+          <SeasonTable season={season} hasLinks />
+        </Fragment>
+      ))}
       {isOutside.value && <CodeForm />}
       {others.length > 0 && (
         <details class="card padded">
@@ -112,7 +122,9 @@ function Contests() {
 }
 
 function Totals() {
-  const grades = contests.value.flatMap(({ contest }) => own.value.get(contest)?.grade ?? []);
+  const grades = contests.value
+    .flatMap(({ contest }) => own.value.get(contest)?.grade ?? [])
+    .filter(({ term }) => !seasons.value.has(term?.name ?? ""));
   return (
     <>
       {termTotals(grades).map(({ name, points: got, possible }) => (
@@ -135,7 +147,7 @@ function signOut(): void {
 }
 
 function isOffered({ contest, hasLogins }: ListedContest): boolean {
-  return own.value.has(contest) || hasLogins === false;
+  return own.value.has(contest) || hasLogins === false || isCurrentRound(contest);
 }
 
 function List({ contests: listed }: { readonly contests: readonly ListedContest[] }) {

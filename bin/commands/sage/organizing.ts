@@ -11,6 +11,7 @@ import { ROSTER_FILE } from "../../../src/classroom/rules/roster/index.ts";
 import { keepInitialClass, readRegistry } from "../../../src/classroom/store/index.ts";
 import type { DaemonContext } from "../../../src/host/contest-run.ts";
 import { inherit } from "../../../src/host/inheritance.ts";
+import { previousRoundOf } from "../../../src/host/previous-round.ts";
 import { BundleFiles } from "../../../src/node/bundles/index.ts";
 import { contestsIn, type KnownContest, rootOf } from "../../../src/node/config/index.ts";
 import {
@@ -142,6 +143,7 @@ async function organizeFrom(
     announce: settings.announce,
     nowMs: currentTime(),
     replaced: old && (await loadOrganized(old.directory)),
+    previousRound: className === null ? undefined : await previousRoundOf(root, className),
     overrides: { ...overridesOf(options), ...untilDue },
   });
   return { organized, keepsRoster };

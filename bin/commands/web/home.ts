@@ -6,6 +6,7 @@ import { keptSettings } from "../../../src/host/saved-settings.ts";
 import { Home } from "../../../src/host/home.ts";
 import { discoversNearby } from "../../../src/host/nearby.ts";
 import type { HomeBackend, PageHost } from "../../../src/host/pages.ts";
+import { lastRoundAddress } from "../../../src/host/previous-round.ts";
 import { contestPath } from "../../../protocol/model/contest-path.ts";
 import { standbyProofIn } from "../../../protocol/model/recovery-key.ts";
 import { isFinished, type KnownContest, parseLink, SETTINGS } from "../../../src/node/config/index.ts";
@@ -91,18 +92,21 @@ function describeInvite(text: string): ReturnType<FirstPageOptions["open"]> {
 /** What is entered in the page overrides the process's settings. */
 async function commandFor(
   choice: Exclude<Choice, { readonly type: "continue" }>,
-  { opener }: PageHost,
+  { opener, options: { root } }: PageHost,
   output: Pick<SharedOptions, "json">,
 ): Promise<ContestCommand> {
   const given = choice.type === "join" ? opener.settings() : await opener.settingsFor(choice.folder);
   if (choice.type === "join")
     return { name: "join", invite: choice.text.trim(), options: output, settings: { ...given, name: choice.name } };
   const { folder, port, announce, isNew } = choice;
+  const lastRound = await lastRoundAddress(root, folder, given);
   const settings = {
     ...given,
+    ...lastRound?.settings,
     listen: (port === 0 ? undefined : SETTINGS.listen.read(String(port))) ?? given.listen,
     announce: (announce.length === 0 ? undefined : SETTINGS.announce.read(announce.join(","))) ?? given.announce,
   };
-  const options = { ...output, contest: folder, startsInRoom: opener.isOpenedForOneContest };
+  const startsInRoom = opener.isOpenedForOneContest && lastRound?.isPublic !== true;
+  const options = { ...output, contest: folder, startsInRoom };
   return { name: "sage", options: { ...options, ...(isNew ? { new: true } : {}) }, settings };
 }

@@ -134,7 +134,14 @@ export async function pointsAt(node: ServiceNode, open: readonly OpenItem[] = []
     marks,
     warnings,
     ...(outage.length > 0 && { outage }),
+    ...(node.organizing.classLink.club && { publicTeams: publicTeamsOf(node, ledger) }),
   };
+}
+
+function publicTeamsOf(node: ServiceNode, { standings, administration }: Ledger): readonly NodeId[] | null {
+  const { phase, frozen } = node.status();
+  if (phase !== "ended" || frozen) return null;
+  return [...standings.teams.keys()].filter((team) => administration.teams.get(team)?.hidden !== true);
 }
 
 /** A whole class asks for its points again and again, so they are computed once for each change. */

@@ -70,6 +70,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       ...(needsConfirmedAddress(manifest.registration) && { confirmsAddresses: true as const }),
       keepsDrafts: node.organizing.isOrganizer,
       ...(node.organizing.classLink.record !== undefined && { hasClass: true as const }),
+      ...(node.organizing.classLink.club !== undefined && { hasClub: true as const }),
       ...(node.organized?.predecessors && { replaces: node.organized.predecessors.map(contestIdOf) }),
       ...(isOpenForPractice(node) && { isPractice: true as const }),
       at: now,

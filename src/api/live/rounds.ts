@@ -9,6 +9,10 @@ import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 
 export const ROUND_HANDLERS: Handlers<typeof ROUND_OPERATIONS, Context> = {
+  season: async ({ node, guest }) => {
+    const { seasons } = node.organizing;
+    return { type: "season", season: guest === null ? await seasons.forOwner(node.id) : seasons.forTeam(guest) };
+  },
   forum: ({ node }) => ({ type: "forum", ...node.forum.status() }),
   "post-to-forum": async ({ node }, request) => {
     await node.forum.adoptAnnouncement();

@@ -96,6 +96,7 @@ export const OPERATION_ACCESS: ReadonlyMap<string, Access> = new Map(
     "sealed-grades": OVERVIEW,
     "sealed-source": OVERVIEW,
     "solutions-state": OVERVIEW,
+    season: OVERVIEW,
     standings: OVERVIEW,
     status: OVERVIEW,
     submissions: OVERVIEW,

@@ -47,6 +47,7 @@ export const DRAFT_OPERATIONS = {
         changedAt: number;
         class?: string;
         isEmpty?: true;
+        hasPreset?: true;
         emptyPreset?: Preset;
       }[];
     }>(),

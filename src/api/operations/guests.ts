@@ -52,6 +52,8 @@ interface Invitation extends Hosts {
   readonly keepsDrafts?: boolean;
   /** The contest belongs to a class. Only an organizer's host knows that. */
   readonly hasClass?: true;
+  /** That class is a club. */
+  readonly hasClub?: true;
   /** The results are final, and a newcomer can join to practise. */
   readonly isPractice?: true;
   /** The contests that this one has replaced before their start, oldest first. Only the organizer's host knows them. */

@@ -189,5 +189,11 @@ export const HOME_OPERATIONS = {
    * Discards a contest that has not started, so that its folder can be changed and opened again with the same logins.
    */
   "back-to-draft": { request: ofContest, reply: typed<{ type: "draft"; folder: string }>(), allow: ["owner"] },
+  /** Drafts the round after a finished one, with its people and its rules. Both then belong to a club. */
+  "next-round": {
+    request: v.object({ contest: hash, name: v.optional(text(200)), keepsProblems: flag }),
+    reply: typed<{ type: "draft"; folder: string }>(),
+    allow: ["owner"],
+  },
   "delete-contest": { request: ofContest, allow: ["owner"] },
 } satisfies Contracts;

@@ -1,9 +1,9 @@
-/** Operations for a public round: its entry in a forum, what its bundles give away, and who can take it over. */
+/** Operations for a round: its club's standings, its forum, what its bundles give away, and its successors. */
 import * as v from "valibot";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { DirectoryEntry } from "../../node/directory/index.ts";
 import type { ForumStatus } from "../../node/runtime/index.ts";
-import type { Exposure } from "../views/index.ts";
+import type { Exposure, Season } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { text } from "./schemas.ts";
 
@@ -19,6 +19,8 @@ export interface SuccessorsReply {
 }
 
 export const ROUND_OPERATIONS = {
+  /** The standings of the contest's club. Null if it has none, or if no organizer's machine can be asked. */
+  season: { reply: typed<{ type: "season"; season: Season | null }>(), allow: ["owner", "guest"] },
   forum: { reply: typed<ForumReply>(), allow: ["organizer"], invalidatedBy: ["desk-changed", "forum-changed"] },
   /** A field that is left out keeps its value. An empty `url` ends the posting. */
   "post-to-forum": {

@@ -10,6 +10,7 @@ import { guestNameOf, isClosed, isLastMinuteFor, seenBy, statusOf } from "../../
 import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import { hashOf, type Language, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
+import { roundAliases } from "../../node/organizer/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import { otherHosts } from "../handlers/guests.ts";
@@ -147,6 +148,11 @@ export class GuestService {
   /** The signed manifests of the contests that this one has replaced. Their links lead here. */
   get predecessors(): readonly SignedMessage[] {
     return this.#options.node.organized?.predecessors ?? [];
+  }
+
+  /** The ids by which the standbys of a club's last round ask for this one. */
+  get roundAliases(): readonly string[] {
+    return roundAliases(this.#options.node.organized);
   }
 
   /** For the list of contests at the guests' address. */

@@ -19,6 +19,34 @@ export interface PersonView {
   readonly listed: ListedRows | null;
   /** True if they are no longer in the class that was asked for. */
   readonly hasLeft: boolean;
+  /** They take part with their own node, so their login opens no round. */
+  readonly hasNode?: true;
+}
+
+/** A club's standings, as one of its contestants sees them. */
+export interface Season {
+  readonly club: string;
+  /** How many of each member's rounds count. Null means all. */
+  readonly best: number | null;
+  /** If false, the figures are solved problems, and the penalty breaks ties. */
+  readonly hasPoints: boolean;
+  /** The rounds that count, oldest first. */
+  readonly rounds: readonly { readonly contest: string; readonly name: string }[];
+  /** The names of the rounds that are over, but whose scoreboard is still frozen. */
+  readonly hiddenRounds: readonly string[];
+  /** How many people are ranked. `rows` has the leaders and the viewer. */
+  readonly count: number;
+  readonly rows: readonly {
+    readonly name: string;
+    readonly rank: number | null;
+    readonly total: number;
+    readonly penalty: number;
+    readonly isOwn: boolean;
+    /** For each round. Null where they submitted nothing. */
+    readonly points: readonly (number | null)[];
+  }[];
+  /** The round that is upcoming or running. */
+  readonly current: { readonly contest: string; readonly name: string } | null;
 }
 
 /** One difference between a class and its new list. `from` is the earlier name or class. */

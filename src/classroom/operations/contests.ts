@@ -3,7 +3,7 @@ import { currentTime } from "../../../system/clock/index.ts";
 import { ifError, logFailure } from "../../../system/errors/index.ts";
 import { writeIn } from "../../../system/files/index.ts";
 import { gradesAt, nextEndOf } from "../../api/classes/index.ts";
-import { GRADES_FILE, type SavedGrades } from "../store/index.ts";
+import { GRADES_FILE, readRegistry, type SavedGrades } from "../store/index.ts";
 import { contestsIn, type KnownContest } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 
@@ -63,6 +63,20 @@ export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise
     if (grades === undefined) GRADES_FILE.remove(dataDirectory);
     else await GRADES_FILE.write(dataDirectory, { isCurrent, expiresAt: nextEndOf(node), grades });
   });
+}
+
+/** A round that has not been open since its end, or since it joined its club, has yet to admit its newcomers. */
+export async function updateClubRounds(host: ClassHost, classIds: readonly string[]): Promise<void> {
+  const { contests, classes } = readRegistry(host.options.root);
+  const clubs = classIds.filter((id) => classes.get(id)?.kind === "club");
+  const rounds = await gradedContests(host, ({ contest }) => clubs.includes(contests.get(contest) ?? ""));
+  for (const { known, grades } of rounds.contests)
+    if (known.isRunning || grades.publicTeams == null) await host.opener.withNode(known, updateRound);
+}
+
+async function updateRound(node: RunningNode): Promise<void> {
+  await node.organizing.classLink.follow();
+  await saveGrades(node, false);
 }
 
 export function nameOf({ name, contest }: KnownContest): string {

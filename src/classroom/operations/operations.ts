@@ -46,7 +46,7 @@ import {
 } from "../store/index.ts";
 import { contestsIn, contestsNamed } from "../../node/config/index.ts";
 import { defaultDetails } from "../../node/roster/index.ts";
-import { type ClassHost, gradedContests } from "./contests.ts";
+import { type ClassHost, gradedContests, updateClubRounds } from "./contests.ts";
 import { erasePerson, finishErasing } from "./erasing.ts";
 import { groupContests, isUngrouped, rostersOf } from "./grouping.ts";
 import type { TypesOf } from "../../api/operations/operation.ts";
@@ -171,7 +171,13 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     const rosters = await rostersOf(contests);
     const work = (registry: Registry) =>
       groupContests(registry, rosters, kind, only && classNamed(registry, only.class));
-    return { type: "groups", groups: await edit(host, work, isPreview), warnings: faults };
+    const groups = await edit(host, work, isPreview);
+    const after = readRegistry(host.options.root).contests;
+    await updateClubRounds(
+      host,
+      contests.flatMap(({ known }) => after.get(known.contest) ?? []),
+    );
+    return { type: "groups", groups, warnings: faults };
   },
   "grade-book": async ({ host }, { classes, best }) => {
     const { book, warnings } = await openBook(host, classes, best);
@@ -215,8 +221,8 @@ function classView(
   return { id, name, kind, best, members: membersOf(registry, id).length, contests };
 }
 
-function personView({ id, name, username, password, listed }: Person, hasLeft: boolean): PersonView {
-  return { id, name, username, password, listed: listed ?? null, hasLeft };
+function personView({ id, name, username, password, listed, hasNode }: Person, hasLeft: boolean): PersonView {
+  return { id, name, username, password, listed: listed ?? null, hasLeft, ...(hasNode && { hasNode }) };
 }
 
 /** Also finds those who joined a class's contest without a login. Their id is their team's. */

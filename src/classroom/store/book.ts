@@ -32,6 +32,8 @@ export interface SavedGrades extends ContestGrades {
   readonly warnings: readonly string[];
   /** The warnings that an archive's log does not show, such as who has not been heard. */
   readonly outage?: readonly string[];
+  /** In a club, the teams on the public scoreboard. Null while the round runs, or its scoreboard is frozen. */
+  readonly publicTeams?: readonly string[] | null;
 }
 
 const grades = v.custom<SavedGrades>((value) => v.is(v.looseObject({ contest: v.string() }), value));

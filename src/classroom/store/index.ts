@@ -3,7 +3,9 @@ export { bookOf, contestsForBook, GRADES_FILE, type SavedGrades } from "./book.t
 export { editRegistry, markForErasing, readRegistry, saveEdit } from "./file.ts";
 export { ClassLink, classOfFolder, keepInitialClass } from "./link.ts";
 export { isPseudonym } from "./pseudonyms.ts";
+export { SeasonReader } from "./season.ts";
 export {
+  CLASS_PEOPLE_MAX,
   classNamed,
   type ClassRecord,
   everyoneIn,

@@ -13,6 +13,7 @@ import { contestsIn, rootOf } from "../../node/config/index.ts";
 import type { LwwMap } from "../../node/desk/index.ts";
 import type { Roster, TeamRecord, TeamStore } from "../../node/roster/index.ts";
 import { followRegistry, notifyFollowers, readRegistry, saveEdit } from "./file.ts";
+import { admitNewcomers } from "./newcomers.ts";
 import { withNames } from "./pseudonyms.ts";
 import {
   adoptPerson,
@@ -48,6 +49,7 @@ const FOLLOW_AFTER: ReadonlySet<string> = new Set([
   "caught-up",
   "authority-passed",
   "contest-changed",
+  "contest-ended",
 ]);
 
 interface Link {
@@ -101,6 +103,12 @@ export class ClassLink {
   /** Undefined if the contest belongs to no class. */
   get record(): ClassRecord | undefined {
     return this.#link()?.record;
+  }
+
+  /** Undefined unless the contest is a round of a club. */
+  get club(): ClassRecord | undefined {
+    const { record } = this;
+    return record?.kind === "club" ? record : undefined;
   }
 
   get hasStarted(): boolean {
@@ -183,9 +191,36 @@ export class ClassLink {
     }
     const record = registry.classes.get(registry.contests.get(contest) ?? "");
     if (record === undefined) return;
+    if (record.kind === "club" && this.#hasEnded) registry = await this.#admitNewcomers(registry, record.id);
     const link = { record, hidesNames: this.#link()?.hidesNames ?? (initial !== undefined && record.kind === "class") };
     await roster.rewrite(async (teams, hasStarted) => await this.#update(registry, link, teams, hasStarted));
     if (initial !== undefined) INITIAL_FILE.remove(dataDirectory);
+  }
+
+  get #hasEnded(): boolean {
+    const { live, now } = this.#options.machine.participant;
+    return live !== null && isOver(live.ledger.administration.timeline, Math.max(now, currentTime()));
+  }
+
+  /** Returns the registry with them. A disqualified team has no row, and neither has one that only came to practise. */
+  async #admitNewcomers(registry: Registry, club: string): Promise<Registry> {
+    const { machine, roster, store } = this.#options;
+    const teams = await roster.teams();
+    const ledger = machine.participant.live?.ledger;
+    if (ledger === undefined) return registry;
+    const entrants = teams
+      .filter(({ id, person }) => person === undefined && ledger.standings.teams.has(id))
+      .filter(({ id }) => !ledger.administration.disqualified.has(id))
+      .map((team) => ({
+        team,
+        login: team.login ?? store.selfMadeLoginOf(team.id),
+        isNode: ledger.maps.members.has(team.id),
+      }));
+    if (!admitNewcomers(registry, club, entrants)) return registry;
+
+    await saveEdit(this.root, (latest) => admitNewcomers(latest, club, entrants));
+    void notifyFollowers(this.root);
+    return readRegistry(this.root);
   }
 
   /** Takes over what another organizer's machine has changed. Returns whether there was anything. */
@@ -233,21 +268,21 @@ export class ClassLink {
     hasStarted: boolean,
   ): Promise<ReturnType<typeof teamsFor>> {
     const { contest, machine, desk, store } = this.#options;
-    const { live, now } = machine.participant;
-    const administration = live?.ledger.administration;
+    const administration = machine.participant.live?.ledger.administration;
     const isCaughtUp = await this.#noteProgress();
     const isFinal = administration?.finalized != null;
     // After damage, the records of some teams are missing until they are repaired. Their people are no newcomers.
     const isComplete = teams.every(({ id, login }) => login !== null || !administration?.teams.get(id)?.enrolled);
-    const hasEnded = administration !== undefined && isOver(administration.timeline, Math.max(now, currentTime()));
     const wanted = teamsFor(registry, teams, {
       contest,
       classId: link.record.id,
       hidesNames: link.hidesNames,
       hasStarted,
-      takesNewcomers: isCaughtUp && isComplete && !isFinal && !hasEnded,
+      takesNewcomers: isCaughtUp && isComplete && !isFinal && !this.#hasEnded,
       canSignOut: !isFinal || supports(machine.manifest() ?? {}, "finalLogins"),
       hasDropped: (id) => store.hasDropped(id),
+      selfMadeLoginOf: (id) => store.selfMadeLoginOf(id),
+      isFinalWithoutLogin: (id) => isFinal && administration.teams.get(id)?.enrolled !== true,
     });
     const shared = desk
       .entries()

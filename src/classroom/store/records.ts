@@ -5,6 +5,11 @@ import type { ListedRows } from "../rules/roster/index.ts";
 import { findNamed } from "../../../protocol/model/find-named.ts";
 import { type Details, type Login, newSecretKey, passwordFields, TeamError } from "../../node/roster/index.ts";
 
+/** A large lecture. Every contest of the class keeps a record of each person. */
+export const CLASS_PEOPLE_MAX = 5_000;
+/** A person's whole record must fit into one entry of the organizers' shared map. */
+export const PERSON_CHARACTERS_MAX = 2_900;
+
 /** Organizers' machines exchange these through their contests, and the higher revision wins. */
 export interface Revised {
   readonly id: string;
@@ -35,6 +40,10 @@ export interface Person extends Revised, Details, Pick<Login, "username" | "pass
   /** How often the login has been reset. */
   readonly resets?: number;
   readonly listed?: ListedRows | undefined;
+  /** The team as which she became a member of a club. If it joined by name, its login is hers. */
+  readonly firstTeam?: string;
+  /** She takes part with her own node, whose name a login would take. A reset ends that. */
+  readonly hasNode?: true;
   /** By the id of the class. */
   readonly places: Readonly<Record<string, Place>>;
 }
@@ -88,7 +97,7 @@ export function put<T extends Revised>(records: Map<string, T>, record: T): void
   records.set(record.id, { ...record, revision: Math.max(currentTime(), (before?.revision ?? 0) + 1) });
 }
 
-export function withNewLogin(person: Person, password: string): Person {
+export function withNewLogin({ hasNode: _hasNode, ...person }: Person, password: string): Person {
   return { ...person, ...passwordFields(password), secret: newSecretKey(), resets: (person.resets ?? 0) + 1 };
 }
 

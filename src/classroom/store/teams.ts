@@ -31,6 +31,9 @@ export interface Situation {
   /** False if the log can no longer take a new login key. A reset then changes only the password. */
   readonly canSignOut: boolean;
   readonly hasDropped: (team: NodeId) => boolean;
+  readonly selfMadeLoginOf?: (team: NodeId) => Login | null;
+  /** True if the log is final, and knows no login of this team that a reset could replace. */
+  readonly isFinalWithoutLogin?: (team: NodeId) => boolean;
 }
 
 /** Returns the teams that belong to people. Any other team changes only if it has taken a person's name. */
@@ -40,7 +43,10 @@ export function teamsFor(
   situation: Situation,
 ): { readonly records: readonly TeamRecord[]; readonly removed: readonly NodeId[] } {
   const { classId, hasStarted, hidesNames } = situation;
-  const byPerson = Map.groupBy(teams, ({ id, person }) => personBehind(registry, id, person));
+  const byPerson = Map.groupBy(
+    teams.map((team) => withFirstLogin(registry, team, situation)),
+    ({ id, person }) => personBehind(registry, id, person),
+  );
   for (const member of situation.takesNewcomers ? membersOf(registry, classId) : [])
     byPerson.set(member, byPerson.get(member) ?? []);
   const names = new Set<string>();
@@ -49,6 +55,9 @@ export function teamsFor(
   // In this order, the same namesake is "Anna (2)" in every contest.
   for (const [person, own] of [...byPerson].sort(([a], [b]) => (orderOf(a) < orderOf(b) ? -1 : 1))) {
     if (person === undefined) continue;
+    // The node of another club's member has registered here like any stranger's, and must not be removed.
+    const isVisitor = isPerson(person) && person.places[classId] === undefined && person.firstTeam !== undefined;
+    if (isVisitor && own.every((team) => team.person === undefined)) continue;
     if (isErased(person) || isPerson(person)) owned.push(...own);
     if (isErased(person) && hasStarted) records.push(...own.map((team) => erased(retired(team), person.id)));
     if (!isPerson(person) || !(hasStarted || isMember(person, classId))) continue;
@@ -58,7 +67,8 @@ export function teamsFor(
       withLogin.find((team) => (team.person ?? registry.teams.get(team.id)) === person.id) ??
       withLogin[0] ??
       own.find(({ login }) => login !== null);
-    const needsLogin = main !== undefined || (situation.takesNewcomers && isMember(person, classId));
+    const isExpected = situation.takesNewcomers && isMember(person, classId) && person.hasNode !== true;
+    const needsLogin = main !== undefined || isExpected;
     const further = own.filter((team) => team !== main && (hasStarted || team.login === null)).map(retired);
     for (const team of [...(needsLogin ? [withLoginOf(person, main, situation)] : []), ...further]) {
       const { members, category, organization, country, unofficial, listed, places } = person;
@@ -90,6 +100,15 @@ export function teamsFor(
   return { records, removed: owned.flatMap(({ id }) => (kept.has(id) ? [] : [id])) };
 }
 
+/** A member who first joined by name keeps that round's key, and from now on her club's login unlocks it. */
+function withFirstLogin(registry: Registry, team: TeamRecord, { selfMadeLoginOf }: Situation): TeamRecord {
+  const person = team.login === null ? personBehind(registry, team.id, team.person) : undefined;
+  const own = isPerson(person) && person.firstTeam === team.id ? selfMadeLoginOf?.(team.id) : null;
+  if (own == null) return team;
+  const { isSelfMade: _isSelfMade, ...login } = own;
+  return { ...team, login };
+}
+
 function orderOf(person: Person | Tombstone | undefined): string {
   return isPerson(person) ? `${person.username} ${person.id}` : "";
 }
@@ -100,15 +119,17 @@ function derived(secret: string, purpose: string): string {
 
 /** Before the start there is nothing to keep, so a reset gives a new key. Afterwards it gives a new login key. */
 function withLoginOf(
-  { username, password, isGenerated, secret }: Person,
+  { username, password, isGenerated, secret, firstTeam }: Person,
   team: TeamRecord | undefined,
-  { contest, hasStarted, canSignOut, hasDropped }: Situation,
+  { contest, hasStarted, canSignOut, hasDropped, isFinalWithoutLogin }: Situation,
 ): Pick<TeamRecord, "id" | "login" | "pseudonym"> {
   const fields = { username, password, isGenerated, issue: derived(secret, "issue").slice(0, 16) };
   if (team?.login != null) {
     const { login } = team;
     const isReset = login.password !== password || (login.issue ?? fields.issue) !== fields.issue;
-    const loginKey = isReset && canSignOut ? derived(secret, `login/${team.id}`) : login.loginKey;
+    // A login key that the log cannot learn would keep her from upsolving her first round.
+    const keepsKey = !canSignOut || (team.id === firstTeam && isFinalWithoutLogin?.(team.id) === true);
+    const loginKey = isReset && !keepsKey ? derived(secret, `login/${team.id}`) : login.loginKey;
     // A password that an earlier contest generated keeps its vault there.
     const kept = { ...login, ...fields, isGenerated: isReset ? isGenerated : login.isGenerated, loginKey };
     if (!isReset || hasStarted) return { ...team, login: kept };

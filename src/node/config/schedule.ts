@@ -11,6 +11,7 @@ const saved = v.object({
   awaitsNodes: v.optional(v.boolean()),
   addedAt: v.optional(v.number()),
   organizes: v.optional(v.boolean()),
+  passesOnStandbys: v.optional(v.boolean()),
 });
 export const SCHEDULE_FILE = stateFile("schedule.json", saved, { hasSpare: false });
 
@@ -26,6 +27,8 @@ export interface Schedule {
   readonly addedAt?: number | undefined;
   /** This machine may issue admin commands. A transfer can change that. */
   readonly organizes?: boolean | undefined;
+  /** It has standbys, and they may follow to its club's next round. */
+  readonly passesOnStandbys?: boolean | undefined;
 }
 
 export type Stage = "upcoming" | "running" | "finished";

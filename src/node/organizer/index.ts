@@ -37,3 +37,4 @@ export { hostedProblems, unpackHostedProblem } from "./hosted-problems.ts";
 export { manifestSettings } from "./manifest-settings.ts";
 export { keepDueDate } from "./due-date.ts";
 export { inheritedOrders } from "./inherited-orders.ts";
+export { nextRoundSecret, roundAliases, roundAliasOf } from "./rounds.ts";

@@ -76,6 +76,7 @@ const savedContest = v.object({
   nodeKeys: v.exactOptional(v.array(savedSecret)),
   authorities: v.exactOptional(v.array(savedMessage)),
   predecessors: v.exactOptional(v.array(savedMessage)),
+  previousRound: v.exactOptional(v.string()),
 });
 const CONTEST_FILE = stateFile("contest.json", savedContest, {
   damaged: (file) =>
@@ -125,6 +126,8 @@ export interface OrganizedContest {
   readonly authorities?: readonly SignedMessage[];
   /** The manifests of the contests that this one has replaced before their start, oldest first. */
   readonly predecessors?: readonly SignedMessage[];
+  /** In a club, the round that had finished last when this one was created. */
+  readonly previousRound?: string;
 }
 
 export interface OrganizeOptions {
@@ -139,6 +142,8 @@ export interface OrganizeOptions {
   readonly nowMs: number;
   /** The contest that this one replaces. Its token and its recovery key stay valid. */
   readonly replaced?: OrganizedContest | undefined;
+  /** A club's last round. With `recoverySecret`, its standbys can follow. */
+  readonly previousRound?: { readonly contest: string; readonly recoverySecret: Uint8Array | undefined } | undefined;
   /** For the demo and tests. These override the contest's file. */
   readonly overrides?: Partial<Pick<Manifest, "sessionMs" | "clusterSize" | "councilSize" | "startsAt" | "durationMs">>;
 }
@@ -160,7 +165,9 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   const packs = "packs" in options.profile ? await addPacks(contest, languages, options.profile, options.files) : [];
   const secret = new Uint8Array(randomBytes(32));
   const token = registration.policy === "token" ? (replaced?.token ?? toHex(new Uint8Array(randomBytes(12)))) : null;
-  const recoverySecret = replaced?.recoverySecret ?? new Uint8Array(randomBytes(RECOVERY_SECRET_BYTES));
+  const previousRound = replaced?.previousRound ?? options.previousRound?.contest;
+  const recoverySecret =
+    (replaced ?? options.previousRound)?.recoverySecret ?? new Uint8Array(randomBytes(RECOVERY_SECRET_BYTES));
   const others = otherSages(contest, signer.id);
   const manifest: Manifest = {
     ...settings,
@@ -211,6 +218,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     ...("medals" in contest && contest.medals !== undefined ? { medals: contest.medals } : {}),
     token,
     ...(replaced && { predecessors: predecessorsAfter(replaced) }),
+    ...(previousRound !== undefined && { previousRound }),
   });
 }
 

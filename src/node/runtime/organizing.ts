@@ -19,6 +19,7 @@ import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
 import { takeMoveToDueDate } from "../organizer/due-date.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { Venue } from "./venue.ts";
+import { Seasons } from "./seasons.ts";
 import { askForName } from "../sages/index.ts";
 
 export interface OrganizingOptions {
@@ -61,6 +62,7 @@ export class Organizing {
   readonly mail: Mail;
   readonly accounts: Accounts;
   readonly accountRouter: AccountRouter;
+  readonly seasons: Seasons;
   readonly #options: OrganizingOptions;
   readonly #sharing: LwwMapSync;
   readonly #machines: OtherMachines;
@@ -82,6 +84,15 @@ export class Organizing {
     const { desk, roster } = this;
     this.classLink = new ClassLink({ contest, dataDirectory, machine, desk, store, roster, isOrganizer, onError });
     this.divisionChoices = new DivisionChoices({ machine, command, desk, own: () => divisionChoicesIn(dataDirectory) });
+    this.seasons = new Seasons({
+      contest,
+      machine,
+      host: network.host,
+      link: this.classLink,
+      store,
+      isOrganizer,
+      organizers: () => this.organizers(),
+    });
     this.logins = new Logins({
       contest,
       self: network.id,
@@ -190,6 +201,7 @@ export class Organizing {
     await this.venue.start();
     await this.accountRouter.serve();
     this.accounts.start();
+    await this.seasons.serve();
     await this.#sharing.serve((client) => speaksForContest(this.#options.machine, client));
     this.#sharing.start();
   }

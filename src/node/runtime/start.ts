@@ -18,7 +18,7 @@ import {
 import { BundleFiles, isHeldAmong, serveBundles } from "../bundles/index.ts";
 import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
 import { createLibp2pNetwork, recoveryNameOf, sharingOf, successorNameOf } from "../network/index.ts";
-import type { OrganizedContest } from "../organizer/index.ts";
+import { type OrganizedContest, roundAliases } from "../organizer/index.ts";
 import { ReaderGate } from "../readers/index.ts";
 import { serveAsSuccessor, serveSages } from "../sages/index.ts";
 import { KEY_END, section, type Store } from "../store/index.ts";
@@ -46,7 +46,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const appointed = organized?.authorities === undefined ? {} : { authorities: organized.authorities };
   const [sandbox, remembered] = await Promise.all([options.sandbox(), rememberedPeers(store)]);
   if (options.isReadOnly !== true) await storeJudgeRecord(section(store, "machine/"), sandbox.profile);
-  const replaced = organized?.predecessors?.map(contestIdOf) ?? [];
+  const replaced = [...(organized?.predecessors?.map(contestIdOf) ?? []), ...roundAliases(organized)];
   const network = await createLibp2pNetwork({
     secretKey,
     contest: options.contest,

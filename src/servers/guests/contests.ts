@@ -12,7 +12,7 @@ import type { LinkKeeper } from "./link-keeper.ts";
 import type { Arrival, Reach } from "./reach.ts";
 
 export type Desk = Pick<GuestService, "call" | "contest" | "listen" | "file" | "others"> &
-  Partial<Pick<GuestService, "noteTurnedAway" | "teamOf" | "predecessors" | "partners">> &
+  Partial<Pick<GuestService, "noteTurnedAway" | "teamOf" | "predecessors" | "partners" | "roundAliases">> &
   Partial<Pick<GuestService, "acceptsLogin" | "acceptsToken" | "isForMembersOnly" | "loginReaders">> &
   Partial<Pick<GuestService, "describe" | "isLastMinute" | "takesAnswers" | "toolchain">> &
   Partial<Pick<GuestService, "listenWithPatches" | "noteSlowLine" | "sealedFile" | "budget" | "startsInMs">>;

@@ -36,6 +36,8 @@ export interface GuestsOptions
   readonly servers?: GuestServers;
   /** The other contests' addresses, latest first. A new contest takes one over, so that login cards keep working. */
   readonly earlier?: readonly SavedGuests[];
+  /** The address of the club's last round. Switching guests on repeats what the organizer chose there. */
+  readonly lastRound?: SavedGuests | undefined;
   /** True if the new contest is meant for this network, and so takes over no public address. */
   readonly staysInRoom?: boolean;
   /** True if an option that was not given for this contest alone opens it, such as one of `dikast web`. */
@@ -73,7 +75,8 @@ export class Guests extends OrganizerBackend {
       if (waits) while (this.link.link.state === "testing") await delay(TEST_POLL_MS);
       return { type: "link" as const, ...this.link };
     },
-    "serve-guests": async (_, { isOn, publicAddress: entered, tls: given, isElsewhere }) => {
+    "serve-guests": async (_, request) => {
+      const { isOn, publicAddress: entered, tls: given, isElsewhere } = this.#likeLastRound(request);
       const isNew = this.#previous !== undefined;
       const kept = isNew && isElsewhere === false ? null : this.#saved.publicAddress;
       const publicAddress = entered === undefined ? kept : readPublicAddress(entered);
@@ -174,6 +177,17 @@ export class Guests extends OrganizerBackend {
     await this.idle();
     await this.#end();
     await this.#keeper?.close();
+  }
+
+  #likeLastRound<Request extends { readonly publicAddress?: unknown; readonly isElsewhere?: unknown }>(
+    request: Request,
+  ): Request {
+    const { lastRound, staysInRoom } = this.#options;
+    const hasChosen =
+      this.#previous === undefined || request.publicAddress !== undefined || request.isElsewhere !== undefined;
+    if (lastRound === undefined || staysInRoom === true || hasChosen) return request;
+    const { publicAddress, isElsewhere, isRoomChosen } = lastRound;
+    return { ...request, publicAddress, ...((isElsewhere || isRoomChosen) && { isElsewhere }) };
   }
 
   get #tls(): GuestServerOptions["tls"] {

@@ -274,7 +274,9 @@ export class GuestServer {
     return this.#reachedBy(request).open.find(
       ({ desk, link, replaced }) =>
         link !== undefined &&
-        [nodesPath(desk.contest), ...Array.from(replaced.keys(), successorPath)].some((end) => url.endsWith(end)),
+        [nodesPath(desk.contest), ...[...replaced.keys(), ...(desk.roundAliases ?? [])].map(successorPath)].some(
+          (end) => url.endsWith(end),
+        ),
     );
   }
 

@@ -33,7 +33,7 @@ const RIGHTS = {
   "guest helper:jury owner": `clarifications life node problems rules status`,
   "guest owner": `board classroom disputable disputes failed-test network peers practice problem-page proof result-notes
     result-check standings submission submissions test-detail
-    solution solutions solutions-state upsolved usage venue`,
+    season solution solutions solutions-state upsolved usage venue`,
   "guest socket": `file statement`,
   "helper:balloons organizer": `balloons tick-balloon`,
   "helper:printing organizer": `print-done print-pages prints`,
@@ -50,7 +50,7 @@ const RIGHTS = {
     print recover refresh-backup rehearse rejoin-contest rejudging rejudgings reset-person resources restore
     restore-generation save-draft-roster serve-guests set-setting start-virtual start-window
     stop-contest store-for-page submit take-back take-from-library team-sign-in team-sign-out trace try
-    undo-class-change upload-end draft-distribution`,
+    undo-class-change upload-end next-round draft-distribution`,
   "owner socket": `connect connections in-charge is-last-judge unofficial-board`,
   organizer: `answer-items open-items preview-answer activity people statistics
     answer-outage blockers caveats collected-draft collected-drafts colour-balloon combine-standings
@@ -123,7 +123,7 @@ const IN_AN_EXAM = {
   // These show times and the caller's own results.
   "a pupil in the room, even if absent": `board board-filters board-part classroom disputable life node own-drafts peers
     practice problems result-notes rules sealed-grades sealed-source standings status submissions result-check
-    solutions-state upsolved usage venue`,
+    season solutions-state upsolved usage venue`,
   // These give the problems away, or work on them.
   "a pupil in the room": `clarifications disputes failed-test file log network present problem-page proof run-kit
     sealed-try statement submission test-detail verdict-proof solution solutions`,
@@ -183,7 +183,7 @@ const readsDuringFreeze = (submission, team) => ({
 const UNAFFECTED_BY_FREEZE = `account classroom compare-copies deliver enter failed-test file give-back hosts invitation log login
   network node own-drafts practice present problem-page problems register rules run-kit save-drafts sealed-grades
   sealed-source sealed-try statement test-detail verdict-proof carriers open-channel
-  solution solutions venue`;
+  season solution solutions venue`;
 
 test("rights: a freeze: a rival's verdict changes no reply to a guest or to a contestant's own node", async (t) => {
   const [host, contestant] = [await memoryNode(t, "name: Round\n"), await joiningNode(t)];

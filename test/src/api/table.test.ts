@@ -24,8 +24,8 @@ test("table: guests and helpers: they get exactly these operations, and none tha
   assert.deepEqual(
     namesFor("guest"),
     words(`board board-filters board-part clarifications classroom disputable disputes failed-test file life network
-      node peers practice problem-page problems proof result-check result-notes rules solution solutions solutions-state
-      standings statement status submission submissions test-detail upsolved usage venue`),
+      node peers practice problem-page problems proof result-check result-notes rules season solution solutions
+      solutions-state standings statement status submission submissions test-detail upsolved usage venue`),
   );
   assert.deepEqual(namesFor("visitor"), []);
   assert.deepEqual(namesFor("helper:balloons"), ["balloons", "tick-balloon"]);

@@ -45,7 +45,8 @@ const reach = () => ({ isPublic: true, addresses: [TUNNEL] });
 /** A request for each operation that asks for as much as it can. A new operation of guests needs a row. */
 function operationRequests({ submission, team, sealed }) {
   const withoutFields = `board-filters carriers clarifications classroom disputes hosts invitation life network node
-    own-drafts peers practice problems result-check result-notes rules sealed-grades solutions-state status usage venue`;
+    own-drafts peers practice problems result-check result-notes rules sealed-grades season solutions-state
+    status usage venue`;
   const ofSubmission = "disputable failed-test proof sealed-source submission verdict-proof";
   return {
     ...rows(withoutFields, {}),

@@ -7,6 +7,7 @@ import { call } from "../../node.ts";
 import { Icon } from "../../parts/icon.tsx";
 import { points } from "../../parts/quantity.ts";
 import { nextTexts } from "../../texts/en/organizer/next.ts";
+import { groupTexts } from "../../texts/en/organizer/members.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { useResource } from "../../use-resource.ts";
 import { ActionButton } from "../action-button.tsx";
@@ -19,7 +20,7 @@ import { Notes, Pending } from "../parts.tsx";
 
 export function Book(props: ClassProps) {
   const { of, reload } = props;
-  const [words, next] = [peopleTexts(), nextTexts()];
+  const [words, next] = [groupTexts(of.kind), nextTexts()];
   const request = { classes: [of.id] };
   const reply = useResource("grade-book", request);
   const [task, setTask] = useState<Task | null>(null);
@@ -139,14 +140,16 @@ function Row({
         {possible !== null && <span class="muted">/{figure(possible)}</span>}
       </td>
       <td class="class-total">{book.isRanked && !book.hasPoints ? penalty : share}</td>
-      {cells.map((cell, index) => cellOf(cell, index, book.contests[index]?.possible ?? null))}
+      {cells.map((cell, index) => cellOf(cell, index, book.contests[index]?.possible ?? null, book.isRanked))}
     </tr>
   );
 }
 
-function cellOf(cell: BookCell | null, key: number, usual: number | null) {
+function cellOf(cell: BookCell | null, key: number, usual: number | null, isRanked: boolean) {
   if (cell === null) return <td key={key} />;
-  const { flags, possible } = cell;
+  const { possible } = cell;
+  // No one owes a club any work, and upsolving is not late.
+  const flags = cell.flags.filter((flag) => !isRanked || (flag !== "missing" && flag !== "late"));
   const own = possible === usual || possible === null ? "" : `/${figure(possible)}`;
   return (
     <td key={key} class={flags.includes("dropped") ? "muted" : ""}>

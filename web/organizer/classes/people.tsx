@@ -2,7 +2,7 @@
 import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { call } from "../../node.ts";
-import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { groupTexts, memberTexts } from "../../texts/en/organizer/members.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 import { ImportButton } from "../roster/import.tsx";
 import { type ClassProps, detailsOf, PersonDialogs, type Task } from "./person-dialogs.tsx";
@@ -12,7 +12,7 @@ const TASKS = ["edit", "reset", "move", "merge", "erase"] as const;
 
 export function People(props: ClassProps) {
   const { of, people, reload } = props;
-  const words = peopleTexts();
+  const words = groupTexts(of.kind);
   const files = useSignal<readonly File[]>([]);
   const [task, setTask] = useState<Task | null>(null);
   const [showsPasswords, setShowsPasswords] = useState(false);
@@ -48,8 +48,8 @@ export function People(props: ClassProps) {
                 </small>
               </span>
               <span>
-                <code>{person.username}</code>
-                {showsPasswords && <code>{person.password}</code>}
+                {person.hasNode ? <small class="muted">{memberTexts().hasNode}</small> : <code>{person.username}</code>}
+                {showsPasswords && person.hasNode !== true && <code>{person.password}</code>}
               </span>
               <div>
                 {TASKS.map((type) => (

@@ -4,6 +4,7 @@ import type { ClassView, PersonView } from "../../../src/api/operations/index.ts
 import type { ListedRows } from "../../../src/classroom/rules/roster/index.ts";
 import { call } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
+import { groupTexts } from "../../texts/en/organizer/members.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
 import { useResource } from "../../use-resource.ts";
@@ -110,7 +111,7 @@ async function carryOut(props: ClassProps, task: Task, field: Field): Promise<Pe
 
 function Fields(props: ClassProps & { readonly task: Task }) {
   const { of, task } = props;
-  const [words, roster] = [peopleTexts(), rosterTexts()];
+  const [words, roster] = [groupTexts(props.of.kind), rosterTexts()];
   switch (task.type) {
     case "add":
     case "edit":
@@ -159,7 +160,7 @@ function Input({
 }
 
 function MoveFields({ of, hasLeft }: { readonly of: ClassView; readonly hasLeft: boolean }) {
-  const words = peopleTexts();
+  const words = groupTexts(of.kind);
   const others = classesReply.value?.classes.filter(({ id }) => hasLeft || id !== of.id) ?? [];
   return (
     <>

@@ -3,7 +3,7 @@ import { useEffect } from "preact/hooks";
 import type { ClassView } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { go, route } from "../../router.ts";
-import { peopleTexts } from "../../texts/en/organizer/people.ts";
+import { groupTexts, memberTexts } from "../../texts/en/organizer/members.ts";
 import { useResource } from "../../use-resource.ts";
 import { ActionButton } from "../action-button.tsx";
 import { type Field, FormButton } from "../jury/form-dialog.tsx";
@@ -32,7 +32,6 @@ export function ClassPage() {
 }
 
 function OneClass({ id, tab }: { readonly id: string; readonly tab: string }) {
-  const words = peopleTexts();
   const reply = useResource("class-people", { class: id });
   const reload = async (): Promise<void> => void (await Promise.all([reply.reload(), classesReply.reload()]));
   // The home page stays open for long, and a command or another tab may have changed the people.
@@ -41,7 +40,9 @@ function OneClass({ id, tab }: { readonly id: string; readonly tab: string }) {
   const { people } = reply.value;
   const of = classNamed(id) ?? reply.value.class;
   const others = classesReply.value?.classes.filter((each) => each.id !== of.id) ?? [];
-  const tabs = { assignments: teachingTexts().assignments, people: words.people, book: words.book[of.kind] };
+  const words = groupTexts(of.kind);
+  const assignments = of.kind === "club" ? memberTexts().rounds : teachingTexts().assignments;
+  const tabs = { assignments, people: words.people, book: words.book[of.kind] };
   return (
     <div class="class-view">
       <header class="classes-bar">
@@ -83,14 +84,16 @@ function Assignments({ of }: { readonly of: ClassView }) {
   return (
     <>
       <CreateButtons of={of} />
-      {contests.length + drafts.length === 0 && <p class="card empty">{teachingTexts().noAssignments}</p>}
+      {contests.length + drafts.length === 0 && (
+        <p class="card empty">{of.kind === "club" ? memberTexts().noRounds : teachingTexts().noAssignments}</p>
+      )}
       <Contests of={of} />
     </>
   );
 }
 
 function ClassActions({ of, reload }: { readonly of: ClassView; readonly reload: () => Promise<void> }) {
-  const words = peopleTexts();
+  const words = groupTexts(of.kind);
   const rename = async (field: Field): Promise<void> =>
     await call("edit-class", { class: of.id, name: field("name") }).then(reload);
   return (

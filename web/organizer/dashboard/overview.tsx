@@ -26,6 +26,7 @@ import { usePolled } from "../../parts/polled.ts";
 import { resource } from "../../resource.ts";
 import { confirmations } from "../end/confirmations.tsx";
 import { confirmationTexts } from "../../texts/en/organizer/confirmations.ts";
+import { NextRound } from "../setup/next-round.tsx";
 import { FailedCommands } from "./failed-commands.tsx";
 import { isClass } from "../../state/classroom.ts";
 
@@ -37,6 +38,7 @@ export function Overview() {
   useGuests();
   return (
     <div class="dashboard-stack">
+      {status.value?.final === true && <NextRound />}
       <StandbyNotice />
       <AddressWarning />
       <AfterEnd />

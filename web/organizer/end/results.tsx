@@ -14,6 +14,7 @@ import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { Unfreeze } from "../dashboard/clock-controls.tsx";
 import { NextContest } from "../setup/copy.tsx";
+import { NextRound } from "../setup/next-round.tsx";
 import { Grades } from "../setup/grades.tsx";
 import { type Overruling, overruling } from "../../../protocol/model/doubts.ts";
 import { OpenItems, openItems, openReply, Sentences } from "./open-items.tsx";
@@ -40,6 +41,7 @@ export function ResultsView() {
   return (
     <div class="sheet">
       <h1>{isClass.value ? t().frame.grades : endTexts().title}</h1>
+      <NextRound />
       {isClass.value ? (
         <>
           <OpenItems />

@@ -7,6 +7,7 @@ import { ActionButton } from "../action-button.tsx";
 import type { Dropped } from "../setup/upload.ts";
 import { ImportButton, type Upload } from "./import.tsx";
 import { rosterTexts } from "../../texts/en/organizer/roster.ts";
+import { groupTexts, memberTexts } from "../../texts/en/organizer/members.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
 import type { ClassView, Setup } from "../../../src/api/operations/index.ts";
 import { NewClassButton } from "../classes/card.tsx";
@@ -82,6 +83,7 @@ export function ListImport({ making }: { readonly making: Setup }) {
   };
   const count = peopleIn(making);
   const summary = (): string => {
+    if (chosen?.kind === "club") return `${chosen.name} · ${memberTexts().count(count)}`;
     if (settings["points_per_test"] !== "true") return count === 0 ? text.noList : text.setupCount(count);
     if (count === 0) return settings["preset"] === "exam" ? words.needsList : words.noList;
     return [chosen?.name, words.pupils(count)].filter(Boolean).join(" · ");
@@ -121,7 +123,11 @@ export function ListOptions({ making }: { readonly making: Setup }) {
           </select>
         </label>
       )}
-      {written === "" ? <OwnList /> : classes && <p>{chosen ? words.takePart(chosen.members) : words.unknown}</p>}
+      {written === "" ? (
+        <OwnList />
+      ) : (
+        classes && <p>{chosen ? groupTexts(chosen.kind).takePart(chosen.members) : words.unknown}</p>
+      )}
       <div class="setup-buttons">
         {hasFile(making) ? (
           <ActionButton

@@ -4,6 +4,7 @@ import type { Preset } from "../../../protocol/contest/settings/index.ts";
 import { listing, listingOf, loadListing } from "../../first-page/state.ts";
 import { call } from "../../node.ts";
 import { go } from "../../router.ts";
+import { memberTexts } from "../../texts/en/organizer/members.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { loadTexts } from "../../texts/index.ts";
 import { localOf } from "../local-time.ts";
@@ -36,7 +37,9 @@ export async function beginDraft(preset?: Preset, of?: ClassView): Promise<void>
 
 /** Commands find a contest by its name, so two classes must not both have a "Lesson 1". */
 function defaultName(preset: Preset | undefined, number: number, of: ClassView | undefined): string {
-  return `${of?.name ?? ""} ${teachingTexts()[preset ?? "contest"](number)}`.trim();
+  const numbered =
+    preset === undefined && of?.kind === "club" ? memberTexts().round : teachingTexts()[preset ?? "contest"];
+  return `${of?.name ?? ""} ${numbered(number)}`.trim();
 }
 
 function isDefaultName(name: string, preset: Preset | undefined, of: ClassView | undefined): boolean {

@@ -1,11 +1,13 @@
 /** Copies a contest for the next occasion. */
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { call } from "../../node.ts";
+import { nextName } from "../../../protocol/model/next-name.ts";
+import { call, callHome } from "../../node.ts";
 import { status } from "../../state/contest.ts";
 import { CombineStandings } from "./combine.tsx";
 import { nextTexts } from "../../texts/en/organizer/next.ts";
 import { FormButton } from "../jury/form-dialog.tsx";
+import { useFinishedRound } from "./next-round.tsx";
 import { go } from "../../router.ts";
 
 interface CopyProps {
@@ -13,23 +15,27 @@ interface CopyProps {
   readonly original: string;
   readonly label: ComponentChildren;
   readonly class?: string;
-  readonly onCopy: (request: { readonly name: string; readonly keepsProblems: boolean }) => Promise<void>;
+  /** The id of a finished round, whose copy can be its next round. */
+  readonly round?: string | undefined;
+  readonly onCopy: (
+    request: { readonly name: string; readonly keepsProblems: boolean },
+    round?: string,
+  ) => Promise<void>;
 }
 
-/** `Week 3` becomes `Week 4`. */
-function nextName(name: string): string {
-  const [, before, number] = /^(.*\D)(\d{1,4})$/.exec(name) ?? [];
-  return before === undefined ? `${name} 2` : `${before}${Number(number) + 1}`;
-}
-
-function Copy({ original, onCopy, ...button }: CopyProps) {
+function Copy({ original, round, onCopy, ...button }: CopyProps) {
   const text = nextTexts();
   return (
     <FormButton
       {...button}
       title={text.copyTitle(original)}
       submit={text.copy}
-      onSubmit={async (field) => await onCopy({ name: field("name"), keepsProblems: field("keep") !== "" })}
+      onSubmit={async (field) =>
+        await onCopy(
+          { name: field("name"), keepsProblems: field("keep") !== "" },
+          field("people") === "" ? undefined : round,
+        )
+      }
     >
       <p class="muted">{text.nextMore}</p>
       <label class="field">
@@ -40,6 +46,12 @@ function Copy({ original, onCopy, ...button }: CopyProps) {
         <input type="checkbox" name="keep" />
         {text.keep}
       </label>
+      {round !== undefined && (
+        <label class="setup-inline">
+          <input type="checkbox" name="people" defaultChecked />
+          {text.keepPeople}
+        </label>
+      )}
     </FormButton>
   );
 }
@@ -66,16 +78,17 @@ export function CopyFolder({ name, folder }: { readonly name: string; readonly f
 export function NextContest() {
   const text = nextTexts();
   const [isCopied, setCopied] = useState(false);
+  const round = useFinishedRound();
+  const copy: CopyProps["onCopy"] = async (request, contest) => {
+    await (contest === undefined ? call("copy-hosted", request) : callHome("next-round", { contest, ...request }));
+    setCopied(true);
+  };
   return (
     <section class="card padded setup setup-section" aria-label={text.next}>
       <h2>{text.next}</h2>
       <p class="muted">{text.nextMore}</p>
       <div class="setup-buttons">
-        <Copy
-          original={status.value?.name ?? ""}
-          label={text.copyThis}
-          onCopy={async (request) => await call("copy-hosted", request).then(() => setCopied(true))}
-        />
+        <Copy original={status.value?.name ?? ""} label={text.copyThis} round={round} onCopy={copy} />
       </div>
       {isCopied && (
         <p class="message tone-good" role="status">

@@ -7,6 +7,7 @@ import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { ActionButton } from "../action-button.tsx";
+import { classNamed } from "../classes/state.ts";
 import { hasLogins } from "../roster/setup-card.tsx";
 import { Choice } from "./choice.tsx";
 import { homeworkAddress } from "./handed-out.ts";
@@ -25,11 +26,13 @@ export function OpenRegistration({ making }: { readonly making: Setup }) {
     .filter(({ severity }) => severity === "error");
   const isRepeated = served !== null && !replaces;
   const lacksList = preset.value === "exam" && !replaces && !isRepeated && !hasLogins(making);
+  const club = classNamed(String(making.settings["class"] ?? ""));
+  const isNextRound = preset.value === undefined && club?.kind === "club" && club.contests.length > 0;
   const open = async (): Promise<void> => {
     await untilRulesAreSaved();
     await untilChanged();
     const { path } = (await call("open-registration", { port: 0, announce: "", isNew })) as { readonly path?: string };
-    location.assign(urlAt(path, `/make${replaces ? "" : guestsFragment(isRepeated && !isNew)}`));
+    location.assign(urlAt(path, `/make${replaces ? "" : guestsFragment((isRepeated && !isNew) || isNextRound)}`));
   };
   const question = (
     <div class="setup-form">
@@ -60,7 +63,7 @@ export function OpenRegistration({ making }: { readonly making: Setup }) {
   );
 }
 
-/** A contest that continues keeps the address that it had, and a new homework gets the last one's. */
+/** A contest that continues keeps the address that it had, as does a club, and a new homework gets the last one's. */
 function guestsFragment(continues: boolean): string {
   if (!wantsGuests.peek()) return REFUSES_GUESTS;
   if (continues) return WANTS_GUESTS;

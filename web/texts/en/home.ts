@@ -82,6 +82,7 @@ export const homeTexts = translated("home", {
   unnamed: (contest: string) => `Contest ${contest}`,
   as: (name: string) => `as ${name}`,
   makeMore: "For a class, a club or a championship. This machine is all you need to start.",
+  nextRound: "Next round",
   toMake: "Create a contest",
   organizes: "organizer",
   nearby: "On this network",

@@ -8,6 +8,8 @@ export const loginTexts = translated("login", {
   signIn: "Sign in",
   signingIn: "Signing in…",
   forgot: "Forgot your password?",
+  member: "Username or name",
+  newcomer: "New here? Join with your name",
   without: "Join without a login",
   reset: "The organizers have reset your login. Sign in with the new password. Your submissions are kept.",
   refused: {

@@ -11,6 +11,7 @@ import {
   type TeamChange,
 } from "../../../node/roster/index.ts";
 import {
+  CLASS_PEOPLE_MAX,
   type ClassRecord,
   everyoneIn,
   isMember,
@@ -18,6 +19,7 @@ import {
   newId,
   peopleOf,
   type Person,
+  PERSON_CHARACTERS_MAX,
   type Place,
   put,
   refuse,
@@ -25,10 +27,7 @@ import {
   type Registry,
 } from "../records.ts";
 
-/** A large lecture. Every contest of the class keeps a record of each person. */
-export const CLASS_PEOPLE_MAX = 5_000;
-/** A person's whole record must fit into one entry of the organizers' shared map. */
-const PERSON_CHARACTERS_MAX = 2_900;
+export { CLASS_PEOPLE_MAX };
 
 export function createClass(registry: Registry, name: string, kind: ClassRecord["kind"]): ClassRecord {
   // The id is written into contest.yaml, where a word tells the reader more than a number.

@@ -10,6 +10,8 @@ export const nextTexts = translated("organizer/next", {
   warning: (text: string) => `Check these before you use the figures: ${text}.`,
   next: "The next contest",
   nextMore: "A copy has the same settings and the same roster, so printed login cards keep working.",
+  roundMore: "Everyone keeps their name and password, and the standings add up. You choose the problems and the time.",
+  keepPeople: "Keep everyone who took part, and add up the standings",
   copy: "Copy",
   copyThis: "Copy this contest",
   copyTitle: (name: string) => `Copy ${name}`,

@@ -1,0 +1,105 @@
+/** A club's standings as its contestants see them. They come from the summaries that its rounds keep. */
+import { currentTime, monotonicTime } from "../../../system/clock/index.ts";
+import type { Season } from "../../api/views/index.ts";
+import { contestsIn, scheduleIn, stageOf } from "../../node/config/index.ts";
+import { type GradeBook, hasResult } from "../rules/grades/index.ts";
+import { bookOf, GRADES_FILE, type SavedGrades } from "./book.ts";
+import { readRegistry } from "./file.ts";
+import { type ClassRecord, isMember, isPerson, personBehind, type Registry } from "./records.ts";
+
+/** A reply has the leaders and the viewer's own row. */
+const ROWS_MAX = 100;
+/** The whole club asks at the end of a round. */
+const READ_EVERY_MS = 3_000;
+
+interface Round {
+  readonly grades: SavedGrades;
+  readonly isOver: boolean;
+  readonly isOnline: boolean;
+}
+
+interface Reading {
+  readonly readMs: number;
+  readonly registry: Registry;
+  /** Oldest first. */
+  readonly rounds: readonly Round[];
+  /** By how many of the rounds they cover. */
+  readonly books: Map<number, GradeBook>;
+}
+
+export class SeasonReader {
+  readonly #root: string;
+  readonly #contest: string;
+  #latest: Reading | undefined;
+
+  constructor(root: string, contest: string) {
+    this.#root = root;
+    this.#contest = contest;
+  }
+
+  /** Whether this key belongs to a current member. `person` is what the round says about the team. */
+  isMember(club: ClassRecord, team: string, person?: string): boolean {
+    const viewer = personBehind(this.#read(club).registry, team, person);
+    return isPerson(viewer) && isMember(viewer, club.id);
+  }
+
+  /** A round's code opens only that round, so someone who is not a member learns nothing about later ones. */
+  seenBy(club: ClassRecord, team: string, person?: string): Season {
+    const { registry, rounds: all, books } = this.#read(club);
+    const here = all.findIndex(({ grades }) => grades.contest === this.#contest);
+    const rounds = this.isMember(club, team, person) ? all : all.slice(0, here + 1);
+    const book = books.get(rounds.length) ?? bookOf(registry, [club], rounds.flatMap(publicGrades), club.best);
+    books.set(rounds.length, book);
+
+    const own = personBehind(registry, team, person)?.id ?? team;
+    const ranked = book.rows.filter(({ cells }) => cells.some(Boolean));
+    const current = rounds.find(({ isOver, isOnline }) => !isOver && isOnline)?.grades;
+    return {
+      club: club.name,
+      best: club.best,
+      hasPoints: book.hasPoints,
+      rounds: book.contests.map(({ contest, name }) => ({ contest, name })),
+      hiddenRounds: rounds.flatMap(({ grades, isOver }) => (isOver && grades.publicTeams == null ? grades.name : [])),
+      count: ranked.length,
+      rows: ranked
+        .filter(({ id }, index) => index < ROWS_MAX || id === own)
+        .map(({ id, name, rank, total, penalty, cells }) => ({
+          name,
+          rank,
+          total,
+          penalty,
+          isOwn: id === own,
+          points: cells.map((cell) =>
+            cell !== null && hasResult(cell) && !cell.flags.includes("missing") ? cell.points : null,
+          ),
+        })),
+      current: current === undefined ? null : { contest: current.contest, name: current.name },
+    };
+  }
+
+  #read(club: ClassRecord): Reading {
+    if (this.#latest !== undefined && monotonicTime() - this.#latest.readMs < READ_EVERY_MS) return this.#latest;
+
+    const registry = readRegistry(this.#root);
+    const rounds = contestsIn(this.#root).flatMap(({ contest, directory, isRunning }): readonly Round[] => {
+      const grades = registry.contests.get(contest) === club.id ? GRADES_FILE.read(directory)?.grades : undefined;
+      const schedule = grades && scheduleIn(directory);
+      if (grades === undefined || schedule === undefined) return [];
+      return [{ grades, isOver: stageOf(schedule, currentTime()) === "finished", isOnline: isRunning }];
+    });
+    rounds.sort((a, b) => startOf(a) - startOf(b));
+    this.#latest = { readMs: monotonicTime(), registry, rounds, books: new Map() };
+    return this.#latest;
+  }
+}
+
+/** Only what the round's own scoreboard shows to everyone. */
+function publicGrades({ grades }: Round): readonly SavedGrades[] {
+  if (grades.publicTeams == null) return [];
+  const shown = new Set(grades.publicTeams);
+  return [{ ...grades, teams: grades.teams.filter(({ team }) => shown.has(team)) }];
+}
+
+function startOf({ grades }: Round): number {
+  return grades.startsAt ?? Number.MAX_SAFE_INTEGER;
+}

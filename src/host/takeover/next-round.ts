@@ -1,0 +1,65 @@
+/** Makes the standby of a finished round the standby of its club's next one. */
+import * as v from "valibot";
+import { delay, timeoutSignal } from "../../../system/clock/index.ts";
+import { stateFile, writeIn } from "../../../system/files/index.ts";
+import { type ContestId, InvariantError } from "../../../protocol/model/index.ts";
+import { isFinished, membershipIn, placeOfContest, rootOf, saveMembership } from "../../node/config/index.ts";
+import { nextRoundSecret, roundAliasOf } from "../../node/organizer/index.ts";
+import { inheritFiles } from "../../node/roster/index.ts";
+import type { RunningNode } from "../../node/runtime/index.ts";
+import { askAround, askForSuccessor } from "../../node/sages/index.ts";
+import { movedTo } from "../succession.ts";
+
+/** A standby follows once. Otherwise a round that its owner has deleted would come back. */
+const FOLLOWED_FILE = stateFile("next-round.json", v.object({ contest: v.string() }));
+/** The organizer's machine may have been off when the round joined a club, so a standby asks without knowing of one. */
+const PAUSE_MS = { club: 5_000, other: 30_000 };
+const ANSWER_WAIT_MS = 5_000;
+
+export function awaitsNextRound({ organized, organizing, settings, isReadOnly }: RunningNode): boolean {
+  const isStandby = organized?.nodeKeys !== undefined && organized.recoverySecret !== undefined;
+  return isStandby && !isReadOnly && organizing.isOrganizer && FOLLOWED_FILE.read(settings.dataDirectory) === undefined;
+}
+
+/** Resolves with the next round once it is stored beside this one. Rejects when `signal` aborts. */
+export async function followNextRound(node: RunningNode, signal: AbortSignal): Promise<ContestId> {
+  const { dataDirectory } = node.settings;
+  for (;;) {
+    await delay(PAUSE_MS[node.organizing.classLink.club ? "club" : "other"], undefined, { signal, ref: false });
+    const contest = isFinished(dataDirectory) && awaitsNextRound(node) ? await fetchNextRound(node) : undefined;
+    if (contest === undefined) continue;
+    await writeIn(dataDirectory, async () => await FOLLOWED_FILE.write(dataDirectory, { contest }));
+    return contest;
+  }
+}
+
+/** Undefined if there is none yet, or if the organizer's machine does not answer. */
+async function fetchNextRound(node: RunningNode): Promise<ContestId | undefined> {
+  const { organized, settings } = node;
+  const organizer = node.peers().filter(({ id }) => id === node.manifest()?.organizer);
+  if (organized?.recoverySecret === undefined) return undefined;
+  const secret = nextRoundSecret(organized.recoverySecret);
+  const alias = roundAliasOf(secret);
+  const [sage] = movedTo(alias, node.contest, organizer);
+  const contest = sage && (await askForSuccessor(alias, sage));
+  if (contest === undefined) return undefined;
+
+  const directory = placeOfContest(rootOf(settings.dataDirectory), contest);
+  // Its owner may have joined it already, even as a contestant.
+  if (membershipIn(directory) !== undefined) return contest;
+
+  const [{ newMachine }, { escrowAt, setUp }] = await Promise.all([import("./appoint.ts"), import("./from-escrow.ts")]);
+  const machine = await newMachine({ listen: organized.listen, announce: settings.announce });
+  const peers = movedTo(contest, node.contest, organizer);
+  const search = { contest, secretKey: machine.secretKey, peers, signal: timeoutSignal(ANSWER_WAIT_MS) };
+  const found = await askAround(search, async (connection, peer) => await escrowAt(connection, peer, secret));
+  if (found?.contents.contest !== contest) return undefined;
+
+  await setUp("standby", found, machine, settings);
+  const membership = membershipIn(directory);
+  if (membership === undefined) throw new InvariantError("the standby was not set up");
+  const displayName = membershipIn(settings.dataDirectory)?.displayName ?? null;
+  await saveMembership(directory, { ...membership, displayName });
+  await inheritFiles(settings.dataDirectory, directory);
+  return contest;
+}

@@ -1,0 +1,25 @@
+/**
+ * How a standby finds a club's next round. That round's recovery key follows from the last one's, so the standby needs
+ * no new invite. It is another key all the same, because a recovery finds its contest by the key.
+ */
+import { type ContestId, toHex } from "../../../protocol/model/index.ts";
+import { RECOVERY_SECRET_BYTES } from "../../../protocol/model/recovery-key.ts";
+import { deriveKey } from "../../../protocol/model/secrecy.ts";
+
+export function nextRoundSecret(secret: Uint8Array): Uint8Array {
+  return deriveKey(secret, "next-round").slice(0, RECOVERY_SECRET_BYTES);
+}
+
+/** A round answers as the successor of this id, which only those who have its recovery key can name. */
+export function roundAliasOf(secret: Uint8Array): ContestId {
+  return toHex(deriveKey(secret, "round-alias")) as ContestId;
+}
+
+/** Empty unless the contest continues a club's round. */
+export function roundAliases(organized?: {
+  readonly previousRound?: string;
+  readonly recoverySecret?: Uint8Array;
+}): readonly ContestId[] {
+  const { previousRound, recoverySecret } = organized ?? {};
+  return previousRound === undefined || recoverySecret === undefined ? [] : [roundAliasOf(recoverySecret)];
+}

@@ -1,0 +1,149 @@
+/** Those who take part in a club's round become its members, and see its standings. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { toBase64 } from "../../../protocol/model/base64.ts";
+import { sealPayload } from "../../../protocol/model/index.ts";
+import { passwordOfKey } from "../../../protocol/model/login.ts";
+import { saveGrades } from "../../../src/classroom/operations/contests.ts";
+import { createClass, resetPerson } from "../../../src/classroom/store/editing/index.ts";
+import { editRegistry, everyoneIn, personNamed, readRegistry } from "../../../src/classroom/store/index.ts";
+import { admitNewcomers } from "../../../src/classroom/store/newcomers.ts";
+import { teamsFor } from "../../../src/classroom/store/teams.ts";
+import { newKey, secretBytes } from "../../../src/guest-client/key.ts";
+import { depositKey, unlockKey } from "../../../src/guest-client/login.ts";
+import { saveMembership, SCHEDULE_FILE } from "../../../src/node/config/index.ts";
+import { guestNamed, memoryNode } from "../../support/memory-node.ts";
+
+const YAML = "name: Round\nproblems: [sum]\nevaluators: organizers\nduration: 1m\n";
+const NO_FREEZE = "scoreboard_freeze_duration: 0:00:00\n";
+
+/** Ada has joined by name and solved the problem, and Bo is on the roster. The round has not ended. */
+async function roundOf(t, settings = NO_FREEZE) {
+  const room = await memoryNode(t, YAML + settings);
+  const { node, dataDirectory: root, settle } = room;
+  const sealed = (bytes) => toBase64(sealPayload(node.id, bytes, secretBytes));
+  const visitor = await room.browserOf(guestNamed("visitor"));
+  const host = { contest: { id: node.contest }, readers: () => [node.id], sealed, ask: visitor.call };
+  const key = newKey();
+  const ada = await room.browserOf({ ...key.signer, secret: key.secret });
+  await ada.register("Ada");
+  await depositKey(host, key);
+  await room.enroll("Bo");
+  await room.start();
+  await room.judged(await ada.submit("// @FAKE@ sum\n"));
+
+  return Object.assign(room, {
+    ada,
+    visitor,
+    adaId: key.signer.id,
+    password: passwordOfKey(node.contest, key.secret),
+    signIn: async (name, password) => (await unlockKey(host, newKey(), name, password)).key.signer.id,
+    logins: () => everyoneIn(readRegistry(root)).map(({ username, password }) => [username, password]),
+    joinClass: async (kind) =>
+      await settle(
+        editRegistry(root, (registry) =>
+          registry.contests.set(node.contest, createClass(registry, "Tuesday", kind).id),
+        ),
+      ),
+    /** Writes what the host keeps beside a contest, and reads the standings as Ada. */
+    async season() {
+      await settle(
+        saveMembership(root, { role: "sage", contest: node.contest, sages: [], token: null, name: "Round" }),
+      );
+      await settle(SCHEDULE_FILE.write(root, { startsAt: 0, endsAt: node.status().endsAt, isFinal: false }));
+      await settle(saveGrades(node, false));
+      await room.pass(3_000);
+      return (await ada.call("season")).season;
+    },
+  });
+}
+
+async function finalize(room) {
+  await room.passTo(70_000);
+  await room.call("order", { wish: { type: "finalize" }, force: true });
+  await room.until("it is final", () => room.node.status().final, 100);
+}
+
+test("club: a final round joins one: its people keep their logins, and a visitor who practises is no member", async (t) => {
+  const room = await roundOf(t);
+  await finalize(room);
+  await (await room.browserOf(guestNamed("Friend"))).register("Friend");
+  await room.joinClass("club");
+  assert.deepEqual(room.logins(), [
+    ["Ada", room.password],
+    ["bo", "Bo's password"],
+  ]);
+  assert.equal(await room.signIn("ada", room.password), room.adaId);
+  assert.deepEqual(
+    (await room.season()).rows.map(({ name, total, isOwn }) => [name, total, isOwn]),
+    [
+      ["Ada", 1, true],
+      ["Bo", 0, false],
+    ],
+  );
+  await assert.rejects(room.visitor.call("season"), { code: "DIKAST_LOGIN_REFUSED" });
+});
+
+test("club: a reset: her first round takes only the new password, and she can still upsolve there", async (t) => {
+  const room = await roundOf(t);
+  await finalize(room);
+  await room.joinClass("club");
+  await room.settle(
+    editRegistry(room.dataDirectory, (registry) => resetPerson(registry, personNamed(registry, "Ada"), "pear-lamp-7")),
+  );
+  await assert.rejects(room.signIn("Ada", room.password), { code: "DIKAST_WRONG_LOGIN" });
+  assert.equal(await room.signIn("Ada", "pear-lamp-7"), room.adaId);
+  await room.judged(await room.ada.submit("// @FAKE@ sum\n// again\n"));
+});
+
+test("club: a round ends with a frozen scoreboard: it admits its newcomers, and counts once it is revealed", async (t) => {
+  const room = await roundOf(t, "scoreboard_freeze_duration: 0:00:20\n");
+  await room.joinClass("club");
+  assert.deepEqual([room.logins(), (await room.season()).rows], [[], []]);
+  await room.passTo(70_000);
+  await room.until("they are members", () => room.logins().length === 2, 100);
+  const { rows, hiddenRounds } = await room.season();
+  assert.deepEqual([rows, hiddenRounds], [[], ["Round"]]);
+  await finalize(room);
+  await room.call("order", { wish: { type: "unfreeze" } });
+  assert.equal((await room.season()).rows.length, 2);
+});
+
+test("club: a class's contest admits no one, and shows no standings", async (t) => {
+  const room = await roundOf(t);
+  await finalize(room);
+  await room.joinClass("class");
+  assert.deepEqual([room.logins(), await room.season()], [[], null]);
+});
+
+test("club: a member with a node: no login takes her name in the next round, until she is given a password", async (t) => {
+  const room = await roundOf(t);
+  await finalize(room);
+  await room.joinClass("club");
+  const registry = readRegistry(room.dataDirectory);
+  const ada = { ...personNamed(registry, "Ada"), hasNode: true };
+  registry.people.set(ada.id, ada);
+  const next = {
+    contest: "next",
+    classId: [...registry.classes.keys()][0],
+    takesNewcomers: true,
+    hasDropped: () => false,
+  };
+  const names = () => teamsFor(registry, [], next).records.map(({ name }) => name);
+  assert.deepEqual(names(), ["Bo"]);
+  resetPerson(registry, ada, "");
+  assert.deepEqual(names(), ["Ada", "Bo"]);
+});
+
+test("club: a member's node registers for another club's round: it stays, and then joins that club too", async (t) => {
+  const room = await roundOf(t);
+  await finalize(room);
+  await room.joinClass("club");
+  const registry = readRegistry(room.dataDirectory);
+  const other = createClass(registry, "Friday", "club");
+  const team = { id: room.adaId, name: "Ada", login: null };
+  const round = { contest: "other", classId: other.id, takesNewcomers: true, hasDropped: () => false };
+  assert.deepEqual(teamsFor(registry, [team], round), { records: [], removed: [] });
+  admitNewcomers(registry, other.id, [{ team, login: null, isNode: true }]);
+  assert.deepEqual(Object.keys(personNamed(registry, "Ada").places), [...registry.classes.keys()]);
+});

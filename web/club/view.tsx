@@ -1,0 +1,24 @@
+/** `/season`: the standings of the round's club. */
+import { GUEST_CONTEST, urlAt } from "../base.ts";
+import { clubTexts } from "../texts/en/club.ts";
+import { season, useSeason } from "./season.ts";
+import { SeasonTable } from "./table.tsx";
+
+export function SeasonView() {
+  useSeason();
+  const words = clubTexts();
+  if (season.value === undefined) return <div class="empty" aria-busy="true" />;
+  if (season.value === null) return <p class="empty">{words.unavailable}</p>;
+  const isGuest = GUEST_CONTEST !== undefined;
+  return (
+    <div class="sheet">
+      <h1>{words.title(season.value.club)}</h1>
+      <SeasonTable season={season.value} hasLinks={isGuest} />
+      {isGuest && (
+        <a href={urlAt(undefined, "/history")} data-leaves>
+          {words.programs}
+        </a>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,34 @@
+/** The button that drafts the round after a finished one, and opens the draft. */
+import { urlAt } from "../../base.ts";
+import { callHome } from "../../node.ts";
+import { isClass } from "../../state/classroom.ts";
+import { status } from "../../state/contest.ts";
+import { homeTexts } from "../../texts/en/home.ts";
+import { nextTexts } from "../../texts/en/organizer/next.ts";
+import { useResource } from "../../use-resource.ts";
+import { ActionButton } from "../action-button.tsx";
+
+/** The contest's id if it can have a next round. The rules come from its folder. */
+export function useFinishedRound(): string | undefined {
+  const hasFolder = useResource("contest-folder", {}).value?.folder != null;
+  const { contest, phase } = status.value ?? {};
+  return hasFolder && phase === "ended" && !isClass.value ? contest : undefined;
+}
+
+export function NextRound() {
+  const contest = useFinishedRound();
+  if (contest === undefined) return null;
+  const open = async (): Promise<void> => {
+    const { folder } = await callHome("next-round", { contest });
+    await callHome("make", { folder });
+    location.assign(urlAt(undefined, "/make"));
+  };
+  return (
+    <div class="setup-buttons">
+      <ActionButton class={status.value?.final === true ? "primary" : ""} onAction={open}>
+        {homeTexts().nextRound}
+      </ActionButton>
+      <span class="muted">{nextTexts().roundMore}</span>
+    </div>
+  );
+}
