@@ -106,8 +106,11 @@ export const AREAS: Readonly<Record<string, Area>> = {
       "src/servers/helpers/{scoped,sealed}-backend.ts",
       "src/node/roster/logins.ts",
       "src/node/{config/invite,enrollment/exchange}.ts",
+      "src/node/readers/*.ts",
+      "src/node/network/{port-reach,shared-ports}.ts",
+      "src/host/own-reach.ts",
     ],
-    nearestTests: /^test\/src\/api\/|helper|reach|strangers/,
+    nearestTests: /^test\/src\/api\/|helper|reach|readers|strangers/,
   },
   takeover: {
     promises: ["A lost machine", "Locking out"],

@@ -66,12 +66,24 @@ test("refusals: a closed registration says since when, and only a node hears how
   assert.equal(answerTo(started, bea, { role: "guest" }), "closed: registration is closed");
 });
 
+test("refusals: registration is open from its first millisecond until just before its last", () => {
+  const sage = sageWith({ opensAt: BEGINS_AT + 1, closesAt: BEGINS_AT + 3 });
+  assert.match(answerTo(sage, ada), /^not-open-yet: registration opens at \d/);
+  for (const node of [ada, bea]) {
+    sage.now += 1;
+    assert.equal(answerTo(sage, node), "admitted");
+  }
+  sage.now += 1;
+  assert.match(answerTo(sage, cyd), /^closed: /);
+});
+
 test("refusals: a late joiner is admitted from the very start, and not while the sages still agree", () => {
   const alone = sageWith({ late: true });
   alone.register(ada);
   alone.open();
   alone.now += 1_999;
   assert.match(answerTo(alone, bea), /^not-open-yet: .* will then register automatically as a late joiner$/);
+  assert.match(answerTo(alone, bea, { role: "guest" }), /^not-open-yet: .* starts; try again then$/);
   alone.now += 1;
   assert.equal(answerTo(alone, bea), "admitted");
 
@@ -210,4 +222,12 @@ test("admissions: a node presents something else as its admission: nothing happe
     signMessage(B, sage.contest, "hello", body),
   ])
     assert.deepEqual(sage.hear(ada, "admissions", { messages: [message] }), []);
+});
+
+test("refusals: no one joins a division that the contest does not have", () => {
+  const sage = sageWith();
+  assert.equal(
+    answerTo(sage, ada, { division: "Europe" }),
+    "not-allowed: this contest has no divisions to choose from",
+  );
 });

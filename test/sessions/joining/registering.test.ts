@@ -214,6 +214,9 @@ test("starting: nodes that may not read ask for the member list: they use up non
 
   for (let request = 0; request < 100; request += 1) assert.equal(getsList(refused), false);
   assert.deepEqual([getsList(stranger(0)), getsList(observer)], [true, true]);
+
+  sage.restart({ isReader: undefined });
+  assert.equal(getsList(refused), true);
 });
 
 test("starting: a crowd's sage sends few copies of the member list, and the others ask their peers", () => {

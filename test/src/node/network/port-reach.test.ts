@@ -27,15 +27,20 @@ test("port reach: the addresses of a socket: they tell the room from other netwo
 });
 
 /** Opens one port for these contests, oldest first. Returns a function that says which of them gets a connection. */
-async function portOf(contests) {
-  const ports = new SharedPorts();
+async function portOf(contests, onUnknown) {
+  const ports = new SharedPorts(onUnknown);
   let onArrival;
   const open = async (listener) => {
     onArrival = listener;
     return { port: 9000, close() {} };
   };
   for (const [id, { reach, ...user }] of Object.entries(contests)) {
-    const member = { name: `/dikast/noise/${id}`, reach: () => reach, accept: (raw) => raw.resolve(id), ...user };
+    const member = {
+      name: `/dikast/noise/${id}`,
+      ...(reach && { reach: () => reach }),
+      accept: (raw) => raw.resolve(id),
+      ...user,
+    };
     await ports.listen({ transport: "tcp", host: "0.0.0.0", port: 9000 }, member, open);
   }
 
@@ -84,4 +89,25 @@ test("port reach: a connection from outside names no contest: it reaches one tha
     const dial = await portOf({ expecting: { reach: "unstated", ...user }, newest: { reach: "unstated" } });
     assert.deepEqual([await dial("forwarded"), await dial("direct")], ["expecting", "expecting"]);
   }
+});
+
+test("port reach: a connection from the room names no contest: it reaches the newest, or those that expect it in turn", async () => {
+  assert.equal(await (await portOf({ first: {}, second: {}, third: {} }))("room"), "third");
+
+  const [older, enrolling] = [{ hasOlderNodes: () => true }, { enrolls: () => true }];
+  const neither = { hasOlderNodes: () => false, enrolls: () => false };
+  const dial = await portOf({ older, earlier: enrolling, enrolling, neither });
+  const reached = [await dial("room"), await dial("room"), await dial("forwarded"), await dial("forwarded")];
+  assert.deepEqual(reached, ["enrolling", "older", "enrolling", "older"]);
+});
+
+test("port reach: a name that no open contest has: only that one is reported", async () => {
+  const unknown = [];
+  const dial = await portOf({ round: { reach: "forwarded" }, lesson: {} }, (name) => unknown.push(name));
+  for (const id of ["round", "lesson", "absent"]) await dial("forwarded", id);
+  assert.deepEqual(unknown, ["/dikast/noise/absent"]);
+});
+
+test("port reach: a host that does not know its contest yet: it takes any name", async () => {
+  assert.equal(await (await portOf({ waiting: { name: undefined } }))("forwarded", "round"), "waiting");
 });

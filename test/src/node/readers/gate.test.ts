@@ -41,13 +41,14 @@ async function meet(name) {
   const handlers = new Map();
   const handle = async (protocolName, handler) => void handlers.set(protocolName, handler);
   const host = Object.assign(new EventTarget(), hostWith([connection]), { handle });
-  await new ReaderGate(host, memberMachine(), () => undefined).serve();
+  const gate = new ReaderGate(host, memberMachine(), () => undefined);
+  await gate.serve();
   host.dispatchEvent(new CustomEvent("connection:open", { detail: connection }));
   await eventually("the pass arrives", () => shown.length > 0);
   const toMember = connectionTo("self", async (stream) => await handlers.get("/dikast/pass/1")(stream, connection));
   const show = async (pass) =>
     await sendRequest((...args) => toMember.newStream(...args), protocol, pass, { shape: codec.boolean, bytesMax: 8 });
-  return { shown, show };
+  return { gate, shown, show };
 }
 
 test("gate: a stranger who connects to a member does not learn its name", async () => {
@@ -65,4 +66,14 @@ test("gate: another node gets the admission once it has proved the token", async
   await show({ ...EMPTY_PASS, token: proveToken(TOKEN, signerNamed("observer").id) });
   await eventually("the admission follows", () => shown.at(-1).includes(NAME));
   assert.equal(shown.length, 2);
+});
+
+test("gate: a peer counts as a reader only once it has proved the token", async () => {
+  const { gate, show } = await meet("observer");
+  const { id } = signerNamed("observer");
+  const answers = () => [gate.mayRead(id), gate.checkReader(id), gate.mayReceive(id, { kind: "roster" })];
+  await show({ ...EMPTY_PASS, token: proveToken("another token", id) });
+  assert.deepEqual(answers(), [false, false, false]);
+  await show({ ...EMPTY_PASS, token: proveToken(TOKEN, id) });
+  assert.deepEqual(answers(), [true, true, true]);
 });

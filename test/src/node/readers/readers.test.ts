@@ -121,3 +121,20 @@ test("readers: an observer that may not read is told why", () => {
   assert.equal(warningOf({ registration: { policy: "allow-list", allowed: [SELF.id] } }), undefined);
   assert.equal(warningOf({ registration: { policy: "open" } }), undefined);
 });
+
+test("readers: a node has no manifest yet: only the sages of its invite read", () => {
+  const state = stateOf();
+  const config = { ...state.config, sages: [SAGE.id] };
+  const participant = { ...state, manifest: null, joining: { seats: null, admission: null }, config };
+  const readers = new Readers({ participant, hasAdmitted: () => false }, () => TOKEN);
+  assert.deepEqual([readers.mayRead(SAGE.id), readers.mayRead(PEER.id)], [true, false]);
+});
+
+test("readers: an allow list counts only under its policy, and a later proof adds to an earlier one", () => {
+  assert.ok(!reads({ registration: { allowed: [PEER.id] } }));
+
+  const readers = new Readers({ participant: stateOf(), hasAdmitted: () => false }, () => TOKEN);
+  readers.note(PEER.id, passOf(TOKEN));
+  readers.note(PEER.id, { admission: admissionOf(PEER, PEER) });
+  assert.ok(readers.mayRead(PEER.id));
+});
