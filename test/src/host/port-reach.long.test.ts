@@ -7,6 +7,7 @@ import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
 import { publicIdOf } from "../../../protocol/model/secrecy.ts";
 import { connectionNameOf, recoveryNameOf } from "../../../src/node/network/connection-name.ts";
 import { SharedPorts } from "../../../src/node/network/index.ts";
+import { loadGuests } from "../../../src/servers/guests/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { freePort } from "../../support/ports.ts";
 import { answers, THROUGH_PROXY } from "../node/network/openings.ts";
@@ -40,4 +41,19 @@ test("port reach: a round has a proxy for nodes: a later round inherits it, and 
   const { recoverySecret } = round.run.node.organized;
   const recoveryName = recoveryNameOf(publicIdOf(recoveryKeyFor(recoverySecret, "sign")));
   assert.equal(await answers(port, recoveryName, THROUGH_PROXY), true);
+});
+
+test("port reach: a round from the page of a command with --guests-url: the proxy does not open it", async (t) => {
+  const [proxyPort, directory] = [await confineToLoopback(t), await temporaryDirectory(t)];
+  const flags = { ...LOCAL, web: "0", guests: "127.0.0.1:0", guestsUrl: `http://127.0.0.1:${proxyPort}` };
+  const contest = await contestIn(directory);
+  for (const startsInRoom of [true, false]) {
+    await using round = await startRun("sage", path.join(directory, `${startsInRoom}`), flags, {
+      contest,
+      startsInRoom,
+    });
+    const { addresses } = await round.call("guests");
+    assert.equal(addresses.includes(flags.guestsUrl), !startsInRoom);
+    assert.equal((await loadGuests(round.run.directory)).isPublic, !startsInRoom);
+  }
 });
