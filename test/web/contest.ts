@@ -182,6 +182,10 @@ export function fakeContest(options: ContestOptions): FakeContest {
       type: "board-part",
       part: partOf(board, own, filter, from, count),
     }),
+    "solutions-state": { type: "solutions-state", state: "unpublished" },
+    upsolved: { type: "upsolved", problems: [] },
+    usage: { type: "usage", usage: {}, isMeasuring: false },
+    venue: { type: "venue", balloons: true, printing: true },
     "board-filters": { type: "board-filters", choices: { category: [], organization: [] } },
     activity: {
       type: "activity",

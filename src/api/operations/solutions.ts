@@ -59,6 +59,5 @@ export const SOLUTION_OPERATIONS = {
     request: v.object({ teams: v.pipe(v.array(text(FAVOURITE_CHARACTERS)), v.maxLength(PART_ROWS_MAX)) }),
     reply: typed<{ type: "upsolved"; problems: readonly (readonly string[])[] }>(),
     allow: ["owner", "guest"],
-    when: "window-open",
   },
 } satisfies Contracts;
