@@ -3,7 +3,7 @@ import { answerIn, reading } from "./transport.ts";
 import { retrying } from "./retrying.ts";
 
 /** A code has 8 characters, perhaps with separators. A token, as in the guests' link, has at least 24. */
-const TOKEN_LENGTH_MIN = 24;
+export const TOKEN_LENGTH_MIN = 24;
 
 /** `typed` is a code or already a token. `address` is the host's URL. @throws NodeError */
 export async function tokenFor(address: string, typed: string, contest?: string): Promise<string> {

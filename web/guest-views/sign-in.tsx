@@ -2,7 +2,7 @@
 import { signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { GUEST_CONTEST, PROXY_BASE } from "../base.ts";
-import { tokenFor } from "../../src/guest-client/entry-code.ts";
+import { TOKEN_LENGTH_MIN, tokenFor } from "../../src/guest-client/entry-code.ts";
 import type { Guest } from "../../src/guest-client/index.ts";
 import { errorText } from "../error-text.ts";
 import { Mark } from "../parts/icon.tsx";
@@ -43,6 +43,8 @@ export function takeToken(): void {
 
 const isUnofficial = signal(false);
 const division = signal("");
+
+let isCodeTyped = false;
 
 export function SignIn({ guest }: { readonly guest: Guest }) {
   const refusal = guest.refusal.value;
@@ -107,6 +109,9 @@ function Entrance({ guest }: { readonly guest: Guest }) {
     );
   const asksForLogin = hasLogins || guest.isReset.value;
   const isByMail = guest.mail.value.confirmsAddresses === true;
+  // The link's long token is not the entry code that the projector shows, so it appears only if it may be wrong.
+  const mayBeWrong = fault.value !== "" && !isTaken.value;
+  const hasLinksToken = shown.value.length >= TOKEN_LENGTH_MIN && !isCodeTyped && !mayBeWrong;
   const mayBeReturning = isTaken.value || closed !== null || loginFault.value !== "";
   const byName = (
     <>
@@ -130,7 +135,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
           />
         </label>
         {divisions.length > 0 && <DivisionField choices={divisions} chosen={division} />}
-        {needsToken && (
+        {needsToken && !hasLinksToken && (
           <label class="field">
             {words.token}
             <input
@@ -138,7 +143,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
               required
               autocomplete="off"
               value={shown.value}
-              onInput={(event) => (shown.value = event.currentTarget.value)}
+              onInput={(event) => ([isCodeTyped, shown.value] = [true, event.currentTarget.value])}
             />
             <span class="muted small">{words.tokenMore}</span>
           </label>

@@ -105,8 +105,6 @@ export const OPERATION_ACCESS: ReadonlyMap<string, Access> = new Map(
     venue: OVERVIEW,
 
     clarifications: HINTS,
-    solution: HINTS,
-    solutions: HINTS,
     "test-detail": HINTS,
 
     disputes: WORK,
@@ -118,6 +116,8 @@ export const OPERATION_ACCESS: ReadonlyMap<string, Access> = new Map(
     proof: WORK,
     "run-kit": WORK,
     "sealed-try": WORK,
+    solution: WORK,
+    solutions: WORK,
     statement: WORK,
     submission: WORK,
     "verdict-proof": WORK,

@@ -11,6 +11,7 @@ import { submit } from "./setup/laptop.ts";
 
 const RULES = "evaluators: organizers\nscoreboard_freeze_duration: 1:00:00\nballoons: false\nprinting: false\n";
 const MATERIALS = {
+  "sum/data/sample/1.in": `1${"\n".repeat(8)}2\n`,
   "sum/solution/solution.en.md": "Use the **plus** sign, in $O(1)$.\n\n![A square](square.svg)\n",
   "sum/solution/square.svg":
     '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="40"><path d="M0 0h40v40H0z"/></svg>',

@@ -154,6 +154,9 @@ function Finalize() {
   const finalize = async (decision: Overruling): Promise<unknown> => {
     request.current = new AbortController();
     const { signal } = request.current;
+    // The results are final whatever happens here, and the page then offers to publish again.
+    const publish = async (): Promise<void> =>
+      void (publishesSolutions && (await publishSolutions().catch(toastError)));
     try {
       const outcome = await order(
         { type: "finalize", withholdKeys, skipConfirmations },
@@ -162,12 +165,12 @@ function Finalize() {
         decision.force === true || canRevise ? decision : overruling(doubts),
         signal,
       );
-      // The results are final whatever happens here, and the page then offers to publish again.
-      if (publishesSolutions) await publishSolutions().catch(toastError);
+      await publish();
       return outcome;
     } catch (error) {
-      if (signal.aborted) return undefined;
-      throw error;
+      if (!signal.aborted) throw error;
+      // The dialog also closes if the final status arrives before the command's reply.
+      return status.peek()?.final === true ? await publish() : undefined;
     }
   };
   const { waiting = 0, stuck = [] } = confirmations.value ?? {};
