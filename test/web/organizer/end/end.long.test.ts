@@ -64,6 +64,9 @@ test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, asy
   await t.test("what is open keeps the results from being final, and leads to where it is closed", async () => {
     await hall.service("p2").ask("ask", { problem: null, text: "Is there cake?" });
     await page.getByRole("link", { name: "Dashboard" }).click();
+    // Ending early lifts only a freeze that it has caused itself.
+    await user.press("Freeze scoreboard");
+    await page.getByRole("button", { name: "Unfreeze scoreboard" }).waitFor();
     await user.press("End now");
     await user.press("End now", page.getByRole("dialog"));
     await page.getByRole("link", { name: "Results", exact: true }).click();
