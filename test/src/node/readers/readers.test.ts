@@ -117,7 +117,8 @@ test("readers: a team's node counts with the team's current login", () => {
 test("readers: an observer that may not read is told why", () => {
   for (const token of [null, "wrong", expiringToken(TOKEN, HOUR_MS)]) assert.match(warningOf({ token }), /token/);
   for (const token of [TOKEN, expiringToken(TOKEN, 2 * HOUR_MS)]) assert.equal(warningOf({ token }), undefined);
-  assert.match(warningOf({ registration: { policy: "allow-list" } }), /allow list/);
+  assert.match(warningOf({ registration: { policy: "allow-list", allowed: [OTHER.id] } }), /allow list/);
+  assert.match(warningOf({ registration: { policy: "allow-list" } }), /register on its page/);
   assert.equal(warningOf({ registration: { policy: "allow-list", allowed: [SELF.id] } }), undefined);
   assert.equal(warningOf({ registration: { policy: "open" } }), undefined);
 });
