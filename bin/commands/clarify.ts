@@ -3,6 +3,7 @@ import type { Command } from "commander";
 import type { AdministrationReply, QuestionView } from "../../sessions/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { decodePrintRequest } from "../../protocol/contest/index.ts";
+import { matchesQuestion } from "../../src/api/views/index.ts";
 import { checked, withApi, withContestOf } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import { byPrefix, deliver, textFrom } from "../support/admin-commands.ts";
@@ -85,11 +86,14 @@ function registerList(clarify: Command): void {
   withSharedOptions(clarify.command("list"))
     .description("list announcements, questions and answers")
     .option("--unanswered", "show only unanswered questions")
-    .action(async (options: SharedOptions & { readonly unanswered?: true }) => {
+    .option("--search <text>", "show only questions with this in their team's name, their text or an answer")
+    .action(async (options: SharedOptions & { readonly unanswered?: true; readonly search?: string }) => {
       await withApi(options, async (api) => {
         const all = await clarificationsOf(api);
-        const questions = all.questions.filter((question) => options.unanswered !== true || isUnanswered(question));
-        const notices = options.unanswered === true ? [] : all.notices;
+        const questions = all.questions
+          .filter((question) => options.unanswered !== true || isUnanswered(question))
+          .filter((question) => matchesQuestion(question, options.search ?? ""));
+        const notices = options.unanswered === true || options.search !== undefined ? [] : all.notices;
         if (options.json === true) printJson({ type: "clarifications", notices, questions });
         else show(notices, questions, (await api.request({ type: "problems" })).problems);
       });

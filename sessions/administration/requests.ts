@@ -136,9 +136,18 @@ export function letterFor(m: Machine, readers: readonly NodeId[] | null, text: s
   return { type: "sealed", box: letterBox.seal(receivers, new TextEncoder().encode(text)) };
 }
 
+/** Each list of questions would otherwise cost a key agreement for every text in it. */
+const openedLetters = new WeakMap<object, WeakMap<Letter, string>>();
+
 /** Returns null if this node cannot decrypt it. */
 export function openLetter(m: Machine, letter: Letter): string | null {
   if (letter.type === "open") return letter.text;
-  const plain = m.config.letterBox?.open(letter.box);
-  return plain === undefined ? null : new TextDecoder().decode(plain).toWellFormed();
+  const { letterBox } = m.config;
+  if (letterBox === undefined) return null;
+  const opened = openedLetters.get(letterBox) ?? new WeakMap<Letter, string>();
+  openedLetters.set(letterBox, opened);
+
+  const plain = opened.has(letter) ? undefined : letterBox.open(letter.box);
+  if (plain !== undefined) opened.set(letter, new TextDecoder().decode(plain).toWellFormed());
+  return opened.get(letter) ?? null;
 }

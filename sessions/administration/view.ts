@@ -104,8 +104,12 @@ export function noticesOf(live: Pick<Live, "ledger">): readonly NoticeView[] {
 }
 
 /** The questions that this node can read at least part of: its own and those answered publicly. A sage can read all. */
-export function questionsOf(m: Machine, live: Pick<Live, "ledger">): readonly QuestionView[] {
-  return [...live.ledger.administration.questions.values()]
+export function questionsOf(
+  m: Machine,
+  live: Pick<Live, "ledger">,
+  logged: Iterable<LoggedQuestion> = live.ledger.administration.questions.values(),
+): readonly QuestionView[] {
+  return [...logged]
     .map((question) => questionView(m, live, question))
     .filter(({ text, answers }) => text !== null || answers.some((answer) => answer.toAll));
 }

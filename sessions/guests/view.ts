@@ -42,10 +42,13 @@ export function clarificationsFor(m: Machine, guest: NodeId): GuestClarification
   const ledger = clarificationLedger(m);
   if (ledger === undefined) return { notices: [], questions: [], unread: [], readers: [] };
   const { seats, questions: logged } = ledger.administration;
-  const unread = [...logged.values()].filter(
+  const readable = [...logged.values()].filter(
+    ({ asker, content, answers }) => asker === guest || content.type === "open" || answers.some(({ toAll }) => toAll),
+  );
+  const unread = readable.filter(
     ({ asker, answers, resealed }) => asker === guest && answers.length === 0 && resealed < seats.chain.length,
   );
-  const questions = questionsOf(seenBy(m, guest), { ledger })
+  const questions = questionsOf(seenBy(m, guest), { ledger }, readable)
     .map((question) =>
       question.asker === guest
         ? question

@@ -45,10 +45,13 @@ export const ended = signal<string | null>(null);
 /** The progress of the node's startup. */
 export const starting = signal<readonly Step[]>([]);
 
+/** An organizer searches for the earlier ones. */
+export const ANSWERED_MAX = 100;
+
 const statusReply = resource("status", {});
 export const problemsReply = resource("problems", {});
 const lifeReply = resource("life", {});
-const clarificationsReply = resource("clarifications", {});
+const clarificationsReply = resource("clarifications", { answeredMax: ANSWERED_MAX });
 /** The node's identity, the problems' points and the judge's cost per millisecond. */
 export const nodeInfo = resource("node", {});
 

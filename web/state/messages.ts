@@ -6,7 +6,7 @@ import { t } from "../texts/index.ts";
 
 /** Everyone hears that the jury has written, but only the recipients find a message of that time. */
 export async function alertsForMessages(sentAt: number): Promise<readonly Record<"id" | "title" | "text", string>[]> {
-  const reply = await call("clarifications", {}).catch(logFailure("read the jury's messages"));
+  const reply = await call("clarifications", { answeredMax: 0 }).catch(logFailure("read the jury's messages"));
   return (reply?.notices ?? [])
     .filter(({ at, audience }) => audience !== undefined && at === sentAt)
     .map(({ id, text, audience }) => ({ id, title: `${t().alerts.notice} · ${audience}`, text: plainMessage(text) }));

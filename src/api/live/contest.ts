@@ -21,6 +21,7 @@ import { resultCheckFor } from "../handlers/result-check.ts";
 import { rulesOf } from "../handlers/rules.ts";
 import type { CONTEST_OPERATIONS } from "../operations/contest.ts";
 import type { Handlers } from "../operations/router.ts";
+import { withLatestAnswered } from "../handlers/questions.ts";
 import type { Context } from "./context.ts";
 import { namedPeersOf } from "../handlers/machines.ts";
 import { guestStatus } from "../views/index.ts";
@@ -136,10 +137,12 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
       guest !== null && each.peer === node.id ? { ...each, connected: true } : each,
     ),
   }),
-  clarifications: ({ node, state, guest }) => {
+  clarifications: ({ node, state, guest }, { answeredMax, search }) => {
     // A guest's texts stay encrypted, because only its browser has the key.
     const all = guest === null ? ownClarifications(state) : clarificationsFor(node.state, guest);
-    const reply = { type: "clarifications", ...all } as const;
+    const isShortened = answeredMax !== undefined && guest === null && node.organizing.isOrganizer;
+    const shown = isShortened && withLatestAnswered(all.questions, state.self, answeredMax, search);
+    const reply = { type: "clarifications", ...all, ...shown } as const;
     if (!isClosed(state)) return reply;
     // What others have asked would give the problems away.
     const questions = reply.questions.filter(({ asker }) => asker === state.self);

@@ -192,8 +192,10 @@ export const CONTEST_OPERATIONS = {
       "released",
     ],
   },
+  /** With `answeredMax`, an organizer gets only so many answered questions: the latest that match `search`. */
   clarifications: {
-    reply: typed<MachineReply<"clarifications">>(),
+    request: v.object({ answeredMax: v.optional(integer(0, 1_000)), search: v.optional(text(200), "") }),
+    reply: typed<MachineReply<"clarifications"> & { readonly omitted?: number }>(),
     allow: ["owner", "guest", "helper:jury"],
     // After `authority-passed`, open questions are encrypted again for the new organizer.
     invalidatedBy: [

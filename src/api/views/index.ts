@@ -21,3 +21,4 @@ export * from "./overview.ts";
 export * from "./buckets.ts";
 export * from "./patched-lists.ts";
 export * from "./rejudging.ts";
+export { matchesQuestion } from "./question-search.ts";

@@ -1,18 +1,19 @@
 /** The organizers' view of clarifications and announcements. */
-import { useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { call } from "../../node.ts";
 import { Icon } from "../../parts/icon.tsx";
 import { lazy } from "../../parts/lazy.tsx";
 import { MessageText } from "../../parts/message-text.tsx";
 import { Ago } from "../../parts/time.tsx";
-import { clarifications, labelOf, problems, isJuryLink, status } from "../../state/contest.ts";
+import { resource } from "../../resource.ts";
+import { ANSWERED_MAX, clarifications, labelOf, problems, isJuryLink, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { order } from "../commands.ts";
 import { type Audience, AudienceField } from "./audience-field.tsx";
 import { OpenQuestions, QuestionCard } from "./question-card.tsx";
-import { openQuestions, organizerName, questions } from "./state.ts";
+import { juryQuestions, openQuestions, organizerName, questions } from "./state.ts";
 
 const CHARACTERS_MAX = 4_000;
 
@@ -33,24 +34,12 @@ export function OrganizerQuestions() {
 
 export function Clarifications() {
   const words = dashboardTexts().questions;
-  const answered = questions.value
-    .filter((question) => !openQuestions.value.includes(question))
-    .toSorted((a, b) => (b.answers.at(-1)?.at ?? 0) - (a.answers.at(-1)?.at ?? 0));
   return (
     <div class="dashboard-columns">
       <section>
         <h2>{words.waiting}</h2>
         <OpenQuestions />
-        {answered.length > 0 && (
-          <>
-            <h2>{words.answered}</h2>
-            <ol class="entries">
-              {answered.map((question) => (
-                <QuestionCard key={question.id} question={question} />
-              ))}
-            </ol>
-          </>
-        )}
+        <AnsweredQuestions />
       </section>
       <aside>
         {!isJuryLink.value && <NoticeForm />}
@@ -69,6 +58,46 @@ export function Clarifications() {
         </ol>
       </aside>
     </div>
+  );
+}
+
+/** The page has only the latest ones, so the node searches. */
+function AnsweredQuestions() {
+  const words = dashboardTexts().questions;
+  const [search, setSearch] = useState("");
+  const found = useMemo(
+    () => (search.trim() === "" ? null : resource("clarifications", { answeredMax: ANSWERED_MAX, search })),
+    [search],
+  );
+  useEffect(() => () => found?.close(), [found]);
+
+  const open = new Set(openQuestions.value.map(({ id }) => id));
+  const omitted = clarifications.value?.omitted ?? 0;
+  const answered = (found?.value ? juryQuestions(found.value.questions) : questions.value)
+    .filter((question) => question.answers.length > 0 && !open.has(question.id))
+    .toSorted((a, b) => (b.answers.at(-1)?.at ?? 0) - (a.answers.at(-1)?.at ?? 0));
+  if (answered.length === 0 && omitted === 0) return null;
+  return (
+    <>
+      <h2>{words.answered}</h2>
+      {omitted > 0 && (
+        <label class="field">
+          {words.search(omitted)}
+          <input
+            class="input"
+            type="search"
+            maxLength={200}
+            value={search}
+            onInput={(event) => setSearch(event.currentTarget.value)}
+          />
+        </label>
+      )}
+      <ol class="entries">
+        {answered.map((question) => (
+          <QuestionCard key={question.id} question={question} />
+        ))}
+      </ol>
+    </>
   );
 }
 

@@ -71,11 +71,13 @@ export function organizerName(node: NodeId): string {
 }
 
 /** Print requests arrive as questions too, but have their own page. */
-export const questions = computed<readonly QuestionView[]>(() =>
-  (clarifications.value?.questions ?? []).filter(
+export function juryQuestions(all: readonly QuestionView[]): readonly QuestionView[] {
+  return all.filter(
     ({ text, isComment }) => isComment !== true && (text === null || decodePrintRequest(text) === undefined),
-  ),
-);
+  );
+}
+
+export const questions = computed(() => juryQuestions(clarifications.value?.questions ?? []));
 
 /** Draft answers by question. They survive switching tabs, and another organizer answering first. */
 const drafts = signal<ReadonlyMap<Hash, string>>(new Map());

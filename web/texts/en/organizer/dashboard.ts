@@ -94,6 +94,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
   questions: {
     waiting: "Unanswered",
     answered: "Answered",
+    search: (earlier: number) => `Search these and ${earlier} more by name, question or answer`,
     none: "No unanswered questions.",
     unreadable: "This question was encrypted for other organizers.",
     toAll: "To everyone",
