@@ -280,7 +280,9 @@ export class Roster {
 
   /** Applies one change to all of these teams. @throws TeamError */
   async change(ids: readonly NodeId[], change: TeamChange): Promise<void> {
-    await this.#edit(async (teams) => {
+    // A name must be free, and a division is spelled as the other teams spell it.
+    const concernsOthers = (change.name ?? change.username ?? change.division) !== undefined;
+    const edit = async (teams: readonly TeamRecord[]): Promise<void> => {
       const byId = new Map(teams.map((team) => [team.id, team]));
       if (!this.#hasOfficialFields() && officialFieldsIn([change]).length > 0)
         throw new TeamError(
@@ -305,17 +307,21 @@ export class Roster {
         return { ...team, ...(replacesIcpcId(team, change) && { icpcId: "" }), ...given, login };
       });
       await this.#options.store.write(records);
-    });
+    };
+    await this.#edit(edit, concernsOthers ? undefined : ids);
   }
 
   /** An empty password is generated. Returns the team's id, which changes before the start. @throws TeamError */
   async reset(id: NodeId, password: string): Promise<NodeId> {
-    return await this.#edit(async (teams) => {
-      const team = found(teams.find((each) => each.id === id));
-      const record = this.#afterReset({ ...team, login: team.login ?? this.selfMadeLoginOf(id) }, password);
-      await this.#options.store.write([record], record.id === id ? [] : [id]);
-      return record.id;
-    });
+    return await this.#edit(
+      async (teams) => {
+        const team = found(teams.find((each) => each.id === id));
+        const record = this.#afterReset({ ...team, login: team.login ?? this.selfMadeLoginOf(id) }, password);
+        await this.#options.store.write([record], record.id === id ? [] : [id]);
+        return record.id;
+      },
+      [id],
+    );
   }
 
   /** Gives these teams generated passwords. One edit does it, because each waits for the log. @throws TeamError */
@@ -333,15 +339,18 @@ export class Roster {
 
   /** @throws TeamError */
   async remove(id: NodeId): Promise<void> {
-    await this.#edit(async (teams) => {
-      found(teams.find((team) => team.id === id));
-      if (this.#hasStarted())
-        throw new TeamError(
-          "DIKAST_ALREADY_OPEN",
-          "the contest has started; disqualify the team or make it unofficial",
-        );
-      await this.#options.store.write([], [id]);
-    });
+    await this.#edit(
+      async (teams) => {
+        found(teams.find((team) => team.id === id));
+        if (this.#hasStarted())
+          throw new TeamError(
+            "DIKAST_ALREADY_OPEN",
+            "the contest has started; disqualify the team or make it unofficial",
+          );
+        await this.#options.store.write([], [id]);
+      },
+      [id],
+    );
   }
 
   /** Stores what a class makes of the teams, even in a contest that is final or open only for reading. */
@@ -431,15 +440,16 @@ export class Roster {
     return machine.participant.live !== null;
   }
 
-  async #edit<T>(work: (teams: readonly TeamRecord[]) => Promise<T>): Promise<T> {
+  /** `work` gets all teams, or `only` these. */
+  async #edit<T>(work: (teams: readonly TeamRecord[]) => Promise<T>, only?: readonly NodeId[]): Promise<T> {
     const { machine } = this.#options;
     if (!supports(machine.manifest() ?? {}, "teams"))
       throw new TeamError("DIKAST_NO_ROSTERS", "this contest was created by a version of dikast without rosters");
     if (machine.participant.live?.ledger.administration.finalized != null)
       throw new TeamError("DIKAST_FINALIZED", "the contest is final, so its teams cannot change");
     const result = await this.#editLock.withLock(async () => {
-      const done = await work(await this.teams());
-      await this.#publishLocally();
+      const done = await work(await this.teams(only));
+      await (only === undefined ? this.#publishLocally() : this.#publishIfChanged());
       return done;
     });
     await this.untilLogged();

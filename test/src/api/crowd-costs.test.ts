@@ -72,6 +72,7 @@ async function costsAmong(t, size) {
         const limit = node.status().phase === "running" ? 5 : 0;
         assert.equal((await room.call("people", { search: name, limit })).matching, 1);
       },
+      "an edit": async () => await room.call("roster-edit", { teams: [key.signer.id], organization: "Academy" }),
       async visit() {
         if (node.status().phase === "running") await browser.call("problem-page", { problem: "sum" });
         await browser.call("hosts", { hasUndelivered: false, heardAt: Date.now(), isLeaving: true });
