@@ -126,10 +126,11 @@ export class HostConnection {
         return new HostConnection(endpoint, host, contest, offsetMs, entered);
       };
       // A channel leads to one machine, past the load balancer.
-      const home = send === overHttp ? atHome(invitation, key.signer.id, avoided) : undefined;
-      return (
-        (home && (await enterAt(home).catch(logRoutine(FETCH_ERRORS, "enter at home")))) ?? (await enterAt(invitation))
-      );
+      for (const home of send === overHttp ? betterHomes(invitation, key.signer.id, avoided) : []) {
+        const connection = await enterAt(home).catch(logRoutine(FETCH_ERRORS, "enter at home"));
+        if (connection !== undefined) return connection;
+      }
+      return await enterAt(invitation);
     } catch (error) {
       if (timeout.aborted) throw new NodeError(UNREACHABLE, "the host does not answer");
       throw error;
@@ -242,17 +243,18 @@ export class HostConnection {
 }
 
 /**
- * Behind a load balancer, the invitation as the guest's home would have sent it. Her key chooses that machine, so all
- * her tabs and devices meet their drafts there, and a machine that fails moves only its own guests. Undefined if it
- * is the one that has answered.
+ * Behind a load balancer, the invitation as each machine would have sent it that the guest prefers to the one that has
+ * answered, best first. Her key decides, so all her tabs and devices meet their drafts at one home, and a machine that
+ * fails moves only its own guests.
  */
-function atHome(invitation: Invitation, guest: NodeId, avoided: NodeId | undefined): Invitation | undefined {
+function betterHomes(invitation: Invitation, guest: NodeId, avoided: NodeId | undefined): readonly Invitation[] {
   const hosts = [invitation.host, ...invitation.others];
-  const [host] = hosts
+  const homes = hosts
     .filter(({ node }) => node !== avoided && invitation.homes?.includes(node))
     .sort((a, b) => (hashOfText(guest + a.node) < hashOfText(guest + b.node) ? -1 : 1));
-  if (host === undefined || host === invitation.host) return undefined;
-  return { ...invitation, host, others: hosts.filter((other) => other !== host) };
+  return homes
+    .slice(0, [...homes, invitation.host].indexOf(invitation.host))
+    .map((host) => ({ ...invitation, host, others: hosts.filter((other) => other !== host) }));
 }
 
 async function post<N extends keyof GuestOperations>(
