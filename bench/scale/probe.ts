@@ -30,6 +30,10 @@ function watchSocket(message: unknown): void {
 
 const QUESTIONS = {
   receivedBytes: (): number => [...sockets].reduce((sum, { bytesRead }) => sum + bytesRead, closedBytes),
+  async heapBytes(): Promise<number> {
+    await session.post("HeapProfiler.collectGarbage");
+    return process.memoryUsage().heapUsed;
+  },
   async beginProfile(): Promise<void> {
     await session.post("Profiler.enable");
     await session.post("Profiler.setSamplingInterval", { interval: SAMPLE_MICROSECONDS });

@@ -91,7 +91,7 @@ async function decide(api: ApiClient, options: DecideOptions): Promise<void> {
   if (answer !== undefined) await giveAnswer(api, options, answer);
   if (options.dryRun === true) return;
   const joinsOutages = options.parts !== true && options.json !== true;
-  const reply = await api.call("open-items", { previews: true, joinsOutages });
+  const reply = await api.call("open-items", { previews: true, joinsOutages, mail: true });
   if (options.json === true) return printJson(reply);
   const { status } = await api.call("status", {});
   const isEarly = (status.phase === "waiting" || status.phase === "joining") && status.council.length === 0;
@@ -100,7 +100,7 @@ async function decide(api: ApiClient, options: DecideOptions): Promise<void> {
 }
 
 async function giveAnswer(api: ApiClient, options: DecideOptions, answer: Answer): Promise<void> {
-  const items = withParts((await api.call("open-items", { joinsOutages: true })).items);
+  const items = withParts((await api.call("open-items", { joinsOutages: true, mail: true })).items);
   const chosen = (options[answer] ?? []).flatMap((name) => itemsNamed(items, name, answer, options.with));
   const needs = chosen.map((item) => item[answer]?.needs).find(Boolean);
   if (needs !== undefined && options.with === undefined)

@@ -55,6 +55,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     judges: ["list, add or remove trusted judges", async () => (await import("./judges.ts")).registerJudges],
     helpers: ["create links for the jury and other helpers", async () => (await import("./helpers.ts")).registerHelpers],
     notice: ["post an announcement", async () => (await import("./notice.ts")).registerNotice],
+    mail: ["send logins, announcements and results by email", async () => (await import("./mail.ts")).registerMail],
     jury: ["show all submissions with sources and tests", async () => (await import("./jury.ts")).registerJury],
     rejudge: ["rejudge submissions", async () => (await import("./rejudge.ts")).registerRejudge],
     decide: ["list and answer what could still change the results", async () => (await import("./decide.ts")).registerDecide],

@@ -50,6 +50,8 @@ interface TeamOptions extends SharedOptions, OfficialDetails {
   readonly organization?: string;
   readonly country?: string;
   readonly unofficial?: boolean;
+  readonly email?: string;
+  readonly mailLanguage?: string;
 }
 
 type OutOptions = SharedOptions & { readonly out: string };
@@ -152,7 +154,9 @@ function withDetails(command: Command): Command {
     .option("--external-id <id>", "an id that only organizers see; give --icpc-id too to keep both")
     .option("--label <text>", "the team's number")
     .option("--room <name>", "the team's room")
-    .option("--seat <text>", "the team's seat");
+    .option("--seat <text>", "the team's seat")
+    .option("--email <addresses>", "the team's email addresses, separated by commas; only organizers see them")
+    .option("--mail-language <code>", "the language of its mail, such as de");
 }
 
 function changeOf({
@@ -170,6 +174,8 @@ function changeOf({
   label,
   room,
   seat,
+  email,
+  mailLanguage: language,
 }: TeamOptions): object {
   const listed = members?.split(";").flatMap((member) => member.trim() || []);
   const fields = {
@@ -187,6 +193,8 @@ function changeOf({
     label,
     room,
     seat,
+    email,
+    language,
   };
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }

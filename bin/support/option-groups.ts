@@ -6,11 +6,12 @@ type Groups = Readonly<Record<string, string>>;
 const OF_NODE: Groups = {
   Network: "listen port announce internet websocket websocket-url relay relay-limit stun region nearby",
   Judging: "slots evaluator sandbox judge-secret-file standby-secret-file",
-  "Browsers and tools": "web no-open api guests guests-url trusted-proxies jury-port jury-url tls-cert tls-key",
+  "Browsers and tools":
+    "web no-open api guests guests-url trusted-proxies jury-port jury-url tls-cert tls-key smtp-file",
   "This process": "keep-awake log-level reset-options verbose stop-with-input",
 };
 const OF_TEAM: Groups = {
-  "The team's details": "members organization country icpc-id external-id label room seat",
+  "The team's details": "members organization country icpc-id external-id label room seat email mail-language",
   Ranking: "category division unofficial no-unofficial hidden no-hidden",
 };
 

@@ -50,6 +50,7 @@ export interface DaemonOptions extends SharedOptions {
   readonly tlsCert?: string;
   readonly tlsKey?: string;
   readonly judgeSecretFile?: string;
+  readonly smtpFile?: string;
   readonly standbySecretFile?: string;
   readonly keepAwake?: string;
   readonly directoryUrl?: string;
@@ -117,6 +118,7 @@ export function withDaemonOptions(command: Command): Command {
     .option("--tls-key <file>", "the certificate's private key, if it is in a separate file")
     .option("--judge-secret-file <file>", "let machines that have this secret join as trusted judges (organizers)")
     .option("--standby-secret-file <file>", "let machines that have this secret join as standbys (organizers)")
+    .option("--smtp-file <file>", "send mail through the SMTP server that this file names (organizers)")
     .option("--keep-awake <on|off>", "prevent this machine from sleeping during the contest (default: on)")
     .option("--no-open", "do not open the page in the browser")
     .option("--sandbox <kind>", "wasm (default), docker for more languages, or fake for network tests")
@@ -139,7 +141,8 @@ export async function settingsOf(options: DaemonOptions): Promise<Settings> {
   const unofficial = options.unofficial === true ? "on" : undefined;
   const entry = { name, unofficial, division: options.division };
   const rest = { ...network, ...entry, region, logLevel, slots, sandbox, evaluator, ...places, ...ingress };
-  const secrets = { judgeSecretFile: options.judgeSecretFile, standbySecretFile: options.standbySecretFile };
+  const { judgeSecretFile, standbySecretFile, smtpFile } = options;
+  const secrets = { judgeSecretFile, standbySecretFile, smtpFile };
   const given = Object.entries({ ...rest, ...secrets, dataDirectory: dataDir, listen: listenOf(options) });
   const flags = Object.fromEntries(given.filter(([, value]) => value !== undefined)) as SettingsSources["flags"];
   return await loadSettings({ flags, environment: process.env, workingDirectory: process.cwd(), onWarning: warnOnce });

@@ -109,7 +109,7 @@ export {
   partOfRanking,
   type RowFilter,
 } from "./board-part.ts";
-export { placeOfTeam, rankedRow, type Ranking, wholeBoardOf } from "./ranking.ts";
+export { overallRankOf, placeOfTeam, rankedRow, type Ranking, wholeBoardOf } from "./ranking.ts";
 export { compareText, countBefore, replaceIn } from "./sorted.ts";
 export { countsLast } from "./cell.ts";
 export {

@@ -64,6 +64,8 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   NO_LOGIN: "The team registered itself, so it has no login.",
   MAIL_OFF: "No mail server has been named for this contest.",
   MAIL_SETTINGS: "The mail server, the sender or the login is invalid.",
+  MAIL_REFUSED: "The mail server could not be reached, or refused the test message.",
+  MAIL_NOT_READY: "This mailing cannot be sent as it is. The message says what it lacks.",
   MAIL_ADDRESS: "That is not an email address.",
   MAIL_QUEUE_FULL: "Too many messages are waiting to be sent.",
   NAME_TAKEN: "Another team has this username, this name, or a name that looks the same.",

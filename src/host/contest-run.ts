@@ -382,6 +382,8 @@ async function start(parts: Parts, run: ContestRun, shared: Shared): Promise<voi
   const isOfCommand = (): boolean => shared.isOfCommand(run);
   if (!isReadOnly) await startIntegrations(parts, { node, service, root, logger, isOfCommand }, settings);
   else if (isRestored(directory)) plan.onWarning?.(RESTORED);
+  if (!isReadOnly && settings.smtpFile)
+    await (await import("./mail-file.ts")).applyMailFile(node, plan.onWarning ?? ((text) => logger.warn(text)));
   // A setting with which the start has failed, such as a taken port, must not make the next start fail too.
   if (!isReadOnly) await writeIn(directory, async () => await saveSettings(settings));
   // Participants see this among the checks after joining.

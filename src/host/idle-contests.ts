@@ -51,6 +51,7 @@ function isNeeded({ runs, opener }: Host, run: ContestRun): boolean {
   if (opener.contests().some((known) => known.directory === directory && isStillOn(known, currentTime()))) return true;
   if (node.isReadOnly) return false;
   if (node.status().pending > 0 || node.state.outbox.size > 0 || node.state.requests.size > 0) return true;
+  if (node.organizing.mail.isOn && node.organizing.mail.hasWork) return true;
   // Other nodes, tools and the jury's links have no way to open it again.
   if (node.organizing.isOrganizer && node.peers().some(({ connected }) => connected)) return true;
   if (run.servesToolsOrJury) return true;

@@ -4,6 +4,7 @@ import { equalBytes, type NodeId, openManifest, type Signer } from "../../protoc
 import type { KnownContest, Settings } from "../node/config/index.ts";
 import { LwwMap, STUN_KEY, VENUE_PREFIX } from "../node/desk/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
+import { MAIL_SETTINGS_KEYS } from "../node/mail/index.ts";
 import { inheritedOrders, type OrganizedContest } from "../node/organizer/index.ts";
 import { inheritFiles, inheritPeople } from "../node/roster/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
@@ -14,7 +15,7 @@ import { whileReading } from "./reading.ts";
 /** Marks a machine that was a standby of an earlier contest, and had not been removed. */
 const FOLLOWER_PREFIX = "may-follow/";
 const KEPT_PREFIXES = ["name/", "place/", "enrollment/", VENUE_PREFIX, FOLLOWER_PREFIX];
-const KEPT_KEYS = new Set(["recovery-key-shown", "late-work", STUN_KEY]);
+const KEPT_KEYS = new Set(["recovery-key-shown", "late-work", STUN_KEY, ...MAIL_SETTINGS_KEYS]);
 
 /** Whether this is one of the desk's entries that do not depend on the problems, apart from the people's. */
 export function isKeptEntry(key: string): boolean {

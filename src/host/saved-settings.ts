@@ -68,6 +68,7 @@ export function portable({ listen, relayLimit, ...rest }: Settings): Partial<Set
   const files = {
     tlsCert: rest.tlsCert && path.resolve(rest.tlsCert),
     tlsKey: rest.tlsKey && path.resolve(rest.tlsKey),
+    smtpFile: rest.smtpFile && path.resolve(rest.smtpFile),
     judgeSecretFile: rest.judgeSecretFile && path.resolve(rest.judgeSecretFile),
     standbySecretFile: rest.standbySecretFile && path.resolve(rest.standbySecretFile),
   };

@@ -21,7 +21,7 @@ const REASON = "a planted failure";
 // biome-ignore format: several commands to a line
 const AT_ANY_TIME = [
   "status", "decide", "contest state", "peers", "problems", "clarify list", "team list", "registration list",
-  "standby list", "judges list", "limit", "invite", "contest clock", "team devices",
+  "standby list", "judges list", "limit", "invite", "contest clock", "team devices", "mail status",
 ];
 // biome-ignore format: several commands to a line
 const AFTER_THE_END = [
@@ -48,7 +48,7 @@ const LEFT_OUT = {
     team import|undo|add|edit|reset|remove|ban|restart-window|adjust|move|disqualify, forum post|allow|deny|remove,
     registration ban|withdraw, standby invite|remove, judges invite|add|remove, helpers add|revoke, token new|revoke,
     class new|import|undo|rename|delete|group|add|edit|reset|move|merge|erase, rejudge apply|cancel,
-    languages add|remove, evaluator stop, dead-letters replay|dismiss`,
+    languages add|remove, evaluator stop, dead-letters replay|dismiss, mail setup|send|rate|cancel|off`,
   "it keeps running, or runs programs": "web, demo, join, tui, sage, forum serve, test, run, stress, verify, doctor",
   "it asks no node": `contest new|copy|check|pack|import, sage card, directory list, forum list|site, combine, audit, log,
     contest list, similar,

@@ -1,22 +1,24 @@
 /** A real SMTP server on loopback: Mailpit, which `.ci/install-programs` installs. It passes nothing on. */
-import { spawn, spawnSync } from "node:child_process";
+import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { get, request } from "node:http";
 import { homedir, tmpdir } from "node:os";
 import path from "node:path";
 import { text } from "node:stream/consumers";
+import type { TestContext } from "node:test";
 import { freePort } from "./ports.ts";
 
-const PROGRAM = ["mailpit", path.join(homedir(), ".cache/dikast/mailpit/bin/mailpit")].find(
-  (program) => spawnSync(program, ["--help"]).status === 0,
-);
+const PROGRAM =
+  ["mailpit", path.join(homedir(), ".cache/dikast/mailpit/bin/mailpit")].find(
+    (program) => spawnSync(program, ["--help"]).status === 0,
+  ) ?? "";
 
-export const NEEDS_MAILPIT = PROGRAM === undefined && "needs Mailpit, which .ci/install-programs installs";
+export const NEEDS_MAILPIT = PROGRAM === "" && "needs Mailpit, which .ci/install-programs installs";
 export const SMTP_PASSWORD = "s3cret#of%smtp";
 
 /** `options` are further flags of Mailpit. It uses no timer, so it also works in virtual time. */
-export async function startMailServer(options = []) {
+export async function startMailServer(options: readonly string[] = []) {
   const [port, webPort] = [await freePort(), await freePort()];
   const folder = mkdtempSync(path.join(tmpdir(), "dikast-mail-"));
   const flags = [
@@ -36,9 +38,9 @@ export async function startMailServer(options = []) {
   const kill = () => child.kill("SIGKILL");
   process.once("exit", kill);
   const exited = once(child, "exit");
-  await listening(child);
+  await listening(child, `127.0.0.1:${webPort}`);
 
-  const api = async (route, body) => {
+  const api = async (route: string, body?: object) => {
     const url = `http://127.0.0.1:${webPort}/api/v1/${route}`;
     const asked = body
       ? request(url, { method: "PUT", agent: false }).end(JSON.stringify(body))
@@ -66,14 +68,14 @@ export async function startMailServer(options = []) {
     /** Oldest first. */
     async messages() {
       const { messages } = await api("messages?limit=1000");
-      const read = async ({ ID }) => {
+      const read = async ({ ID }: { ID: string }) => {
         const [{ To, From, Subject, Text }, headers] = [await api(`message/${ID}`), await api(`message/${ID}/headers`)];
         return { to: To[0].Address, from: From, subject: Subject, text: Text.replaceAll("\r\n", "\n"), headers };
       };
       return await Promise.all(messages.toReversed().map(read));
     },
     /** Refuses this share of the recipients, or of the `Sender` or `Authentication` commands. */
-    refuse: async (percent, code = 451, step = "Recipient") =>
+    refuse: async (percent: number, code = 451, step = "Recipient") =>
       await api("chaos", { [step]: { ErrorCode: code, Probability: percent } }),
     async stop() {
       process.off("exit", kill);
@@ -84,25 +86,24 @@ export async function startMailServer(options = []) {
   };
 }
 
-export async function mailServer(t, options = []) {
+export async function mailServer(t: TestContext, options: readonly string[] = []) {
   const server = await startMailServer(options);
   t.after(async () => await server.stop());
   return server;
 }
 
 /** Mailpit reports its ports just before it opens them, so this also asks it whether it is ready. */
-async function listening(child) {
-  const { promise, resolve, reject } = Promise.withResolvers();
+async function listening(child: ChildProcessWithoutNullStreams, address: string) {
+  const { promise, resolve, reject } = Promise.withResolvers<void>();
   let output = "";
-  const onOutput = (chunk) => {
-    output = (output + chunk).slice(-10_000);
+  const onOutput = (chunk: Buffer) => {
+    output = (output + chunk.toString()).slice(-10_000);
     if (output.includes("[smtpd] starting") && output.includes("[http] accessible")) resolve();
   };
   child.stdout.on("data", onOutput);
   child.stderr.on("data", onOutput);
   child.once("exit", () => reject(new Error(`Mailpit has stopped: ${output}`)));
   await promise;
-  const address = child.spawnargs[child.spawnargs.indexOf("--listen") + 1];
   const isReady = () => spawnSync(PROGRAM, ["readyz", "--listen", address]).status === 0;
   for (let attempt = 1; !isReady(); attempt += 1)
     if (attempt === 200) throw new Error(`Mailpit is not ready: ${output}`);

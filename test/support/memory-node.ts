@@ -62,13 +62,14 @@ function roomOf(t, startMs = Date.now()) {
   const opened = new AsyncDisposableStack();
   t.after(async () => await opened.disposeAsync());
   const clock = virtualTime(t, startMs);
+  const mails = [];
 
-  /** Moves the clock until the condition holds. It is paused while files are read, however slow the disk is. */
+  /** Moves the clock until the condition holds. It is paused while files are read or mail is sent, however slowly. */
   async function until(what, condition, stepMs = 10) {
     const deadline = process.uptime() + REAL_SECONDS_MAX;
     while (!condition()) {
       assert.ok(process.uptime() < deadline, `timed out: ${what}`);
-      await clock.pass(isUsingFiles() ? 0 : stepMs);
+      await clock.pass(isUsingFiles() || mails.some(({ isSending }) => isSending) ? 0 : stepMs);
     }
   }
 
@@ -94,7 +95,7 @@ function roomOf(t, startMs = Date.now()) {
     return directory;
   }
 
-  rooms.set(t, { opened, until, settle, pass, newDirectory });
+  rooms.set(t, { opened, until, settle, pass, newDirectory, mails });
   return rooms.get(t);
 }
 
@@ -133,6 +134,7 @@ async function run(t, dataDirectory, given) {
   const { until, settle, pass } = roomOf(t);
   const opened = roomOf(t).opened.use(new AsyncDisposableStack());
   const node = await settle(startIn(dataDirectory, given));
+  roomOf(t).mails.push(node.organizing.mail);
   opened.defer(async () => await settle(node.stop()));
   const options = { node, dataDirectory, version: "1", activity: new Activity() };
   const service = new NodeService(options);

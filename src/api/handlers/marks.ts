@@ -113,7 +113,8 @@ export async function setMark(
 }
 
 /** Removes the marks of these teams, and the addresses of their devices. */
-export async function eraseNotes({ organizing: { desk } }: ServiceNode, teams: readonly NodeId[]): Promise<void> {
+export async function eraseNotes({ organizing: { desk, mail } }: ServiceNode, teams: readonly NodeId[]): Promise<void> {
+  await mail.queue.erase(teams);
   const own = desk
     .entries()
     .filter(({ key }) =>

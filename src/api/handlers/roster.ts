@@ -1,5 +1,6 @@
 /** Reads uploaded rosters, and describes teams. */
 import {
+  contactOf,
   disclosedBy,
   disclosureOf,
   type OfficialDetails,
@@ -77,6 +78,7 @@ export function teamViews(teams: readonly TeamRecord[]): readonly RosterTeam[] {
     country,
     unofficial,
     ...officialView(rest),
+    ...contactOf(rest),
     lookAlike: alike.get(name) ?? null,
     listed: listed ?? null,
   }));

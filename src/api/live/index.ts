@@ -14,6 +14,7 @@ import { SOLUTION_HANDLERS } from "./solutions.ts";
 import { STANDBY_HANDLERS } from "./standbys.ts";
 import { SUBMISSION_HANDLERS } from "./submissions.ts";
 import { VENUE_HANDLERS } from "./venue.ts";
+import { MAIL_HANDLERS } from "./mail.ts";
 import { MARK_HANDLERS } from "./marks.ts";
 import { RESCUE_HANDLERS } from "./rescue.ts";
 import { OPEN_ITEM_HANDLERS } from "./open-items.ts";
@@ -23,6 +24,7 @@ export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...CLASSROOM_HANDLERS,
   ...CONTEST_HANDLERS,
   ...JURY_HANDLERS,
+  ...MAIL_HANDLERS,
   ...MARK_HANDLERS,
   ...RESCUE_HANDLERS,
   ...OPEN_ITEM_HANDLERS,

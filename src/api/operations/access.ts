@@ -47,6 +47,7 @@ export const ROUTE_ACCESS = {
   "nodes' WebSocket": "address",
   "/files/": "secret-name",
   "/sealed/": "secret-name",
+  "/unsubscribe/": "secret-name",
   "/guest/events": "membership",
   "/guest/poll": "membership",
 } as const satisfies Record<string, Need>;

@@ -21,9 +21,10 @@ export const OPEN_ITEM_OPERATIONS = {
    * `previews` adds the effects of the first items' answers, and `phrases` what a translation needs. `joinsOutages`
    * gives one item for each outage, with its `parts`. Scripts look for the parts by kind, so they are the default.
    * `isPolled` names only the first team of each item, and accepts an older list in a large contest.
+   * `mail` adds the mail that has not been delivered, which changes no result.
    */
   "open-items": {
-    request: v.object({ previews: flag, phrases: flag, joinsOutages: flag, isPolled: flag }),
+    request: v.object({ previews: flag, phrases: flag, joinsOutages: flag, isPolled: flag, mail: flag }),
     reply: typed<{ type: "open-items"; items: readonly OpenItem[]; canFinalize: boolean }>(),
     allow: ["organizer"],
     invalidatedBy: ["caught-up", "contest-changed", "phase-changed", "desk-changed", "rejudged", "submission-delayed"],

@@ -2,7 +2,10 @@
 import * as v from "valibot";
 import type { MandateStatus } from "../../../sessions/index.ts";
 import {
+  EMAIL_CHARACTERS_MAX,
+  MAIL_LANGUAGES,
   PASSWORD_CHARACTERS_MAX,
+  readAddress,
   ROSTER_COLUMNS,
   ROSTER_ENCODINGS,
   ROSTER_TEAMS_MAX,
@@ -35,6 +38,17 @@ export const password = v.optional(
   v.pipe(line(PASSWORD_CHARACTERS_MAX), v.normalize("NFC"), v.description("Generated if empty.")),
   "",
 );
+const email = v.pipe(
+  line(EMAIL_CHARACTERS_MAX),
+  v.transform((typed) =>
+    typed
+      .split(/[\s,;]+/)
+      .filter(Boolean)
+      .map((word) => readAddress(word) ?? word)
+      .join(", "),
+  ),
+  v.check((list) => list === "" || list.split(", ").every(readAddress), "must be email addresses, separated by commas"),
+);
 const details = {
   members: v.optional(v.pipe(v.array(name), v.maxLength(TEAM_MEMBERS_MAX))),
   category: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
@@ -50,6 +64,8 @@ const details = {
   label: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
   room: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
   seat: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
+  email: v.optional(email),
+  language: v.optional(v.picklist(["", ...MAIL_LANGUAGES])),
 };
 
 export const teamChange = v.object({

@@ -12,6 +12,7 @@ import { SOLUTION_OPERATIONS } from "./solutions.ts";
 import { STANDBY_OPERATIONS } from "./standbys.ts";
 import { SUBMISSION_OPERATIONS } from "./submissions.ts";
 import { VENUE_OPERATIONS } from "./venue.ts";
+import { MAIL_OPERATIONS } from "./mail.ts";
 import { MARK_OPERATIONS } from "./marks.ts";
 import { RESCUE_OPERATIONS } from "./rescue.ts";
 import { OPEN_ITEM_OPERATIONS } from "./open-items.ts";
@@ -29,6 +30,7 @@ export const OPERATIONS = {
   ...ROSTER_OPERATIONS,
   ...ROUND_OPERATIONS,
   ...CLASSROOM_OPERATIONS,
+  ...MAIL_OPERATIONS,
   ...MARK_OPERATIONS,
   ...RESCUE_OPERATIONS,
   ...OPEN_ITEM_OPERATIONS,

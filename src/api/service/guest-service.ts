@@ -15,6 +15,7 @@ import { ApiError } from "../client/errors.ts";
 import type { OperationHooks } from "../client/wire.ts";
 import { otherHosts } from "../handlers/guests.ts";
 import { hasLoginsAt } from "../handlers/logins.ts";
+import { type DeclinePage, declineAnnouncements } from "../handlers/mail.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { isForMembersOnly } from "../handlers/membership.ts";
 import type { ServiceOptions } from "../handlers/node-info.ts";
@@ -424,6 +425,11 @@ export class GuestService {
   /** An encrypted statement. Anyone who knows its name may have it. */
   sealedFile(name: string): Uint8Array | undefined {
     return this.#statements.file(name);
+  }
+
+  /** For the link in an announcement. Its token is the proof. */
+  async declineAnnouncements(token: string, isConfirmed: boolean): Promise<DeclinePage | undefined> {
+    return await declineAnnouncements(this.#options.node, token, isConfirmed);
   }
 
   get budget(): Budget | undefined {

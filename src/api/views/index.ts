@@ -22,3 +22,4 @@ export * from "./buckets.ts";
 export * from "./patched-lists.ts";
 export * from "./rejudging.ts";
 export { matchesQuestion } from "./question-search.ts";
+export * from "./mail.ts";

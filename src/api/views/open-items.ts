@@ -22,6 +22,7 @@ export const OPEN_KINDS = [
   "clocks",
   "outage",
   "solutions",
+  "mail",
 ] as const;
 export type OpenKind = (typeof OPEN_KINDS)[number];
 

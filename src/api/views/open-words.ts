@@ -87,6 +87,14 @@ export const OPEN_WORDS = {
   replacedTests: (count: number, problem: string) =>
     `${counted(count, "verdict")} of problem ${problem} came from tests that were replaced`,
 
+  mailRefused: (names: string, reason: string) => `the mail server refused the message to ${names}: ${reason}`,
+  mailWaits: (reason: string) => `no mail is being sent: ${reason}`,
+  correctAddress: "Correct the address under People, or with `dikast team edit NAME --email ADDRESS`.",
+  checkMailServer: "Nothing is lost. Check the server under People → Mail, or with `dikast mail setup`.",
+  sendAgain: "Send again",
+  isSentAgain: "The message goes to the present address.",
+  isNotSent: "The message is not sent.",
+
   stopWaiting: "Stop waiting",
   decline: "Decline",
   solutionFails: (problem: string, outcome: string) => `${problem}: the jury's solution ${outcome}`,

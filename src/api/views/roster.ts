@@ -1,5 +1,6 @@
 /** The organizer's roster. */
 import type {
+  ContactDetails,
   Disclosed,
   ImportQuestion,
   ListedRows,
@@ -9,7 +10,7 @@ import type {
 } from "../../classroom/rules/roster/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 
-export interface RosterTeam extends OfficialDetails {
+export interface RosterTeam extends OfficialDetails, ContactDetails {
   readonly id: NodeId;
   readonly name: string;
   /** Null for a team that registered itself. */

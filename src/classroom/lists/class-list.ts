@@ -161,7 +161,7 @@ function entriesOf(table: Table, header: Line | undefined, notes: string[]): rea
   return body.flatMap((line) => {
     const place = `${file}, row ${line.number}`;
     const doubts: string[] = [];
-    const entry = read(usableCells(line, table, doubts), place);
+    const entry = read(usableCells(line, table, doubts), place, doubts);
     const reason = reasonToSkip(line.cells.map(cleaned), entry.row);
     if (reason !== undefined) {
       notes.push(skipped(file, line, reason));

@@ -8,7 +8,6 @@ export type Heading =
   | "middle-name"
   /** A first name if the list has no other. */
   | "preferred-name"
-  | "email"
   | "role"
   /** Known to have no meaning for a contest. */
   | "other";
@@ -39,7 +38,10 @@ export const HEADING_WORDS: Readonly<Record<Heading, string>> = {
     usuario nombredeusuario nomedeusuario identifiant nomdutilisateur nomeutente gebruikersnaam kullanıcıadı
     tênđăngnhập tàikhoản логин имяпользователя 用户名 账号`,
   email: `email emailaddress mail emailadresse correo correoelectronico direcciondecorreo courriel adressedecourriel
-    eposta`,
+    eposta mailadresse mailaddress adresseemail enderecodeemail почта электроннаяпочта 邮箱 电子邮件 电子邮箱 メール
+    メールアドレス`,
+  language: "language lang locale sprache idioma langue язык 语言 言語",
+  unsubscribed: "unsubscribed",
   password: `password pass pwd pin passwort kennwort contrasena clave motdepasse senha wachtwoord haslo heslo sifre
     parola mậtkhẩu пароль 密码 密碼 パスワード 비밀번호`,
   category: `category class classroom homeroom group groups section form year klasse gruppe gruppen kategorie
@@ -62,7 +64,7 @@ export const HEADING_WORDS: Readonly<Record<Heading, string>> = {
   role: "role roles rolle rollen rol papel ruolo роль",
   other: `id no nr number numero nummer code sis stt idnumber timestamp date birthday birth dateofbirth geburtsdatum age
     gender sex geschlecht notes note comment comments remarks bemerkung phone mobile address city town ort size
-    shirt status grade score points language nickname coach teacher lehrer lehrkraft profesor professor tutor mentor
+    shirt status grade score points nickname coach teacher lehrer lehrkraft profesor professor tutor mentor
     advisor instructor supervisor parent guardian mother father contact ngàysinh giớitính номер 学号 序号`,
 };
 

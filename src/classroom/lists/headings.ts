@@ -6,6 +6,8 @@ const HEADING_CHARACTERS_MAX = 100;
 /** In a heading of several words, the first of these decides: "Team member's email" is an address. */
 const BY_PRIORITY: readonly Heading[] = [
   "other",
+  "language",
+  "unsubscribed",
   "external-id",
   "icpc-id",
   "label",
@@ -91,7 +93,7 @@ export function columnsOfHeadings(cells: readonly string[]): readonly RosterColu
   const columnOf = (heading: Heading | undefined): RosterColumn => {
     if (heading === undefined || heading === "other" || heading === "role") return "ignore";
     // A username is printed on a card and typed on a phone, so a short generated one beats an address.
-    if (heading === "email") return has("password") && !has("username") ? "username" : "ignore";
+    if (heading === "email") return has("password") && !has("username") ? "username" : "email";
     if (heading === "middle-name") return hasFirstName || has("last-name") ? "first-name" : "ignore";
     if (heading === "preferred-name")
       return has("first-name") || has("person") || (has("name") && has("last-name")) ? "ignore" : "first-name";
@@ -110,9 +112,9 @@ export function columnsOfHeadings(cells: readonly string[]): readonly RosterColu
   return distinct(columns.map((column) => (isSplit && column === "person" ? "ignore" : column)));
 }
 
-/** Only people and the parts of their names can have several columns. */
+/** Only people, the parts of their names and their addresses can have several columns. */
 function distinct(columns: readonly RosterColumn[]): readonly RosterColumn[] {
-  const canRepeat = new Set<RosterColumn>(["person", "first-name", "last-name", "members"]);
+  const canRepeat = new Set<RosterColumn>(["person", "first-name", "last-name", "members", "email"]);
   return columns.map((column, index) =>
     canRepeat.has(column) || columns.indexOf(column) === index ? column : "ignore",
   );

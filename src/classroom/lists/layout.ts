@@ -1,5 +1,5 @@
 /** Finds the header of a table and the meaning of its columns. Whatever is guessed gets a note. */
-import { isAssignment, type RosterColumn } from "../rules/roster/index.ts";
+import { isAssignment, readLanguage, type RosterColumn } from "../rules/roster/index.ts";
 import type { Line } from "./delimited.ts";
 import { columnsOfHeadings, countHeadings, headingOf } from "./headings.ts";
 import { cleaned, quoted } from "./rows.ts";
@@ -81,7 +81,10 @@ export function detectedColumns(
     index in headings && !isAssignment(headings[index] ?? "") && headingOf(headings[index] ?? "") === undefined;
   const label = (index: number): string => columnLabel(headings, index);
 
-  const known = columnsOfHeadings(headings);
+  // In a programming contest's list, "Language" may as well say C++ or Python.
+  const known = columnsOfHeadings(headings).map((column, index) =>
+    column === "language" && !texts(index).some(readLanguage) ? "ignore" : column,
+  );
   const named = known.flatMap((column, index) => (NAMING.has(column) && column !== "team" ? [index] : []));
   if (named.length === 1) {
     const [own = 0] = named;

@@ -1,7 +1,9 @@
 /** Reads one row of a class list: its people, their team and its details. */
 import { officialOf, type RosterColumn, type RosterRow } from "../rules/roster/index.ts";
+import { contactIn } from "./contacts.ts";
 import { RosterError } from "./errors.ts";
 import { FAMILY_NAME_FIRST } from "./heading-words.ts";
+import { headingOf } from "./headings.ts";
 import { cleaned, membersIn, quoted } from "./rows.ts";
 
 const YES = /^(?:yes|y|true|1|x|ja|wahr|s[ií]|verdadero|oui|vrai|да|是|✓|\*)$/i;
@@ -20,15 +22,18 @@ export interface ListRow {
   readonly isHalfNamed: boolean;
 }
 
-/** The returned function takes the file and row for its messages. @throws RosterError */
+/** The returned function takes the file and row for its messages, and adds to `doubts`. @throws RosterError */
 export function rowReaderOf(
   columns: readonly RosterColumn[],
   headings: readonly string[],
-): (cells: readonly string[], place: string) => ListRow {
+): (cells: readonly string[], place: string, doubts?: string[]) => ListRow {
   const persons = nameColumnsOf(columns);
   const isFamilyFirst = headings.some((heading) => FAMILY_NAME_FIRST.test(heading));
   const isSplit = columns.includes("first-name") && columns.includes("last-name");
-  return (cells, place) => {
+  const addressColumns = columns.flatMap((column, index) =>
+    column === "email" || (column === "username" && headingOf(headings[index] ?? "") === "email") ? [index] : [],
+  );
+  return (cells, place, doubts = []) => {
     const raw = (column: RosterColumn): string => cells[columns.indexOf(column)] ?? "";
     const all = (column: RosterColumn): string[] =>
       columns.flatMap((each, at) => (each === column ? (cells[at] ?? "") : []));
@@ -51,6 +56,12 @@ export function rowReaderOf(
       if (YES.test(cell) || NO.test(cell)) return YES.test(cell);
       throw new RosterError(`${place}: ${quoted(cell)} in the column for ${column} teams must be yes or no`);
     };
+    const declining = given(raw("unsubscribed"));
+    const contactCells = {
+      emails: addressColumns.map((index) => given(cells[index] ?? "")),
+      language: given(raw("language")),
+      unsubscribed: YES.test(declining) || declining,
+    };
     const row = {
       name: team === "" ? people.join(", ") : team,
       username: raw("username"),
@@ -69,6 +80,7 @@ export function rowReaderOf(
         room: given(raw("room")),
         seat: given(raw("seat")),
       }),
+      ...contactIn(contactCells, (doubt) => doubts.push(doubt)),
     };
     return {
       row,

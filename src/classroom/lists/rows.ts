@@ -1,5 +1,6 @@
 /** Turns what a file says into rows that the log accepts. Every change that matters gets a note. */
 import {
+  contactOf,
   OFFICIAL_TEXTS,
   officialOf,
   PASSWORD_CHARACTERS_MAX,
@@ -90,6 +91,7 @@ export function checkedRow(row: RosterRow, place: string, notes: string[]): Rost
     organization: shortened(row.organization, TEAM_LABEL_CHARACTERS_MAX),
     country: isCountry ? country : "",
     unofficial: row.unofficial,
+    ...contactOf(row),
     ...(row.hidden !== undefined && { hidden: row.hidden }),
     ...officialOf(
       Object.fromEntries(

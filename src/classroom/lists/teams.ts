@@ -1,6 +1,7 @@
 /** Makes teams of the rows of a class list. A list of people names their team once for each member. */
-import { officialOf, type RosterRow } from "../rules/roster/index.ts";
+import { addressesOf, contactOf, officialOf, type RosterRow } from "../rules/roster/index.ts";
 import { nameKey } from "../../../protocol/model/index.ts";
+import { emailOf } from "./contacts.ts";
 import type { Line } from "./delimited.ts";
 import type { ListRow } from "./people.ts";
 import { cleaned, quoted } from "./rows.ts";
@@ -93,6 +94,11 @@ function join(team: ListedTeam, entry: Entry, notes: string[]): void {
   team.row = {
     ...officialOf(row),
     ...known,
+    ...contactOf({
+      email: emailOf([known, row].flatMap(addressesOf), (text) => notes.push(`${place}: ${text}.`)),
+      language: known.language ?? row.language,
+      unsubscribed: [known, row].flatMap(({ unsubscribed = [] }) => unsubscribed),
+    }),
     username: login.username,
     password: login.password,
     category: known.category || row.category,

@@ -51,6 +51,7 @@ export interface Settings {
   readonly tlsKey: string;
   readonly judgeSecretFile: string;
   readonly standbySecretFile: string;
+  readonly smtpFile: string;
   readonly keepAwake: "on" | "off";
   readonly lowBattery: number;
   readonly template: string;
@@ -431,6 +432,13 @@ export const SETTINGS: Table = {
   standbySecretFile: {
     variable: "DIKAST_STANDBY_SECRET_FILE",
     help: "on a sage: a machine that has the secret in this file may join as a standby; a missing file is created",
+    read: (text) => expandHome(text),
+    expected: "a path",
+    fallback: "",
+  },
+  smtpFile: {
+    variable: "DIKAST_SMTP_FILE",
+    help: "on a sage: a file that names the SMTP server through which contestants get mail, and its login",
     read: (text) => expandHome(text),
     expected: "a path",
     fallback: "",

@@ -1,11 +1,14 @@
 /**
- * Mail from the organizer to her contestants. The queue is on the desk, so a standby has it too.
+ * Mail from the organizer to her contestants (docs/guides/mail.md). The queue is on the desk, so a standby has it too.
  *
  * ```ts
  * await mail.configure({ server: "smtp.example.org:587", from: "cup@example.org", username, password });
  * await mail.send({ to: "ann@example.org", subject: "Your link", text });
  * ```
  */
-export { Mail } from "./mail.ts";
-export type { SingleMessage } from "./queue.ts";
+export { Mail, MAIL_SETTINGS_KEYS, type MailingRequest } from "./mail.ts";
+export type { Mailing, MailingItem, SingleMessage } from "./queue.ts";
 export type { MailSettings } from "./server.ts";
+export { recipientAt } from "./recipients.ts";
+export { readServerFile } from "./server-file.ts";
+export { textsIn } from "./texts/index.ts";

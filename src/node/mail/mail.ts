@@ -5,11 +5,13 @@ import { contestLink } from "../../../protocol/model/contest-path.ts";
 import type { ContestId } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { readAddress } from "../../classroom/rules/roster/index.ts";
-import type { LwwMap } from "../desk/index.ts";
+import { type LwwMap, VALUE_CHARACTERS_MAX } from "../desk/index.ts";
 import { TeamError, type TeamStore } from "../roster/index.ts";
+import { type Subscriber, subscriberIn } from "./declining.ts";
 import { Duty, type DutyOptions } from "./duty.ts";
-import { MailQueue, type SingleMessage } from "./queue.ts";
-import { Sender } from "./sender.ts";
+import { type Audience, Mailings } from "./mailings.ts";
+import { type Changes, type Mailing, MailQueue, type SingleMessage } from "./queue.ts";
+import { RETRIES_MAX, Sender } from "./sender.ts";
 import { type CheckedSettings, checkedSettings, type MailSettings } from "./server.ts";
 
 export interface MailOptions extends DutyOptions {
@@ -22,33 +24,43 @@ export interface MailOptions extends DutyOptions {
   readonly onChanged: () => void;
 }
 
+export type MailingRequest = Pick<Mailing, "id" | "kind" | "subject" | "text" | "language" | "teams">;
+
 const SERVER_KEY = "mail/server";
 /** The escrow leaves this entry out. */
 const PASSWORD_KEY = "mail/password";
 /** Encrypts the addresses in the links that decline announcements. */
 const SECRET_KEY = "mail/secret";
+/** A contest that replaces another before the start takes these over. */
+export const MAIL_SETTINGS_KEYS = [SERVER_KEY, PASSWORD_KEY, SECRET_KEY];
 const LOOK_MS = 1_000;
 /** Strangers can cause single messages, and each takes an entry of the desk. */
 export const SINGLES_MAX = 5_000;
+const MAILINGS_MAX = 500;
 
 export class Mail {
   readonly queue: MailQueue;
+  readonly mailings: Mailings;
+  readonly store: TeamStore;
   readonly #options: MailOptions;
   readonly #duty: Duty;
   readonly #sender: Sender;
   #settings: { readonly stored: string; readonly parsed: CheckedSettings | undefined } | undefined;
+  #tests = 0;
   #timer: NodeJS.Timeout | undefined;
   #unwatch: (() => void) | undefined;
 
   constructor(options: MailOptions) {
-    const { self, desk, machine } = options;
+    const { self, desk, machine, store } = options;
     this.#options = options;
     this.queue = new MailQueue(desk, self);
+    this.store = store;
+    this.mailings = new Mailings({ machine, store, link: () => this.link(), secret: () => this.#secret() });
     this.#duty = new Duty(options);
     this.#sender = new Sender({
       self,
       queue: this.queue,
-      source: { isHeld: () => true, next: () => undefined, messageFor: () => undefined },
+      source: this.mailings,
       settings: () => this.settings,
       senderName: () => machine.manifest()?.name ?? "",
       sendsFor: (owner) => this.#duty.sendsFor(owner),
@@ -84,6 +96,27 @@ export class Mail {
     return this.settings !== undefined;
   }
 
+  /** @throws TeamError */
+  requireSettings(): CheckedSettings {
+    if (this.settings === undefined) throw new TeamError("DIKAST_MAIL_OFF", "mail is off; see `dikast mail setup`");
+    return this.settings;
+  }
+
+  /** Whether a reply of the mail server is awaited. */
+  get isSending(): boolean {
+    return this.#sender.isSending || this.#tests > 0;
+  }
+
+  get hasWork(): boolean {
+    return this.waiting + this.queue.retries.size + this.queue.unfinished().length > 0;
+  }
+
+  /** Why the queue does not move. */
+  get fault(): string | undefined {
+    if (!this.hasWork) return undefined;
+    return this.isOn ? this.#sender.fault : "mail has been turned off";
+  }
+
   /** How many single messages wait. */
   get waiting(): number {
     return this.queue.singles.size;
@@ -110,10 +143,109 @@ export class Mail {
     this.#look();
   }
 
+  async turnOff(): Promise<void> {
+    if (!this.isOn) return;
+    await this.#options.desk.writeAll(new Map([SERVER_KEY, PASSWORD_KEY].map((key) => [key, ""])), "");
+    this.#sender.resume();
+  }
+
+  /** Sends a test message with settings that need not be stored yet. Returns its address. @throws TeamError */
+  async test(settings: MailSettings, recipient: string): Promise<string> {
+    const [checked, to] = [checkedSettings(settings), readAddress(recipient)];
+    if (to === undefined) throw new TeamError("DIKAST_MAIL_ADDRESS", "the test message needs one email address");
+    const contest = this.#options.machine.manifest()?.name ?? "";
+    const text = `This is a test. ${contest} can send mail through ${checked.server}.\n`;
+
+    const client = new (await import("./smtp.ts")).SmtpClient(checked);
+    const id = randomBytes(16).toString("hex");
+    this.#tests += 1;
+    const outcome = await client.send({ to, subject: `Test message from ${contest}`, text, id }, contest);
+    this.#tests -= 1;
+    client.quit();
+    if (outcome.type === "accepted") return to;
+    throw new TeamError(
+      "DIKAST_MAIL_REFUSED",
+      `the test message was not sent, so nothing was changed: ${outcome.reason}`,
+    );
+  }
+
+  /** Changes nothing. @throws TeamError unless the mailing could start now */
+  plan(
+    request: MailingRequest,
+  ): Pick<Audience, "declined"> & { mailing: Mailing; sample: NonNullable<Audience["sample"]> } {
+    this.requireSettings();
+    const { id, kind, subject, language, teams } = request;
+    const [text, link] = [request.text.replaceAll(/\r\n?/g, "\n").trim(), this.link()];
+    if (kind === "announcement" && (subject === "" || text === ""))
+      throw notReady("an announcement needs a subject and a text");
+    if (kind !== "announcement" && subject + text !== "")
+      throw notReady("only an announcement has a subject and a text");
+    if (link === undefined)
+      throw notReady("a message needs the contest's link; let browsers join first, as with --guests");
+    if (this.mailings.isHeld(request))
+      throw notReady("the results can be sent once they are final, and the scoreboard is neither frozen nor hidden");
+    if (this.queue.mailings.size >= MAILINGS_MAX) throw notReady(`a contest can have at most ${MAILINGS_MAX} mailings`);
+
+    const draft = {
+      id,
+      kind,
+      subject,
+      text,
+      language,
+      teams,
+      link,
+      owner: this.#options.self,
+      createdAt: currentTime(),
+    };
+    const { recipients, declined, sample } = this.mailings.audienceOf({ ...draft, recipients: 0 });
+    const mailing = { ...draft, recipients };
+    if (JSON.stringify({ ...mailing, isCancelled: true }).length > VALUE_CHARACTERS_MAX)
+      throw notReady("shorten the text, or choose fewer teams");
+    if (sample !== undefined) return { mailing, declined, sample };
+    throw notReady(
+      declined > 0
+        ? "everyone with an address has declined announcements"
+        : 'no one who could get this has an email address; import a list with a column "Email"',
+    );
+  }
+
+  /** It is durable when this resolves. A request that is repeated changes nothing. @throws TeamError */
+  async startMailing(request: MailingRequest): Promise<void> {
+    if (this.queue.mailing(request.id) !== undefined) return;
+    await this.queue.write([[MailQueue.mailingKey(request.id), this.plan(request).mailing]]);
+    this.#sender.resume();
+    this.#look();
+  }
+
+  /** Takes these failures off the list. A retry queues a mailing's message again, as far as there is room. */
+  async answerFailures(keys: readonly string[], action: "retry" | "dismiss"): Promise<void> {
+    const { queue } = this;
+    const [slots, now] = [queue.freeSlots(), currentTime()];
+    const answered = action === "retry" ? keys.slice(0, Math.max(0, RETRIES_MAX - queue.retries.size)) : keys;
+    const changes = answered.flatMap((key): Changes => {
+      const content = action === "retry" ? queue.failures.get(key)?.item : undefined;
+      const waiting = content && { content, owner: this.#options.self, queuedAt: now, dueAt: now, attempts: 0 };
+      return waiting
+        ? [
+            [key, null],
+            [slots.next().value, waiting],
+          ]
+        : [[key, null]];
+    });
+    await queue.write(changes);
+    this.#sender.resume();
+  }
+
+  /** Whose link for declining announcements has this token. */
+  subscriberIn(token: string): Subscriber | undefined {
+    const secret = this.#secret();
+    return secret.length === 0 ? undefined : subscriberIn(token, secret);
+  }
+
   /** Queues a message ahead of the mailings. It is durable when this resolves. @throws TeamError */
   async send(message: SingleMessage): Promise<void> {
     const to = readAddress(message.to);
-    if (!this.isOn) throw new TeamError("DIKAST_MAIL_OFF", "mail is off; see `dikast mail setup`");
+    this.requireSettings();
     if (to === undefined) throw new TeamError("DIKAST_MAIL_ADDRESS", "that is not an email address");
     if (this.waiting >= SINGLES_MAX)
       throw new TeamError("DIKAST_MAIL_QUEUE_FULL", "too many messages are waiting to be sent; try again later");
@@ -122,6 +254,10 @@ export class Mail {
     const waiting = { content: { ...message, to }, owner: this.#options.self, queuedAt: now, dueAt: now, attempts: 0 };
     await this.queue.write([[this.queue.freeSlot(), waiting]]);
     this.#look();
+  }
+
+  #secret(): Uint8Array {
+    return Buffer.from(this.#options.desk.get(SECRET_KEY)?.value ?? "", "hex");
   }
 
   #look(): void {
@@ -135,4 +271,8 @@ export class Mail {
     this.#duty.look();
     this.#sender.wake();
   }
+}
+
+function notReady(message: string): TeamError {
+  return new TeamError("DIKAST_MAIL_NOT_READY", message);
 }

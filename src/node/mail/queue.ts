@@ -3,6 +3,7 @@
  * messages and retries take a slot each. The desk never forgets a key, so slots are used again.
  */
 import type { NodeId } from "../../../protocol/model/index.ts";
+import type { MailingKind } from "../../api/views/index.ts";
 import type { LwwEntry, LwwMap } from "../desk/index.ts";
 
 export interface SingleMessage {
@@ -31,14 +32,14 @@ export interface Waiting {
   readonly attempts: number;
 }
 
-export type MailingKind = "logins" | "announcement" | "results";
-
 export interface Mailing {
   readonly id: string;
   readonly kind: MailingKind;
   /** Only an announcement has these two. */
   readonly subject: string;
   readonly text: string;
+  /** For those who have none. */
+  readonly language: string;
   /** If given, only these teams get it. */
   readonly teams?: readonly NodeId[] | undefined;
   readonly owner: NodeId;
@@ -52,7 +53,6 @@ export interface Mailing {
 export interface Progress {
   /** Everyone up to this position has been tried once. */
   readonly after: string;
-  readonly tried: number;
   readonly sent: number;
   readonly isAtEnd: boolean;
 }
@@ -69,7 +69,7 @@ const SLOT = "mail/queue/";
 const MAILING = "mail/mailing/";
 const PROGRESS = "mail/progress/";
 const FAILURE = "mail/failure/";
-const NOT_STARTED: Progress = { after: "", tried: 0, sent: 0, isAtEnd: false };
+const NOT_STARTED: Progress = { after: "", sent: 0, isAtEnd: false };
 
 export function isSingle(content: Waiting["content"]): content is SingleMessage {
   return "to" in content;
@@ -129,8 +129,12 @@ export class MailQueue {
 
   /** It stays free until it is written, so write it before you wait for anything. */
   freeSlot(): string {
-    const [free = this.#ownSlots + this.#slotCount] = this.#current().#freeSlots;
-    return free;
+    return this.freeSlots().next().value;
+  }
+
+  *freeSlots(): Generator<string, never> {
+    yield* this.#current().#freeSlots;
+    for (let number = this.#slotCount; ; number += 1) yield this.#ownSlots + number;
   }
 
   static mailingKey(id: string): string {
@@ -144,6 +148,24 @@ export class MailQueue {
   /** A recipient has one failure for each mailing, and one for her single messages. */
   static failureKey({ team, item }: Omit<Failure, "reason">): string {
     return FAILURE + (item === null ? team : `${item.mailing}/${item.position}`);
+  }
+
+  async cancel(id: string): Promise<void> {
+    const retries = [...this.retries].filter(([, { content }]) => (content as MailingItem).mailing === id);
+    const isUnfinished = retries.length > 0 || !this.progressOf(id).isAtEnd;
+    if (!isUnfinished) return;
+    await this.write([
+      [MAILING + id, { ...this.mailing(id), isCancelled: true }],
+      [PROGRESS + id, { ...this.progressOf(id), isAtEnd: false }],
+      ...cleared(retries),
+    ]);
+  }
+
+  /** Removes what waits for these teams, and what has failed to reach them. */
+  async erase(teams: readonly NodeId[]): Promise<void> {
+    const erased = new Set<NodeId | undefined>(teams);
+    const waiting = [...this.singles, ...this.retries].filter(([, { content }]) => erased.has(content.team));
+    await this.write(cleared([...waiting, ...[...this.failures].filter(([, { team }]) => erased.has(team))]));
   }
 
   /** The changes are durable when this resolves. */
@@ -173,6 +195,10 @@ export class MailQueue {
     if (waiting === undefined) this.#freeSlots.add(key);
     else this.#freeSlots.delete(key);
   }
+}
+
+function cleared(entries: readonly (readonly [string, unknown])[]): Changes {
+  return entries.map(([key]) => [key, null]);
 }
 
 function parsed(entry: LwwEntry | undefined): unknown {

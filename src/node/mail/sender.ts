@@ -42,6 +42,9 @@ export const RETRIES_MAX = 4_000;
 /** A server that refuses this many recipients in a row objects to the sender, whatever its replies say. */
 const REFUSALS_IN_ROW_MAX = 20;
 const SHARING_POLL_MS = 50;
+const WAIT_STEP_MS = 1_000;
+/** How long stopping waits for the message that is under way, so that a restart need not repeat it. */
+const LAST_REPLY_MS = 2_000;
 
 interface Job {
   /** Absent in a mailing's first attempt. */
@@ -63,7 +66,7 @@ export class Sender {
   #running: Promise<void> | undefined;
   #pause: Pause | undefined;
   #refusalsInRow = 0;
-  #nextSendMs = 0;
+  #lastSendMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: SenderOptions) {
     this.#options = options;
@@ -72,6 +75,11 @@ export class Sender {
   /** Why nothing goes out at present. */
   get fault(): string | undefined {
     return this.#pause?.reason;
+  }
+
+  /** Whether it is waiting for the mail server, as opposed to a timer. */
+  get isSending(): boolean {
+    return this.#client?.isSending === true;
   }
 
   /** Sends whatever is due. */
@@ -99,7 +107,7 @@ export class Sender {
   /** A message that is cut off stays in the queue. */
   async stop(): Promise<void> {
     this.#stopping.abort();
-    await Promise.race([this.#running, delay(2_000, undefined, { ref: false })]);
+    await Promise.race([this.#running, delay(LAST_REPLY_MS, undefined, { ref: false })]);
     this.#client?.close();
     await this.#running;
   }
@@ -113,9 +121,11 @@ export class Sender {
     while (!waitOptions.signal.aborted) {
       const [current, job] = [settings(), this.#nextJob()];
       if (current === undefined || job === undefined) return;
-      const waitMs = isShared() ? this.#nextSendMs - monotonicTime() : SHARING_POLL_MS;
+      const dueMs = this.#lastSendMs + MINUTE_MS / current.perMinute;
+      const waitMs = isShared() ? dueMs - monotonicTime() : SHARING_POLL_MS;
       if (waitMs > 0) {
-        await delay(waitMs, undefined, waitOptions);
+        // In steps, because the rate may be changed meanwhile.
+        await delay(Math.min(waitMs, WAIT_STEP_MS), undefined, waitOptions);
         continue;
       }
 
@@ -159,7 +169,7 @@ export class Sender {
     const message = this.#messageOf(job.waiting);
     if (message === undefined) return await queue.write(this.#changesAfter(job, undefined));
 
-    this.#nextSendMs = monotonicTime() + MINUTE_MS / client.settings.perMinute;
+    this.#lastSendMs = monotonicTime();
     const outcome = await client.send(message, senderName());
     if (outcome.type === "unavailable") return this.#pauseFor(outcome.reason, true);
 
@@ -189,7 +199,7 @@ export class Sender {
 
     if (item !== null) {
       const progress = queue.progressOf(item.mailing);
-      const cursor = slot === undefined && { after: item.position, tried: progress.tried + 1 };
+      const cursor = slot === undefined && { after: item.position };
       const sent = progress.sent + Number(outcome?.type === "accepted");
       changes.push([MailQueue.progressKey(item.mailing), { ...progress, ...cursor, sent }]);
     }

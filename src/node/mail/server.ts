@@ -1,5 +1,6 @@
 /** The organizer's SMTP server, as she names it on the page or in a file. */
 import { isIPv4, isIPv6 } from "node:net";
+import { DEFAULT_PER_MINUTE } from "../../api/views/index.ts";
 import { readAddress } from "../../classroom/rules/roster/index.ts";
 import { TeamError } from "../roster/index.ts";
 
@@ -20,8 +21,6 @@ export interface Endpoint {
   readonly security: "implicit" | "starttls" | "none";
 }
 
-/** Microsoft 365 takes no more. */
-export const DEFAULT_PER_MINUTE = 30;
 export const PER_MINUTE_MAX = 60_000;
 export const CREDENTIAL_CHARACTERS_MAX = 400;
 const SUBMISSION_PORT = 587;

@@ -22,6 +22,7 @@ const MESSAGES_PER_CONNECTION = 100;
 
 export class SmtpClient {
   readonly settings: CheckedSettings;
+  isSending = false;
   #connection: SMTPConnection | undefined;
   #uses = 0;
 
@@ -31,8 +32,9 @@ export class SmtpClient {
 
   /** Wait for the outcome before the next call. */
   async send(message: Message, senderName: string): Promise<Outcome> {
-    const bytes = await encode(message, { name: oneLine(senderName), address: this.settings.from });
+    this.isSending = true;
     try {
+      const bytes = await encode(message, { name: oneLine(senderName), address: this.settings.from });
       const connection = await this.#open();
       const { from, to } = new MailComposer({ from: this.settings.from, to: message.to }).compile().getEnvelope();
       await step(connection, (done) => connection.send({ from, to }, bytes, done));
@@ -41,6 +43,8 @@ export class SmtpClient {
       // After a failure, only a new connection is in a known state.
       this.close();
       return refusalOf(error as SmtpFailure);
+    } finally {
+      this.isSending = false;
     }
   }
 

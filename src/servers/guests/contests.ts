@@ -14,7 +14,7 @@ import type { Arrival, Reach } from "./reach.ts";
 export type Desk = Pick<GuestService, "call" | "contest" | "listen" | "file" | "others"> &
   Partial<Pick<GuestService, "noteTurnedAway" | "teamOf" | "predecessors" | "partners" | "roundAliases">> &
   Partial<Pick<GuestService, "acceptsLogin" | "acceptsToken" | "isForMembersOnly" | "loginReaders">> &
-  Partial<Pick<GuestService, "describe" | "isLastMinute" | "takesAnswers" | "toolchain">> &
+  Partial<Pick<GuestService, "describe" | "isLastMinute" | "takesAnswers" | "toolchain" | "declineAnnouncements">> &
   Partial<Pick<GuestService, "listenWithPatches" | "noteSlowLine" | "sealedFile" | "budget" | "startsInMs">>;
 
 export interface ServedContest {

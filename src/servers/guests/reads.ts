@@ -20,6 +20,7 @@ import { laneOfPath, type Lines } from "./lines.ts";
 import type { PublicUrl } from "./public-url.ts";
 import { SERVICE_WORKER, SERVICE_WORKER_PATH } from "./service-worker.ts";
 import { Toolchains } from "./toolchains.ts";
+import { answerUnsubscribing } from "./unsubscribing.ts";
 
 type ReadRoute = Exclude<GuestRoute, `/guest/${string}` | "nodes' WebSocket">;
 
@@ -61,7 +62,8 @@ export class Reads {
   }
 
   async answer(target: Target, visitor: Visitor, request: IncomingMessage, response: ServerResponse): Promise<void> {
-    if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed("GET, HEAD");
+    const isRead = request.method === "GET" || request.method === "HEAD";
+    if (!isRead && readRouteOf(target.pathname) !== "/unsubscribe/") throw methodNotAllowed("GET, HEAD");
     const { base, served, contests } = target;
     // A page that was opened at the bare address belongs to the contest that is current, or was there first.
     const owner = served ?? (base === "" ? (contests.current() ?? contests.open[0]) : undefined);
@@ -108,6 +110,8 @@ export class Reads {
         const file: Desk["file"] = async (folder, path) => await desk?.file(folder, path, visitor.from);
         return await sendFile({ file }, name, response);
       }
+      case "/unsubscribe/":
+        return await answerUnsubscribing(desk, name, request, response);
       case undefined:
         throw notFound();
     }

@@ -16,7 +16,8 @@ const TITLES: Readonly<Record<string, string>> = {
   DIKAST_GUEST_PACE: "Too many requests",
 };
 
-const STYLE = "body{max-width:36rem;margin:15vh auto;padding:0 1rem;font:1.1rem/1.5 system-ui,sans-serif}";
+export const NOTICE_STYLE =
+  "body{max-width:36rem;margin:15vh auto;padding:0 1rem;font:1.1rem/1.5 system-ui,sans-serif}";
 
 export function sendErrorOrPage(response: ServerResponse, error: unknown): void {
   const { method, headers: sent } = response.req;
@@ -40,7 +41,7 @@ export function sendErrorPage(response: ServerResponse, error: unknown): void {
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <title>${title} · dikast</title>
-<style nonce="${nonce}">${STYLE}</style>
+<style nonce="${nonce}">${NOTICE_STYLE}</style>
 <main><h1>${title}</h1><p>${sentence}.</p><p><small>${escapeHtml(code)}</small></p></main>
 </html>
 `;

@@ -4,6 +4,7 @@ import path from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
 import { GUEST_OPERATIONS } from "../../../src/api/operations/guests.ts";
+import { mailingId } from "../../../src/api/operations/mail.ts";
 import { absolutePath, nothing } from "../../../src/api/operations/schemas.ts";
 import { OPERATIONS } from "../../../src/api/operations/table.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -67,6 +68,7 @@ function worldOf(folder, known) {
     },
     confined: (field, schema) => {
       if (field === "wish") return wishes(known);
+      if (schema === mailingId) return fc.constant("0".repeat(12));
       // A node could take any word for a host's name.
       if (["server", "address", "url"].includes(field)) return fc.constantFrom("", ",", "\n");
       if (schema === absolutePath) return fc.constantFrom(...files.map((file) => path.join(folder, file)));

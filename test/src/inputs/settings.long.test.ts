@@ -70,6 +70,7 @@ function candidatesOf(folder, port) {
     tlsKey: files,
     judgeSecretFile: files,
     standbySecretFile: files,
+    smtpFile: files,
     lowBattery: NUMBERS,
     template: files,
     directoryUrl: urls,

@@ -88,6 +88,7 @@ function routeRequests({ contest, code = "WRONG", folder = "sum" }) {
     "nodes' WebSocket": [nodesPath(contest), { headers: { connection: "upgrade", upgrade: "websocket" } }],
     "/files/": [`${place}/files/${folder}/attachments/notes.txt`],
     "/sealed/": [`${place}/sealed/sum.text`],
+    "/unsubscribe/": [`${place}/unsubscribe/guessed`],
     "/guest/events": [`/guest/events${query}&paged&patches`, { lastEvent: "status" }],
     "/guest/poll": [`/guest/poll${query}`, { body: { stream: "a", after: 0, holdMs: 0 } }],
   };

@@ -26,11 +26,22 @@ import { ImportWork } from "../class/import-work.tsx";
 import { juryPath, mainFilter, questionsPath, teamPath } from "../jury/paths.ts";
 import { saveGrades } from "./save-grades.ts";
 
-export const openReply = resource("open-items", { previews: true, phrases: true, joinsOutages: true, isPolled: true });
+export const openReply = resource("open-items", {
+  previews: true,
+  phrases: true,
+  joinsOutages: true,
+  isPolled: true,
+  mail: true,
+});
+
+/** They change no result, so only the dashboard and the mail page show them. */
+const mailItems = computed(() =>
+  (openReply.value?.items ?? []).filter(({ kind }) => kind === "mail").map(translatedItem),
+);
 
 /** Null until loaded. */
 export const openItems = computed(() => {
-  const items = openReply.value?.items.map(translatedItem) ?? null;
+  const items = openReply.value?.items.filter(({ kind }) => kind !== "mail").map(translatedItem) ?? null;
   // Before the start there are no results, but a problem may already be in doubt.
   const early = items?.filter(({ kind }) => kind === "solutions") ?? [];
   if (life.value === null) return early.length === 0 ? null : early;
@@ -57,7 +68,10 @@ function translatedItem(item: OpenItem): OpenItem {
 /** The dashboard's clock, queue and questions show these already. */
 const ROUTINE: ReadonlySet<OpenKind> = new Set(["running", "extra-time", "delivering", "unjudged", "questions"]);
 
-const notableItems = computed(() => (openItems.value ?? []).filter(({ kind }) => !ROUTINE.has(kind)));
+const notableItems = computed(() => [
+  ...(openItems.value ?? []).filter(({ kind }) => !ROUTINE.has(kind)),
+  ...mailItems.value,
+]);
 
 const ANSWERS = ["accept", "decline"] as const;
 const CHANGES_MAX = 3;
@@ -85,6 +99,16 @@ export function OpenItems({ onDashboard = false }: OpenItemsProps) {
     <section class="card open-items" aria-label={words.title}>
       <h2>{onDashboard ? words.title : words.summary(items.length)}</h2>
       <Kinds items={items} />
+    </section>
+  );
+}
+
+export function MailItems() {
+  usePolled(openReply);
+  if (mailItems.value.length === 0) return null;
+  return (
+    <section class="card open-items" aria-label={openTexts().title}>
+      <Kinds items={mailItems.value} />
     </section>
   );
 }

@@ -12,6 +12,7 @@ import { SubPage } from "../sub-page.tsx";
 const PAGES = {
   devices: lazy(async () => (await import("./devices.tsx")).Devices),
   helpers: lazy(async () => (await import("./helpers.tsx")).Helpers),
+  mail: lazy(async () => (await import("../mail/view.tsx")).Mail),
   machines: lazy(async () => (await import("./machines.tsx")).Machines),
 };
 const NAMES = Object.keys(PAGES) as (keyof typeof PAGES)[];

@@ -27,6 +27,7 @@ const LENGTHS_MAX = {
   label: 120,
   room: 120,
   seat: 120,
+  email: 300,
 };
 
 interface FieldProps {
@@ -78,7 +79,7 @@ function SharedFields({ of }: { readonly of: readonly RosterTeam[] }) {
       <Field name="division" value={official("division")} hint={text.divisionMore} />
       <Field name="room" value={official("room")} />
       {of.length <= 1 &&
-        (["seat", "label", "icpcId", "externalId"] as const).map((name) => (
+        (["email", "seat", "label", "icpcId", "externalId"] as const).map((name) => (
           <Field key={name} name={name} value={name === "externalId" && hasOneId ? "" : (of[0]?.[name] ?? "")} />
         ))}
       <label class="setup-choice">

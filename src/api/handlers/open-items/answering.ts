@@ -28,11 +28,11 @@ import {
   previewOf,
 } from "../../views/open/index.ts";
 import { mayFinalizeAgain } from "../result-check.ts";
-import { situationAt } from "./list.ts";
+import { situationWithMailAt } from "./list.ts";
 import { openWork } from "../../../../protocol/ledger/administration/blockers.ts";
 
 /** The other steps need the log, and so a contest that is open. */
-const DESK_STEPS: ReadonlySet<Step["type"]> = new Set(["mark", "close", "stop-waiting", "answer-outages"]);
+const DESK_STEPS: ReadonlySet<Step["type"]> = new Set(["mark", "close", "stop-waiting", "answer-outages", "mail"]);
 
 const locks = new WeakMap<ServiceNode, Mutex>();
 
@@ -97,7 +97,7 @@ export async function previewAnswer(
   answer: Answer,
   particulars: Particulars = {},
 ): Promise<Preview> {
-  const situation = await situationAt(node);
+  const situation = await situationWithMailAt(node);
   const steps = stepsFor(situation, ids, answer, particulars);
   return ("ledger" in situation && previewOf(situation, steps)) || { changes: [], more: 0, needsJudging: false };
 }
@@ -114,7 +114,7 @@ export async function answerItems(
   locks.set(node, lock);
   // Two presses at once must not both find the item open.
   const steps = await lock.withLock(async () => {
-    const planned = stepsFor(await situationAt(node), ids, answer, { teams, input });
+    const planned = stepsFor(await situationWithMailAt(node), ids, answer, { teams, input });
     if (planned.some(({ type }) => !DESK_STEPS.has(type))) assertOnline(node);
     for (const step of planned) await take({ node, signal }, step, overruling);
     return planned;
@@ -164,6 +164,8 @@ async function take(caller: Caller, step: Step, overruling: Overruling): Promise
       return await rejudgeAndApply(node, step.problem);
     case "trust-clock":
       return await askMachine(caller, step);
+    case "mail":
+      return await node.organizing.mail.answerFailures(step.failures, step.action);
     case "finalize-again":
       return undefined;
   }

@@ -16,6 +16,7 @@ import { namedDoubts } from "../guarded.ts";
 import { nameOf } from "../jury.ts";
 import { startedContest } from "../machine.ts";
 import { nameOf as machineNameOf } from "../machines.ts";
+import { mailTroubleAt } from "../mail.ts";
 import { hasLateRule, marksAt } from "../marks.ts";
 import type { ServiceNode } from "../node-info.ts";
 import { canGiveBack, claimsOfOutages, lastOutageEnd, outageReportAt, outagesBehind } from "../outages.ts";
@@ -29,7 +30,12 @@ import { failedSolutionsAt } from "./solutions.ts";
 export const RELEASED_KEY = "final-tests-released";
 
 export async function openItemsAt(node: ServiceNode, options: ListOptions = {}): Promise<readonly OpenItem[]> {
-  return openItemsOf(await situationAt(node), options);
+  return openItemsOf(await (options.mail === true ? situationWithMailAt(node) : situationAt(node)), options);
+}
+
+/** Undelivered mail must not make grades or a website say that the results may change. */
+export async function situationWithMailAt(node: ServiceNode): Promise<Snapshot | Situation> {
+  return { ...(await situationAt(node)), mail: mailTroubleAt(node) };
 }
 
 export async function situationAt(node: ServiceNode): Promise<Snapshot | Situation> {

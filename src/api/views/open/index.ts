@@ -3,4 +3,13 @@ export { type Item, idOf, type Plan, publicIdOf, type Step } from "./item.ts";
 export { decisionsIn, itemsIn, type ListOptions, openItemsOf } from "./list.ts";
 export { missingItems } from "./missing.ts";
 export { previewOf } from "./preview.ts";
-export type { Attendance, DraftScore, FailedSolution, Lookup, Period, Situation, Snapshot } from "./situation.ts";
+export type {
+  Attendance,
+  DraftScore,
+  FailedSolution,
+  Lookup,
+  MailTrouble,
+  Period,
+  Situation,
+  Snapshot,
+} from "./situation.ts";

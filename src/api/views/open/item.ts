@@ -18,6 +18,7 @@ export type Step =
   | { readonly type: "stop-waiting"; readonly teams: readonly NodeId[] }
   | { readonly type: "rejudge"; readonly problem: string }
   | { readonly type: "trust-clock"; readonly clock: "contest" | "own" }
+  | { readonly type: "mail"; readonly action: "retry" | "dismiss"; readonly failures: readonly string[] }
   /** Taken once, after all other steps, and only if the final results lack something. */
   | { readonly type: "finalize-again" };
 

@@ -12,6 +12,7 @@ import {
 } from "./conflicts.ts";
 import { type Item, idOf, type Plan, publicIdOf } from "./item.ts";
 import { judgingItems } from "./judging.ts";
+import { mailItems } from "./mail.ts";
 import { missingItems } from "./missing.ts";
 import { withDelaysGivenBack, withOutagesJoined } from "./outages.ts";
 import { previewOf } from "./preview.ts";
@@ -27,7 +28,7 @@ const FOLDED_WORK_MAX = 2_000;
 
 /** In the order in which they are best answered. Before the start, only the problems and the clock are in doubt. */
 export function itemsIn(situation: Snapshot | Situation): readonly Item[] {
-  if (!("ledger" in situation)) return [...solutionItems(situation), ...clockItems(situation)];
+  if (!("ledger" in situation)) return [...solutionItems(situation), ...clockItems(situation), ...mailItems(situation)];
   const review = reviewOf(situation.state);
   const items = [
     ...solutionItems(situation),
@@ -42,6 +43,7 @@ export function itemsIn(situation: Snapshot | Situation): readonly Item[] {
     ...markItems(situation),
     ...judgingItems(situation),
     ...lateFactItems(situation, review),
+    ...mailItems(situation),
   ];
   return withDelaysGivenBack(
     situation,
@@ -59,6 +61,8 @@ export interface ListOptions {
   readonly phrases?: boolean | undefined;
   /** One item stands for all that an outage has caused. */
   readonly joinsOutages?: boolean | undefined;
+  /** Adds the mail that has not been delivered. */
+  readonly mail?: boolean | undefined;
 }
 
 export function openItemsOf(situation: Snapshot | Situation, options: ListOptions): readonly OpenItem[] {

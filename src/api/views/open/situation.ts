@@ -32,6 +32,7 @@ export interface Snapshot {
   readonly isReadOnly: boolean;
   readonly clockWarning: Status["clockWarning"];
   readonly failedSolutions?: readonly FailedSolution[];
+  readonly mail?: MailTrouble;
 }
 
 export interface Period {
@@ -86,4 +87,19 @@ export interface FailedSolution {
   readonly label: string;
   /** For example "gets Wrong answer on sample 1". */
   readonly text: string;
+}
+
+export interface MailTrouble {
+  /** Why nothing goes out at present. */
+  readonly fault: string | undefined;
+  readonly failures: readonly MailFailure[];
+}
+
+export interface MailFailure {
+  readonly key: string;
+  readonly team: NodeId;
+  readonly name: string;
+  readonly reason: string;
+  /** Only a mailing's message can be written again. */
+  readonly isOfMailing: boolean;
 }

@@ -40,3 +40,32 @@ export function addressesOf({ email }: ContactDetails): readonly string[] {
 export function contactOf({ email, language, unsubscribed = [] }: ContactDetails): ContactDetails {
   return { ...(email && { email }), ...(language && { language }), ...(unsubscribed.length > 0 && { unsubscribed }) };
 }
+
+/** As in roster.csv. */
+export const CONTACT_HEADINGS: Readonly<Record<keyof ContactDetails, string>> = {
+  email: "Email",
+  language: "Language",
+  unsubscribed: "Unsubscribed",
+};
+
+/** The languages of messages, each with its own name and then others that lists use. */
+const LANGUAGE_NAMES = {
+  en: ["English", "Englisch", "Inglés", "Anglais", "Inglês"],
+  de: ["Deutsch", "German", "Alemán", "Allemand", "Alemão"],
+  es: ["Español", "Spanish", "Spanisch", "Espagnol", "Espanhol", "Castellano"],
+  fr: ["Français", "French", "Französisch", "Francés", "Francês"],
+  pt: ["Português", "Portuguese", "Portugiesisch", "Portugués", "Portugais"],
+  ru: ["Русский", "Russian", "Russisch", "Ruso", "Russe", "Russo"],
+  zh: ["中文", "Chinese", "Chinesisch", "Chino", "Chinois", "Chinês"],
+  ja: ["日本語", "Japanese", "Japanisch", "Japonés", "Japonais", "Japonês"],
+} as const;
+export type MailLanguage = keyof typeof LANGUAGE_NAMES;
+export const MAIL_LANGUAGES = Object.keys(LANGUAGE_NAMES) as readonly MailLanguage[];
+
+/** Reads `pt`, `pt-BR` or "Portuguese". Undefined if there are no messages in that language. */
+export function readLanguage(text: string): MailLanguage | undefined {
+  const word = text.replace(/[-_ (].*/, "").toLowerCase();
+  return MAIL_LANGUAGES.find(
+    (code) => code === word || LANGUAGE_NAMES[code].some((name) => name.toLowerCase() === word),
+  );
+}

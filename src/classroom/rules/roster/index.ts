@@ -1,6 +1,6 @@
 /** One team of an organizer's roster, as files, the API and the page share it. An empty string means "none". */
 import { csvFile } from "../../../../protocol/contest/export/index.ts";
-import type { ContactDetails } from "./contact.ts";
+import { CONTACT_HEADINGS, type ContactDetails, contactOf } from "./contact.ts";
 import { listColumnsOf, type ListedRows, ROSTER_HEADINGS } from "./listed.ts";
 import { OFFICIAL_HEADINGS, type OfficialDetails, officialFieldsIn } from "./official.ts";
 
@@ -21,7 +21,10 @@ export {
   type ContactDetails,
   contactOf,
   EMAIL_CHARACTERS_MAX,
+  MAIL_LANGUAGES,
+  type MailLanguage,
   readAddress,
+  readLanguage,
 } from "./contact.ts";
 export {
   described,
@@ -92,6 +95,9 @@ export const ROSTER_COLUMNS = [
   "room",
   "seat",
   "icpc-id",
+  "email",
+  "language",
+  "unsubscribed",
 ] as const;
 export type RosterColumn = (typeof ROSTER_COLUMNS)[number];
 
@@ -123,19 +129,24 @@ export const PASSWORD_CHARACTERS_MAX = 100;
 /** A file that imports as the same rows. */
 export function rosterCsv(rows: readonly RosterRow[]): string {
   const official = officialFieldsIn(rows);
+  const contact = (Object.keys(CONTACT_HEADINGS) as (keyof ContactDetails)[]).filter((field) =>
+    rows.some((row) => field in contactOf(row)),
+  );
   const lines = rows.map((row) => {
     const { name, username, password, members, category, organization, country, unofficial } = row;
     const more = official.map((field) => (row[field] === true ? "yes" : row[field] || ""));
+    more.push(...contact.map((field) => [row[field] ?? []].flat().join(", ")));
     // Without a semicolon, a comma would separate two members.
     const list = members.join("; ") + (members.length === 1 && members[0]?.includes(",") === true ? ";" : "");
     return [name, username, password, list, category, organization, country, unofficial === true ? "yes" : "", ...more];
   });
   const further = listColumnsOf(rows);
+  const headings = [
+    ...official.map((field) => OFFICIAL_HEADINGS[field]),
+    ...contact.map((field) => CONTACT_HEADINGS[field]),
+  ];
   return csvFile(
-    [[...ROSTER_HEADINGS, ...official.map((field) => OFFICIAL_HEADINGS[field])], ...lines].map((cells, index) => [
-      ...cells,
-      ...(further[index] ?? []),
-    ]),
+    [[...ROSTER_HEADINGS, ...headings], ...lines].map((cells, index) => [...cells, ...(further[index] ?? [])]),
   );
 }
 

@@ -1,4 +1,5 @@
 /** A team's own rows of its class list. They are kept so that grades can be returned in the teacher's columns. */
+import { CONTACT_HEADINGS } from "./contact.ts";
 import { OFFICIAL_HEADINGS } from "./official.ts";
 
 export interface ListedRows {
@@ -73,7 +74,7 @@ export function listColumnsOf(teams: readonly Row[]): readonly (readonly string[
 export function ownListOf(
   headings: readonly string[],
 ): ((cells: readonly string[]) => Pick<Row, "listed">) | undefined {
-  const official = new Set(Object.values(OFFICIAL_HEADINGS));
+  const official = new Set(Object.values({ ...OFFICIAL_HEADINGS, ...CONTACT_HEADINGS }));
   let ownCount = ROSTER_HEADINGS.length;
   while (official.has(headings[ownCount] ?? "")) ownCount += 1;
   const further = headings.slice(ownCount);

@@ -26,7 +26,7 @@ const LISTS = {
   "a form": [
     "Timestamp,Team Name,What is the name of your school?,Member 1 Name,Member 1 Email,Second member,Coach name\n1/2/2026,Owls,North,Ann Lee,a@x.org,N/A,Mr Wu\n",
     ["Owls/Ann Lee/North"],
-    /columns "Timestamp", "Member 1 Email", "Coach name" are not used/,
+    /columns "Timestamp", "Coach name" are not used/,
   ],
   "a form with both names of each member": [
     "Team,Member 1 First Name,Member 1 Last Name,Member 2 First Name,Member 2 Last Name\nOwls,Ann,Lee,Bo,Wu\nCats,Cy,Oh,,\n",

@@ -13,6 +13,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
   },
   pages: {
     machines: "Machines",
+    mail: "Mail",
     questions: "Clarifications",
     balloons: "Balloons",
     printing: "Printing",

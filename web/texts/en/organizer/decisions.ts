@@ -10,6 +10,7 @@ const kinds: Partial<Record<OpenKind, string>> = {
   drafts: "Drafts",
   "late-work": "Late work",
   marks: "Marks",
+  mail: "Mail",
   "judge-errors": "Judging errors",
   questions: "Questions",
   conflicts: "Conflicting decisions",

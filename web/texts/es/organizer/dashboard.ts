@@ -9,6 +9,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
   menu: "Más",
   pages: {
     machines: "Máquinas",
+    mail: "Correo",
     questions: "Aclaraciones",
     balloons: "Globos",
     printing: "Impresión",

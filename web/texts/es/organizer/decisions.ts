@@ -84,6 +84,13 @@ const items: OpenWords = {
   replacedTests: (count, problem) =>
     `el problema ${problem} tiene ${counted(count, "veredicto")} de pruebas que se reemplazaron`,
 
+  mailRefused: (names, reason) => `el servidor de correo rechazó el mensaje para ${names}: ${reason}`,
+  mailWaits: (reason) => `no se está enviando correo: ${reason}`,
+  correctAddress: "Corrige la dirección en Personas, o con `dikast team edit NAME --email ADDRESS`.",
+  checkMailServer: "No se pierde nada. Revisa el servidor en Personas → Correo, o con `dikast mail setup`.",
+  sendAgain: "Enviar de nuevo",
+  isSentAgain: "El mensaje se envía a la dirección actual.",
+  isNotSent: "El mensaje no se envía.",
   stopWaiting: "Dejar de esperar",
   decline: "Rechazar",
   solutionFails: (problem, outcome) => `${problem}: la solución del jurado falla (${outcome})`,

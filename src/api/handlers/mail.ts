@@ -1,0 +1,105 @@
+/** Describes a contest's mail, and takes the answer of someone who declines announcements. */
+import { addressesOf, addressKey, type ContactDetails } from "../../classroom/rules/roster/index.ts";
+import { editRegistry, everyoneIn, put } from "../../classroom/store/index.ts";
+import { type Mailing, type MailingItem, type MailingRequest, recipientAt, textsIn } from "../../node/mail/index.ts";
+import { isPublicUrl } from "../../node/network/index.ts";
+import type { MailingPreview, MailingView, MailStatus } from "../views/index.ts";
+import type { MailTrouble } from "../views/open/index.ts";
+import type { ServiceNode } from "./node-info.ts";
+
+export function mailStatusOf(node: ServiceNode): { readonly type: "mail" } & MailStatus {
+  const { settings, fault = null, waiting, queue } = node.organizing.mail;
+  const mailings = [...queue.mailings.values()].sort((a, b) => b.createdAt - a.createdAt);
+  const server = settings && {
+    server: settings.server,
+    from: settings.from,
+    username: settings.username,
+    perMinute: settings.perMinute,
+  };
+  return { type: "mail", server: server ?? null, fault, waiting, mailings: mailings.map((one) => viewOf(node, one)) };
+}
+
+function viewOf({ organizing: { mail } }: ServiceNode, mailing: Mailing): MailingView {
+  const { id, kind, subject, createdAt, recipients } = mailing;
+  const { retries, failures } = mail.queue;
+  const { sent, isAtEnd } = mail.queue.progressOf(id);
+  const deferred = [...retries.values()].filter(({ content }) => (content as MailingItem).mailing === id).length;
+  const failed = [...failures.values()].filter(({ item }) => item?.mailing === id).length;
+
+  let state: MailingView["state"] = mail.mailings.isHeld(mailing) ? "held" : "sending";
+  if (isAtEnd && deferred === 0) state = "done";
+  else if (mailing.isCancelled === true) state = "cancelled";
+  return { id, kind, subject, createdAt, recipients, sent, deferred, failed, state };
+}
+
+/** @throws TeamError */
+export async function previewOf(
+  node: ServiceNode,
+  request: MailingRequest,
+): Promise<{ readonly type: "mail-preview" } & MailingPreview> {
+  const { mail, roster } = node.organizing;
+  const { mailing, declined, sample } = mail.plan(request);
+  const { id, kind, text, teams, recipients, link } = mailing;
+  const isWithoutAddress = (await roster.teams()).filter(
+    (team) => !team.email && team.isErased !== true && teams?.includes(team.id) !== false,
+  );
+  const earlier = [...mail.queue.mailings.values()].filter(
+    (other) => other.kind === kind && other.text === text && other.teams === undefined,
+  );
+  return {
+    type: "mail-preview",
+    id,
+    recipients,
+    declined,
+    withoutAddress: isWithoutAddress.length,
+    minutes: Math.ceil(recipients / mail.requireSettings().perMinute),
+    sentAt: earlier.length === 0 ? null : Math.max(...earlier.map(({ createdAt }) => createdAt)),
+    isLinkPublic: isPublicUrl(link),
+    sample: { to: sample.to, subject: sample.subject, text: sample.text },
+  };
+}
+
+export function mailTroubleAt({ organizing: { mail } }: ServiceNode): MailTrouble {
+  const failures = [...mail.queue.failures].flatMap(([key, { team, item, reason }]) => {
+    // Before the start, a team that has been reset has another id, and the log has no names.
+    const record = mail.store.recordOf(team) ?? (item && recipientAt(mail.store, item)?.record);
+    return record ? [{ key, team: record.id, name: record.name, reason, isOfMailing: item !== null }] : [];
+  });
+  return { fault: mail.fault, failures };
+}
+
+export interface DeclinePage {
+  readonly language: string;
+  readonly text: string;
+  /** The label of the button. Absent once it is done. */
+  readonly button?: string;
+}
+
+/** Changes nothing unless `isConfirmed`, because scanners open every link. Undefined for a false token. */
+export async function declineAnnouncements(
+  node: ServiceNode,
+  token: string,
+  isConfirmed: boolean,
+): Promise<DeclinePage | undefined> {
+  const { mail, classLink, isOrganizer } = node.organizing;
+  const subscriber = isOrganizer && !node.isReadOnly ? mail.subscriberIn(token) : undefined;
+  if (subscriber === undefined) return undefined;
+  const { language } = subscriber;
+  const texts = textsIn(language);
+  if (!isConfirmed)
+    return { language, text: texts.declineQuestion(node.manifest()?.name ?? ""), button: texts.decline };
+
+  const key = addressKey(subscriber.address);
+  const declining = <T extends ContactDetails>(people: readonly T[]): readonly T[] =>
+    people
+      .filter((person) => addressesOf(person).map(addressKey).includes(key) && !person.unsubscribed?.includes(key))
+      .map((person) => ({ ...person, unsubscribed: [...(person.unsubscribed ?? []), key] }));
+  const changed = declining(mail.store.records());
+  // The contest copies these people from their class, and so will its later rounds.
+  if (changed.some(({ person }) => person !== undefined))
+    await editRegistry(classLink.root, (registry) => {
+      for (const person of declining(everyoneIn(registry))) put(registry.people, person);
+    });
+  await mail.store.write(declining(mail.store.records()));
+  return { language, text: texts.declined };
+}

@@ -1,0 +1,44 @@
+/** Handlers for mail to the contestants. */
+import { randomBytes } from "node:crypto";
+import { ApiError } from "../client/errors.ts";
+import { mailStatusOf, previewOf } from "../handlers/mail.ts";
+import type { MAIL_OPERATIONS } from "../operations/mail.ts";
+import type { Handlers } from "../operations/router.ts";
+import type { Context } from "./context.ts";
+
+export const MAIL_HANDLERS: Handlers<typeof MAIL_OPERATIONS, Context> = {
+  mail: ({ node }) => mailStatusOf(node),
+  "mail-setup": async ({ node }, { testTo, ...given }) => {
+    const { mail } = node.organizing;
+    const before = mail.settings;
+    // The stored password must never be offered to another server.
+    const isSameAccount = before?.server === given.server.trim() && before.username === given.username?.trim();
+    const password = given.password ?? (isSameAccount ? before.password : undefined);
+    const settings = { ...given, password, perMinute: given.perMinute ?? before?.perMinute };
+
+    const testedWith = await mail.test(settings, testTo || given.from);
+    await mail.configure(settings);
+    return { ...mailStatusOf(node), testedWith };
+  },
+  "mail-rate": async ({ node }, { perMinute }) => {
+    const { mail } = node.organizing;
+    await mail.configure({ ...mail.requireSettings(), perMinute });
+    return mailStatusOf(node);
+  },
+  "mail-off": async ({ node }) => {
+    await node.organizing.mail.turnOff();
+    return mailStatusOf(node);
+  },
+  "mail-preview": async ({ node }, request) =>
+    await previewOf(node, { ...request, id: randomBytes(6).toString("hex") }),
+  "mail-send": async ({ node }, request) => {
+    await node.organizing.mail.startMailing(request);
+    return mailStatusOf(node);
+  },
+  "mail-cancel": async ({ node }, { id }) => {
+    const { queue } = node.organizing.mail;
+    if (queue.mailing(id) === undefined) throw new ApiError("DIKAST_NOT_FOUND", "there is no such mailing");
+    await queue.cancel(id);
+    return mailStatusOf(node);
+  },
+};

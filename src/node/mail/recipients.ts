@@ -1,0 +1,70 @@
+/**
+ * The order in which a mailing reaches people, so that one cursor says who has had it. It follows a hash of the
+ * address, because a reset before the start changes a team's id. That also spreads out each school's messages.
+ */
+import type { NodeId } from "../../../protocol/model/index.ts";
+import { addressesOf, addressKey } from "../../classroom/rules/roster/index.ts";
+import type { TeamRecord, TeamStore } from "../roster/index.ts";
+import type { MailingItem } from "./queue.ts";
+
+export interface Recipient {
+  readonly record: TeamRecord;
+  readonly address: string;
+}
+
+export type Place = Pick<MailingItem, "position" | "team">;
+
+const HASHES = 2 ** 32;
+const HASH_DIGITS = 8;
+/** About this many recipients are in memory at a time. */
+const BATCH_SIZE = 250;
+
+/** FNV-1a. A pass over 25,000 addresses must not delay a receipt. */
+function hashOf(address: string): number {
+  const key = addressKey(address);
+  let hash = 0x811c9dc5;
+  for (let index = 0; index < key.length; index += 1) hash = Math.imul(hash ^ key.charCodeAt(index), 0x01000193);
+  return hash >>> 0;
+}
+
+function hashIn(position: string): number {
+  return Number.parseInt(position.slice(0, HASH_DIGITS) || "0", 16);
+}
+
+/** All teams' addresses, unless some teams are given. */
+export function* recipientsIn(store: TeamStore, teams?: readonly NodeId[]): Generator<Recipient> {
+  const all = store.all();
+  const chosen = teams && [...new Set(teams)].flatMap((team) => all.get(team) ?? []);
+  for (const { record } of chosen ?? all.values())
+    if (record !== null) for (const address of addressesOf(record)) yield { record, address };
+}
+
+/** The next addresses after a position, in order. Empty after the last one. */
+export function batchAfter(store: TeamStore, after: string, teams?: readonly NodeId[]): readonly Place[] {
+  const batch: Place[] = [];
+  let width = Math.ceil(HASHES / Math.ceil((store.all().size + 1) / BATCH_SIZE));
+  for (let from = hashIn(after); batch.length === 0 && from < HASHES; from += width, width *= 2) {
+    for (const { record, address } of recipientsIn(store, teams)) {
+      const hash = hashOf(address);
+      if (hash < from || hash >= from + width) continue;
+      const index = addressesOf(record).indexOf(address);
+      const position = `${hash.toString(16).padStart(HASH_DIGITS, "0")}.${record.id.slice(-10)}.${index}`;
+      if (position > after) batch.push({ position, team: record.id });
+    }
+  }
+  return batch.sort((a, b) => (a.position < b.position ? -1 : 1));
+}
+
+/** Follows a corrected address, and a team's new id. Undefined if she has been removed or erased. */
+export function recipientAt(store: TeamStore, { position, team }: Place): Recipient | undefined {
+  const isSame = (address: string): boolean => hashOf(address) === hashIn(position);
+  const record = store.all().get(team)?.record;
+  if (record == null) {
+    for (const recipient of recipientsIn(store)) if (isSame(recipient.address)) return recipient;
+    return undefined;
+  }
+
+  const addresses = addressesOf(record);
+  const address = addresses.find(isSame) ?? addresses[Number(position.split(".")[2])];
+  return address === undefined ? undefined : { record, address };
+}
