@@ -1,4 +1,11 @@
-/** A node's state machine. This entry point only dispatches. */
+/**
+ * The entry point of a node's state machine. It is pure: a driver passes in one event at a time, such as a message, a
+ * timer or a user's command, and carries out the effects that come back. This file only dispatches.
+ *
+ * `m` is this node's whole state. `m.live` is null until the member list is known, which happens at the contest's
+ * start. A sage is an organizer's machine. A message's validity says whether it was accepted, ignored, or rejected as
+ * its sender's fault.
+ */
 import { setConnected } from "./liveness/state.ts";
 import {
   type Instant,
@@ -76,7 +83,7 @@ export function restoreParticipant(config: ParticipantConfig, records: Iterable<
   return restoredFrom(participantRestoring(config), records);
 }
 
-/** The same for a driver that reads its store in pieces. */
+/** Like {@link restoreParticipant}, for a driver that reads its store in pieces. */
 export function* participantRestoring(config: ParticipantConfig): Restoring<ParticipantState> {
   const m: Machine = {
     config,
@@ -132,6 +139,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     upgrades: newUpgrades(),
     live: null,
   };
+
   yield* restoring(m);
   // The notices from restoring are repeated at `started`, when there are listeners.
   m.effects = [];
@@ -140,7 +148,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
 }
 
 /**
- * There are no effects between steps. A separate empty list would live until the next step, and burden the collector.
+ * Stands in for the list of effects between steps. A new empty list for each step would burden the garbage collector.
  */
 const BETWEEN_STEPS: ParticipantEffect[] = [];
 Object.freeze(BETWEEN_STEPS);
@@ -151,10 +159,12 @@ export function handleEvent(state: ParticipantState, event: ParticipantEvent): S
   m.effects = [];
   if (hasJumped(m, event.at)) onJump(m, event.at);
   readClock(m, event.at);
+
   let validity: Validity | null = null;
   if (event.type === "message-received") validity = onMessageReceived(m, event);
   else dispatch(m, event);
   drainInternalQueue(m);
+
   const { effects } = m;
   m.effects = BETWEEN_STEPS;
   return { effects, validity };
@@ -168,9 +178,10 @@ export function step(
   return withValidityEffect(handleEvent(state, event));
 }
 
-type OtherEvent = Exclude<ParticipantEvent, { readonly type: "message-received" }>;
+/** Every event but a peer's message. */
+type LocalEvent = Exclude<ParticipantEvent, { readonly type: "message-received" }>;
 
-function dispatch(m: Machine, event: OtherEvent): void {
+function dispatch(m: Machine, event: LocalEvent): void {
   switch (event.type) {
     case "started":
       onStarted(m);
@@ -229,8 +240,10 @@ function onStarted(m: Machine): void {
   if (manifest !== undefined) learnManifest(m, manifest);
   checkClockAtStart(m);
   learnAuthorities(m, m.config.authorities ?? []);
+
   if (m.live === null && memberList !== undefined) learnMemberList(m, memberList, true);
   else if (m.live !== null) m.pending.push({ type: "roster-known" });
+
   startRepair(m);
   announceKeys(m);
   continueJoining(m);
@@ -243,21 +256,24 @@ function onMessageReceived(
   event: Extract<ParticipantEvent, { readonly type: "message-received" }>,
 ): Validity {
   const validity = receive(m, event.from, event.message);
+
   // Other nodes keep and repeat some messages long after their signer has gone.
   const isFresh = event.via === "gossip" || event.from === event.message.signer;
-  if (validity.outcome === "accept" && isFresh) recordContact(m, event.message.signer, m.now);
+  const provesSignerAlive = validity.outcome === "accept" && isFresh;
+  if (provesSignerAlive) recordContact(m, event.message.signer, m.now);
   // Before the start, a sage of 0.7.0 answers each poll with a manifest that this node already has.
   if (m.live === null && event.message.kind === "manifest") recordContact(m, event.from, m.now);
-  if (validity.outcome === "accept" && isFresh && m.repair !== null) noteAnswer(m, m.repair, event.message);
+  if (provesSignerAlive && m.repair !== null) noteAnswer(m, m.repair, event.message);
   return validity;
 }
 
+/** `isCovered` means that the message is part of a batch, and the batch's signature stands for its own. */
 function receive(m: Machine, from: NodeId, message: SignedMessage, isCovered = false): Validity {
-  const found = isBatch(m, message) ? BATCH_ROUTE : ROUTES.get(message.kind);
-  if (found === undefined) return ignore("unknown-kind");
-  if (message.body.length > found.bytesMax) return reject("too-large");
+  const kindRoute = isBatch(m, message) ? BATCH_ROUTE : ROUTES.get(message.kind);
+  if (kindRoute === undefined) return ignore("unknown-kind");
+  if (message.body.length > kindRoute.bytesMax) return reject("too-large");
   if (m.repair !== null && SUSPENDED_KINDS.has(message.kind)) return ignore("repairing");
-  return found.receive(m, from, message, isCovered);
+  return kindRoute.receive(m, from, message, isCovered);
 }
 
 const BATCH_ROUTE = route("batch", { handle: onBatch });
@@ -286,6 +302,8 @@ function drainInternalQueue(m: Machine): void {
       onReviewEvent(m, event);
       continue;
     }
+
+    // Assignments are sent last, so that those of one step share a message.
     if (m.local.length === 0) flushAssignments(m);
     const message = m.local.length === 0 ? undefined : m.local.shift();
     if (message === undefined) return;

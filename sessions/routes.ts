@@ -1,4 +1,13 @@
-/** Every kind of message this machine takes, with its bounds (protocol.md §1). */
+/**
+ * The handler of every kind of message that a node takes, and who may send it (protocol.md §1).
+ *
+ * A route first screens a message, which is cheap and comes before the signature is verified, and then handles it. Both
+ * return a validity: accept, ignore, or reject as the sender's fault. `route` takes messages at any time, and `during`
+ * only once the member list is known. `members`, `participants` and `evaluators` also limit the signers.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. `signer` wrote the
+ * message, and `from` delivered it. A sage is an organizer's machine. A guest is a contestant in a browser.
+ */
 import {
   ACK_KIND,
   ADMISSION_KIND,
@@ -91,6 +100,7 @@ import { onFence } from "./repair/passing.ts";
 import { onSlowLeader } from "./congestion.ts";
 
 interface LiveRoute<T> {
+  /** Returns undefined to let the message through. */
   readonly screen?: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId) => Validity | undefined;
   readonly handle: (m: Machine, live: Live, body: T, signer: NodeId, from: NodeId, message: SignedMessage) => Validity;
   /** The signatures inside authenticate it, so the outer one is not checked. */
@@ -114,7 +124,7 @@ function during<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<Body
 }
 
 /** Whether the node has, or once had, authority over the contest. */
-function mayHaveSpoken(live: Live, node: NodeId): boolean {
+function hasOrHadAuthority(live: Live, node: NodeId): boolean {
   return live.ledger.administration.seats.wasSage(node) || mayOrder(live.ledger, node);
 }
 
@@ -127,7 +137,7 @@ export const mayServe = rule((m: Machine, live: Live, node: NodeId): boolean => 
   return isMember(live, node) || isSage(m, node);
 });
 
-/** Guests may send these messages too. */
+/** A route for messages from members and guests. */
 function participants<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
   return during(kind, {
     ...definition,
@@ -136,20 +146,20 @@ function participants<Kind extends MessageKind>(kind: Kind, definition: LiveRout
 }
 
 /** Routes a sage's reply to the guest that this node asked for, or else to the node itself. */
-function orOwn(forGuest: Route, own: Route): Route {
+function forGuestOrSelf(forGuest: Route, forSelf: Route): Route {
   return {
-    bytesMax: own.bytesMax,
+    bytesMax: forSelf.bytesMax,
     receive(m, from, message) {
       const hasGuests = m.guests.registering.size > 0 || m.guests.admissions.size > 0;
       const validity = hasGuests ? forGuest.receive(m, from, message) : NOT_FOR_GUESTS;
-      return validity.code === NOT_FOR_GUESTS.code ? own.receive(m, from, message) : validity;
+      return validity.code === NOT_FOR_GUESTS.code ? forSelf.receive(m, from, message) : validity;
     },
   };
 }
 
 const NOT_FOR_GUESTS = ignore("not-for-guests");
 
-/** Only members take part; sages and observers may follow. */
+/** A route for messages from members and sages. Observers only follow the contest. */
 function members<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
   const { screen } = definition;
   return during(kind, {
@@ -159,7 +169,10 @@ function members<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<Bod
   });
 }
 
-/** Trusted judges need not be members. A former one may not know of its removal yet. */
+/**
+ * A route for messages from judges. Trusted judges need not be members. A former one may not know of its removal yet,
+ * so a stranger is only ignored.
+ */
 function evaluators<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<BodyOf<Kind>>): Route {
   return during(kind, {
     ...definition,
@@ -168,11 +181,12 @@ function evaluators<Kind extends MessageKind>(kind: Kind, definition: LiveRoute<
   });
 }
 
+/** A route for what an organizer's machine signs for the log. */
 function administrative(kind: "order" | "merge" | "stamp" | "findings"): Route {
   return during(kind, {
-    // A member may hold a seat that this node has not heard of; the leader decides.
+    // A member may have become a sage without this node knowing, so the leader decides.
     screen: (_m, live, _body, signer) =>
-      isMember(live, signer) || mayHaveSpoken(live, signer) ? undefined : reject("not-entitled"),
+      isMember(live, signer) || hasOrHadAuthority(live, signer) ? undefined : reject("not-entitled"),
     handle: (m, live, _body, signer, from, message) => onRequest(m, live, message, signer, from),
   });
 }
@@ -189,7 +203,10 @@ function learnLeader(
     : learnClusterLeader(m, live, body, announcement);
 }
 
-/** Excludes the sages' own messages and those that are only sent inside others. A missing kind is a compile error. */
+/**
+ * The kinds that need a route here: all but the sages' own messages and those that are only sent inside others. A
+ * missing route is a compile error.
+ */
 type SessionKind = Exclude<
   MessageKind,
   | "register"
@@ -208,16 +225,17 @@ type SessionKind = Exclude<
   | "batch"
 >;
 
-const ALL: Readonly<Record<SessionKind, Route>> = {
+const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
+  // Joining, and the hosts of guests.
   ...JOINING_ROUTES,
   ...LOBBY_ROUTES,
-  welcome: orOwn(
+  welcome: forGuestOrSelf(
     route("welcome", {
       handle: (m, body, signer) => (isSage(m, signer) && onGuestAdmitted(m, body.admission) ? ACCEPT : NOT_FOR_GUESTS),
     }),
     JOINING_ROUTES.welcome,
   ),
-  rejected: orOwn(
+  rejected: forGuestOrSelf(
     route("rejected", {
       handle: (m, { node, code, reason }, signer) =>
         isSage(m, signer) && !wasRemoved(m, signer) && onGuestRejected(m, node, code, reason) ? ACCEPT : NOT_FOR_GUESTS,
@@ -228,6 +246,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   checkpoint: route("checkpoint", { handle: onCheckpoint }),
   carrying: route("carrying", { handle: onCarrying }),
   hosting: route("hosting", { handle: onHosting }),
+
+  // Elections. A cluster of null means the central election.
   "vote-request": members("vote-request", {
     handle: (m, live, body, signer) =>
       body.cluster === null ? onCentralVoteRequest(m, live, body, signer) : onClusterVoteRequest(m, live, body, signer),
@@ -247,12 +267,14 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, body, signer) => learnLeader(m, live, body, signer, null),
   }),
   evidence: members("evidence", { selfCertifying: true, handle: (m, live, body) => onEvidence(m, live, body) }),
+
+  // Committing blocks.
   append: members("append", { handle: (m, live, body, signer) => onAppend(m, live, body, signer) }),
   [ACK_KIND]: members(ACK_KIND, {
     screen: (_m, live, body) => (live.leading?.inFlight?.end.hash === body.hash ? undefined : ignore("other-block")),
     handle: (m, live, body, signer, _from, message) => onAck(m, live, body, signer, message.signature),
   }),
-  // To a leader about its block, to a candidate about its request.
+  // This goes to a leader about its block, or to a candidate about its request for votes.
   "append-refused": members("append-refused", {
     handle: (m, live, body, signer) => (live.leading === null ? onVoteRefused : onAppendRefused)(m, live, body, signer),
   }),
@@ -262,6 +284,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     selfCertifying: true,
     handle: (m, live, body, _signer, from, message) => onCommitted(m, live, body, from, message),
   }),
+
+  // Forks: the blocks of a branch that has lost, and rival member lists.
   "dropped-blocks": during("dropped-blocks", {
     // The sender may have been a member on the dropped branch only, and the only one to know its last block.
     handle(m, live, body, signer) {
@@ -274,6 +298,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   "dropped-part": during("dropped-part", { handle: onDroppedPart }),
   "dropped-log": during("dropped-log", { handle: onDroppedLog }),
   "rival-list": during("rival-list", { handle: onRivalList }),
+
+  // Who is present.
   suspects: members("suspects", { handle: onSuspects }),
   absence: members("absence", {
     handle: (m, live, body, _signer, _from, message) => onAbsence(m, live, body, message),
@@ -288,6 +314,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, _body, signer, from) => onDepartureRefused(m, live, signer, from),
   }),
   presence: members("presence", { handle: (m, live, _body, _signer, _from, message) => onPresence(m, live, message) }),
+
+  // Proof of a submission's time.
   attestation: members("attestation", {
     handle(m, live, body, _signer, _from, message) {
       const validity = onAttestation(m, live, body, message);
@@ -302,6 +330,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       mayServe(m, live, signer) || isTrustedJudge(live.ledger, signer) ? undefined : ignore("stranger"),
     handle: (m, live, { submission }) => onInTime(m, live, submission),
   }),
+
+  // Fetching blocks and sources.
   "log-request": during("log-request", { handle: onLogRequest }),
   "log-range": during("log-range", { handle: onLogRange }),
   "submission-request": during("submission-request", {
@@ -315,16 +345,18 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   }),
   submissions: during("submissions", {
     screen: (_m, live, _body, signer) =>
-      isMember(live, signer) || mayHaveSpoken(live, signer) ? undefined : reject("not-in-roster"),
+      isMember(live, signer) || hasOrHadAuthority(live, signer) ? undefined : reject("not-in-roster"),
     handle(m, live, body) {
       collect(m, live, body.messages);
       onRerunSources(m, live, body.messages);
       return onBodies(m, live, body.messages);
     },
   }),
+
+  // Requests, most of which ask for an entry in the log.
   [ADMISSION_KIND]: during(ADMISSION_KIND, {
     screen: (_m, live, body, signer) => {
-      if (!mayHaveSpoken(live, signer)) return ignore("not-a-sage");
+      if (!hasOrHadAuthority(live, signer)) return ignore("not-a-sage");
       return takesPart(live.ledger.maps, body.node) ? ignore("known") : undefined;
     },
     handle: (m, live, body, _signer, from, message) => onLateAdmission(m, live, body, message, from),
@@ -349,6 +381,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, _body, _signer, _from, message) => onConfirmation(m, live, message),
   }),
   [TRIAL_KIND]: members(TRIAL_KIND, { handle: (m, live, body) => onTrial(m, live, body) }),
+
+  // A submission's way to its verdict.
   [SUBMISSION_KIND]: participants(SUBMISSION_KIND, {
     isQuoted: true,
     handle: (m, live, body, signer, from, message) => onSubmission(m, live, body, signer, from, message),
@@ -415,6 +449,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       return validity;
     },
   }),
+
+  // The judges' sandboxes and keys.
   sandbox: members("sandbox", { handle: onSandboxReport }),
   "judge-status": evaluators("judge-status", { handle: onJudgeStatus }),
   "judge-request": route("judge-request", { handle: onJudgeRequest }),
@@ -426,6 +462,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
       return validity;
     },
   }),
+
+  // Liveness, clocks and slow links.
   heartbeat: members("heartbeat", { handle: onHeartbeat }),
   echo: members("echo", { handle: onEcho }),
   "time-request": route("time-request", {
@@ -448,7 +486,8 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   "slow-leader": members("slow-leader", { handle: onSlowLeader }),
   sightings: members("sightings", { handle: onSightings }),
   "clock-report": route("clock-report", { handle: onClockReport }),
-  // Sages are not on the member list.
+
+  // Replacing a council, and catching up after an absence. Sages take part, and are not on the member list.
   [RECOVERY_VOTE_KIND]: during(RECOVERY_VOTE_KIND, {
     handle: (m, live, body, signer, _from, message) => onRecoveryVote(m, live, body, signer, message.signature),
   }),
@@ -465,5 +504,5 @@ const ALL: Readonly<Record<SessionKind, Route>> = {
   "sign-off": during("sign-off", { handle: onSignOff }),
 };
 
-/** Indexed by an untrusted kind. */
-export const ROUTES: ReadonlyMap<string, Route> = new Map(Object.entries(ALL));
+/** This is a map because the kind comes from a peer, and `constructor` must not find anything. */
+export const ROUTES: ReadonlyMap<string, Route> = new Map(Object.entries(ROUTES_BY_KIND));

@@ -121,7 +121,9 @@ export function objectionToFinalizing(m: Machine, live: Live): Failed | undefine
   if (first === undefined) return objectionToOldTests(live);
   const obstacle = obstacleTo(m, live, first);
   const remedy =
-    obstacle === NO_MACHINE ? "start a trusted judge" : "override the result (dikast jury ID --override VERDICT)";
+    obstacleKind(obstacle) === "no-machine"
+      ? "start a trusted judge"
+      : "override the result (dikast jury ID --override VERDICT)";
   const objection = failed(
     "unconfirmed",
     `${counted(suspicious.length, "verdict")} could not be confirmed and may be false: ${namesOf(suspicious)} ` +
@@ -134,7 +136,7 @@ export function objectionToFinalizing(m: Machine, live: Live): Failed | undefine
 /** A judge that is online but makes no progress may be held up by cheaters, so it does not count as missing. */
 function lacksOnlyJudge(m: Machine, live: Live, submission: LedgerSubmission): boolean {
   if (live.confirming.withheld.has(submission.id) || hasHelpWith(m, live, submission)) return false;
-  return obstacleTo(m, live, submission) === NO_MACHINE;
+  return obstacleKind(obstacleTo(m, live, submission)) === "no-machine";
 }
 
 function namesOf(submissions: readonly LedgerSubmission[]): string {
@@ -187,14 +189,14 @@ function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, { la
   const waiting = confirming.backlog.get(submission.id);
   if (waiting === undefined || !mayCount(submission) || isConfirmed(submission) || isRuledOn(ledger, submission))
     return false;
-  const obstacle = obstacleTo(m, live, submission);
-  if (obstacle === FALSE_RECEIPT) return true;
+  const obstacle = obstacleKind(obstacleTo(m, live, submission));
+  if (obstacle === "false-receipt") return true;
   // The judge that confirmed the others has stopped or is restarting. A contestant with a sage's seat never had one.
   const isOwn = teamOf(ledger.maps, m.self) === submission.submitter;
-  if (obstacle === NO_MACHINE && languages.has(submission.language) && !isOwn) return true;
+  if (obstacle === "no-machine" && languages.has(submission.language) && !isOwn) return true;
   // It may be a program that no honest sandbox can judge, since others could be confirmed.
   const hasWorked = confirming.runMs !== null || latest >= 0;
-  if (obstacle !== NO_SOURCE) return hasWorked && (canRerun(m, live, submission) || hasHelpWith(m, live, submission));
+  if (obstacle !== "no-source") return hasWorked && (canRerun(m, live, submission) || hasHelpWith(m, live, submission));
   if (confirming.withheld.has(submission.id)) return true;
   // The contestants had not left yet, since a later source arrived. The log shows that after a takeover too.
   if (latest > submission.index) return true;
@@ -207,6 +209,13 @@ function activeSlots(m: Machine, live: Live): number {
   let slots = m.slots;
   for (const node of activeMachines(m, live)) if (node !== m.self) slots += m.secrets.judges.get(node)?.slots ?? 1;
   return Math.max(1, slots);
+}
+
+/** An obstacle is a sentence for the organizer, because a failed run can give any reason. Three of them have rules. */
+function obstacleKind(obstacle: string | undefined): "no-machine" | "no-source" | "false-receipt" | undefined {
+  if (obstacle === NO_MACHINE) return "no-machine";
+  if (obstacle === NO_SOURCE) return "no-source";
+  return obstacle === FALSE_RECEIPT ? "false-receipt" : undefined;
 }
 
 /** Why waiting would not get this verdict confirmed, or undefined if it would. */

@@ -7,7 +7,12 @@
  */
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
-import { isRuledOn, maySettle, SOURCE_WITHHELD } from "../../protocol/ledger/administration/settling.ts";
+import {
+  isForWithheldSource,
+  isRuledOn,
+  maySettle,
+  SOURCE_WITHHELD,
+} from "../../protocol/ledger/administration/settling.ts";
 import { isConfirmed } from "../../protocol/ledger/confirmation/status.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { type Action, type Hash, ORDER_KIND } from "../../protocol/model/index.ts";
@@ -22,7 +27,7 @@ import { isWithheldByTeam } from "./withheld.ts";
  * other in every block.
  */
 export function noteRuling({ confirming }: Live, { id, override }: LedgerSubmission): void {
-  if (override?.reason === SOURCE_WITHHELD) confirming.rulings.add(id);
+  if (isForWithheldSource(override)) confirming.rulings.add(id);
   else if (confirming.rulings.delete(id)) confirming.refusals.delete(id);
 }
 

@@ -1,4 +1,14 @@
-/** Builds a block from as much of the leader's queue as fits, with the resulting assignments (protocol.md §6.3). */
+/**
+ * Builds a block from as much of the leader's queue as fits, with the resulting assignments (protocol.md §6.3).
+ *
+ * The central leader is the node that orders the contest's log. Its queue holds proposals: a receipt records a
+ * submission and its time, an assignment names the cluster (a group of judges) that runs it, and a verdict settles it.
+ * An attestation is signed proof that a submission existed before its receipt. A body is the submission itself, which
+ * travels beside the block. The fold applies committed blocks to the ledger, the contest's state.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. Read `rule(f)` as
+ * `f`: it only lets older contests replace the function.
+ */
 import {
   APPEND_BODIES_MAX,
   BLOCK_BYTES_MAX,
@@ -35,16 +45,22 @@ import { abandonVerdict } from "../evaluation/changes.ts";
 const BODIES_BYTES_MAX = 1024 * 1024;
 /** An estimate of one entry's encoded length. Each vote adds a signature. */
 const ENTRY_BYTES_GUESS = 300;
+/** A receipt can bring an attestation and an assignment with it. */
+const ENTRIES_PER_PROPOSAL_MAX = 3;
 
+/** A block under construction. */
 interface Draft {
   /** The time that the block will have. */
   readonly at: Instant;
-  /** Submissions that the block assigns or moves to their attested time. */
+  /** The submissions that the block assigns. */
   readonly assigned: Set<Hash>;
+  /** The submissions that the block moves to their attested time. */
   readonly attested: Set<Hash>;
   readonly entries: LogEntry[];
   readonly bodies: SignedMessage[];
+  /** Whether the block draws the current session's clusters again. */
   redraws: boolean;
+  /** Whether the block has an organizer's command, which may freeze the scoreboard. */
   mayFreeze: boolean;
   bytes: number;
   bodyBytes: number;
@@ -52,7 +68,11 @@ interface Draft {
   readonly undo: (() => void)[];
 }
 
-/** @param entriesMax at most {@link BLOCK_ENTRIES_MAX}; one proposal may bring three entries */
+/**
+ * Takes proposals from the front of the queue until the block is full.
+ * @param entriesMax at most {@link BLOCK_ENTRIES_MAX}; the last proposal may exceed a lower limit
+ * @param deferred proposals that are skipped, and keep their place in the queue
+ */
 export function buildBlock(
   m: Machine,
   live: Live,
@@ -73,6 +93,7 @@ export function buildBlock(
     bodyBytes: 0,
     undo: [],
   };
+
   if (leading.queue.length > APPEND_BODIES_MAX) putVerdictsFirst(leading.queue);
   let taken = 0;
   for (const proposal of leading.queue) {
@@ -80,38 +101,39 @@ export function buildBlock(
     // A decision can bring a freeze. Only the next block can tell whether this verdict may still be readable.
     if (proposal.type === "verdict" && draft.mayFreeze) break;
     taken += 1;
-    if (!deferred.has(proposal)) add(m, live, draft, proposal);
+    if (!deferred.has(proposal)) addProposal(m, live, draft, proposal);
   }
+
   leading.queue.unshift(...leading.queue.splice(0, taken).filter((proposal) => deferred.has(proposal)));
   for (const step of draft.undo.reverse()) step();
   return draft;
 }
 
 /**
- * When the queue needs several blocks, finishing goes before accepting. A verdict passes only receipts and their
- * times, because a command or a new cluster map can change what it means.
+ * When the queue needs several blocks, verdicts go before new submissions. A verdict overtakes only receipts and
+ * attestations, because a command or a new cluster map can change what it means.
  */
 function putVerdictsFirst(queue: Proposal[]): void {
-  const passed: Proposal[] = [];
+  const overtaken: Proposal[] = [];
   let next = 0;
   for (const proposal of queue) {
     if (proposal.type === "verdict") queue[next++] = proposal;
-    else if (proposal.type === "receipt" || proposal.type === "attested") passed.push(proposal);
+    else if (proposal.type === "receipt" || proposal.type === "attested") overtaken.push(proposal);
     else break;
   }
-  for (const proposal of passed) queue[next++] = proposal;
+  for (const proposal of overtaken) queue[next++] = proposal;
 }
 
 function isFull(draft: Draft): boolean {
   return (
-    draft.entries.length + 3 > BLOCK_ENTRIES_MAX ||
+    draft.entries.length + ENTRIES_PER_PROPOSAL_MAX > BLOCK_ENTRIES_MAX ||
     draft.bodies.length >= APPEND_BODIES_MAX ||
     draft.bytes > BLOCK_BYTES_MAX / 2 ||
     draft.bodyBytes > BODIES_BYTES_MAX
   );
 }
 
-function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
+function addProposal(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
   switch (proposal.type) {
     case "receipt":
       addReceipt(m, live, draft, proposal);
@@ -123,7 +145,7 @@ function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
       addAttested(live, draft, proposal.id, live.ledger.submissions.get(proposal.id)?.at ?? 0);
       return;
     case "council":
-      // The lot may have changed since the proposal.
+      // The council is drawn by lot, and the draw may have changed since it was proposed.
       if (proposal.council.join() === councilByLot(live.ledger).join())
         draft.entries.push({ type: "council", council: proposal.council });
       return;
@@ -135,7 +157,7 @@ function add(m: Machine, live: Live, draft: Draft, proposal: Proposal): void {
       }
       draft.entries.push({ type: "verdict", certificate: proposal.certificate });
       draft.bytes += ENTRY_BYTES_GUESS * (1 + proposal.certificate.votes.length);
-      if (hasManyFigures(proposal.certificate.statement)) draft.bytes += RESULT_BYTES_MAX;
+      if (hasLargeResult(proposal.certificate.statement)) draft.bytes += RESULT_BYTES_MAX;
       return;
     case "entry":
       draft.entries.push(proposal.entry);
@@ -153,7 +175,8 @@ export const isRedraw = rule(({ ledger }: Live, entry: LogEntry): boolean => {
   return entry.type === "map" && entry.session === ledger.scheduler.session;
 });
 
-function hasManyFigures({ testValues, sealed }: Statement): boolean {
+/** Whether the verdict carries a value for each test, or a long encrypted result. */
+function hasLargeResult({ testValues, sealed }: Statement): boolean {
   return testValues !== undefined || (sealed?.length ?? 0) > 1024;
 }
 
@@ -186,18 +209,22 @@ function addReceipt(m: Machine, live: Live, draft: Draft, proposal: ProposedRece
   const at = receiptTime(live, proposal.at, draft.at);
   // A block adopted from an earlier leader may already contain it.
   if (live.ledger.submissions.has(id)) return;
+
   const { problem, language } = submission;
   const { signer: submitter } = message;
+  // A submission after the team's end is practice, which no limit applies to.
   const isPractice = isOverFor(live.ledger.administration.timeline, submitter, at);
   const limit = isPractice
     ? undefined
     : limitFault(live.ledger.limits, live.basis.manifest, { submitter, problem, at });
+  // A submission whose time is already vouched for is logged even beyond the limit.
   if (limit !== undefined && !hasStamp(m, live, id)) {
     // Submissions ahead of it in the queue used up the limit. It is refused when it is resent.
     live.leading?.queued.delete(id);
     return;
   }
   if (!isPractice) draft.undo.push(countReceipt(live.ledger.limits, { submitter, problem, at }));
+
   draft.entries.push(receiptEntry(live, proposal, at));
   addAttested(live, draft, id, at);
   draft.bodies.push(message);
@@ -229,6 +256,7 @@ export const receiptEntry = rule(
   },
 );
 
+/** Assigns a logged submission. If no cluster can judge it, it gets a dead letter, which means a judging error. */
 function addAssignment(
   m: Machine,
   live: Live,
@@ -237,6 +265,8 @@ function addAssignment(
 ): void {
   const submission = live.ledger.pending.get(id);
   if (submission === undefined || !live.bodies.has(id) || draft.assigned.has(id)) return;
+
+  // `after` is the number of attempts when this was proposed. Another attempt makes the proposal obsolete.
   if (after !== undefined && after !== submission.assignments.length) return;
   const deadLetter = deadLetterFor(live, submission, mayFallBack(m, live, submission));
   draft.bytes += ENTRY_BYTES_GUESS * (1 + 2 * (deadLetter?.abstentions?.length ?? 0));
@@ -244,6 +274,7 @@ function addAssignment(
   else draft.entries.push(deadLetter);
 }
 
+/** A stalled task, whose cluster cannot reach a majority, goes to the organizer's trusted judges. */
 function assign(
   m: Machine,
   live: Live,
@@ -259,6 +290,7 @@ function assign(
     clusterToAssign(m, live, task, draft.at, abstentions !== undefined);
   // An assignment in the block that draws the clusters again would be void.
   if (cluster === undefined || draft.redraws) return;
+
   draft.undo.push(planAssigned(scheduler, id, cluster, costOf(live.ledger, { problem, language })));
   draft.assigned.add(id);
   draft.bytes += 2 * ENTRY_BYTES_GUESS * (abstentions?.length ?? 0);

@@ -1,7 +1,13 @@
 /**
- * The central leader: orders everything in blocks that the council acknowledges (protocol.md §5). One block is in
- * flight at a time; what comes meanwhile is the next one, so that an idle leader answers at once and a busy one
- * batches.
+ * The central leader's side of the log (protocol.md §5). It is elected for a term, as in Raft, and cuts blocks from its
+ * queue of proposals. A block is committed once a majority of the council, a small group of nodes, has acknowledged it.
+ * One block is in flight at a time, and whatever arrives meanwhile goes into the next. So an idle leader answers at
+ * once, and a busy one batches.
+ *
+ * A term is `preparing` while the leader fetches missing bodies (the submissions themselves), `opening` until its first
+ * block is committed, and then `active`. The tail is the uncommitted blocks, and the line is this node's uplink. `m` is
+ * this node's whole state, and `live` is the part that exists once the member list is known. Read `rule(f)` as `f`: it
+ * only lets older contests replace the function.
  */
 import {
   type Ack,
@@ -63,6 +69,7 @@ const BATCH_MAX = 512;
 /** Called when this node is elected. It first fetches the bodies of pending submissions from its voters. */
 export function startLeading(m: Machine, live: Live, certificate: LeaderCertificate): void {
   const missing = [...live.ledger.pending.keys()].filter((id) => !live.bodies.has(id) && !isBackground(live, id));
+
   live.leading = {
     certificate,
     term: termOfCertificate(certificate),
@@ -96,17 +103,19 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
     backgroundQueued: new Map(),
     bodiesAsked: new Map(),
   };
+
   if (missing.length === 0) {
     openTerm(m, live, live.leading);
     return;
   }
+
   const voters = votersOf(certificate).filter((voter) => voter !== m.self);
   requestBodies(m, voters, missing);
   // If no voter has a source, the council must not take the wait for censorship, or it would depose every leader.
   setTimer(m, PREPARE_TIMER, Math.min(m.timing.suspectMs + slackMs(m), m.timing.censorshipMs / 2));
 }
 
-/** Whether it is in the background queue, which fetches its own sources. */
+/** Whether the submission is in the background queue (practice and rejudging), which fetches its own sources. */
 function isBackground({ ledger: { administration } }: Live, id: Hash): boolean {
   return administration.waiting.has(id) || administration.inWork.has(id);
 }
@@ -118,36 +127,41 @@ export function onBodyKept(m: Machine, live: Live, submission: Hash): void {
   if (leading.status === "preparing" && leading.missingBodies.size === 0) openTerm(m, live, leading);
 }
 
-/** Submitters resend whatever is still missing (§5 "re-present"). */
+/** Opens the term without the bodies that are still missing. Their submitters resend them (§5 "re-present"). */
 export function onPrepareTimer(m: Machine, live: Live): void {
   if (live.leading?.status === "preparing") openTerm(m, live, live.leading);
 }
 
-/** The first block of the term: its certificate, the council from now on, and the clusters' leaders. */
+/** Proposes the term's first block: the election certificate, the council from now on, and the clusters' leaders. */
 function openTerm(m: Machine, live: Live, leading: Leading): void {
   clearTimer(m, PREPARE_TIMER);
   const view = live.sessions[0];
   if (view === undefined) return;
   leading.status = "opening";
   const { certificate } = leading;
-  const before = new Set(endOf(live.chain).councils.flat());
+
+  // Members need the bodies of the blocks that this leader has inherited. A new member needs all pending ones too.
+  const formerCouncil = new Set(endOf(live.chain).councils.flat());
   const council = councilOfNewTerm(m, live, view);
   const adopted = receiptsIn(live, live.chain.tail);
-  for (const member of new Set([...before, ...council])) {
+  for (const member of new Set([...formerCouncil, ...council])) {
     if (member === m.self) continue;
-    sendBodies(m, live, member, before.has(member) ? adopted : [...live.ledger.pending.keys(), ...adopted]);
+    sendBodies(m, live, member, formerCouncil.has(member) ? adopted : [...live.ledger.pending.keys(), ...adopted]);
   }
+
+  // A recovery replaces a council that has lost its majority.
   const recovery = pendingRecovery(live);
   const recovered: readonly LogEntry[] = recovery === null ? [] : [{ type: "recovery", recovery }];
+
   const isNewSession = live.ledger.term < 0 || sessionOfTerm(live.ledger.term) !== sessionOfTerm(leading.term);
-  const unlogged = [...view.leaders.values()].filter(
+  const unloggedLeaders = [...view.leaders.values()].filter(
     ({ cluster, round }) => isNewSession || (live.ledger.leaders.get(cluster as number)?.round ?? -1) < round,
   );
   // A certificate has one vote for each member of its cluster's majority.
-  const votes = Math.max(1, ...unlogged.map((each) => each.votes.length));
-  const leaders = unlogged
+  const votes = Math.max(1, ...unloggedLeaders.map((leader) => leader.votes.length));
+  const leaders = unloggedLeaders
     .slice(0, leadersInFirstBlock(live, recovery !== null, votes))
-    .map((each): LogEntry => ({ type: "cluster-leader", certificate: each }));
+    .map((leader): LogEntry => ({ type: "cluster-leader", certificate: leader }));
   propose(
     m,
     live,
@@ -157,7 +171,7 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
   );
 }
 
-/** The others follow in later blocks. */
+/** Limits the cluster leaders' certificates in a term's first block. The rest follow in later blocks. */
 const VOTES_PER_BLOCK_MAX = 3000;
 
 /** A recovery draws the clusters again, so their present leaders are not logged. */
@@ -165,7 +179,7 @@ export const leadersInFirstBlock = rule((_live: Live, isRecovery: boolean, votes
   return isRecovery ? 0 : Math.floor(VOTES_PER_BLOCK_MAX / votesEach);
 });
 
-/** A new term keeps the council, and `upkeep.ts` moves to the one that the lot gives. */
+/** A new term keeps the council. `upkeep.ts` later changes it to the one that is drawn by lot. */
 export const councilOfNewTerm = rule((_m: Machine, live: Live, _view: SessionView): readonly NodeId[] => {
   return councilsInForce(live).at(-1) ?? [];
 });
@@ -190,7 +204,7 @@ export function enqueueOnce(m: Machine, live: Live, id: Hash, proposal: Proposal
 export function pump(m: Machine, live: Live): void {
   const { leading } = live;
   if (leading?.status !== "active" || leading.inFlight !== null || leading.queue.length === 0) return;
-  // It stands down before this step ends.
+  // A leader that the log bars from leading stands down before this step ends.
   if (live.ledger.attendance.barred.has(m.self)) return;
   // An idle leader builds a block at once. A busy one batches briefly, because each block costs signatures.
   const waitMs = leading.cutAt + batchMs(m, live) - m.now;
@@ -198,15 +212,19 @@ export function pump(m: Machine, live: Live): void {
     setTimer(m, BATCH_TIMER, waitMs);
     return;
   }
+
   leading.cutAt = m.now;
   dropExpiredSteps(m, leading);
   const deferred = deferReceipts(m, live, leading);
-  const cut = buildBlock(m, live, leading, buggify(m, "block-of-one") ? 1 : BLOCK_ENTRIES_MAX, deferred);
-  if (cut.entries.length > 0) propose(m, live, leading, cut.entries, cut.bodies);
+  const block = buildBlock(m, live, leading, buggify(m, "block-of-one") ? 1 : BLOCK_ENTRIES_MAX, deferred);
+  if (block.entries.length > 0) propose(m, live, leading, block.entries, block.bodies);
   else if (deferred.size > 0) setTimer(m, BATCH_TIMER, SPREAD_AGAIN_MS);
 }
 
-/** If blocks are announced in batches anyway, or wait for the line, many small blocks only add work. */
+/**
+ * The shortest time between two blocks. If commits are announced in batches anyway, or wait for the uplink, many small
+ * blocks only add work.
+ */
 function batchMs(m: Machine, live: Live): number {
   const delayMs = m.line.isFull ? Math.min(m.timing.suspectMs, m.line.delayMs) : 0;
   return Math.max(m.timing.blockBatchMs, delayMs, cycleMs(m), announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
@@ -214,6 +232,7 @@ function batchMs(m: Machine, live: Live): number {
 
 const BLOCKS_REPORTED_TOGETHER = 8;
 
+/** Signs a block, stores it, and sends it to the council. */
 function propose(
   m: Machine,
   live: Live,
@@ -232,23 +251,26 @@ function propose(
   const message = signed(m, BLOCK_KIND, content);
   const next = linked(end, { message, block: content, hash: hashOf(message.body) });
   const tail = [...live.chain.tail, next];
+
   const writes = bodies.map((body) => ({ key: BODY_KEY_PREFIX + keepBody(live, body), value: encodeMessage(body) }));
   // The block is stored before it is sent. A leader that forgot it in a crash could sign another with the same index.
   keepTail(m, live, tail, writes);
+
   const members = [...new Set(next.view.councils.flat())];
-  const appending = signed(m, "append", {
+  const appendMessage = signed(m, "append", {
     term: leading.term,
-    blocks: tail.map((each) => each.message),
+    blocks: tail.map((link) => link.message),
+    // Bodies that were sent ahead of their block are not sent again.
     bodies: bodies.filter((body) => !leading.spreading.delete(submissionIdOf(body))),
   });
-  leading.inFlight = { since: m.now, end: next, acks: new Map(), message: appending };
-  for (const member of members) if (member !== m.self) forward(m, member, appending);
+  leading.inFlight = { since: m.now, end: next, acks: new Map(), message: appendMessage };
+  for (const member of members) if (member !== m.self) forward(m, member, appendMessage);
   if (members.includes(m.self)) leading.inFlight.acks.set(m.self, acknowledge(m, live, next));
   setTimer(m, APPEND_TIMER, appendRetryMs(m, leading.inFlight));
   commitIfAcknowledged(m, live, leading);
 }
 
-/** A repetition costs the line little, but a busy member has to read the block again. */
+/** The delay before a block is resent. A copy costs little bandwidth, but a busy member has to read it again. */
 function appendRetryMs(m: Machine, { since }: InFlight): number {
   return (
     Math.max(m.timing.appendRetryMs, Math.min(m.timing.suspectMs, (m.now - since) / 2 + m.line.delayMs)) + slackMs(m)
@@ -261,7 +283,9 @@ function keepBody(live: Live, message: SignedMessage): Hash {
   return id;
 }
 
-/** The signature was checked: it goes into the committed message. */
+/**
+ * Counts a member's acknowledgement. Its signature is already verified, and becomes part of the proof of the commit.
+ */
 export function onAck(m: Machine, live: Live, body: Ack, signer: NodeId, signature: Uint8Array): Validity {
   const { leading } = live;
   const flight = leading?.inFlight;
@@ -280,18 +304,21 @@ function commitIfAcknowledged(m: Machine, live: Live, leading: Leading): void {
   const blocks = live.chain.tail;
   const end = blocks.at(-1);
   if (end?.hash !== flight.end.hash || !majorityOfEach(end.view.councils, new Set(flight.acks.keys()))) return;
+
   leading.inFlight = null;
   clearTimer(m, APPEND_TIMER);
   const body: Committed = {
-    blocks: blocks.map((each) => each.message),
+    blocks: blocks.map((link) => link.message),
     acks: [...flight.acks].map(([member, signature]) => ({ member, signature })),
   };
   moveCommitted(live.chain, blocks);
   for (const { block } of blocks) forgetQueued(leading, block.entries);
   const commitMessage = signed(m, "committed", body);
   applyCommitted(m, live, blocks, commitMessage.body);
-  // Only the leader announces the commit. A node that misses the announcement asks for it.
+
+  // A node that misses the announcement asks for it. In simulations, `buggify` sometimes drops it to test that.
   if (!buggify(m, "committed-unsaid")) announce(m, live, blocks, commitMessage, body);
+
   if (leading.status === "opening") {
     leading.status = "active";
     leading.openedAt = m.now;
@@ -317,7 +344,7 @@ export function onAppendTimer(m: Machine, live: Live): void {
   if (flight === null || flight === undefined) return;
   if (m.now - flight.since >= m.timing.suspectMs / 2 && yieldToPromises(m, live)) return;
   if (isTooOldToCommit(m, flight)) {
-    // A new term puts a fresh one on top of it.
+    // Only a new term can commit it, by putting a fresh block on top.
     standDown(m, live);
     nextRound(m, live, "timeout");
     return;
@@ -354,8 +381,8 @@ export function onAppendRefused(
 }
 
 /**
- * If no majority is left without the members that promised a higher term, this leader asks for an even higher one, as
- * in Raft.
+ * If members have promised a higher term, this leader steps down and asks for an even higher one, as in Raft. The
+ * caller has waited for a majority in vain. Returns whether it stepped down.
  */
 function yieldToPromises(m: Machine, live: Live): boolean {
   const { leading } = live;
@@ -379,8 +406,9 @@ export function yieldIfDisplaced(m: Machine, live: Live): void {
 }
 
 /**
- * The council of a branch that lost to this one cannot serve until the log has passed what it acknowledged there. A
- * higher term does that at once.
+ * Called after a fork that this branch has won. Suppose that Ann acknowledged a block of term 7 on the losing branch,
+ * and this one is in term 5. She cannot serve on the council until the log has passed term 7, so the leader starts a
+ * higher term. `openTerm` is the term that the rival claims to have begun without committing a block.
  */
 export const passRivalTerm = rule(
   (m: Machine, live: Live, { chain, history, index }: Rival, openTerm: number = 0): void => {
@@ -396,6 +424,7 @@ export const passRivalTerm = rule(
 /** Nothing proves a term without a committed block, so this bounds the elections that a liar gets from a fork. */
 export const OPEN_ROUNDS_MAX = 8;
 
+/** Steps down and calls an election for a term above this one. */
 export function passTerm(m: Machine, live: Live, term: number): void {
   const { leading, centralElection } = live;
   if (leading === null || term < leading.term || sessionOfTerm(term) !== centralElection.session) return;

@@ -1,4 +1,12 @@
-/** A council member: stores and acknowledges blocks, keeps the bodies behind receipts (protocol.md §5). */
+/**
+ * A council member's side of committing a block (protocol.md §5). The council is a small group of nodes, and a block is
+ * committed once a majority of them has acknowledged it. As in Raft, the leader of a term sends blocks in an `append`,
+ * and a member that has promised a term takes nothing from a lower one.
+ *
+ * The tail is the blocks that are stored but not committed yet. A receipt is the entry that records a submission, and
+ * its body is the submission itself. `m` is this node's whole state, and `live` is the part that exists once the member
+ * list is known. Read `rule(f)` as `f`: it only lets older contests replace the function.
+ */
 import {
   ACK_KIND,
   type append,
@@ -35,10 +43,13 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   }
   if (live.forks.replay !== null) return ignore("switching-branches");
   if (refusesLeader(live, signer)) return ignore("excluded");
+
   const blocks = parseBlocks(body.blocks);
   if (blocks === undefined) return reject("malformed-block");
   const fork = forkIn(live, blocks);
   if (fork !== undefined) accuse(m, live, "fork", fork[0].signer, fork);
+
+  // Link the blocks to this node's log. If some are missing in between, `noteHead` fetches them.
   const tail = linkTail(live.rules, live.chain, blocks);
   if (tail === "gap" || tail === "parent-uncommitted") {
     noteHead(m, live, signer, (blocks[0]?.block.index ?? 0) - 1);
@@ -52,12 +63,14 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   // Suppose that a lying leader sends one block 12 to Ann and Bob, and then another block 12, with a block 13 on top,
   // to Bob and Cid. If Bob took the longer tail, both logs would have a majority in one term. So he keeps what he has.
   if (supersedes(live.chain, tail) && forksTerm(live.chain, tail)) return ignore("forked");
+
   const missing = withoutBody(live, tail, body.bodies);
   if (missing.length > 0) {
     requestBodies(m, [signer], missing);
     return ignore("without-bodies");
   }
-  // The same holds for a block that this node acknowledged on a branch that it has left since.
+
+  // A block that this node acknowledged binds it even if it has since left that branch of the log.
   if (contradictsAcknowledged(live, end.view.head)) return ignore("forked");
   if (supersedes(live.chain, tail)) {
     const objection = objectionToAppend(m, live, tail, body.bodies);
@@ -66,6 +79,7 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
     followTerm(live, body.term);
     learnLeader(m, live, end);
   } else if (endOf(live.chain).head.hash !== end.hash) return ignore("stale");
+
   if (!end.view.councils.some((council) => council.includes(m.self))) return ACCEPT;
   noteAcknowledged(live, end.view.head);
   send(m, signer, ACK_KIND, ackOf(end));
@@ -83,14 +97,16 @@ export const onOtherBranch = rule((m: Machine, live: Live, leader: NodeId, { blo
   return ignore("other-branch");
 });
 
+/** Why this node will not store these blocks, or undefined if it will. */
 export const objectionToAppend = rule(
   (m: Machine, live: Live, tail: readonly LinkedBlock[], bodies: readonly SignedMessage[]): string | undefined => {
-    // A leader that kept a block for a minute could otherwise give its friends' late submissions an early time.
-    // It could also hide that block below a fresh one. Blocks of earlier terms may be old, and the sage judges those.
+    // A leader that kept a block for a minute could give its friends' late submissions an early time, and could hide
+    // that block below a fresh one. So every new block of this term must be recent. Blocks of earlier terms may be old,
+    // and the organizer's machine checks their times.
     const { term } = (tail.at(-1) as LinkedBlock).block;
-    const held = new Set(live.chain.tail.map(({ hash }) => hash));
-    const added = tail.filter(({ block, hash }) => block.term === term && !held.has(hash));
-    const isBackdated = added.some(({ block }) => block.at < m.now - CLOCK_SKEW_MAX_MS);
+    const storedHashes = new Set(live.chain.tail.map(({ hash }) => hash));
+    const newBlocks = tail.filter(({ block, hash }) => block.term === term && !storedHashes.has(hash));
+    const isBackdated = newBlocks.some(({ block }) => block.at < m.now - CLOCK_SKEW_MAX_MS);
     return isBackdated ? "backdated" : objectionTo(m, live, tail, bodies);
   },
 );
@@ -98,13 +114,14 @@ export const objectionToAppend = rule(
 /** Finds a block that conflicts with a stored one of the same term and index. */
 function forkIn(live: Live, blocks: readonly ParsedBlock[]): readonly [SignedMessage, SignedMessage] | undefined {
   for (const { block, hash, message } of blocks) {
-    const held = live.chain.tail.find((each) => each.block.index === block.index);
-    if (held !== undefined && held.block.term === block.term && held.hash !== hash) return [held.message, message];
+    const stored = live.chain.tail.find((link) => link.block.index === block.index);
+    const isRival = stored !== undefined && stored.block.term === block.term && stored.hash !== hash;
+    if (isRival) return [stored.message, message];
   }
   return undefined;
 }
 
-/** The term block carries the certificate: members that missed the announcement learn it here. */
+/** A term's first block carries the leader's election certificate, for members that missed the announcement. */
 function learnLeader(m: Machine, live: Live, end: LinkedBlock): void {
   const [entry] = end.block.entries;
   if (entry?.type !== "term") return;
@@ -112,6 +129,7 @@ function learnLeader(m: Machine, live: Live, end: LinkedBlock): void {
   emit(m, { type: "central-led", certificate: entry.certificate, won: false });
 }
 
+/** Returns the signature with which a leader that is on the council acknowledges its own block. */
 export function acknowledge(m: Machine, live: Live, end: LinkedBlock): Uint8Array {
   noteAcknowledged(live, end.view.head);
   return signed(m, ACK_KIND, ackOf(end)).signature;

@@ -14,7 +14,7 @@ import { placeTask } from "../../protocol/ledger/scheduling/placement.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer } from "./dispatch.ts";
 import { canJudge } from "./task.ts";
 import { enqueue } from "../council/leading.ts";
-import { OTHER_SANDBOX } from "../upgrades/own-sandbox.ts";
+import { isSandboxMismatch } from "../upgrades/own-sandbox.ts";
 import { mayFallBack } from "./fallback.ts";
 
 /** Returns whether the abstention was for a task in progress. */
@@ -43,7 +43,7 @@ export function countAbstention(m: Machine, live: Live, task: BodyOf<"abstention
   if (known.moved || left.length >= majorityOf(members.length)) return true;
   known.moved = true;
   // Waiting does not help a cluster that is halfway through an upgrade.
-  if (task.reason === OTHER_SANDBOX) {
+  if (isSandboxMismatch(task.reason)) {
     const hasCluster =
       assignments.length - submission.triesFrom < live.basis.manifest.attemptsMax &&
       isWorthHurrying(m, live, submission);

@@ -1,6 +1,13 @@
 /**
- * The leader of the assigned cluster gathers equal results, and makes the verdict certificate (protocol.md §6.4–6.6).
- * `opening.ts` begins a task, and `asking.ts` chooses its judges.
+ * How a cluster's leader reaches a verdict (protocol.md §6.4–6.6). A cluster is a group of judges, or evaluators, and a
+ * task is one attempt to judge a submission. `opening.ts` begins a task, and `asking.ts` chooses its judges.
+ *
+ * So that no judge can copy another's result, each first sends only a commitment, which is a hash of its signed result.
+ * The leader freezes the set of commitments, and the judges in that set reveal their results. A quorum of equal results
+ * makes the verdict certificate, which goes to the central leader for the log. A judge that cannot judge abstains. To
+ * hedge is to ask a spare judge because one is slow.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  */
 import {
   abstention,
@@ -36,7 +43,7 @@ import { longestRetryDelayMs } from "../submissions/retries.ts";
 import { askMore, electorsIn, isLate, LONG_QUEUE } from "./asking.ts";
 import { reportNoVerdictReason, reportStalled, sendVerdict } from "./reports.ts";
 
-/** An evaluator is done, and its result is still secret. Commitments after the freeze never count. */
+/** A judge has finished, and its result is still secret. A commitment counts only once it is in a frozen set. */
 export function onCommitment(
   m: Machine,
   live: Live,
@@ -44,63 +51,71 @@ export function onCommitment(
   signer: NodeId,
   signature: Uint8Array,
 ): Validity {
-  const held = live.tasks.get(taskId(body));
-  if (held === undefined || held.certificate !== null) return ignore("unknown-task");
-  if (body.session !== held.task.session || body.cluster !== held.task.cluster) return reject("other-task");
-  const asked = held.asked.get(signer);
+  const tally = live.tasks.get(taskId(body));
+  if (tally === undefined || tally.certificate !== null) return ignore("unknown-task");
+  if (body.session !== tally.task.session || body.cluster !== tally.task.cluster) return reject("other-task");
+  const asked = tally.asked.get(signer);
   if (asked === undefined) return ignore("not-asked");
   asked.heardAt = m.now;
-  const known = held.commitments.get(signer);
-  if (known?.frozen === true) {
+
+  const previous = tally.commitments.get(signer);
+  if (previous?.frozen === true) {
     // The evaluator lost the set, or has restarted.
-    sendSet(m, live, held, [signer]);
+    sendSet(m, live, tally, [signer]);
     return ACCEPT;
   }
-  held.commitments.set(signer, { commitment: body.commitment, signature, frozen: false });
-  held.abstained.delete(signer);
+
+  tally.commitments.set(signer, { commitment: body.commitment, signature, frozen: false });
+  tally.abstained.delete(signer);
   const tookMs = m.now - asked.askedAt;
-  held.fastestMs ??= tookMs;
+  tally.fastestMs ??= tookMs;
   noteWork(m, live, signer);
-  noteCommitted(live, held, signer, tookMs);
-  if (held.allowedMs === undefined && live.tasks.size < LONG_QUEUE) {
-    held.allowedMs = hedgeAfterMs(m, held, tookMs);
-    if (held.allowedMs !== undefined) setTimer(m, HEDGE_TIMER_PREFIX + taskId(body), held.allowedMs - tookMs);
-    markOutpaced(m, live, held);
+  noteCommitted(live, tally, signer, tookMs);
+
+  // The first judge's time shows how long the others should take.
+  if (tally.allowedMs === undefined && live.tasks.size < LONG_QUEUE) {
+    tally.allowedMs = hedgeAfterMs(m, tally, tookMs);
+    if (tally.allowedMs !== undefined) setTimer(m, HEDGE_TIMER_PREFIX + taskId(body), tally.allowedMs - tookMs);
+    markOutpaced(m, live, tally);
   }
-  advance(m, live, held);
+  advance(m, live, tally);
   return ACCEPT;
 }
 
+/** Checks for judges that take much longer than the fastest, and asks spares. */
 export function onHedgeTimer(m: Machine, live: Live, id: string): void {
-  const held = live.tasks.get(id);
-  if (held?.allowedMs === undefined || live.tasks.size >= LONG_QUEUE) return;
-  markOutpaced(m, live, held);
-  advance(m, live, held);
+  const tally = live.tasks.get(id);
+  if (tally?.allowedMs === undefined || live.tasks.size >= LONG_QUEUE) return;
+  markOutpaced(m, live, tally);
+  advance(m, live, tally);
   // The checks become rarer, because a task that lacks its majority may wait for minutes.
-  const waitedMs = m.now - Math.max(...[...held.asked.values()].map(({ askedAt }) => askedAt));
-  if (held.certificate === null) setTimer(m, HEDGE_TIMER_PREFIX + id, Math.max(held.allowedMs, waitedMs) / 4);
+  const waitedMs = m.now - Math.max(...[...tally.asked.values()].map(({ askedAt }) => askedAt));
+  if (tally.certificate === null) setTimer(m, HEDGE_TIMER_PREFIX + id, Math.max(tally.allowedMs, waitedMs) / 4);
 }
 
-/** A reveal. The signature was checked: it goes into the certificate. */
+/** A judge reveals its result. Its signature is already verified, and goes into the certificate. */
 export function onResult(m: Machine, live: Live, body: Statement, message: SignedMessage): Validity {
   const { signer, signature } = message;
-  const held = live.tasks.get(taskId(body));
-  if (held === undefined) return ignore("unknown-task");
-  if (body.session !== held.task.session || body.cluster !== held.task.cluster) return reject("other-task");
-  const before = held.results.get(signer);
-  if (before !== undefined) {
-    const again = resultMessage(signer, before);
-    if (!equalBytes(again.body, message.body)) accuse(m, live, "double-result", signer, [again, message]);
+  const tally = live.tasks.get(taskId(body));
+  if (tally === undefined) return ignore("unknown-task");
+  if (body.session !== tally.task.session || body.cluster !== tally.task.cluster) return reject("other-task");
+  const previous = tally.results.get(signer);
+  if (previous !== undefined) {
+    const previousMessage = resultMessage(signer, previous);
+    if (!equalBytes(previousMessage.body, message.body))
+      accuse(m, live, "double-result", signer, [previousMessage, message]);
     return ignore("known");
   }
-  const committed = held.commitments.get(signer);
+
+  const committed = tally.commitments.get(signer);
   if (committed?.frozen !== true) return ignore("not-committed");
   if (committed.commitment !== commitmentOf(message)) return reject("other-than-committed");
-  held.results.set(signer, { statement: body, signature });
+
+  tally.results.set(signer, { statement: body, signature });
   const { submission, attempt, verdict, digest } = body;
   notify(m, { type: "result-received", submission, attempt, evaluator: signer, verdict, digest });
   // A result that is too late to count may still contradict the verdict (§7).
-  advance(m, live, held);
+  advance(m, live, tally);
   return ACCEPT;
 }
 
@@ -108,7 +123,7 @@ function resultMessage(signer: NodeId, { statement: value, signature }: SignedSt
   return { kind: RESULT_KIND, signer, body: codec.encode(statement, value), signature };
 }
 
-/** Also forwards the abstention, with a short reason, to the central leader. */
+/** Records that a judge abstains, and forwards its message to the central leader. */
 export function onAbstention(
   m: Machine,
   live: Live,
@@ -116,11 +131,11 @@ export function onAbstention(
   signer: NodeId,
   message: SignedMessage,
 ): Validity {
-  const held = live.tasks.get(taskId(body));
-  if (held === undefined || !held.asked.has(signer)) return ignore("unknown-task");
-  if (!held.commitments.has(signer)) held.abstained.set(signer, body.reason);
-  advance(m, live, held);
-  reportNoVerdictReason(m, live, held);
+  const tally = live.tasks.get(taskId(body));
+  if (tally === undefined || !tally.asked.has(signer)) return ignore("unknown-task");
+  if (!tally.commitments.has(signer)) tally.abstained.set(signer, body.reason);
+  advance(m, live, tally);
+  reportNoVerdictReason(m, live, tally);
   if (live.leader !== null && live.leader.leader !== m.self) forward(m, live.leader.leader, message);
   return ACCEPT;
 }
@@ -129,7 +144,7 @@ export function onTaskProgress(m: Machine, live: Live, body: BodyOf<"progress">,
   const asked = live.tasks.get(taskId(body))?.asked.get(signer);
   if (asked === undefined) return;
   asked.heardAt = m.now;
-  // A panel member reports on a timer, whatever its sandbox does.
+  // A panel member sends a total of 0 on a timer, which does not prove that its sandbox works.
   if (body.total > 0) noteWork(m, live, signer);
 }
 
@@ -137,115 +152,127 @@ export function onTaskProgress(m: Machine, live: Live, body: BodyOf<"progress">,
  * Certifies a verdict when enough agree, freezes when enough have committed, and asks more members when neither is
  * possible.
  */
-function advance(m: Machine, live: Live, held: CoordinatedTask): void {
-  if (held.certificate !== null) return;
-  const needed = held.quorum;
-  const electors = electorsIn(live, held);
-  const counted = [...held.results].filter(([member]) => electors.includes(member));
-  const agreed = largestAgreement(counted);
+function advance(m: Machine, live: Live, tally: CoordinatedTask): void {
+  if (tally.certificate !== null) return;
+  const needed = tally.quorum;
+  const electors = electorsIn(live, tally);
+  const results = [...tally.results].filter(([member]) => electors.includes(member));
+  const agreed = largestAgreement(results);
   if (agreed.length >= needed) {
-    conclude(m, live, held, agreed);
+    conclude(m, live, tally, agreed);
     return;
   }
-  const isOut = (member: NodeId): boolean => isLate(m, live, member, held.asked.get(member)?.heardAt ?? m.now);
-  let fresh = 0;
+
+  // Count the judges that may still agree, by how far they have come.
+  const isSilent = (member: NodeId): boolean => isLate(m, live, member, tally.asked.get(member)?.heardAt ?? m.now);
+  let unfrozen = 0;
   let unrevealed = 0;
   let working = 0;
   let slow = 0;
-  for (const [member, { isOutpaced }] of held.asked) {
+  for (const [member, { isOutpaced }] of tally.asked) {
     if (!electors.includes(member)) continue;
-    const committed = held.commitments.get(member);
+    const committed = tally.commitments.get(member);
     if (committed === undefined) {
-      if (held.abstained.has(member) || isOut(member) || live.evaluator.hung.has(member)) continue;
+      if (tally.abstained.has(member) || isSilent(member) || live.evaluator.hung.has(member)) continue;
       if (isOutpaced === true) slow += 1;
       else working += 1;
-    } else if (!committed.frozen) fresh += 1;
-    else if (!held.results.has(member) && !isOut(member)) unrevealed += 1;
+    } else if (!committed.frozen) unfrozen += 1;
+    else if (!tally.results.has(member) && !isSilent(member)) unrevealed += 1;
   }
-  const possible = agreed.length + unrevealed + fresh;
+
+  const possible = agreed.length + unrevealed + unfrozen;
   // A spare is not waited for if the slow judge answers first.
-  const isHedged = [...held.asked.values()].some(({ isOutpaced }) => isOutpaced === true);
-  if (fresh > 0 && (working === 0 || isHedged) && possible >= needed) freeze(m, live, held);
+  const isHedged = [...tally.asked.values()].some(({ isOutpaced }) => isOutpaced === true);
+  const isDoneWaiting = working === 0 || isHedged;
+  if (unfrozen > 0 && isDoneWaiting && possible >= needed) freeze(m, live, tally);
   else if (possible + working < needed) {
-    const asked = held.asked.size;
-    askMore(m, live, held, needed - possible - working, slow === 0);
+    const askedBefore = tally.asked.size;
+    askMore(m, live, tally, needed - possible - working, slow === 0);
     // No one is left to break a tie, or to stand in for a slow judge.
-    const needsHelp = slow === 0 ? agreed.length < counted.length : areFarBehind(m, live, held);
-    if (held.asked.size === asked && needsHelp) reportStalled(m, live, held);
+    const needsHelp = slow === 0 ? agreed.length < results.length : areFarBehind(m, live, tally);
+    if (tally.asked.size === askedBefore && needsHelp) reportStalled(m, live, tally);
   }
 }
 
 /** From now on only these commitments count, and their evaluators may reveal their results. */
-function freeze(m: Machine, live: Live, held: CoordinatedTask): void {
-  for (const [member, committed] of held.commitments) {
+function freeze(m: Machine, live: Live, tally: CoordinatedTask): void {
+  for (const [member, committed] of tally.commitments) {
     committed.frozen = true;
-    const asked = held.asked.get(member);
+    const asked = tally.asked.get(member);
     if (asked !== undefined) asked.heardAt = m.now;
   }
-  const view = live.sessions.find((each) => each.session === held.task.session);
-  const deputies = view === undefined ? [] : deputiesOf(view, held.task, m.self);
-  sendSet(m, live, held, new Set([...held.commitments.keys(), ...deputies]));
+
+  // Deputies get the set too, so that they can send the verdict if this leader does not.
+  const view = live.sessions.find(({ session }) => session === tally.task.session);
+  const deputies = view === undefined ? [] : deputiesOf(view, tally.task, m.self);
+  sendSet(m, live, tally, new Set([...tally.commitments.keys(), ...deputies]));
 }
 
-function sendSet(m: Machine, _live: Live, held: CoordinatedTask, to: Iterable<NodeId>): void {
-  sendAll(m, to, COMMITMENT_SET_KIND, frozenSet(held));
+function sendSet(m: Machine, _live: Live, tally: CoordinatedTask, to: Iterable<NodeId>): void {
+  sendAll(m, to, COMMITMENT_SET_KIND, frozenSet(tally));
 }
 
-function frozenSet(held: CoordinatedTask): CommitmentSet {
-  const commitments = [...held.commitments]
+function frozenSet(tally: CoordinatedTask): CommitmentSet {
+  const commitments = [...tally.commitments]
     .filter(([, committed]) => committed.frozen)
     .map(([evaluator, { commitment: value, signature }]) => ({ evaluator, commitment: value, signature }));
-  return { ...held.task, commitments };
+  return { ...tally.task, commitments };
 }
 
 function conclude(
   m: Machine,
   live: Live,
-  held: CoordinatedTask,
+  tally: CoordinatedTask,
   agreed: readonly (readonly [NodeId, SignedStatement])[],
 ): void {
   const [first] = agreed;
   if (first === undefined) return;
   const votes = agreed.map(([evaluator, { signature }]) => ({ evaluator, signature }));
-  held.certificate = { statement: first[1].statement, votes };
-  sendVerdict(m, live, held.certificate);
-  setTimer(m, TASK_TIMER_PREFIX + taskId(held.task), longestRetryDelayMs(m, 0));
+  tally.certificate = { statement: first[1].statement, votes };
+  sendVerdict(m, live, tally.certificate);
+  setTimer(m, TASK_TIMER_PREFIX + taskId(tally.task), longestRetryDelayMs(m, 0));
 }
 
 /** Skips late members, and resends a finished verdict until it is in the log. */
 export function onTaskTimer(m: Machine, live: Live, id: string): void {
-  const held = live.tasks.get(id);
-  if (held === undefined) return;
-  held.retries += 1;
-  if (held.certificate !== null) {
-    sendVerdict(m, live, held.certificate);
-    setTimer(m, TASK_TIMER_PREFIX + id, longestRetryDelayMs(m, held.retries));
+  const tally = live.tasks.get(id);
+  if (tally === undefined) return;
+  tally.retries += 1;
+  if (tally.certificate !== null) {
+    sendVerdict(m, live, tally.certificate);
+    setTimer(m, TASK_TIMER_PREFIX + id, longestRetryDelayMs(m, tally.retries));
     return;
   }
-  if ((held.task.cluster === DISPUTE_PANEL || held.task.cluster === PANEL) && live.leader?.leader !== m.self) {
+
+  // A panel is a group of judges that is drawn for one submission, and the central leader coordinates it.
+  const isPanel = tally.task.cluster === DISPUTE_PANEL || tally.task.cluster === PANEL;
+  if (isPanel && live.leader?.leader !== m.self) {
     // Panel members answer only the central leader, and the next leader asks them again.
     live.tasks.delete(id);
     return;
   }
-  remindLate(m, live, held);
-  markHungMembers(m, live, held);
-  advance(m, live, held);
-  if (isStalled(m, live, held)) reportStalled(m, live, held);
-  reportNoVerdictReason(m, live, held);
+
+  remindLate(m, live, tally);
+  markHungMembers(m, live, tally);
+  advance(m, live, tally);
+  if (isStalled(m, live, tally)) reportStalled(m, live, tally);
+  reportNoVerdictReason(m, live, tally);
   setTimer(m, TASK_TIMER_PREFIX + id, m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }
 
-/** They may have lost the assignment or the commitment set. */
-function remindLate(m: Machine, live: Live, held: CoordinatedTask): void {
+/** Reminds the silent judges, which may have lost the assignment or the commitment set. */
+function remindLate(m: Machine, live: Live, tally: CoordinatedTask): void {
   // Behind a long queue, the first reminder waits for a whole timeout, and the intervals double.
-  const timeouts = held.retries / CHECKS_PER_TIMEOUT;
-  if (live.tasks.size >= LONG_QUEUE && (timeouts < 1 || !Number.isInteger(Math.log2(timeouts)))) return;
-  for (const [member, asked] of held.asked) {
-    if (held.results.has(member) || held.abstained.has(member)) continue;
+  const timeouts = tally.retries / CHECKS_PER_TIMEOUT;
+  const isReminderDue = timeouts >= 1 && Number.isInteger(Math.log2(timeouts));
+  if (live.tasks.size >= LONG_QUEUE && !isReminderDue) return;
+
+  for (const [member, asked] of tally.asked) {
+    if (tally.results.has(member) || tally.abstained.has(member)) continue;
     if (m.now - asked.heardAt < m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT) continue;
-    if (held.commitments.get(member)?.frozen === true) sendSet(m, live, held, [member]);
-    else if (!held.commitments.has(member)) {
-      const { task, revision, message } = held;
+    if (tally.commitments.get(member)?.frozen === true) sendSet(m, live, tally, [member]);
+    else if (!tally.commitments.has(member)) {
+      const { task, revision, message } = tally;
       send(m, member, "ask", { ...task, revision, message });
     }
   }
@@ -253,8 +280,8 @@ function remindLate(m: Machine, live: Live, held: CoordinatedTask): void {
 
 /** Gives a dead member's tasks to others at once. */
 export function onMemberDied(m: Machine, live: Live, member: NodeId): void {
-  for (const held of live.tasks.values()) {
-    if (held.certificate === null && held.asked.has(member) && !held.results.has(member)) advance(m, live, held);
+  for (const tally of live.tasks.values()) {
+    if (tally.certificate === null && tally.asked.has(member) && !tally.results.has(member)) advance(m, live, tally);
   }
 }
 
@@ -263,15 +290,15 @@ export function dropTask(m: Machine, live: Live, submission: LedgerSubmission): 
   if (live.tasks.size + live.deputyTasks.size === 0) return;
   for (let attempt = 1; attempt <= submission.assignments.length; attempt += 1) {
     const id = `${submission.id}/${attempt}`;
-    const held = live.tasks.get(id);
-    for (const [signer, result] of held?.results ?? []) {
+    const tally = live.tasks.get(id);
+    for (const [signer, result] of tally?.results ?? []) {
       const isOnProbation = live.ledger.quarantine.trials.has(signer);
-      // The result almost always agrees with the verdict.
+      // The usual result agrees with the verdict, and matters only if its judge is on probation.
       if (!isOnProbation && submission.verdict !== null && sameFinding(submission.verdict.statement, result.statement))
         continue;
       const message = resultMessage(signer, result);
       challengeVerdict(m, live, submission, { ...result, message });
-      if (held !== undefined) reportTrial(m, live, frozenSet(held), message);
+      if (tally !== undefined) reportTrial(m, live, frozenSet(tally), message);
     }
     if (live.tasks.delete(id)) clearTimer(m, TASK_TIMER_PREFIX + id);
     dropDeputyTask(m, live, id);

@@ -1,6 +1,13 @@
 /**
  * The central leader's side of judging: it sends out committed assignments, receives verdicts, and reassigns overdue
  * tasks (protocol.md §6.3, §6.7, §6.8).
+ *
+ * An assignment is the log entry that gives a submission to a cluster, a group of judges with a leader of its own. Each
+ * assignment is one attempt, or task. Clusters are drawn again for each session, a period of the contest. A reserved
+ * cluster number stands for the organizer's trusted judges or for a panel that is drawn for one submission.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. `leading` is the
+ * central leader's state, and `leading.settling` has the submissions whose verdicts are queued for the log.
  */
 import {
   type Assignment,
@@ -41,7 +48,7 @@ export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
 /** The most bytes that an assignment adds to its submission. */
 const ASSIGNMENT_FRAME_BYTES = 512;
 
-/** A leader that still leads acts on each committed change. */
+/** Reacts to a change that a committed block has made, if this node is the central leader. */
 export function onChange(m: Machine, live: Live, change: LedgerChange): void {
   const { leading } = live;
   if (leading === null) return;
@@ -94,14 +101,12 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       // A signer was banned or removed as a trusted judge while the verdict waited. Others must be able to settle it.
       if (change.entry === "verdict") leading.settling.clear();
       return;
-    case "map":
-      if (
-        live.ledger.scheduler.drawn.index >= 0 &&
-        change.session === live.ledger.scheduler.session &&
-        leading.status === "active"
-      )
-        resumePending(m, live);
+    case "map": {
+      const { drawn, session } = live.ledger.scheduler;
+      const isCurrentMap = drawn.index >= 0 && change.session === session;
+      if (isCurrentMap && leading.status === "active") resumePending(m, live);
       return;
+    }
     case "attested":
     case "merged":
     case "rederived":
@@ -136,11 +141,11 @@ function sendToClusterLeader(live: Live, submission: LedgerSubmission, last: Ass
   const attempt = submission.assignments.length;
   live.leading?.assignmentsToSend.push({
     to: leader,
-    given: { submission: submission.id, attempt, session, cluster, revision, message },
+    assignment: { submission: submission.id, attempt, session, cluster, revision, message },
   });
 }
 
-/** Few, because in a rush the oldest tasks are more likely queued than lost. */
+/** Only a few assignments are resent at once, because in a rush the oldest tasks are more likely queued than lost. */
 const RESENT_MAX = 64;
 
 /** A full inbox can drop an assignment, which would otherwise wait for its timeout. A second copy does no harm. */
@@ -167,25 +172,28 @@ export function flushAssignments(m: Machine): void {
   for (const [leader, assigned] of Map.groupBy(waiting, ({ to }) => to)) {
     let batch: Assignment[] = [];
     let bytes = 0;
-    for (const { given } of assigned) {
-      // Short programs must not wait for it.
-      if (isLarge(given.message)) {
-        send(m, leader, "assign", { assignments: [given] });
+    for (const { assignment } of assigned) {
+      // A large source travels alone, so that short programs do not wait for it.
+      if (isLarge(assignment.message)) {
+        send(m, leader, "assign", { assignments: [assignment] });
         continue;
       }
-      if (batch.length >= ASSIGNMENTS_MAX || bytes + given.message.body.length > ASSIGNMENTS_FULL_BYTES) {
+      if (batch.length >= ASSIGNMENTS_MAX || bytes + assignment.message.body.length > ASSIGNMENTS_FULL_BYTES) {
         if (batch.length > 0) send(m, leader, "assign", { assignments: batch });
         batch = [];
         bytes = 0;
       }
-      batch.push(given);
-      bytes += given.message.body.length + ASSIGNMENT_FRAME_BYTES;
+      batch.push(assignment);
+      bytes += assignment.message.body.length + ASSIGNMENT_FRAME_BYTES;
     }
     if (batch.length > 0) send(m, leader, "assign", { assignments: batch });
   }
 }
 
-/** Counted from the logged assignment, so that a task does not wait forever however often leaders change. */
+/**
+ * The time until the task is reassigned. It runs from the logged assignment, so that a task does not wait forever
+ * however often leaders change. The cluster's load, in milliseconds of work, is added.
+ */
 function timeLeft(m: Machine, live: Live, { assignments, triesFrom }: LedgerSubmission): number {
   const assigned = assignments.at(-1) as Assigned;
   const { scheduler } = live.ledger;
@@ -196,7 +204,7 @@ function timeLeft(m: Machine, live: Live, { assignments, triesFrom }: LedgerSubm
 
 const DOUBLINGS_MAX = 3;
 
-/** Every further attempt adds to the load that made the last one slow. */
+/** The timeout doubles with each attempt, because every attempt adds to the load that made the last one slow. */
 export const attemptTimeoutMs = rule(({ timing }: Machine, attempts: number): number => {
   return timing.assignmentMs * 2 ** Math.min(DOUBLINGS_MAX, Math.max(0, attempts - 1));
 });
@@ -205,8 +213,8 @@ type Assigned = LedgerSubmission["assignments"][number];
 
 /** Whether the task's session has had other clusters since, so that its number now means other members. */
 function isRedrawn({ ledger }: Live, { session, cluster, members }: Assigned): boolean {
-  const now = mapOf(ledger.maps, session)?.map.clusters[cluster];
-  return members !== undefined && members !== now && members.join() !== now?.join();
+  const currentMembers = mapOf(ledger.maps, session)?.map.clusters[cluster];
+  return members !== undefined && members !== currentMembers && members.join() !== currentMembers?.join();
 }
 
 /** Moves tasks out of clusters that have lost their majority, without waiting for their timeouts. */
@@ -239,8 +247,8 @@ export function assignUnassigned(m: Machine, live: Live): void {
   const { leading, ledger } = live;
   if (leading?.status !== "active") return;
   for (const submission of ledger.pending.values()) {
-    const isForNow = submission.phase === "accepted" && !ledger.administration.waiting.has(submission.id);
-    if (isForNow) queueReassignment(leading, submission.id, submission.assignments.length);
+    const isAssignable = submission.phase === "accepted" && !ledger.administration.waiting.has(submission.id);
+    if (isAssignable) queueReassignment(leading, submission.id, submission.assignments.length);
   }
   pump(m, live);
 }
@@ -252,15 +260,16 @@ export function resumePending(m: Machine, live: Live): void {
   for (const submission of live.ledger.pending.values()) {
     const last = submission.assignments.at(-1);
     if (last === undefined || submission.phase !== "assigned") continue;
-    const known =
+    const hasLeader =
       !isRedrawn(live, last) &&
       live.sessions.some((view) => view.session === last.session && view.leaders.has(last.cluster));
-    if (known) sendAssignment(m, live, submission);
+
+    if (hasLeader) sendAssignment(m, live, submission);
     // An older session's clusters may finish their tasks, but their members may all be gone.
-    if (!known && haveAllLeft(live, last)) setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, 0);
-    else if (last.session !== session || !known) {
-      const wait = Math.min(timeLeft(m, live, submission), m.timing.suspectMs * OLD_SESSION_TIMEOUT_FACTOR);
-      setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, wait);
+    if (!hasLeader && haveAllLeft(live, last)) setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, 0);
+    else if (last.session !== session || !hasLeader) {
+      const waitMs = Math.min(timeLeft(m, live, submission), m.timing.suspectMs * OLD_SESSION_TIMEOUT_FACTOR);
+      setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, waitMs);
     }
   }
   assignUnassigned(m, live);
@@ -268,15 +277,17 @@ export function resumePending(m: Machine, live: Live): void {
 
 const OLD_SESSION_TIMEOUT_FACTOR = 4;
 
-/** As after the end of a contest, when no one has answered the sage's roll call. */
+/** Whether the log marks all of the task's judges as absent, as it does once everyone has left after the end. */
 function haveAllLeft({ ledger }: Live, { members }: Assigned): boolean {
   return members?.every((member) => ledger.attendance.absent.has(member)) === true;
 }
 
+/** A task is overdue. It is reassigned, unless too few machines are online and no trusted judge can step in. */
 export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
   const submission = live.ledger.pending.get(id);
   if (live.leading === null || submission === undefined) return;
   if (submission.phase === "assigned" && isReservedCluster(submission.assignments.at(-1)?.cluster)) return;
+
   const { waited } = live.leading;
   if (!mayFallBack(m, live, submission) && waitsForMachines(m, live, submission)) {
     waited.add(id);
@@ -285,6 +296,7 @@ export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
   }
   // The machines are back. Their cluster still has the task, and its timeout starts now.
   const last = submission.assignments.at(-1);
+
   if (waited.delete(id) && last?.session === live.ledger.scheduler.session && !isRedrawn(live, last)) {
     setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, m.timing.evaluationSilentMs);
     return;
@@ -311,13 +323,16 @@ export function onStalled(m: Machine, live: Live, { submission: id, attempt }: T
     return ignore("not-pending");
   const view = live.sessions.find(({ session }) => session === last.session);
   if (view?.leaders.get(last.cluster)?.leader !== signer) return ignore("not-leading");
-  const isQueued = live.leading.queue.some((each) => each.type === "assign" && each.id === id);
+
+  const isQueued = live.leading.queue.some((proposal) => proposal.type === "assign" && proposal.id === id);
   if (!isQueued && mayFallBack(m, live, submission))
     enqueue(m, live, { type: "assign", id, after: attempt, isStalled: true });
   return ACCEPT;
 }
 
-/** From a cluster leader, or from anyone who holds the results. */
+/**
+ * Checks a verdict certificate and queues it for the log. Anyone may send one, because the judges' signatures prove it.
+ */
 export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Validity {
   const { leading } = live;
   const id = body.statement.submission;
@@ -325,6 +340,7 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
   if (body.statement.cluster === DISPUTE_PANEL) return onDisputeVerdict(m, live, body);
   const submission = live.ledger.pending.get(id);
   if (submission === undefined || leading.settling.has(id)) return ignore("not-pending");
+
   const { session, cluster, attempt } = body.statement;
   const assigned = submission.assignments[attempt - 1];
   if (assigned?.session !== session || assigned.cluster !== cluster) return ignore("not-assigned");
@@ -333,6 +349,7 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
   if (!isSealedAsRequired(submission, body.statement)) return reject("wrongly-sealed");
   if (!hasAllowedProfile(live.ledger, submission, body.statement)) return ignore("other-profile");
   if (!fitsProblem(problemOf(live.ledger, submission.problem), body.statement)) return reject("wrong-figures");
+
   if (isReservedCluster(cluster)) {
     const error = validateReservedVerdict(live.ledger, live.rules, body, submission, assigned);
     if (error !== undefined) return ignore(error);
@@ -340,6 +357,7 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
     enqueue(m, live, { type: "verdict", certificate: body });
     return ACCEPT;
   }
+
   const members = judgesOf(live.ledger.maps, assigned);
   if (members === undefined) return ignore("unknown-cluster");
   const electors = electorate(live.ledger, members, submission.submitter, assigned.index);

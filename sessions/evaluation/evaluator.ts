@@ -1,6 +1,14 @@
 /**
- * One evaluator: runs what its cluster leader asks, a bounded number at a time, and signs what came out (protocol.md
- * §6.5).
+ * A judge, or evaluator: it runs the tasks that its cluster's leader asks for, a bounded number at a time, and signs
+ * the results (protocol.md §6.5). A task is one attempt to judge a submission, and a job is a task in this judge's
+ * queue. A long job runs in turns, and pauses between them. A judge that cannot give a result abstains.
+ *
+ * A result is signed only once the log confirms the assignment. The leader first gets a commitment, which is a hash of
+ * the signed result, so that no judge can copy another's. Besides clusters there are the organizer's trusted judges,
+ * who decide alone, and panels, which are drawn for one submission and asked by the central leader.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. Read `rule(f)` as
+ * `f`: it only lets older contests replace the function.
  */
 import {
   type Assignment,
@@ -71,6 +79,7 @@ const SMALL_BYTES_MAX = 8 * 1024;
 /** The number of results that are kept for the submitter, and for a new leader that asks again. */
 const DONE_MAX = 4096;
 const TESTS_REPORTED_MAX = 2000;
+
 /** Returns the submission inside an assignment, or an error code. */
 export function openAssignment(m: Machine, body: Assignment): Submission | string {
   const { message } = body;
@@ -80,14 +89,16 @@ export function openAssignment(m: Machine, body: Assignment): Submission | strin
   return verifyMessage(cachingVerifierOf(m), m.contest, message) ? opened : "forged-submission";
 }
 
+/** A leader asks this node to judge. A repeated request gets the same result, and starts no second run. */
 export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId): Validity {
   const { submission, attempt, session, cluster } = body;
   const task = { submission, attempt, session, cluster };
-  const right = mayAsk(m, live, task, signer);
-  if (right !== undefined) {
-    if (right.code === "not-logged-yet") keepSummons(live, task, body, signer);
-    return right;
+  const refusal = objectionToAsking(m, live, task, signer);
+  if (refusal !== undefined) {
+    if (refusal.code === "not-logged-yet") keepSummons(live, task, body, signer);
+    return refusal;
   }
+
   const id = taskId(task);
   const done = live.evaluator.done.get(id);
   if (done !== undefined) {
@@ -96,29 +107,33 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     sendResult(m, live, done, signer);
     return ACCEPT;
   }
-  const known = live.evaluator.running.get(id) ?? live.evaluator.queue.get(id) ?? live.evaluator.finished.get(id)?.job;
-  if (known !== undefined) {
-    known.leader = signer;
+  const existing =
+    live.evaluator.running.get(id) ?? live.evaluator.queue.get(id) ?? live.evaluator.finished.get(id)?.job;
+  if (existing !== undefined) {
+    existing.leader = signer;
     return ACCEPT;
   }
+
   if (cluster !== DISPUTE_PANEL && live.ledger.submissions.get(submission)?.phase === "settled")
     return ignore("settled");
-  const opened = openAssignment(m, body);
-  if (typeof opened === "string") return reject(opened);
+  const decoded = openAssignment(m, body);
+  if (typeof decoded === "string") return reject(decoded);
   // A cheater could show its source to the sage only for its first verdict, and hide it from a rejudging.
   if (live.uncollected.has(submission)) collect(m, live, [body.message]);
   // If this node already has the assignment in its log, that decides which tests are used.
   const assigned = live.ledger.submissions.get(submission)?.assignments[attempt - 1];
   if (assigned !== undefined && assigned.revision !== body.revision) return reject("other-revision");
+
   const job: EvaluationJob = {
     task,
     revision: body.revision,
-    submission: opened,
+    submission: decoded,
     submitter: body.message.signer,
     leader: signer,
     progressAt: m.now,
   };
-  if (live.evaluator.queue.size >= (body.message.body.length <= SMALL_BYTES_MAX ? PENDING_MAX : QUEUE_MAX)) {
+  const queueMax = body.message.body.length <= SMALL_BYTES_MAX ? PENDING_MAX : QUEUE_MAX;
+  if (live.evaluator.queue.size >= queueMax) {
     abstain(m, job, "too many evaluations are queued on this node", true);
     return ACCEPT;
   }
@@ -127,30 +142,34 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
   return ACCEPT;
 }
 
-function mayAsk(m: Machine, live: Live, task: Task, signer: NodeId): Validity | undefined {
+/** Why the signer may not ask this node for this task, or undefined if it may. */
+function objectionToAsking(m: Machine, live: Live, task: Task, signer: NodeId): Validity | undefined {
   if (isReservedCluster(task.cluster)) return mayAskDirectly(m, live, task, signer);
   // A solver holds the keys, and its cluster's leader could otherwise have it run anything.
   if (task.cluster !== DISPUTE_PANEL && keepsSecrets(live.ledger)) return ignore("not-assigned");
-  return task.cluster === DISPUTE_PANEL ? mayAskPanelMember(m, live, task, signer) : mayAskMember(live, task, signer);
+  return task.cluster === DISPUTE_PANEL
+    ? mayAskPanelMember(m, live, task, signer)
+    : objectionInCluster(live, task, signer);
 }
 
-function mayAskMember(live: Live, { session, cluster }: Task, signer: NodeId): Validity | undefined {
-  const view = live.sessions.find((each) => each.session === session);
+function objectionInCluster(live: Live, { session, cluster }: Task, signer: NodeId): Validity | undefined {
+  const view = live.sessions.find((sessionView) => sessionView.session === session);
   if (view === undefined) return ignore("other-session");
   if (view.cluster !== cluster) return reject("not-my-cluster");
   return view.leaders.get(cluster)?.leader === signer ? undefined : ignore("not-the-leader");
 }
 
-/** The log names the panel, and the leader asks it. A member whose log is behind is asked again. */
+/** Returns undefined if the central leader asks and the log puts this node on the dispute's panel, and else why not. */
 export function mayAskPanelMember(m: Machine, live: Live, task: Task, signer: NodeId): Validity | undefined {
   if (live.leader?.leader !== signer) return ignore("not-the-leader");
   if (disputePanelIn(live, task)?.includes(m.self) === true) return undefined;
-  const known = live.ledger.submissions.get(task.submission)?.assignments.length ?? 0;
-  return ignore(known < task.attempt ? "not-logged-yet" : "no-juror");
+  const loggedAttempts = live.ledger.submissions.get(task.submission)?.assignments.length ?? 0;
+  return ignore(loggedAttempts < task.attempt ? "not-logged-yet" : "no-juror");
 }
 
 const SUMMONS_MAX = 64;
 
+/** A summons is a request that came before the block with its assignment. It is kept until that block arrives. */
 function keepSummons(live: Live, task: Task, body: Assignment, signer: NodeId): void {
   const { summons } = live.evaluator;
   const [oldest] = summons.keys();
@@ -172,12 +191,14 @@ function disputePanelIn(live: Live, { submission, attempt }: Task): readonly Nod
   return disputePanel?.attempt === attempt ? disputePanel.members : undefined;
 }
 
+/** Starts queued jobs while there are free slots. */
 function startNext(m: Machine, live: Live): void {
   const { queue, running } = live.evaluator;
   if (m.slots === 0 && m.config.capabilities.slots > 0) {
     for (const job of queue.values()) abstain(m, job, "this machine's owner has turned judging off", true);
     queue.clear();
   }
+
   for (let next = nextTurn(m, live); next !== undefined; next = nextTurn(m, live)) {
     const { id, job, turn } = next;
     live.evaluator.lastServed = job.submitter;
@@ -189,6 +210,7 @@ function startNext(m: Machine, live: Live): void {
       finish(m, live, id, job, request);
       continue;
     }
+
     makeRoomForTask(m, live);
     running.set(id, job);
     if (job.task.cluster === PANEL && !m.secrets.isTicking) emit(m, { type: "panel-work-started" });
@@ -199,6 +221,8 @@ function startNext(m: Machine, live: Live): void {
     if (job.pause === undefined)
       notify(m, { type: "evaluation-started", submission: job.task.submission, attempt: job.task.attempt });
   }
+
+  // The quick lane gives new jobs a short turn while long ones fill the slots.
   const opensInMs = quickLaneOpensInMs(m, live) ?? 0;
   if (opensInMs > 0) setTimer(m, EVALUATION_TIMER_PREFIX + QUICK_LANE, opensInMs);
 }
@@ -223,6 +247,7 @@ export function onEvaluationPaused(m: Machine, live: Live, id: string, pause: Ju
     live.evaluator.madeRoomAt = m.now;
     emit(m, { type: "judge-room-changed" });
   }
+
   job.run.spentMs += Math.max(0, m.now - job.run.turnAt);
   const interruptions = (job.pause?.interruptions ?? 0) + Number(pause.isInterrupted);
   job.pause = { at: m.now, checkpoint: pause.checkpoint, usedMs: job.run.spentMs, interruptions };
@@ -239,6 +264,7 @@ export function onEvaluationProgressed(
   if (job?.run !== undefined) job.run.aliveAt = m.now;
   const idleRun = live.evaluator.idle.get(event.task);
   if (idleRun !== undefined) idleRun.aliveAt = m.now;
+
   if (job === undefined || m.now - job.progressAt < m.timing.progressMs) return;
   // A report after each hidden test would reveal its running time.
   if (keepsSecrets(live.ledger)) return;
@@ -273,6 +299,7 @@ function finish(m: Machine, live: Live, id: string, job: EvaluationJob, outcome:
   else abstain(m, job, outcome.reason, outcome.busy);
 }
 
+/** A run is overdue, so it is cancelled. It starts over if the sandbox was silent, and else this judge abstains. */
 export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
   if (id === QUICK_LANE) return startNext(m, live);
   const job = live.evaluator.running.get(id);
@@ -283,6 +310,7 @@ export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
   job.run.spentMs += m.now - job.run.turnAt;
   if (silenceLeftMs(m, job) <= 0)
     return onEvaluationFinished(m, live, id, { type: "abstained", reason: "it took far too long", busy: true });
+
   job.run.wastedMs += m.now - job.run.aliveAt;
   job.run.restarts += 1;
   live.evaluator.running.delete(id);
@@ -310,6 +338,7 @@ export function signFinished(m: Machine, live: Live): void {
     return statement === undefined ? [] : [{ id, judged, statement }];
   });
   finished.clear();
+
   const messages = signResults(
     m,
     live,
@@ -353,16 +382,17 @@ export const statementToSign = rule(
       abstain(m, job, "the log assigns another task");
       return undefined;
     }
+
     const { language } = job.submission;
     if (mustAbstain(m, live, job.task, [language, ...languages])) {
       abstain(m, job, OTHER_SANDBOX, true);
       return undefined;
     }
-    const found = {
+    const statement = {
       ...statementOf(job.task, result, digest, live.basis.manifest.deterministic),
       ...profileField(m, live, job.task, language, languages),
     };
-    const protectedStatement = protectStatement(m, live, withAssigningBlock(live, found, assigned), limits);
+    const protectedStatement = protectStatement(m, live, withAssigningBlock(live, statement, assigned), limits);
     if (protectedStatement === undefined) abstain(m, job, NO_KEY);
     return protectedStatement;
   },
@@ -370,9 +400,9 @@ export const statementToSign = rule(
 
 /** After a fork, the same task can be assigned again with other tests. The block tells the two results apart. */
 export const withAssigningBlock = rule(
-  ({ ledger, chain }: Live, found: Statement, { index }: LoggedAssignment): Statement => {
+  ({ ledger, chain }: Live, statement: Statement, { index }: LoggedAssignment): Statement => {
     const block = hashIn(ledger.history, index, chain.committed.head);
-    return block === undefined ? found : { ...found, block };
+    return block === undefined ? statement : { ...statement, block };
   },
 );
 
@@ -442,8 +472,8 @@ function notifyFinished(
 }
 
 /**
- * The verdict is committed: stop redundant work, and let the first voter send the details to the submitter. Null means
- * that there is no new verdict.
+ * Called when a submission is settled. It stops redundant work, and the first voter sends the details to the submitter.
+ * `verdict` is null if there is no new one.
  */
 export function onSettledAtEvaluator(
   m: Machine,
@@ -465,17 +495,19 @@ export function onSettledAtEvaluator(
       m.effects.push({ type: "cancel-evaluation", task: id });
       clearTimer(m, EVALUATION_TIMER_PREFIX + id);
     }
-    const own = done.get(id);
+
+    const ownResult = done.get(id);
     done.delete(id);
-    // This node was outvoted, so it asks for a panel to rerun the submission (§7).
-    if (own !== undefined && own.statement.cluster !== DISPUTE_PANEL) challengeVerdict(m, live, logged, own);
-    if (own !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self)
-      sendDetail(m, live, logged, attempt, own);
+    // If this node was outvoted, it asks for a panel to rerun the submission (§7).
+    if (ownResult !== undefined && ownResult.statement.cluster !== DISPUTE_PANEL)
+      challengeVerdict(m, live, logged, ownResult);
+    if (ownResult !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self)
+      sendDetail(m, live, logged, attempt, ownResult);
   }
   startNext(m, live);
 }
 
-/** Tells the submitter what the certificate only summarizes. */
+/** Sends the submitter each test's result and the compiler's output, which the verdict only summarizes. */
 export function sendDetail(
   m: Machine,
   live: Live,

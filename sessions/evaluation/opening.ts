@@ -1,4 +1,10 @@
-/** A leader takes on a task, and asks its first judges. `coordinator.ts` collects their answers. */
+/**
+ * A leader takes on a task, which is one attempt to judge a submission, and asks its first judges. Usually this node
+ * leads a cluster (a group of judges), and the task comes from the central leader, which orders the log. Clusters are
+ * drawn again for each session, a period of the contest. `coordinator.ts` collects the judges' answers.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
+ */
 import {
   type Assignment,
   type assignments,
@@ -30,37 +36,39 @@ export function onAssignments(
   body: codec.ShapeOf<typeof assignments>,
   signer: NodeId,
 ): Validity {
-  const answers = body.assignments.map((each) => onAssigned(m, live, each, signer));
+  const answers = body.assignments.map((assignment) => onAssigned(m, live, assignment, signer));
   const [first = ACCEPT] = answers;
   return (
-    answers.find((each) => each.outcome === "reject") ?? answers.find((each) => each.outcome === "accept") ?? first
+    answers.find(({ outcome }) => outcome === "reject") ?? answers.find(({ outcome }) => outcome === "accept") ?? first
   );
 }
 
 function onAssigned(m: Machine, live: Live, body: Assignment, signer: NodeId): Validity {
   const { submission, attempt, session, cluster } = body;
   const task = { submission, attempt, session, cluster };
-  const view = live.sessions.find((each) => each.session === session);
+  const view = live.sessions.find((sessionView) => sessionView.session === session);
   if (view === undefined) return ignore("other-session");
   if (view.cluster !== cluster || view.leaders.get(cluster)?.leader !== m.self) return ignore("not-leading");
   if (signer !== live.leader?.leader) return ignore("not-the-central-leader");
+
   const id = taskId(task);
-  const known = live.tasks.get(id);
+  const existing = live.tasks.get(id);
   // A late joiner may have entered the cluster since. If so, it is asked too.
-  const isRefilled = known?.certificate === null && known.members.join() !== view.members.join();
-  if (known !== undefined && !isRefilled) {
-    if (known.certificate !== null) sendVerdict(m, live, known.certificate);
+  const isRefilled = existing?.certificate === null && existing.members.join() !== view.members.join();
+  if (existing !== undefined && !isRefilled) {
+    if (existing.certificate !== null) sendVerdict(m, live, existing.certificate);
     return ACCEPT;
   }
+
   if (live.ledger.submissions.get(submission)?.phase === "settled") return ignore("settled");
   if (live.tasks.size >= TASKS_MAX) return ignore("too-many-tasks");
-  const opened = openAssignment(m, body);
-  if (typeof opened === "string") return reject(opened);
-  begin(m, live, view, task, body, opened);
+  const decoded = openAssignment(m, body);
+  if (typeof decoded === "string") return reject(decoded);
+  beginTask(m, live, view, task, body, decoded);
   return ACCEPT;
 }
 
-function begin(
+function beginTask(
   m: Machine,
   live: Live,
   view: SessionView,
@@ -69,7 +77,7 @@ function begin(
   submission: Submission,
 ): void {
   const order = membersToAsk(live, view, task, message.signer);
-  const held: CoordinatedTask = {
+  const tally: CoordinatedTask = {
     task,
     revision,
     message,
@@ -80,12 +88,14 @@ function begin(
     order: order.filter((member) => teamOf(live.ledger.maps, member) !== message.signer),
     ...emptyProgress(),
   };
-  live.tasks.set(taskId(task), held);
+  live.tasks.set(taskId(task), tally);
+
   const majority = majorityOf(view.members.length);
-  const usual = Math.max(majority, live.basis.manifest.redundancy ?? majority);
-  const first = buggify(m, "ask-everybody") ? view.members.length : usual;
-  askMore(m, live, held, first, false);
-  askProbationers(m, live, held);
+  const usualCount = Math.max(majority, live.basis.manifest.redundancy ?? majority);
+  // In simulations, `buggify` sometimes takes the unusual path.
+  const firstCount = buggify(m, "ask-everybody") ? view.members.length : usualCount;
+  askMore(m, live, tally, firstCount, false);
+  askProbationers(m, live, tally);
   setTimer(m, TASK_TIMER_PREFIX + taskId(task), m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }
 
@@ -105,21 +115,25 @@ function emptyProgress(): Pick<
   };
 }
 
-/** At the central leader, asks all members of a dispute panel at once (§7). */
+/**
+ * At the central leader: begins the task of a panel, a group of judges that is drawn for one submission (§7). By
+ * default all of them are asked at once.
+ */
 export function coordinateMembers(
   m: Machine,
   live: Live,
   body: Assignment,
   disputePanel: Pick<DisputePanel, "members" | "quorum">,
-  asked = disputePanel.members.length,
+  firstCount = disputePanel.members.length,
 ): void {
-  const { submission: of, attempt, session, cluster, revision, message } = body;
-  const task = { submission: of, attempt, session, cluster };
+  const { submission: id, attempt, session, cluster, revision, message } = body;
+  const task = { submission: id, attempt, session, cluster };
   const submission = openAssignment(m, body);
   if (typeof submission === "string" || live.tasks.size >= TASKS_MAX) return;
+
   const { members, quorum } = disputePanel;
-  const held = { task, revision, message, submission, members, quorum, order: members, ...emptyProgress() };
-  live.tasks.set(taskId(task), held);
-  askMore(m, live, held, asked, false);
+  const tally = { task, revision, message, submission, members, quorum, order: members, ...emptyProgress() };
+  live.tasks.set(taskId(task), tally);
+  askMore(m, live, tally, firstCount, false);
   setTimer(m, TASK_TIMER_PREFIX + taskId(task), m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }

@@ -1,6 +1,10 @@
 /**
- * Guests' messages (guests.md, "Guests"). They are signed in the browser, stored here before they are acknowledged,
- * and presented until the log has them, like this node's own. If two hosts present the same message, it counts once.
+ * A host presents its guests' messages to the contest (guests.md, "Guests"). A guest is a contestant in a browser, who
+ * signs there: a submission, a question, a dispute, or the start of her own time. The host stores the message before it
+ * acknowledges it, and resends it until the log has it, like one of its own. If two hosts present the same message, it
+ * counts once. A guest with a team's login signs with that login too, which is the countersignature.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  */
 import {
   DISPUTE_KIND,
@@ -44,28 +48,36 @@ function failed(code: CommandFailure, reason: string): Failed {
   return { type: "failed", code, reason };
 }
 
-/** Answers `sent` when it is stored; `submitted` at once, `asked` or `disputed` when the log has it. */
+/**
+ * Replies to the driver's `request`. A submission gets `submitted` once it is stored. Any other message gets `sent`
+ * once it is stored, and its final reply when the log has it.
+ */
 export function presentForGuest(m: Machine, request: string, message: SignedMessage): void {
   const respond = (body: ParticipantReply, final: boolean): void => reply(m, request, body, final);
   const { live } = m;
+
+  // Before the start, only questions are taken.
   if (live === null && message.kind === QUESTION_KIND && lobbyLedger(m) !== undefined) {
     if (verifyMessage(m.config.verifier, m.contest, message)) return presentEarly(m, request, message, respond);
     return respond(failed("not-a-guest", "this message was not signed by the guest it names"), true);
   }
   if (live === null) return respond(failed("not-joined", notStartedMessage(m)), true);
+
   if (!live.ledger.maps.guests.has(message.signer))
     return respond(failed("not-registered", "this key does not belong to a guest of this contest"), true);
   // Under overload, a refusal must cost less than verifying a signature.
-  if (message.kind === SUBMISSION_KIND && !hasRoomFor(m, message) && !isKnown(m, live, submissionIdOf(message)))
-    return respond(failed("host-busy", "this host is busy with other submissions"), true);
-  // If this node also leads, it gets the message again in a moment.
+  const isOverloaded =
+    message.kind === SUBMISSION_KIND && !hasRoomFor(m, message) && !isKnown(m, live, submissionIdOf(message));
+  if (isOverloaded) return respond(failed("host-busy", "this host is busy with other submissions"), true);
+  // This verifier caches its answers, which helps if this node also leads and gets the message again in a moment.
   if (!verifyMessage(live.rules.verifier, m.contest, message))
     return respond(failed("not-a-guest", "this message was not signed by the guest it names"), true);
   if (message.kind === SUBMISSION_KIND) return respond(submitForGuest(m, live, message), true);
   if (message.kind !== QUESTION_KIND && message.kind !== DISPUTE_KIND && message.kind !== START_KIND)
     return respond(failed("not-a-guest", "guests can only start, submit, ask and dispute"), true);
-  const done = doneWith(live, message, m.now);
-  if (done !== undefined) return respond(done, true);
+
+  const missedReply = replyIfLogged(live, message, m.now);
+  if (missedReply !== undefined) return respond(missedReply, true);
   const id = requestIdOf(message);
   const waiting = m.requests.get(id);
   const fault = waiting === undefined ? validateRequest(m, live, message) : undefined;
@@ -86,6 +98,7 @@ function submitForGuest(m: Machine, live: Live, message: SignedMessage): Partici
     !isCountersigned(m.config.verifier, live.ledger, message)
   )
     return failed("login-reset", LOGIN_RESET);
+
   const failure = validateNewSubmission(m, live, body, message.signer);
   if (failure !== undefined) return { type: "failed", ...failure };
   if (m.outbox.of(message.signer).size >= GUEST_SUBMISSIONS_MAX)
@@ -99,13 +112,13 @@ function isKnown({ outbox }: Machine, { ledger }: Live, submission: Hash): boole
 }
 
 /** If the request is already logged, returns the reply that the guest missed. */
-function doneWith({ ledger }: Live, message: SignedMessage, now: number): ParticipantReply | undefined {
+function replyIfLogged({ ledger }: Live, message: SignedMessage, now: number): ParticipantReply | undefined {
   const id: Hash = requestIdOf(message);
   const at = message.kind === START_KIND ? loggedStart(ledger.administration.timeline, message, now) : undefined;
   if (at !== undefined) return { type: "started", id, at };
   if (!ledger.administration.requests.has(id)) return undefined;
-  const asked = ledger.administration.questions.get(id);
-  if (asked !== undefined) return { type: "asked", id, at: asked.at };
+  const question = ledger.administration.questions.get(id);
+  if (question !== undefined) return { type: "asked", id, at: question.at };
   return { type: "sent", id };
 }
 

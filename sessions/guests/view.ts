@@ -64,7 +64,12 @@ export function clarificationsFor(m: Machine, guest: NodeId): GuestClarification
 }
 
 function open(text: string | null): string | null {
-  return text?.startsWith(SEALED_TEXT) === true ? null : text;
+  return isSealedText(text) ? null : text;
+}
+
+/** The views are shared with nodes and return plain strings, so a prefix marks a text that this host cannot read. */
+function isSealedText(text: string | null): boolean {
+  return text?.startsWith(SEALED_TEXT) === true;
 }
 
 /** Null before the contest begins. */

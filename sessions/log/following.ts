@@ -1,4 +1,11 @@
-/** Following the committed log: everybody does, by gossip and by range (protocol.md §5). */
+/**
+ * Every node follows the committed log (protocol.md §5). Blocks arrive in groups, each with the council's signatures
+ * that commit it, by gossip or in a range that this node asked a peer for. They are verified, stored, and folded:
+ * applied to the ledger, which is the contest's state. An entry that the fold ignores is void.
+ *
+ * The head is the last committed block, and the tail is the stored blocks after it. `m` is this node's whole state, and
+ * `live` is the part that exists once the member list is known.
+ */
 import { noticeOwnAck } from "../repair/noticing.ts";
 import {
   STORED,
@@ -35,7 +42,7 @@ import { measureWait } from "../submissions/retries.ts";
 /** Names the groups of blocks that hold void entries. */
 export const VOID_KEY_PREFIX = STORED.void;
 export const TAIL_KEY_PREFIX = STORED.tail;
-/** Committed messages that arrived before the ones they follow. */
+/** The limit on messages that are kept because they arrived before the blocks that they follow. */
 const EARLY_MAX = 32;
 
 export function tailKey(index: number): string {
@@ -58,13 +65,13 @@ export function onCommitted(
 ): Validity {
   const groups: Group[] = [];
   const validity = follow(m, live, groups, body, from, message);
-  apply(m, live, groups);
+  foldGroups(m, live, groups);
   return validity;
 }
 
 /**
- * `groups` collects committed blocks that are not folded yet, so that a node that was offline folds a peer's reply at
- * once.
+ * Verifies one group of blocks and moves the head past it. It is added to `groups`, which the caller folds, so that a
+ * node that was offline folds a peer's whole reply at once.
  */
 function follow(
   m: Machine,
@@ -75,9 +82,11 @@ function follow(
   message: SignedMessage | null,
 ): Validity {
   if (live.forks.replay !== null) return ignore("switching-branches");
-  const messages = body.blocks.map((each) => heldCopyOf(live, each));
+  const messages = body.blocks.map((block) => heldCopyOf(live, block));
   noticeOwnAck(m, live, { ...body, blocks: messages });
-  const followed = followings.get(body)?.find((each) => isSamePlace(each, live));
+
+  // In a simulation, another node at the same head may have verified this message already.
+  const followed = followings.get(body)?.find((following) => isSamePlace(following, live));
   if (followed !== undefined && objectionToCommitted(m, live, followed.blocks, from) === undefined) {
     moveCommitted(live.chain, followed.blocks);
     followOn(m, live, groups, followed.blocks, body, from, message);
@@ -89,34 +98,38 @@ function follow(
   if (blocks === undefined || first === undefined || last === undefined) return reject("malformed-block");
   // The group is stored unchanged, because a gap would break restoring after a restart.
   if (blocks.some(({ block }, position) => block.index !== first.block.index + position)) return reject("gap");
+
+  // The group may be old, or may leave a gap after the head.
   const { head } = live.chain.committed;
   if (last.block.index <= head.index) {
     if (groups.length === 0) checkHead(m, live, from, { index: last.block.index, hash: last.hash });
     return ignore("known");
   }
   if (first.block.index > head.index + 1) {
-    apply(m, live, groups);
+    foldGroups(m, live, groups);
     if (message !== null && live.catchUp.early.size < EARLY_MAX) live.catchUp.early.set(first.block.index, message);
     // The missing message may be on its way: ask only after a moment.
     if (live.catchUp.early.size < EARLY_MAX) awaitBlocks(m, live, first.block.index - 1);
     else noteHead(m, live, from, first.block.index - 1);
     return ignore("early");
   }
+
   // Who may sign these blocks depends on the blocks before them.
-  if (blocks.some(({ block }) => block.entries.some(setsCouncil))) apply(m, live, groups);
+  if (blocks.some(({ block }) => block.entries.some(setsCouncil))) foldGroups(m, live, groups);
   const tail = linkCommitted(live.rules, live.chain, blocks);
   if (tail === "wrong-previous" && suspectFork(m, live, from, head.index)) return ignore("other-branch");
   if (typeof tail === "string") return reject(tail);
   const objection = objectionToCommitted(m, live, tail, from);
   if (objection !== undefined) return ignore(objection);
+
   const behind = live.chain.tail.length === 0 ? live.chain.committed : undefined;
-  const held = live.chain.tail;
-  const done = commit(live.rules, live.chain, tail, body.acks);
-  if (typeof done === "string") return reject(done);
+  const formerTail = live.chain.tail;
+  const committedBlocks = commit(live.rules, live.chain, tail, body.acks);
+  if (typeof committedBlocks === "string") return reject(committedBlocks);
   // Without a lie, an acknowledged block is only ever replaced by one of a later term.
-  if (held.length > 0 && isBehindAcknowledged(live)) accuseForkers(m, live, [[body]], held);
-  if (behind !== undefined) noteFollowing(body, { behind, verifier: live.rules.verifier, blocks: done });
-  followOn(m, live, groups, done, body, from, message);
+  if (formerTail.length > 0 && isBehindAcknowledged(live)) accuseForkers(m, live, [[body]], formerTail);
+  if (behind !== undefined) noteFollowing(body, { behind, verifier: live.rules.verifier, blocks: committedBlocks });
+  followOn(m, live, groups, committedBlocks, body, from, message);
   return ACCEPT;
 }
 
@@ -136,11 +149,11 @@ function objectionToCommitted(
   return from !== m.self && isOverruling(m, live) ? "overruled" : undefined;
 }
 
-/** A council member has parsed and verified the block already, when it was proposed. */
+/** Returns this node's own copy of a block, if it has one. A council member has verified that copy already. */
 function heldCopyOf({ chain }: Live, message: SignedMessage): SignedMessage {
   const { kind, signer, signature, body } = message;
-  const held = chain.tail.find((each) => equalBytes(each.message.signature, signature))?.message;
-  return held?.kind === kind && held.signer === signer && equalBytes(held.body, body) ? held : message;
+  const copy = chain.tail.find((link) => equalBytes(link.message.signature, signature))?.message;
+  return copy?.kind === kind && copy.signer === signer && equalBytes(copy.body, body) ? copy : message;
 }
 
 function setsCouncil({ type }: LogEntry): boolean {
@@ -166,7 +179,7 @@ function isSamePlace({ behind, verifier }: Following, { chain, rules }: Live): b
   return chain.committed === behind && chain.tail.length === 0 && rules.verifier === verifier;
 }
 
-/** Applies these blocks, and then any that arrived early and follow them. */
+/** Adds these blocks to `groups`, and then follows any that arrived early and come next. */
 function followOn(
   m: Machine,
   live: Live,
@@ -178,14 +191,15 @@ function followOn(
 ): void {
   groups.push({ blocks, encoded: message?.body ?? encodingOf(body) });
   const { early } = live.catchUp;
-  const after = live.chain.committed.head.index + 1;
-  const known = early.size === 0 ? undefined : early.get(after);
-  if (known === undefined) return;
-  early.delete(after);
-  const next = codec.decode(committed, known.body, LOG_RANGE_BYTES_MAX);
+  const nextIndex = live.chain.committed.head.index + 1;
+  const waiting = early.size === 0 ? undefined : early.get(nextIndex);
+  if (waiting === undefined) return;
+  early.delete(nextIndex);
+  const next = codec.decode(committed, waiting.body, LOG_RANGE_BYTES_MAX);
   if (next !== undefined) follow(m, live, groups, next, from, null);
 }
 
+/** What a node announces about a committed block. */
 interface BlockReport {
   /** A group that ends with this block is stored under it. */
   readonly key: string;
@@ -194,45 +208,47 @@ interface BlockReport {
   readonly event: Extract<InternalEvent, { readonly type: "block-committed" }>;
 }
 
-/** Shared by all nodes of a simulation. */
+/** All nodes of a simulation share this cache. */
 const blockReports = memo<LinkedBlock, BlockReport>();
 
 function reportOf(block: LinkedBlock, changes: readonly LedgerChange[]): BlockReport {
-  const known = blockReports.get(block);
-  if (known?.event.changes === changes) return known;
+  const cached = blockReports.get(block);
+  if (cached?.event.changes === changes) return cached;
   const { index, term, entries } = block.block;
   const notice = { type: "block-committed", index, hash: block.hash, term, entries: entries.length } as const;
-  const made: BlockReport = {
+  const report: BlockReport = {
     key: logKey(index),
     isPartlyVoid: changes.some((change) => change.type === "void"),
     effect: { type: "notify", notice },
     event: { type: "block-committed", block, changes },
   };
-  blockReports.set(block, made);
-  return made;
+  blockReports.set(block, report);
+  return report;
 }
 
 /** Stores and folds blocks that this node committed. */
 export function applyCommitted(m: Machine, live: Live, blocks: readonly LinkedBlock[], encoded: Uint8Array): void {
-  apply(m, live, [{ blocks, encoded }]);
+  foldGroups(m, live, [{ blocks, encoded }]);
 }
 
 /** Folds the blocks together, and reports them as if they had arrived one after the other. */
-function apply(m: Machine, live: Live, groups: Group[]): void {
+function foldGroups(m: Machine, live: Live, groups: Group[]): void {
   if (groups.length === 0) return;
-  const all = groups.length === 1 ? (groups[0] as Group).blocks : groups.flatMap(({ blocks }) => blocks);
-  const { ledger, changes } = live.folding.fold(live.ledger, all, live.rules.verifier);
+  const allBlocks = groups.length === 1 ? (groups[0] as Group).blocks : groups.flatMap(({ blocks }) => blocks);
+  const { ledger, changes } = live.folding.fold(live.ledger, allBlocks, live.rules.verifier);
   live.ledger = ledger;
   let from = 0;
   for (const group of groups) {
-    settle(m, live, group, changes, from);
+    storeAndReport(m, live, group, changes, from);
     from += group.blocks.length;
   }
   groups.length = 0;
 }
 
-/** `changes` covers all folded blocks. This group's begin at `from`. */
-function settle(
+/**
+ * Stores a folded group and announces its blocks. `changes` covers all folded blocks, and this group's begin at `from`.
+ */
+function storeAndReport(
   m: Machine,
   live: Live,
   { blocks, encoded }: Group,
@@ -243,6 +259,7 @@ function settle(
   const [first] = blocks;
   if (end === undefined || first === undefined) return;
   const reports = blocks.map((block, position) => reportOf(block, changes[from + position] ?? []));
+
   const writes: StoreWrite[] = [{ key: (reports.at(-1) as BlockReport).key, value: encoded }];
   forgetStray(m.repair, logKey(end.block.index));
   for (const index of live.storedTail) {
@@ -256,6 +273,7 @@ function settle(
   }
   if (isBehindAcknowledged(live)) storeAcknowledged(m, live);
   m.effects.push({ type: "store", writes });
+
   remember(live, first.block.index, end.block.index, encoded);
   for (const { block } of blocks) measureWait(m, block);
   for (const { effect, event } of reports) {
@@ -265,26 +283,29 @@ function settle(
   onProgress(m, live, end.block.index);
 }
 
+/** Handles a peer's reply to this node's request for blocks. */
 export function onLogRange(m: Machine, live: Live, body: codec.ShapeOf<typeof logRange>, signer: NodeId): Validity {
   if (onProbeAnswer(m, live, body, signer)) return ACCEPT;
   const { catchUp, chain } = live;
-  const from = chain.committed.head.index;
+  const formerIndex = chain.committed.head.index;
   const groups: Group[] = [];
   for (const group of body.committed) {
     const validity = follow(m, live, groups, group, signer, null);
     if (validity.outcome !== "reject") continue;
-    apply(m, live, groups);
+    foldGroups(m, live, groups);
     return validity;
   }
-  apply(m, live, groups);
-  const before = catchUp.asked;
+  foldGroups(m, live, groups);
+
+  const askedPeer = catchUp.asked;
   // A reply that makes no progress does not trigger the next request at once, because that could repeat forever.
-  const isFurther = chain.committed.head.index > from;
+  const isFurther = chain.committed.head.index > formerIndex;
   if (isFurther) catchUp.attempts = 0;
   if (body.head.index > chain.committed.head.index && isFurther) {
     catchUp.asked = null;
     noteHead(m, live, signer, body.head.index);
-  } else if (before === signer && chain.committed.head.index >= catchUp.target) catchUp.asked = null;
+  } else if (askedPeer === signer && chain.committed.head.index >= catchUp.target) catchUp.asked = null;
+
   if (body.tail.length === 0) return ACCEPT;
   return adoptTail(m, live, body.tail, signer) ? ACCEPT : ignore("tail");
 }
@@ -307,20 +328,25 @@ function adoptTail(m: Machine, live: Live, messages: readonly SignedMessage[], v
 }
 
 /** Replaces the uncommitted tail, durably. */
-export function keepTail(m: Machine, live: Live, tail: readonly LinkedBlock[], more: readonly StoreWrite[] = []): void {
-  const writes: StoreWrite[] = [...more];
-  const kept = new Set(live.chain.tail.map((each) => each.hash));
-  const indexes = new Set(tail.map((each) => each.block.index));
+export function keepTail(
+  m: Machine,
+  live: Live,
+  tail: readonly LinkedBlock[],
+  otherWrites: readonly StoreWrite[] = [],
+): void {
+  const writes: StoreWrite[] = [...otherWrites];
+  const kept = new Set(live.chain.tail.map((link) => link.hash));
+  const indexes = new Set(tail.map((link) => link.block.index));
   for (const index of live.storedTail) {
     if (!indexes.has(index)) {
       writes.push({ key: tailKey(index), value: undefined });
       live.storedTail.delete(index);
     }
   }
-  for (const each of tail) {
-    if (kept.has(each.hash) && live.storedTail.has(each.block.index)) continue;
-    writes.push({ key: tailKey(each.block.index), value: encodeStored(each.message) });
-    live.storedTail.add(each.block.index);
+  for (const link of tail) {
+    if (kept.has(link.hash) && live.storedTail.has(link.block.index)) continue;
+    writes.push({ key: tailKey(link.block.index), value: encodeStored(link.message) });
+    live.storedTail.add(link.block.index);
   }
   live.chain.tail = tail;
   if (writes.length > 0) store(m, ...writes);

@@ -99,6 +99,11 @@ export function evaluationOf(
 
 export const NO_KEY = "this machine does not have the problem's keys yet";
 
+/** A reason is free text, so only the sentence shows that it is this module's own and quotes nothing secret. */
+function isMissingKey(reason: string): boolean {
+  return reason === NO_KEY;
+}
+
 /** The statement as it may be signed and logged. Undefined if this node lacks the key that protects it. */
 export function protectStatement(
   m: Machine,
@@ -142,6 +147,6 @@ export function samplesOf(detail: Detail): Detail {
 
 /** A failing validator may quote a test or a source, and the reason of an abstention can end up in the log. */
 export function publicReason(m: Machine, reason: string): string {
-  const mayQuote = m.manifest !== null && isSecretLevel(m.manifest) && reason !== NO_KEY;
+  const mayQuote = m.manifest !== null && isSecretLevel(m.manifest) && !isMissingKey(reason);
   return mayQuote ? "the judge failed; its own log has the details" : reason;
 }

@@ -1,9 +1,14 @@
 /**
- * What an organizer's machine says about the submissions and starts that it sees (docs/internals/results.md).
+ * What a sage (an organizer's machine) signs about the facts that it sees: submissions, and teams' starts
+ * (docs/internals/results.md). A stamp says when its signer had a fact. The council, the nodes that commit the log,
+ * stamps facts too. A mark is a sage's logged stamp on one fact, and the book holds all logged facts and stamps.
  *
- * It stamps each one with its own time. If it sees one late, there are two explanations. Either it was out of touch,
- * and then it names the council's stamp in an outage. Or it was in touch, and the council is lying: three members have
- * taken a solution from after the end and dated it to the first minute. Then only its own time is believed.
+ * A sage stamps each fact with its own time. If it sees one late, there are two explanations. Either it was out of
+ * touch, and then it accepts the council's time and names the outage that excuses it. Or it was in touch, and the
+ * council is lying: three members have taken a solution from after the end and dated it to the first minute. Then only
+ * its own time is believed.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  */
 import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import { type Hash, type NodeId, rule } from "../../protocol/model/index.ts";
@@ -29,19 +34,19 @@ export const bookToStamp = rule((m: Machine, live: Live): FactBook | undefined =
   return mayAdministerSoon(m, live, m.self) ? live.ledger.facts : undefined;
 });
 
-/** A stamp with a wrong time could not be taken back, whereas an outage can be signed later. */
+/** A machine that has lost data or doubts its clock waits, because a stamp with a wrong time cannot be taken back. */
 export function mayStampNow(m: Machine): boolean {
   return m.repair === null && !isTimeSuspect(m);
 }
 
-/** The fact itself has reached this machine, and the log does not have it yet. */
+/** Stamps a fact that has reached this machine before the log has it. */
 export function stampArrival(m: Machine, live: Live, fact: TeamFact, at: number): void {
   const book = bookToStamp(m, live);
   if (book === undefined || !mayStampNow(m) || ownTime(m, book, fact.id) !== undefined) return;
   stamp(m, book, fact, { at });
 }
 
-/** The log has a new stamp of a council for this fact. */
+/** Called when the log gets a council's stamp. If this machine cannot vouch for it now, `stampLate` takes it up. */
 export function stampLogged(m: Machine, live: Live, id: Hash): void {
   const book = bookToStamp(m, live);
   if (book === undefined) return;
@@ -55,32 +60,43 @@ function isDatedNow({ now }: Machine, { result }: FactBook, id: Hash): boolean {
   return (result.councilStamps.get(id) ?? []).every(({ at }) => at <= now + COUNCIL_LEAD_MS);
 }
 
-/** Returns false if a council has given the fact a time that this machine cannot vouch for. */
+/**
+ * Stamps a fact, and confirms the council's time if that is at most a little before this machine knew of it. Returns
+ * false if a council has given it an earlier time.
+ */
 function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash, latestTimeOf: LatestTimes): boolean {
   const { ledger } = live;
   const fact = book.result.teamFacts.get(id);
   if (fact === undefined) return true;
+
+  // Find the earliest time at which this machine had the fact.
   const { seats } = ledger.administration;
   const councilStamps = book.result.councilStamps.get(id) ?? [];
   // A council of the organizer's machines with this one on it cannot have been out of its sight.
-  const own = councilStamps.filter(
+  const witnessed = councilStamps.filter(
     ({ council }) => council.includes(m.self) && council.every((node) => seats.wasSage(node)),
   );
   // A lost laptop's attestation counts only until that laptop is locked out, unless its successor repeats it.
-  const singles = countedMarks(book, id).filter(({ stamp }) => stamp.isSingle === true);
-  const known = ownTime(m, book, id);
+  const attestations = countedMarks(book, id).filter(({ stamp }) => stamp.isSingle === true);
+  const previous = ownTime(m, book, id);
   const arrivedAt = fact.type === "submission" ? completeUpload(m, live, fact) : m.now;
-  const hadAt = Math.min(arrivedAt, known?.at ?? m.now, ...[...own, ...singles].map(({ at }) => at));
+  const hadAt = Math.min(arrivedAt, previous?.at ?? m.now, ...[...witnessed, ...attestations].map(({ at }) => at));
   const latestAt = latestTimeOf(fact);
+
+  // Compare the councils' times with it.
   const times = councilStamps.map(({ at }) => Math.min(at, latestAt));
   const seenAt = withSighting(m, live, id, hadAt, times);
   const councilAt = Math.min(seenAt, ...times.filter((at) => at >= seenAt - COUNCIL_LEAD_MS));
   const isTimely = times.every((at) => at >= councilAt);
-  if (known === undefined ? isTimely : councilAt < known.earliest) stamp(m, book, fact, { at: seenAt, councilAt });
+  const needsStamp = previous === undefined ? isTimely : councilAt < previous.earliest;
+  if (needsStamp) stamp(m, book, fact, { at: seenAt, councilAt });
   return isTimely;
 }
 
-/** When this machine knew of a fact that it has had since `hadAt`, as far as that matters for the council's times. */
+/**
+ * When this machine first knew of a fact that it has had since `hadAt`. A sighting, which is a report of the fact that
+ * came ahead of the fact itself, can move that back as far as the council's time.
+ */
 function withSighting(m: Machine, live: Live, id: Hash, hadAt: number, times: readonly number[]): number {
   const sightedAt = sightedAtOf(m, live, id);
   const councilAt = Math.min(...times);
@@ -95,20 +111,26 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
   const latestTimeOf = latestTimesIn(live);
   const due = new Set([...stamping.late, ...unstamped]);
   stamping.late.clear();
+
   for (const id of due) {
     const fact = book.result.teamFacts.get(id);
     if (fact === undefined || stampIfTimely(m, live, book, id, latestTimeOf)) continue;
     const latestAt = latestTimeOf(fact);
     // The team's own time can lie before the outage, so the time that the council gave is tried too.
     const councilStamps = (book.result.councilStamps.get(id) ?? [])
-      .flatMap((each) => (latestAt < each.at ? [{ ...each, at: latestAt }, each] : [each]))
+      .flatMap((councilStamp) =>
+        latestAt < councilStamp.at ? [{ ...councilStamp, at: latestAt }, councilStamp] : [councilStamp],
+      )
       .sort((a, b) => a.at - b.at);
-    const excused = councilStamps.flatMap((each) => {
-      const missedIn = outageAround(m, each.at) ?? outageOfSighting(m, id, each.at);
-      const own = wasAnotherThere(m, book, id, each.at) ? undefined : missedIn;
-      const outage = own ?? outageOfReplaced(m, live, each);
-      return outage === undefined ? [] : [{ ...each, outage }];
+
+    // An early time is excused if it falls into an outage.
+    const excused = councilStamps.flatMap((councilStamp) => {
+      const missedIn = outageAround(m, councilStamp.at) ?? outageOfSighting(m, id, councilStamp.at);
+      const ownOutage = wasAnotherThere(m, book, id, councilStamp.at) ? undefined : missedIn;
+      const outage = ownOutage ?? outageOfReplaced(m, live, councilStamp);
+      return outage === undefined ? [] : [{ ...councilStamp, outage }];
     });
+
     const [first] = excused;
     if (first !== undefined) stampInOutage(m, book, fact, first);
     else if (book.result.unstamped.has(id) && !isBeingStamped(stamping, id)) {
@@ -140,11 +162,11 @@ function latestTimesIn({ ledger: { submissions, history } }: Live): LatestTimes 
 }
 
 /**
- * Another of the organizer's machines was in touch at that time, or saw the fact while this one was still away. It has
- * named whatever it had missed itself, so this machine's absence excuses nothing more.
+ * Whether another of the organizer's machines was in touch at that time, or saw the fact while this one was still away.
+ * It has named whatever it had missed itself, so this machine's absence excuses nothing more.
  *
- * That includes a predecessor. A machine that takes the seat at 11:00 has been away since the start, and a council
- * could use that moment to date a solution to the first minute. A removed machine may have lied, so it is left out.
+ * That includes a predecessor. A machine that takes over at 11:00 has been away since the start, and a council could
+ * use that moment to date a solution to the first minute. A removed machine may have lied, so it is left out.
  */
 function wasAnotherThere(m: Machine, book: FactBook, id: Hash, at: number): boolean {
   for (const [by, { until, stamp }] of book.inTouch) {
@@ -159,7 +181,7 @@ function wasAnotherThere(m: Machine, book: FactBook, id: Hash, at: number): bool
 function outageOfReplaced(m: Machine, live: Live, { at, council }: CouncilStamp): Outage | undefined {
   const { history } = live.ledger;
   for (const { index } of believedReplacements(live, m.timing.recoveryMs)) {
-    const replaced = history.councils.findLast((each) => each.index < index)?.council;
+    const replaced = history.councils.findLast((change) => change.index < index)?.council;
     // The same signatures can be a majority of two councils, and the log names the first.
     const shared = replaced?.filter((member) => council.includes(member)) ?? [];
     if (replaced === undefined || shared.length < majorityOf(replaced.length)) continue;
@@ -170,6 +192,7 @@ function outageOfReplaced(m: Machine, live: Live, { at, council }: CouncilStamp)
   return undefined;
 }
 
+/** A council's stamp that falls into an outage. */
 export interface FoundStamp {
   readonly at: number;
   readonly isOpen: boolean;
@@ -184,10 +207,10 @@ export function stampInOutage(m: Machine, book: FactBook, fact: TeamFact, { at, 
   const wasSeen = countedMarks(book, fact.id).some(
     (mark) => mark.stamp.by !== m.self && (mark.councilAt ?? mark.at) <= at,
   );
-  const known = ownTime(m, book, fact.id);
-  if (wasSeen || (known !== undefined && known.earliest <= at)) return;
-  const named = partAfterRejection(m, book, outage, at);
-  stamp(m, book, fact, { at: Math.max(at, known?.at ?? m.now), councilAt: at, outage: named, isOpen });
+  const previous = ownTime(m, book, fact.id);
+  if (wasSeen || (previous !== undefined && previous.earliest <= at)) return;
+  const excuse = partAfterRejection(m, book, outage, at);
+  stamp(m, book, fact, { at: Math.max(at, previous?.at ?? m.now), councilAt: at, outage: excuse, isOpen });
 }
 
 /**
@@ -202,6 +225,7 @@ function partAfterRejection(m: Machine, book: FactBook, outage: Outage, at: numb
   return partAfterRejection(m, book, { from: rejection.at, until: outage.until }, at);
 }
 
+/** The marks on a fact whose signers had the authority to stamp. */
 function countedMarks({ result }: FactBook, id: Hash): readonly Mark[] {
   return result.marks.get(id)?.filter(({ stamp }) => hasAuthority(result.authority, stamp)) ?? [];
 }
@@ -214,21 +238,21 @@ function ownTime(
 ): { at: number; earliest: number } | undefined {
   const isOwn = ({ by, isSingle }: { readonly by: NodeId; readonly isSingle?: true }): boolean =>
     by === self && !isSingle;
-  const said: { readonly at: number; readonly councilAt?: number }[] = [
+  const ownStamps: { readonly at: number; readonly councilAt?: number }[] = [
     ...(result.marks.get(id)?.filter(({ stamp }) => isOwn(stamp)) ?? []),
   ];
   const unsigned = stamping.unsigned.get(id)?.item;
   const unlogged = stamping.unlogged.get(id);
-  if (unsigned !== undefined) said.push(unsigned);
-  if (unlogged !== undefined) said.push(unlogged);
-  if (said.length === 0) return undefined;
+  if (unsigned !== undefined) ownStamps.push(unsigned);
+  if (unlogged !== undefined) ownStamps.push(unlogged);
+  if (ownStamps.length === 0) return undefined;
   return {
-    at: Math.min(...said.map(({ at }) => at)),
-    earliest: Math.min(...said.map(({ at, councilAt = at }) => councilAt)),
+    at: Math.min(...ownStamps.map(({ at }) => at)),
+    earliest: Math.min(...ownStamps.map(({ at, councilAt = at }) => councilAt)),
   };
 }
 
-interface Said {
+interface StampDetails {
   readonly at: number;
   readonly councilAt?: number;
   readonly outage?: Outage;
@@ -236,16 +260,19 @@ interface Said {
   readonly isOpen?: boolean;
 }
 
-export function stamp(m: Machine, { result }: FactBook, fact: TeamFact, said: Said): void {
-  const { at, councilAt = at, outage } = said;
+/** Queues a stamp for signing. It is decisive if it changes the time or the openness that the results show now. */
+export function stamp(m: Machine, { result }: FactBook, fact: TeamFact, details: StampDetails): void {
+  const { at, councilAt = at, outage } = details;
   // Its own decisions bind this machine even while a dishonest leader keeps them out of the log.
   const decided = knownDecisions(m, result);
   const timeline = decided === result.decided ? result.timeline : withWindows(decided.timeline, result.windows);
   const countsAt = Math.min(at, notBeforeOwnTime(fact, councilAt, at));
-  const isOpen = said.isOpen === true || isOpenFor({ decided, timeline }, fact, countsAt);
+  const isOpen = details.isOpen === true || isOpenFor({ decided, timeline }, fact, countsAt);
+
   const shown = result.outcomes.get(fact.id)?.time;
   const shownAt = shown?.at ?? result.councilStamps.get(fact.id)?.[0]?.at ?? countsAt;
   const isDecisive = Math.abs(shownAt - countsAt) > DECISIVE_MS || (shown !== undefined && shown.wasOpen !== isOpen);
+
   const item = { fact: fact.id, at, ...(councilAt < at && { councilAt }), ...(isOpen && { open: true as const }) };
   addItem(m, item, { outage, isDecisive });
 }

@@ -1,4 +1,12 @@
-/** The central leader receives submissions: refuses with a reason, or logs a receipt (protocol.md §6.2). */
+/**
+ * The central leader, which orders the log, receives a submission. It refuses it with a reason, or queues a receipt:
+ * the log entry that records the submission and its time (protocol.md §6.2).
+ *
+ * If the receipt has to wait, a council member or a sage (an organizer's machine) attests the submission: it signs when
+ * it had it, so that the delay costs the team nothing. A guest is a contestant in a browser, whose submissions a host
+ * passes on. `m` is this node's whole state, and `live` is the part that exists once the member list is known. `signer`
+ * wrote the message, and `from` delivered it.
+ */
 import {
   type Hash,
   type NodeId,
@@ -38,13 +46,15 @@ export function onSubmission(
   message: SignedMessage,
 ): Validity {
   const id = submissionIdOf(message);
-  // A message to a guest goes to every host, and misses a former host or another of its team's nodes.
+  // The answer to a guest goes back to the node that delivered the submission. One that is addressed to the guest would
+  // reach only its current hosts, and miss a former host or another of its team's nodes.
   const sender = live.ledger.maps.guests.has(signer) ? from : undefined;
   const intake = admit(m, live, id, body, signer);
   if (mustWait(m, live, intake) || isOvertakenByPause(m, live, body, signer)) attest(m, live, message, sender);
 
   switch (intake.type) {
     case "new": {
+      // A long submission may have sent a header ahead, which can give it an earlier time.
       const at = completeUpload(m, live, body.header && submissionIn(body.header));
       enqueueOnce(m, live, id, { type: "receipt", id, message, submission: body, at });
       break;
@@ -53,6 +63,7 @@ export function onSubmission(
       break;
     case "logged":
       keepIfMissing(m, live, id, message);
+      // `bearings` names the leader and the end of the log, from which the submitter can fetch its receipt.
       if (hasMissedReceipt(live, isEarlyCopy(m, live, id)))
         send(m, sender ?? signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
       break;
@@ -81,6 +92,8 @@ function admit(m: Machine, live: Live, id: Hash, body: Submission, submitter: No
     const lacksMajority = m.now - (leading.inFlight?.since ?? m.now) > m.timing.appendRetryMs;
     return { type: "queued", isStuck: lacksMajority || leading.status !== "active" };
   }
+
+  // A new submission must pass the contest's rules, the overall rate limit, and its submitter's rate limit.
   const isPunctual = overtakesPractice(m, live, id, submitter);
   const refusal = validateSubmission(m, live, body, submitter, { isPunctual, isStamped });
   if (refusal !== undefined) return { type: "refused", code: refusal.code, retryMs: refusal.retryMs };
@@ -129,14 +142,17 @@ function refuse(m: Machine, to: NodeId, submission: Hash, code: Refusal, retryMs
   send(m, to, "refusal", { submission, code, retryMs });
 }
 
-/** At the leader: an attestation has come for a submission that has its receipt already. */
+/** At the leader: logs an attestation that arrived after the receipt, and proves an earlier time. */
 export function logAttestations(m: Machine, live: Live, id: Hash): void {
   const logged = live.ledger.submissions.get(id);
   if (logged !== undefined && attestedEntry(live, id, logged.at, m.now) !== undefined)
     enqueue(m, live, { type: "attested", id });
 }
 
-/** Why a submitter sends a logged submission again. An early copy has more likely crossed the receipt. */
+/**
+ * Whether a copy of a logged submission means that its submitter has missed the receipt. An early copy was more likely
+ * sent while the receipt was on its way.
+ */
 export const hasMissedReceipt = rule((_live: Live, isEarly: boolean): boolean => {
   return !isEarly;
 });

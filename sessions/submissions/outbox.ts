@@ -1,6 +1,15 @@
 /**
- * A submitter's outbox: stored before it is sent, sent until the receipt is committed, kept until the verdict
+ * The outbox holds this node's submissions, and those of the guests (contestants in browsers) that it hosts. Each is
+ * stored before it is sent, resent to the central leader until the log has its receipt, and kept until the verdict
  * (protocol.md §6.1).
+ *
+ * If the receipt is slow, the outbox asks for an attestation, or proof: a signed statement of when the submission
+ * existed. One sage (an organizer's machine) can give it, and so can a majority of the council that commits the log. A
+ * header is a short message that reserves the time of a long submission. A host's window limits how many of its guests'
+ * submissions are on their way at once.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. Read `rule(f)` as
+ * `f`: it only lets older contests replace the function.
  */
 import {
   codec,
@@ -68,10 +77,11 @@ export const OUTBOX_KEY_PREFIX = STORED.outbox;
 /** The maximum number of own submissions without a verdict. */
 const OUTBOX_MAX = 256;
 const NONCE_BYTES = 16;
+const FILENAME_LENGTH_MAX = 100;
 
 export type SubmitCommand = Extract<ParticipantCommand, { readonly type: "submit" }>;
 
-/** Signs, stores and sends. */
+/** Signs, stores and sends a submission. A command with the fingerprint of an earlier one returns that submission. */
 export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
   if (m.config.role !== "participant") return fail("not-a-participant", "only participants submit");
   const { fingerprint } = command;
@@ -80,6 +90,7 @@ export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
   if (m.live === null) return fail("not-joined", notStartedMessage(m));
   const failure = validateNewSubmission(m, m.live, command, m.self);
   if (failure !== undefined) return failure;
+
   const { problem, language, filename, source, companions = [] } = command;
   const plain = {
     problem,
@@ -115,8 +126,8 @@ export function keepSubmission(
   m.outbox.set(id, outboxItem(message, submission, m.now));
   if (message.signer !== m.self) enterWindow(m, id);
   beginDetail(m, id, message.signer);
-  const noted = fingerprint === undefined ? [] : noteFingerprint(m, fingerprint, id);
-  store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) }, ...noted);
+  const fingerprintWrites = fingerprint === undefined ? [] : noteFingerprint(m, fingerprint, id);
+  store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) }, ...fingerprintWrites);
   deliver(m, message.signer);
 }
 
@@ -143,7 +154,7 @@ function fail(code: CommandFailure, reason: string, details?: ErrorDetails): Fai
 
 type Program = Pick<SubmitCommand, "problem" | "language" | "filename" | "source" | "companions">;
 
-/** Why the contest would not take it from this submitter now. */
+/** Why the contest would not accept this program from this submitter now, or undefined if it would. */
 export function validateNewSubmission(
   m: Machine,
   live: Live,
@@ -163,34 +174,40 @@ export function validateNewSubmission(
     return fail("disqualified", "the organizers have disqualified this participant");
   if (mustStartFirst(administration.timeline, submitter, m.now))
     return fail("not-started", "your time has not started; press Start on the page, or run `dikast begin`");
+
   const files = { ...command, companions: command.companions ?? [] };
-  const problem = manifest.problems.find((each) => each.id === command.problem);
+  const problem = manifest.problems.find((candidate) => candidate.id === command.problem);
   if (problem === undefined) return fail("unknown-problem", `there is no problem ${command.problem}`);
   const languages = problem.languages ?? manifest.languages;
   if (!languages.includes(command.language)) {
-    const who = problem.languages === undefined ? "the contest" : `problem ${problem.label}`;
+    const scope = problem.languages === undefined ? "the contest" : `problem ${problem.label}`;
     return fail(
       "language-not-allowed",
       problem.outputOnly !== undefined
-        ? `${who} is output-only: submit the answer files, not a program`
-        : `${LANGUAGE_NAMES[command.language]} is not offered; ${who} allows ${languages.join(", ")}`,
+        ? `${scope} is output-only: submit the answer files, not a program`
+        : `${LANGUAGE_NAMES[command.language]} is not offered; ${scope} allows ${languages.join(", ")}`,
       { languages },
     );
   }
-  // A guest's source is encrypted already.
-  if (sourceBytesOf(files) > (submitter === m.self ? problem.sourceBytesMax : sentBytesMax(problem))) {
+
+  // A guest's source is already encrypted, which makes it longer.
+  const bytesMax = submitter === m.self ? problem.sourceBytesMax : sentBytesMax(problem);
+  if (sourceBytesOf(files) > bytesMax) {
     return fail("source-too-large", `at most ${problem.sourceBytesMax} bytes are allowed`, {
       bytesMax: problem.sourceBytesMax,
     });
   }
-  const bad = sourceFilesOf(files).find(({ filename }) => !FILENAME.test(filename) || filename.length > 100);
-  if (bad !== undefined)
+  const misnamed = sourceFilesOf(files).find(
+    ({ filename }) => !FILENAME.test(filename) || filename.length > FILENAME_LENGTH_MAX,
+  );
+  if (misnamed !== undefined)
     return fail("bad-filename", "the file name may contain only letters, digits, ., _, + and -", {
-      filename: bad.filename.slice(0, 100),
+      filename: misnamed.filename.slice(0, FILENAME_LENGTH_MAX),
     });
   if (!hasDistinctNames(files)) return fail("bad-filename", "two files have the same name");
   if (files.companions.length > COMPANIONS_MAX)
     return fail("bad-filename", `at most ${COMPANIONS_MAX + 1} files`, { filesMax: COMPANIONS_MAX + 1 });
+
   const { submissionsMax } = problem;
   if (submissionsMax !== null && !isOverFor(administration.timeline, submitter, m.now)) {
     const waiting = [...m.outbox.of(submitter)].filter(
@@ -248,20 +265,26 @@ export function deliver(m: Machine, submitter?: NodeId): void {
   if (live === null) return;
   const sweepMs = sweepIntervalMs(m, live);
   const isPartial = sweepMs > 0 && submitter !== undefined;
-  if (!isPartial) outbox.timerAt = Number.POSITIVE_INFINITY;
-  if (!isPartial) measureOpenWait(m, live, "own");
-  if (!isPartial) advanceWindow(m, live);
+  if (!isPartial) {
+    outbox.timerAt = Number.POSITIVE_INFINITY;
+    measureOpenWait(m, live, "own");
+    advanceWindow(m, live);
+  }
+
   let soonest = Number.POSITIVE_INFINITY;
-  for (const each of isPartial ? [submitter] : outbox.submitters()) {
-    const held = holdBack(m, live, outbox.of(each));
-    sendHeldHeaders(m, live, each, held);
-    for (const [id, item] of outbox.of(each)) {
-      if (!isWaiting(live, id, item) || held.has(item)) continue;
+  for (const author of isPartial ? [submitter] : outbox.submitters()) {
+    // A submission waits for its author's earlier ones, so that the log keeps their order.
+    const heldBack = holdBack(m, live, outbox.of(author));
+    sendHeldHeaders(m, live, author, heldBack);
+    for (const [id, item] of outbox.of(author)) {
+      if (!isWaiting(live, id, item) || heldBack.has(item)) continue;
       const maySend = passesWindow(m, live, id, item);
-      // From here on the proof is read each time, because its sage may be replaced.
+      // A parked item has its proof and is not retried. Once it may be sent, the proof is checked at each try, because
+      // the sage that signed it may be replaced.
       if (maySend) unpark(item);
       if (isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
       if (item.retryAt <= m.now && item.attestation.status !== "parked") retry(m, live, id, item, maySend);
+
       soonest = Math.min(soonest, sweepMs > 0 ? sweepMs : item.retryAt - m.now);
       const gapMs = (item.provenAt ?? 0) + ORDER_GAP_MS - m.now;
       if (gapMs > 0) soonest = Math.min(soonest, sweepMs > 0 ? ORDER_GAP_MS : gapMs);
@@ -270,12 +293,16 @@ export function deliver(m: Machine, submitter?: NodeId): void {
   sweepWithin(m, outbox, OUTBOX_TIMER, Math.max(1, soonest));
 }
 
-/** One attempt. Unless `maySend`, the submission waits for its host's window, and only seeks an attestation. */
+/**
+ * Sends a submission to whoever needs it now, and plans the next try. Unless `maySend`, it waits for its host's window,
+ * and only seeks an attestation.
+ */
 function retry(m: Machine, live: Live, id: Hash, item: OutboxItem, maySend: boolean): void {
   const wantsProof = needsAttestation(m, live, id, item);
   if (wantsProof) noteSilentSage(m, item);
   const asksCouncil = wantsProof && needsCouncil(m, live, id, item);
   const hasTime = live.ledger.submissions.has(id) || isStampPromised(m, live, id);
+
   const leader = live.leader?.leader;
   // An attestation can be due before the leader's next copy is.
   const queuedUntil = inFlightUntil(item, leader);
@@ -303,7 +330,10 @@ function retry(m: Machine, live: Live, id: Hash, item: OutboxItem, maySend: bool
   if (m.now < attestAt && attestAt < item.retryAt) item.retryAt = attestAt;
 }
 
-/** The wait is over. A leader that now ignores the submission must not be taken for one that still refuses it. */
+/**
+ * Forgets a "too fast" refusal once its wait is over. A leader that now ignores the submission must not be taken for
+ * one that still refuses it.
+ */
 export const endWait = rule((_live: Live, item: OutboxItem): void => {
   if (refusalOf(item) === "too-fast") endRefusal(item);
 });
@@ -318,7 +348,7 @@ export function releaseAfterReceipt(m: Machine, id: Hash): void {
   deliverNext(m, id);
 }
 
-/** A submission may have got its time, so the one that waits for it is looked at. */
+/** Called when a submission may have got a proven time, which releases the one that is held back behind it. */
 export function deliverNext(m: Machine, id: Hash): void {
   const item = m.outbox.get(id);
   if (item?.isAwaited !== true || m.live === null) return;
@@ -340,6 +370,7 @@ function shownForMs({ line, now }: Machine, { attestation, isAnnounced }: Outbox
   return now - askedAt - (isAnnounced ? Math.min(line.backlogMs, QUEUED_MS_MAX) : 0);
 }
 
+/** Marks the sage as silent if it has answered nothing for a while. From then on the council is asked too. */
 function noteSilentSage(m: Machine, item: OutboxItem): void {
   const { sage } = m.outbox;
   if (item.delivery.status === "refused" || shownForMs(m, item) < ATTEST_AFTER_MS) return;
@@ -347,7 +378,10 @@ function noteSilentSage(m: Machine, item: OutboxItem): void {
   sage.isSilent ||= m.now - sage.answeredAt >= ATTEST_AFTER_MS;
 }
 
-/** One sage's signature proves as much as a whole council's, so the longer the queue, the longer the sages may take. */
+/**
+ * Whether to ask the council for an attestation too. One sage's signature proves as much and costs less, so the council
+ * is asked only if the sage is overdue or silent, or the team's time is about to end.
+ */
 function needsCouncil(m: Machine, live: Live, id: Hash, item: OutboxItem): boolean {
   if (!mayBeQueued(m, shownForMs(m, item))) return true;
   if (provenTime(m, live, id) !== undefined) return false;
@@ -357,10 +391,12 @@ function needsCouncil(m: Machine, live: Live, id: Hash, item: OutboxItem): boole
   return !isOverFor(timeline, signer, m.now) && isOverFor(timeline, signer, m.now + ATTEST_AFTER_MS + LAST_MOMENTS_MS);
 }
 
+/** The number of unanswered tries after which the whole council gets a submission. */
 const PRESENT_ATTEMPTS = 3;
-/** A third of the shortest time for which a header counts. */
+/** The longest wait in the uplink that is excused: a third of the shortest time for which a header counts. */
 const QUEUED_MS_MAX = 5000;
 
+/** A submission needs one if its receipt is slow, its team's time is about to end, or this node is stopping. */
 export const needsAttestation = rule((m: Machine, live: Live, id: Hash, item: OutboxItem): boolean => {
   const { signer } = item.message;
   const { submissions, administration } = live.ledger;
@@ -374,11 +410,11 @@ export const needsAttestation = rule((m: Machine, live: Live, id: Hash, item: Ou
   return isLastMoment || m.now - item.since >= ATTEST_AFTER_MS;
 });
 
-/** True if it has no receipt. A submission with one is also resent occasionally, in case the leader lost its body. */
+/** Whether to keep sending it. One that is logged but unassigned is resent a few times, in case the leader lost it. */
 function isWaiting(live: Live, id: Hash, item: OutboxItem): boolean {
-  const known = live.ledger.submissions.get(id);
-  if (known === undefined) return true;
-  return known.phase === "accepted" && item.attempts < RE_PRESENT_ATTEMPTS_MAX;
+  const logged = live.ledger.submissions.get(id);
+  if (logged === undefined) return true;
+  return logged.phase === "accepted" && item.attempts < RE_PRESENT_ATTEMPTS_MAX;
 }
 
 const RE_PRESENT_ATTEMPTS_MAX = 12;
@@ -393,13 +429,13 @@ export function deliverAtOnce(m: Machine): void {
   deliver(m);
 }
 
-/** The verdict is committed. */
+/** Removes a submission whose verdict is committed. */
 export function settleOutbox(m: Machine, id: Hash): void {
   const item = m.outbox.get(id);
   if (item === undefined) return;
   m.outbox.delete(id);
   countVerdict(m);
-  // Its submitter keeps its own source, even if others have it.
+  // The submitter keeps its own source, even if others have it.
   store(
     m,
     { key: BODY_KEY_PREFIX + id, value: encodeMessage(item.message) },
@@ -422,8 +458,8 @@ export function onRefusal(m: Machine, live: Live, body: codec.ShapeOf<typeof ref
 
 /** A dishonest leader could say "wait for an hour". The submitter waits only while its own ledger gives a reason. */
 export const doubtRefusal = rule((m: Machine, live: Live, item: OutboxItem): void => {
-  const own = validateSubmission(m, live, item.submission, item.message.signer);
-  if (own?.retryMs !== null)
-    item.retryAt = later(m.now, Math.min(item.retryAt - m.now, own?.retryMs ?? RETRY_OVERLOADED_MS));
-  if (refusalOf(item) === "too-fast" && own === undefined) endRefusal(item);
+  const ownRefusal = validateSubmission(m, live, item.submission, item.message.signer);
+  if (ownRefusal?.retryMs !== null)
+    item.retryAt = later(m.now, Math.min(item.retryAt - m.now, ownRefusal?.retryMs ?? RETRY_OVERLOADED_MS));
+  if (refusalOf(item) === "too-fast" && ownRefusal === undefined) endRefusal(item);
 });

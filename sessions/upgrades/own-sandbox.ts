@@ -8,6 +8,11 @@ import type { Live, Machine } from "../state.ts";
 /** The reason of an abstention. The central leader recognizes it, and moves the task at once. */
 export const OTHER_SANDBOX = "this machine has another version of the sandbox than the contest";
 
+/** An abstention has no code for its cause, and released nodes send only this sentence, so it must not change. */
+export function isSandboxMismatch(reason: string): boolean {
+  return reason === OTHER_SANDBOX;
+}
+
 export function ownProfiles({ config }: Machine): SandboxProfiles {
   return { judgeProfile: config.capabilities.judgeProfile, languages: config.languageProfiles ?? [] };
 }

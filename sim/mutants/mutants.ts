@@ -66,7 +66,7 @@ export const MUTANTS: readonly Mutant[] = [
     "outbox-unordered",
     "a submission can overtake an older one",
     "sessions/submissions/outbox.ts",
-    " || held.has(item)",
+    " || heldBack.has(item)",
     "",
   ),
   ...UNLOGGED_MUTANTS.map((mutant) => one(...mutant)),
@@ -361,7 +361,7 @@ export const MUTANTS: readonly Mutant[] = [
     "outbox-not-stored",
     "a submission is forgotten in a crash of its own node",
     "sessions/submissions/outbox.ts",
-    "store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) }, ...noted);",
+    "store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) }, ...fingerprintWrites);",
     "",
   ),
   one(
@@ -410,7 +410,7 @@ export const MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: "sessions/evaluation/coordinator.ts",
-        find: "const needed = held.quorum;",
+        find: "const needed = tally.quorum;",
         replace: "const needed = 1;",
       },
       {

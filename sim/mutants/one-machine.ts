@@ -27,7 +27,7 @@ export const ONE_MACHINE_MUTANTS: readonly (readonly [string, string, string, st
     "hung-member-awaited",
     "a cluster waits for a member whose sandbox hangs",
     "sessions/evaluation/coordinator.ts",
-    "markHungMembers(m, live, held);",
+    "markHungMembers(m, live, tally);",
     "",
   ],
   [

@@ -94,7 +94,7 @@ for (const [what, bytes, count] of [
     for (const id of ids) {
       const submission = id as Assignment["submission"];
       const given: Assignment = { submission, attempt: 1, session: 0, cluster: 0, revision: 0, message };
-      state.live.leading.assignmentsToSend.push({ to, given });
+      state.live.leading.assignmentsToSend.push({ to, assignment: given });
     }
     state.effects = [];
     flushAssignments(state);

@@ -49,3 +49,11 @@ export const mayApply = rule((ledger: Ledger, { status, submissions, results }: 
 
 /** The reason of a ruling that a sage gives automatically, without having seen the program. */
 export const SOURCE_WITHHELD = "The team's machine did not deliver the source, so its verdict cannot be checked.";
+
+/**
+ * Whether a sage gave this override automatically. The log marks that only by its reason, so the sentence must not
+ * change.
+ */
+export function isForWithheldSource(override: LedgerSubmission["override"]): boolean {
+  return override?.reason === SOURCE_WITHHELD;
+}

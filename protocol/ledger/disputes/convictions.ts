@@ -3,7 +3,7 @@
  * are provisional: the log remembers who signed what, until an organizer's machine has run the submission too.
  */
 import { type Hash, type NodeId, rule, type Statement } from "../../model/index.ts";
-import { isRuledOn, SOURCE_WITHHELD } from "../administration/settling.ts";
+import { isForWithheldSource, isRuledOn } from "../administration/settling.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { teamOf } from "../clusters/history.ts";
 import { keepsSecrets, wasTrustedJudge } from "../secrecy/judges.ts";
@@ -78,7 +78,7 @@ export function acquitAtFinalization(ledger: Ledger, index: number): readonly Le
     for (const id of cases) {
       const submission = ledger.submissions.get(id) as LedgerSubmission;
       const { override, verdict } = submission;
-      const juryAgrees = override?.reason !== SOURCE_WITHHELD && override?.verdict === verdict?.statement.verdict;
+      const juryAgrees = !isForWithheldSource(override) && override?.verdict === verdict?.statement.verdict;
       const isUnproven = submission.practice || isRuledOn(ledger, submission);
       if (isUnproven && !juryAgrees) changes.push(...acquit(ledger, node, id, index));
     }
