@@ -1,8 +1,13 @@
-/** Dispatches the commands that a person or a tool sends to its own node. */
+/**
+ * Dispatches the commands that a person or a tool sends to its own node.
+ *
+ * `m` is this node's whole state. `request` identifies the caller, and every reply carries it. The last argument of
+ * `reply` says whether that reply is the final one. An organizer's command has the released type `order`.
+ */
 import { setSlots } from "./evaluation/evaluator.ts";
 import { unreachable } from "../protocol/model/index.ts";
 import { withdraw, setTeam } from "./joining/joining.ts";
-import type { ParticipantCommand } from "./commands.ts";
+import type { ParticipantCommand, ParticipantReply } from "./commands.ts";
 import { noteGuestClock, trustClock } from "./clock/checking.ts";
 import { onDisputeCommand } from "./disputes/command.ts";
 import { onAdministrationCommand } from "./administration/command.ts";
@@ -28,14 +33,30 @@ const LOG_IS_LATER = {
     "the contest has already recorded a later time, and cannot go back; keep the contest's time, and extend the contest if contestants have lost time",
 } as const;
 
+const UNKNOWN_SUBMISSION = {
+  type: "failed",
+  code: "unknown-submission",
+  reason: "this node does not know that submission",
+} as const;
+
+function cannotWithdraw({ live }: Machine): ParticipantReply {
+  const reason =
+    live === null
+      ? "this node is not registered"
+      : "the registration is closed: leave the contest instead (dikast contest leave), and the others continue without you";
+  return { type: "failed", code: "not-registered", reason };
+}
+
 export function onCommand(m: Machine, request: string, command: ParticipantCommand): void {
-  if (m.repair !== null && (command.type === "order" || command.type === "decide-held"))
-    return reply(m, request, REPAIRING, true);
+  // A node that has lost data signs no organizer's command until it has caught up.
+  const isOrganizers = command.type === "order" || command.type === "decide-held";
+  if (m.repair !== null && isOrganizers) return reply(m, request, REPAIRING, true);
+
   switch (command.type) {
     case "submit": {
-      const done = submit(m, command);
-      if (typeof done === "string") reply(m, request, { type: "submitted", submission: done }, true);
-      else reply(m, request, { type: "failed", ...done }, true);
+      const outcome = submit(m, command);
+      if (typeof outcome === "string") reply(m, request, { type: "submitted", submission: outcome }, true);
+      else reply(m, request, { type: "failed", ...outcome }, true);
       return;
     }
     case "watch":
@@ -44,13 +65,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
     case "submission": {
       const view = submissionView(m, command.submission);
       if (view !== undefined) reply(m, request, { type: "submission", submission: view }, true);
-      else
-        reply(
-          m,
-          request,
-          { type: "failed", code: "unknown-submission", reason: "this node does not know that submission" },
-          true,
-        );
+      else reply(m, request, UNKNOWN_SUBMISSION, true);
       return;
     }
     case "submissions":
@@ -58,20 +73,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
       return;
     case "withdraw":
       if (withdraw(m)) reply(m, request, { type: "withdrawn" }, true);
-      else
-        reply(
-          m,
-          request,
-          {
-            type: "failed",
-            code: "not-registered",
-            reason:
-              m.live === null
-                ? "this node is not registered"
-                : "the registration is closed: leave the contest instead (dikast contest leave), and the others continue without you",
-          },
-          true,
-        );
+      else reply(m, request, cannotWithdraw(m), true);
       return;
     case "hand-over":
       beginHandOver(m, request);

@@ -1,6 +1,9 @@
 /**
- * Commands that a person or a tool sends to its own node, and the replies (the bodies of `reply` effects, JSON except
- * for bytes).
+ * The commands that a person or a tool sends to its own node, and the replies, which are JSON except for bytes.
+ *
+ * A sage is an organizer's machine. A guest is a contestant in a browser, and a host is a node that serves guests. The
+ * member list is fixed at the contest's start. A team's mandate is its right to judge and vote, which one of its nodes
+ * holds at a time.
  */
 import type { ErrorDetails } from "../protocol/model/error-details.ts";
 import type { TeamProof } from "../protocol/model/messages/mandates.ts";
@@ -35,14 +38,18 @@ export type ParticipantCommand =
    */
   | { readonly type: "withdraw" }
   /**
-   * Announces to the other hosts where guests open this node's page. An empty list stops serving guests. Reply:
+   * Makes this node a carrier, which passes on guests' messages without serving a page, or stops that. Reply:
    * `serving`.
    */
   | { readonly type: "carry-guests"; readonly isOn: boolean }
+  /**
+   * Announces to the other hosts where guests open this node's page. An empty list stops serving guests. Reply:
+   * `serving`.
+   */
   | { readonly type: "serve-guests"; readonly pages: readonly string[] }
   /**
-   * From the first of these on, the final tests start automatically only within `forMs` of the latest one. A permission
-   * expires, so that a machine that wakes from sleep does not act on an old one. Reply: `serving`.
+   * Permits the final tests to start automatically for `forMs`. Once this has been sent, they start only while a
+   * permission lasts, so that a machine that wakes from sleep does not act on an old one. Reply: `serving`.
    */
   | { readonly type: "allow-final-tests"; readonly forMs: number }
   /** Asks the sages to sign the verdicts so far. The reply does not wait for them. */
@@ -65,7 +72,7 @@ export type ParticipantCommand =
   | { readonly type: "guest-clock"; readonly guest: NodeId; readonly at: number }
   /** The organizer says which time is right: this machine's, or the one in use. Reply: `clock-noted` or `failed`. */
   | { readonly type: "trust-clock"; readonly clock: "own" | "contest" }
-  /** A sage's receipt that a guest kept, with the guest's messages that it describes. Reply: `taken-back`. */
+  /** Gives back a sage's receipt that a guest kept, with the messages that it describes. Reply: `taken-back`. */
   | {
       readonly type: "return-receipt";
       readonly guest: NodeId;

@@ -1,4 +1,12 @@
-/** Helpers with which submodules add effects to the current step. */
+/**
+ * The functions with which every module acts on the world: send, store, notify and set a timer. Nothing happens at
+ * once. Each adds an effect to the current step, and the driver carries the effects out in order.
+ *
+ * `m` is this node's whole state. A busy node collects its messages for a short time, a cycle, and sends them as one
+ * batch. A message that is covered has no signature of its own, because the batch's stands for it. A guest is a
+ * contestant in a browser. It is reached through hosts, which serve its page, and carriers, which only pass its
+ * messages on.
+ */
 import {
   type BodyOf,
   encodeBody,
@@ -46,7 +54,7 @@ export function sendAll<Kind extends MessageKind>(
   for (const receiver of receivers) dispatch(m, receiver, message);
 }
 
-/** Whether the message needs no signature of its own. A team's node passes reports on, so those always have one. */
+/** Whether the batch's signature is enough. A message to a team is always signed, because its node may pass it on. */
 export const isLeftToBatch = rule((m: Machine, to: readonly NodeId[], kind: MessageKind, body: Uint8Array): boolean => {
   if (!mayBeCovered(kind) || m.manifest === null || !isBusy(m) || body.length > PART_BYTES_MAX) return false;
   return !to.some((node) => m.live?.ledger.attendance.mandates.has(node) === true);
@@ -63,7 +71,7 @@ export function openCycle(m: Machine): void {
 
 /** Sends a message that is signed already. */
 export function forward(m: Machine, to: NodeId, message: SignedMessage): void {
-  // Another node's batch covered it. This node's batch must not.
+  // It came in another node's batch without a signature of its own, so no one else could verify it.
   if (message.signature === COVERED) return;
   if (mayBeBatched(message.kind)) addLoad(m);
   dispatch(m, to, message);
@@ -78,7 +86,7 @@ function transmit(m: Machine, to: NodeId, message: SignedMessage): void {
   openCycle(m);
 }
 
-/** A cycle, with ample time for the way to the leader. */
+/** Long enough for one cycle and the way to the leader. */
 const DEADLINE_MARGIN_MS = 1000;
 
 /** Waiting for a cycle must not make a submission late. */
@@ -101,20 +109,21 @@ function dispatch(m: Machine, to: NodeId, message: SignedMessage): void {
 export function hostsToTell(m: Machine, guest: NodeId, kind: string): readonly NodeId[] {
   const { pages, isCarrying, carriers, hosts } = m.guests;
   // A team's own node is its host when no other answers.
-  const own = m.live?.ledger.attendance.mandates.get(guest)?.holder ?? null;
+  const teamNode = m.live?.ledger.attendance.mandates.get(guest)?.holder ?? null;
   // After a restart, a verdict can be faster than the guests' server.
   const wasHost = kind === "detail" && m.detailUsage.guests.count > 0;
   // A contestant who only carries learns that a message was refused, and nothing about a rival's tests.
   const isForCarrier = (node: NodeId): boolean => kind === "refusal" || m.joining.seats?.isHolder(node) === true;
 
   const nodes: NodeId[] = [];
-  if (pages.length > 0 || own === m.self || wasHost || (isCarrying && isForCarrier(m.self))) nodes.push(m.self);
-  for (const node of carriers.keys()) if (isForCarrier(node) && node !== own && !hosts.has(node)) nodes.push(node);
+  if (pages.length > 0 || teamNode === m.self || wasHost || (isCarrying && isForCarrier(m.self))) nodes.push(m.self);
+  for (const node of carriers.keys()) if (isForCarrier(node) && node !== teamNode && !hosts.has(node)) nodes.push(node);
   nodes.push(...hosts.keys());
-  if (own !== null && own !== m.self && !hosts.has(own)) nodes.push(own);
+  if (teamNode !== null && teamNode !== m.self && !hosts.has(teamNode)) nodes.push(teamNode);
   return nodes;
 }
 
+/** Sends a message to everyone, by gossip. */
 export function publish(m: Machine, message: SignedMessage): void {
   m.effects.push({ type: "publish", message });
 }
@@ -123,6 +132,7 @@ export function store(m: Machine, ...writes: readonly StoreWrite[]): void {
   m.effects.push({ type: "store", writes });
 }
 
+/** Tells this node's user, and its pages and tools, what has happened. */
 export function notify(m: Machine, notice: Notice): void {
   m.effects.push({ type: "notify", notice });
 }
@@ -132,6 +142,7 @@ export function setTimer(m: Machine, timer: string, inMs: number): void {
   m.effects.push({ type: "set-timer", timer, at: later(m.clock.localMs as Instant, inMs) });
 }
 
+/** `at` is on the contest's clock, which differs from the driver's by an offset. */
 export function setTimerAt(m: Machine, timer: string, at: Instant): void {
   m.effects.push({ type: "set-timer", timer, at: later(0 as Instant, Math.max(0, at - m.clock.offsetMs)) });
 }
@@ -140,11 +151,12 @@ export function clearTimer(m: Machine, timer: string): void {
   m.effects.push({ type: "clear-timer", timer });
 }
 
+/** Raises an event for the other modules, which handle it before this step ends. */
 export function emit(m: Machine, event: InternalEvent): void {
   m.pending.push(event);
 }
 
-/** Whether to take the unusual path here: always false in production (`ParticipantConfig.buggify`). */
+/** Whether a simulation wants the unusual path at this site, as in FoundationDB. It is always false in production. */
 export function buggify(m: Machine, site: string): boolean {
   return m.config.buggify?.(site) === true;
 }

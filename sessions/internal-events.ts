@@ -1,4 +1,12 @@
-/** Dispatches events between submodules. Within one event, the order of the calls matters. */
+/**
+ * Dispatches the events with which a node's modules inform each other. They are handled in the step that raised them,
+ * and within one event the order of the calls matters.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. The central leader
+ * orders the log for a term, the council commits its blocks, and a cluster is a group of judges with a leader of its
+ * own. A sage is an organizer's machine, and its seat is its authority, which a transfer passes on. A branch is one
+ * side of a forked log.
+ */
 import { type LeaderCertificate, type NodeId, rule, termOfCertificate, unreachable } from "../protocol/model/index.ts";
 import { notify, setTimer } from "./effects.ts";
 import {
@@ -62,12 +70,14 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
   if (event.type === "seat-passed" || event.type === "manifest-known") onLobbyAuthorityChanged(m);
   if (event.type === "judge-room-changed") return;
   if (event.type === "manifest-known" || event.type === "panel-work-started" || live === null) return;
+
   switch (event.type) {
     case "roster-known":
       onMemberListKnown(m, live);
       return;
     case "block-committed":
       yieldIfDisplaced(m, live);
+      // `passBy` is a shortcut for a block that hardly concerns this node.
       if (!passBy(m, live, event.changes, event.block.block.index))
         for (const change of event.changes) onLedgerChange(m, live, change, event.block.block.index);
       afterBlock(m, live, event.changes);
@@ -86,7 +96,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       if (event.certificate.leader === m.self) {
         startBeating(m);
         reportLeadership(m, live, true);
-        // Those who will vote when the central leader fails.
+        // This node is now a candidate for central leader, so it measures the round trips to its voters.
         if (!isReserve(m, live)) askTime(m, live.chain.committed.councils.flat());
       }
       return;
@@ -163,6 +173,7 @@ function onMemberListKnown(m: Machine, live: Live): void {
     m.pending.push({ type: "central-led", certificate: live.ledger.central, won: false });
   checkClockWithMembers(m, live);
   followClock(m, live, m.now > live.basis.startsAt);
+
   const delayMs = preparationDelayMs(m, live);
   setTimer(m, DISCOVERY_TIMER, delayMs + m.timing.suspectMs);
   resumeSigned(m, live);
@@ -171,6 +182,8 @@ function onMemberListKnown(m: Machine, live: Live): void {
   if (delayMs > 0) setTimer(m, PREPARATION_TIMER, delayMs);
   else prepareForStart(m, live);
   greetSagesOnReturn(m, live);
+
+  // Resume whatever a restart has interrupted.
   deliver(m);
   keepTransfers(m, live);
   beginCarrying(m, live);
@@ -192,11 +205,13 @@ export const greetSagesOnReturn = rule((m: Machine, live: Live): void => {
 function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): void {
   const isDeposed = live.leading !== null && live.leading.term < termOfCertificate(certificate);
   if (isDeposed || (live.leading !== null && certificate.leader !== m.self)) standDown(m, live);
+
   if (won) {
     startBeating(m);
     learnLoggedLeaders(live);
     startLeading(m, live, certificate);
   } else forwardToNextLeader(m, live);
+
   resendVerdicts(m, live);
   reportLeadership(m, live, true);
   deliverAttested(m, live, true);
@@ -206,7 +221,7 @@ function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertifica
   deliverFactsAtOnce(m);
 }
 
-/** The central leader logs the evidence. If it is the accused itself, it is replaced first. */
+/** A node was caught lying. The central leader logs the evidence, unless it is the accused and is replaced first. */
 function onAccused(m: Machine, live: Live, node: NodeId): void {
   if (live.leader?.leader === node) deposeCentralLeader(m, live);
   logHeldEvidence(m, live);
@@ -214,10 +229,10 @@ function onAccused(m: Machine, live: Live, node: NodeId): void {
 
 function logHeldEvidence(m: Machine, live: Live): void {
   if (live.leading?.status !== "active") return;
-  for (const found of live.accused.values()) {
-    if (live.leading?.evidenceQueued.has(found.accused)) continue;
-    live.leading?.evidenceQueued.add(found.accused);
-    enqueue(m, live, { type: "entry", entry: { type: "evidence", ...found } });
+  for (const evidence of live.accused.values()) {
+    if (live.leading?.evidenceQueued.has(evidence.accused)) continue;
+    live.leading?.evidenceQueued.add(evidence.accused);
+    enqueue(m, live, { type: "entry", entry: { type: "evidence", ...evidence } });
   }
 }
 
@@ -229,8 +244,9 @@ export const greetUnheardSages = rule((m: Machine, live: Live): void => {
   greet(m, live, unheard);
 });
 
+/** Whether it is time to log the next session's map, which says who is in which cluster. */
 function isMapDue(m: Machine, live: Live): boolean {
-  const elapsed = (m.now - live.basis.startsAt) % live.basis.manifest.sessionMs;
+  const elapsedMs = (m.now - live.basis.startsAt) % live.basis.manifest.sessionMs;
   const { sessionMs } = live.basis.manifest;
-  return elapsed >= sessionMs - Math.min(m.timing.mapLeadMs, sessionMs / 4);
+  return elapsedMs >= sessionMs - Math.min(m.timing.mapLeadMs, sessionMs / 4);
 }

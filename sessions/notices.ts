@@ -1,4 +1,11 @@
-/** Contest events for people and logs, as plain data that can be written as JSON (`notify` effects). */
+/**
+ * The events that a node reports to its user, its pages and its log, as plain data that can be written as JSON
+ * (`notify` effects).
+ *
+ * A sage is an organizer's machine, and its seat is its authority. A guest is a contestant in a browser, and a host
+ * serves guests. The contest is divided into sessions, each with its own clusters of judges, or evaluators. The central
+ * leader orders the log, and the council commits it. A receipt is the entry that records a submission.
+ */
 import type { Outcome } from "../protocol/ledger/disputes/state.ts";
 import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../protocol/model/index.ts";
 import type { MergeSummary } from "./administration/commands.ts";
@@ -32,7 +39,9 @@ export type Notice =
   | { readonly type: "roster-superseded" }
   /** At an organizer's machine: the final tests are due, and wait for other machines or for a person. */
   | { readonly type: "final-tests-withheld"; readonly doubts: readonly Doubt[] }
+  /** The member list is known. */
   | { readonly type: "roster"; readonly epoch: number; readonly members: number; readonly startsAt: Instant }
+  /** The keys that decrypt the problems have arrived. */
   | { readonly type: "keys-released"; readonly keys: readonly { readonly problem: string; readonly key: string }[] }
   | {
       readonly type: "session-started";
@@ -107,6 +116,7 @@ export type Notice =
       readonly verdict: Verdict;
       readonly digest: Hash;
     }
+  /** At the cluster leader: more judges were asked than at first. */
   | { readonly type: "escalated"; readonly submission: Hash; readonly attempt: number; readonly asked: number }
   /** At a host: a sage removed one of its guests before the start. */
   | { readonly type: "guest-removed"; readonly guest: NodeId; readonly reason: string }
@@ -124,6 +134,7 @@ export type Notice =
       /** From the receipt to the block that settles it. */
       readonly tookMs: number;
     }
+  /** No one could judge the submission, so its verdict is a judging error. */
   | { readonly type: "dead-letter"; readonly submission: Hash; readonly submitter: NodeId; readonly problem: string }
   | {
       readonly type: "block-committed";
@@ -133,6 +144,7 @@ export type Notice =
       readonly entries: number;
     }
   | { readonly type: "board-changed"; readonly index: number }
+  /** A silent peer is first suspected, and then taken for dead. */
   | { readonly type: "suspected"; readonly peer: NodeId; readonly scope: ElectionScope }
   | { readonly type: "died"; readonly peer: NodeId; readonly scope: ElectionScope }
   | { readonly type: "returned"; readonly peer: NodeId; readonly scope: ElectionScope }
@@ -165,6 +177,7 @@ export type Notice =
   | { readonly type: "log-replaced"; readonly from: number }
   /** One of this node's submissions has no receipt yet, but its time is safe. */
   | { readonly type: "submission-attested"; readonly submission: Hash; readonly at: Instant }
+  /** The submission now counts at another time. */
   | { readonly type: "submission-retimed"; readonly submission: Hash; readonly at: Instant }
   /** At the submitter and the organizers: it counts at `at`, since no one attested the earlier time that it claims. */
   | {
@@ -175,7 +188,7 @@ export type Notice =
       readonly at: Instant;
     }
   | { readonly type: "dead-letter-retried"; readonly submission: Hash }
-  /** At an organizer: see `AdministrationView.unheardResume`. */
+  /** At an organizer: the other nodes heard late that a pause had ended, so teams have lost time. */
   | { readonly type: "resume-unheard" }
   /** After a loss of data. `outdated`: the node has found that it runs from an old copy. */
   | { readonly type: "repair"; readonly stage: "outdated" | "stuck" | "done" }
@@ -222,6 +235,7 @@ export type Notice =
       readonly problem?: string;
     }
   | {
+      /** An organizer's command was logged, but was invalid by then and has no effect. */
       readonly type: "order-void";
       readonly order: Hash;
       readonly by: NodeId;

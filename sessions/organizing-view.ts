@@ -1,4 +1,10 @@
-/** The organizers' view of the contest: the audit log and the members with their machines, as plain data. */
+/**
+ * The organizers' views of the contest, as plain data: the audit log of their commands, and the members with their
+ * machines. The log and these views spell a command `order`.
+ *
+ * `m` is this node's whole state. The ledger is the contest's state as the log gives it. A guest is a contestant in a
+ * browser. A team's mandate is its right to judge and vote, which one node holds at a time.
+ */
 import { heldCommandsIn } from "../protocol/ledger/administration/latest.ts";
 import type { Action, Hash, Instant, NodeId, RegisteredRole } from "../protocol/model/index.ts";
 import type { LoggedAdminCommand } from "../protocol/ledger/administration/state.ts";
@@ -32,7 +38,7 @@ export interface AdminCommandView {
   readonly adjustment?: { readonly pointsMicros: number; readonly penaltyMinutes: number };
   /** By how much an extension moves the end or a correction moves a clock, or a team's total extra time. */
   readonly byMs: number | null;
-  /** For a disqualification, false reinstates the team. For an answer, true makes it public. */
+  /** For a disqualification, false reinstates the team. For an answer or a judge, true means public or trusted. */
   readonly flag: boolean;
 }
 
@@ -59,14 +65,16 @@ export function ordersOf(m: Machine): readonly AdminCommandView[] {
   const { live } = m;
   if (live === null) return [];
   const { administration, secrecy } = live.ledger;
-  const orders = administration.orders.filter(({ action }) => action.type !== "open-verdicts");
+  const commands = administration.orders.filter(({ action }) => action.type !== "open-verdicts");
   // The approvals of a fleet that comes and goes must not push people's commands off the list.
-  const isCrowded = orders.length > COMMANDS_SHOWN_MAX;
-  return orders
-    .filter(({ action }) => !(isCrowded && action.type === "judge" && action.trusted && secrecy.away.has(action.node)))
+  const isCrowded = commands.length > COMMANDS_SHOWN_MAX;
+  const approvesAbsentJudge = (action: Action): boolean =>
+    action.type === "judge" && action.trusted && secrecy.away.has(action.node);
+  return commands
+    .filter(({ action }) => !(isCrowded && approvesAbsentJudge(action)))
     .slice(-COMMANDS_SHOWN_MAX)
     .toReversed()
-    .map((order) => readableView(m, live.ledger, order));
+    .map((command) => readableView(m, live.ledger, command));
 }
 
 /** The commands of removed machines that wait for a decision, oldest first. */
@@ -75,18 +83,19 @@ export function heldCommandsOf(m: Machine): readonly AdminCommandView[] {
   if (ledger === undefined) return [];
   return heldCommandsIn(ledger)
     .slice(0, COMMANDS_SHOWN_MAX)
-    .map((order) => readableView(m, ledger, order));
+    .map((command) => readableView(m, ledger, command));
 }
 
 export function decisionView(m: Machine, ledger: Ledger, { id, by, at, action }: Decision): AdminCommandView {
   return readableView(m, ledger, { id, by, at: at as Instant, action });
 }
 
-function readableView(m: Machine, ledger: Ledger, order: LoggedAdminCommand): AdminCommandView {
+/** A command with its encrypted parts, as far as this node can decrypt them. */
+function readableView(m: Machine, ledger: Ledger, command: LoggedAdminCommand): AdminCommandView {
   return {
-    ...adminCommandView(ledger, order),
-    ...overrideIn(m, ledger, order.action),
-    ...answerIn(m, ledger, order.action),
+    ...adminCommandView(ledger, command),
+    ...overrideIn(m, ledger, command.action),
+    ...answerIn(m, ledger, command.action),
   };
 }
 
@@ -139,15 +148,15 @@ function teamOf(ledger: Ledger, action: Action): string | null {
     const names = action.teams.map(({ displayName }) => displayName);
     return names.slice(0, TEAMS_NAMED_MAX).join(", ") + (names.length > TEAMS_NAMED_MAX ? ", …" : "");
   }
-  const node =
-    "node" in action
-      ? action.node
-      : action.type === "answer"
-        ? ledger.administration.questions.get(action.question)?.asker
-        : action.type === "dismiss" || action.type === "accept-time" || action.type === "override"
-          ? ledger.submissions.get(action.submission)?.submitter
-          : undefined;
+  const node = nodeConcernedBy(ledger, action);
   return node === undefined ? null : (displayNameOf(ledger.maps, node) ?? null);
+}
+
+function nodeConcernedBy(ledger: Ledger, action: Action): NodeId | undefined {
+  if ("node" in action) return action.node;
+  if (action.type === "answer") return ledger.administration.questions.get(action.question)?.asker;
+  const namesSubmission = action.type === "dismiss" || action.type === "accept-time" || action.type === "override";
+  return namesSubmission ? ledger.submissions.get(action.submission)?.submitter : undefined;
 }
 
 /** The questions, decrypted as far as this node can. */
@@ -155,7 +164,7 @@ export function readableQuestionsOf(m: Machine): readonly QuestionView[] {
   return m.live === null ? [] : questionsOf(m, m.live);
 }
 
-/** Null before the member list is known. */
+/** The members and guests, or those that `only` names. Null before the member list is known. */
 export function membersOf({ live }: Machine, only?: readonly NodeId[]): readonly MemberView[] | null {
   if (live === null) return null;
   const { judgeProfile } = live.basis.manifest;
@@ -168,10 +177,12 @@ export function membersOf({ live }: Machine, only?: readonly NodeId[]): readonly
     const capabilities = maps.members.get(id)?.capabilities;
     return capabilities !== undefined && capabilities.slots > 0 && capabilities.judgeProfile === judgeProfile;
   };
-  const among = <T>(all: ReadonlyMap<NodeId, T>): readonly T[] =>
-    only?.flatMap((id) => all.get(id) ?? []) ?? [...all.values()];
-  const ownNodes = among(maps.members).filter(({ team }) => team === undefined);
-  const members = ownNodes.map(({ id, displayName, role }) => ({
+  const select = <T>(byId: ReadonlyMap<NodeId, T>): readonly T[] =>
+    only?.flatMap((id) => byId.get(id) ?? []) ?? [...byId.values()];
+
+  // A node that works for a team appears in that team's row.
+  const independentNodes = select(maps.members).filter(({ team }) => team === undefined);
+  const members = independentNodes.map(({ id, displayName, role }) => ({
     node: id,
     displayName,
     role,
@@ -179,7 +190,8 @@ export function membersOf({ live }: Machine, only?: readonly NodeId[]): readonly
     disqualified: administration.disqualified.get(id) ?? null,
     ...work(id),
   }));
-  const guests = among(maps.guests).map(({ id, displayName }) => {
+
+  const guests = select(maps.guests).map(({ id, displayName }) => {
     const machine = nodeOf(live.ledger, id);
     return {
       node: id,

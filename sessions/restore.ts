@@ -1,4 +1,11 @@
-/** Restores a node's state from its store (protocol.md §8). */
+/**
+ * Restores a node's state, `m`, from its store (protocol.md §8). The functions are generators, because the core cannot
+ * read a disk: each yields a range of keys, and the driver resumes it with the records in that range.
+ *
+ * `live` is the part of the state that exists once the member list is known. A body is a submission with its source,
+ * and the tail is the uncommitted blocks. A stray is a stored block that cannot be linked to the log, which shows that
+ * data was lost. The repair then keeps the node from voting until it has caught up. A sage is an organizer's machine.
+ */
 import {
   decodeMessage,
   type Hash,
@@ -37,37 +44,41 @@ import { dropSettled } from "./submissions/changes.ts";
 
 const PREFIX = "session/";
 /** The records that grow with the contest, in key order. They are read in pieces. */
-const LARGE = [BODY_KEY_PREFIX, LOG_KEY_PREFIX] as const;
+const LARGE_PREFIXES = [BODY_KEY_PREFIX, LOG_KEY_PREFIX] as const;
 
 export function* restoring(m: Machine): Restoring<void> {
-  const few = yield* besideLarge();
-  const stored = (wanted: string): Uint8Array | undefined => few.find(({ key }) => key === wanted)?.value;
+  const smallRecords = yield* readSmallRecords();
+  const stored = (name: string): Uint8Array | undefined => smallRecords.find(({ key }) => key === name)?.value;
   if (stored(STORED.forgotten) !== undefined) yield* restoreFromSage(m, stored);
   restoreGuard(m, stored);
-  restoreSignOffs(m, few);
+  restoreSignOffs(m, smallRecords);
   restoreRoll(m, stored(STORED.roll));
+
   // The manifest comes before the member list, and both before everything else.
-  for (const { key, value } of few) restoreJoining(m, key, value);
-  for (const { key, value } of few) {
+  for (const { key, value } of smallRecords) restoreJoining(m, key, value);
+  for (const { key, value } of smallRecords) {
     restoreClusterVote(m, key, value);
     restoreKey(m, key, value);
     restoreFingerprint(m, key, value);
     if (key.startsWith(OUTBOX_KEY_PREFIX)) restoreOutboxItem(m, value);
   }
-  restoreFacts(m, few);
-  restoreLobby(m, few);
+  restoreFacts(m, smallRecords);
+  restoreLobby(m, smallRecords);
   restoreContact(m, stored(STORED.contact));
   restoreFailures(m, stored(STORED.failedCommands));
+
   const { live } = m;
   const strays: string[] = [];
   if (live === null) {
     yield* recordsBelow(LOG_KEY_PREFIX, (records) => void strays.push(...records.map(({ key }) => key)), true);
     return restoreRepair(m, stored(STORED.forgotten), strays);
   }
-  const voids = new Set(few.map(({ key }) => key).filter((key) => key.startsWith(VOID_KEY_PREFIX)));
+
+  // Fold the committed log. `voids` marks the groups of blocks that have entries which the fold ignores.
+  const voids = new Set(smallRecords.map(({ key }) => key).filter((key) => key.startsWith(VOID_KEY_PREFIX)));
   const hasVoids = (index: number): boolean => voids.has(VOID_KEY_PREFIX + String(index));
   yield* recordsBelow(LOG_KEY_PREFIX, (records) => {
-    // The last piece's blocks are enough: older ones are read from the store.
+    // Only the last piece's blocks stay in memory for peers. Older ones are read from the store on request.
     forgetRecent(live);
     if (resumeCommitted(m, live, records)) return;
     for (const { key, value } of records) {
@@ -75,11 +86,12 @@ export function* restoring(m: Machine): Restoring<void> {
       if (Number(key.slice(LOG_KEY_PREFIX.length)) > live.chain.committed.head.index) strays.push(key);
     }
   });
+
   yield* restoreBodies(m, live);
-  for (const { key, value } of few) {
+  for (const { key, value } of smallRecords) {
     if (key.startsWith(TAIL_KEY_PREFIX)) restoreTail(live, Number(key.slice(TAIL_KEY_PREFIX.length)), value);
   }
-  for (const { key, value } of few) {
+  for (const { key, value } of smallRecords) {
     restoreCentralVote(live, key, value);
     restoreRecovery(live, key, value);
     restoreAttested(m, live, key, value);
@@ -101,35 +113,37 @@ function* restoreFromSage(m: Machine, stored: (key: string) => Uint8Array | unde
   if (record !== undefined && stored(STORED.roster) === undefined) restoreJoining(m, STORED.roster, record.value);
 }
 
-function* besideLarge(): Restoring<readonly StoredRecord[]> {
-  const few: StoredRecord[] = [];
+/** Reads all of this machine's records outside the large ranges. */
+function* readSmallRecords(): Restoring<readonly StoredRecord[]> {
+  const smallRecords: StoredRecord[] = [];
   let from = PREFIX;
-  for (const prefix of LARGE) {
-    few.push(...(yield { from, to: prefix }));
+  for (const prefix of LARGE_PREFIXES) {
+    smallRecords.push(...(yield { from, to: prefix }));
     from = `${prefix}\u007f`;
   }
-  few.push(...(yield { from, to: `${PREFIX}\u007f` }));
-  return few;
+  smallRecords.push(...(yield { from, to: `${PREFIX}\u007f` }));
+  return smallRecords;
 }
 
-/** Bodies of settled submissions stay in the store only: they are most of it at councils and sages. */
+/** Loads the bodies that are still needed. Those of settled submissions, most of the store, stay on the disk. */
 function* restoreBodies(m: Machine, live: Live): Restoring<void> {
   const { submissions, pending } = live.ledger;
-  const held = collects(m) || m.config.authorities !== undefined ? new Set<string>() : undefined;
-  const wanted: Hash[] = [];
-  const look = (records: readonly StoredRecord[]): void => {
+  // A sage keeps every source, so it needs to know which ones it has.
+  const storedIds = collects(m) || m.config.authorities !== undefined ? new Set<string>() : undefined;
+  const neededIds: Hash[] = [];
+  const noteKeys = (records: readonly StoredRecord[]): void => {
     for (const { key } of records) {
       const id = key.slice(BODY_KEY_PREFIX.length) as Hash;
-      held?.add(id);
-      if (!submissions.has(id) || pending.has(id)) wanted.push(id);
+      storedIds?.add(id);
+      if (!submissions.has(id) || pending.has(id)) neededIds.push(id);
     }
   };
-  yield* recordsBelow(BODY_KEY_PREFIX, look, true);
-  for (const id of wanted) {
+  yield* recordsBelow(BODY_KEY_PREFIX, noteKeys, true);
+  for (const id of neededIds) {
     const key = BODY_KEY_PREFIX + id;
     const [record] = yield { from: key, to: `${key}\u0000` };
     const message = record && decodeMessage(record.value, SUBMISSION_BYTES_MAX + 1024);
     if (message !== undefined) restoreBody(live, id, message);
   }
-  if (held !== undefined) restoreCollected(m, live, held);
+  if (storedIds !== undefined) restoreCollected(m, live, storedIds);
 }

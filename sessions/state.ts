@@ -1,6 +1,12 @@
 /**
- * The state of one node. Each field has an owner, which is a folder or a file of sessions/. Other modules read the
- * field, and change it only through the owner's functions. `npm run check` enforces that (scripts/state-owners.ts).
+ * The state of one node, which other files call `m`. Its part `live` exists once the member list is known. Each field
+ * has an owner, which is a folder or a file of sessions/. Other modules read the field, and change it only through the
+ * owner's functions. `npm run check` enforces that (scripts/state-owners.ts).
+ *
+ * The manifest is the contest's signed rules, and a sage is an organizer's machine. The contest is divided into
+ * sessions. In each, the members are drawn into clusters, which judge, and elect a central leader, which orders the log
+ * for a term. A small council commits its blocks, and folding them gives the ledger, the contest's state. A fork is a
+ * log that has continued in two branches. A rulebook has the rules that an older contest replaces.
  */
 import type { LineReport } from "../protocol/model/machine.ts";
 import type { CutOffCouncil } from "../protocol/ledger/attestation.ts";
@@ -118,21 +124,21 @@ export interface Machine {
   readonly rulebookOf: (manifest: Manifest) => SessionRulebook;
   /** @owner joining/ */
   manifestMessage: SignedMessage | null;
-  /** @owner joining/ */
+  /** A sage's confirmation that this node is registered. @owner joining/ */
   admission: Admission | null;
-  /** @owner joining/ */
+  /** The number of registrations that a sage last reported. @owner joining/ */
   registered: number;
-  /** @owner joining/ */
+  /** The member list, with the sages' signatures. @owner joining/ */
   rosterCertificate: MemberListCertificate | null;
-  /** @owner joining/ */
+  /** The message with the keys that decrypt the problems. @owner joining/ */
   problemKeys: SignedMessage | null;
   /** The peers that this node has heard from recently. @owner liveness/ */
   readonly peers: Map<NodeId, Peer>;
-  /** @owner submissions/ */
+  /** This node's and its guests' submissions that have no verdict yet. @owner submissions/ */
   readonly outbox: Outbox;
-  /** @owner unlogged/ */
+  /** Signed commands, questions and other facts that are resent until the log has them. @owner unlogged/ */
   readonly requests: UnloggedFacts;
-  /** Requests by submission. @owner submissions/ */
+  /** The local callers that are watching each submission. @owner submissions/ */
   readonly watches: Map<Hash, Set<string>>;
   /** The uplink's latest report. @owner congestion.ts */
   line: LineReport;
@@ -152,11 +158,11 @@ export interface Machine {
   readonly fencesPassed: Map<NodeId, number>;
   /** At a sage: the fence that each council member last reported. @owner repair/ */
   readonly fencesSeen: Map<NodeId, number>;
-  /** @owner guard/ */
+  /** The commands that reveal a secret, and wait until the log is known to be current. @owner guard/ */
   readonly guard: Guard;
   /** Set once this node has been asked to stop. @owner stopping/ */
   stopping: Stopping | null;
-  /** @owner guests/ */
+  /** The contestants in browsers, and the nodes that serve them. @owner guests/ */
   readonly guests: Guests;
   /** The registered number of slots, unless the owner has changed it since. @owner evaluation/ */
   slots: number;
@@ -164,9 +170,9 @@ export interface Machine {
   readonly secrets: Secrets;
   /** @owner review/ */
   readonly review: Review;
-  /** @owner lobby/ */
+  /** Announcements, questions and decisions from before the start. @owner lobby/ */
   readonly lobby: Lobby;
-  /** @owner stamps/ */
+  /** At a sage: its record of when it saw each submission, and of its outages. @owner stamps/ */
   readonly stamping: Stamping;
   /** @owner upgrades/ */
   readonly upgrades: Upgrades;
@@ -174,6 +180,7 @@ export interface Machine {
   live: Live | null;
 }
 
+/** How this node and its leaders cope with a slow uplink, which is called a line. */
 interface Congestion {
   /** When this node last gave up leading because of its own line. */
   handedOverAt: number;
@@ -205,15 +212,15 @@ export interface Peer {
 
 /** The state of a contest whose member list is known. */
 export interface Live {
-  /** @owner joining/ */
+  /** What is fixed before the first block, such as the manifest and the start. @owner joining/ */
   readonly basis: LedgerBasis;
-  /** @owner joining/ */
+  /** The member list. @owner joining/ */
   readonly roster: MemberList;
   /** @owner joining/ */
   readonly rulebook: SessionRulebook;
   /** The meaning of the committed log. Each fold replaces it. @owner log/ */
   ledger: Ledger;
-  /** @owner log/ */
+  /** The last committed block, and the uncommitted ones after it. @owner log/ */
   readonly chain: Chain;
   /** Indexes of the uncommitted blocks in the store. @owner log/ */
   readonly storedTail: Set<number>;
@@ -227,11 +234,11 @@ export interface Live {
   acknowledged: LogHead | null;
   /** @owner evidence/ */
   justification: Evidence | null;
-  /** @owner submissions/ */
+  /** Signed proofs of submissions' times that this node holds for the log. @owner submissions/ */
   readonly attested: Backlog<Attested>;
-  /** By team and problem. @owner submissions/ */
+  /** The long submissions that were announced ahead, by team and problem. @owner submissions/ */
   readonly uploads: Map<string, readonly Upload[]>;
-  /** @owner council/ */
+  /** At a council member: the requests that it expects the leader to log. @owner council/ */
   readonly watched: Map<
     Hash,
     {
@@ -266,7 +273,7 @@ export interface Live {
   promised: number;
   /** The last central vote: one for each term. @owner election/promise.ts */
   castVote: Vote | null;
-  /** @owner council/ */
+  /** Set while this node is the central leader. @owner council/ */
   leading: Leading | null;
   /** Submissions that arrived after this node stopped leading, to be forwarded to the next leader. @owner council/ */
   readonly forNextLeader: SignedMessage[];
@@ -279,9 +286,9 @@ export interface Live {
   readonly tasks: Map<string, CoordinatedTask>;
   /** The tasks for which this node is a deputy. @owner evaluation/ */
   readonly deputyTasks: Map<string, DeputyTask>;
-  /** @owner evaluation/ */
+  /** This node's work as a judge. @owner evaluation/ */
   readonly evaluator: Evaluator;
-  /** @owner confirmation/ */
+  /** The organizer's reruns, which confirm or correct verdicts. @owner confirmation/ */
   confirming: Confirming;
   /** @owner log/ */
   readonly catchUp: CatchUp;
@@ -335,17 +342,19 @@ export interface Forks {
   listWeight?: number;
   /** The weights that members of another member list have reported for it. */
   reportedWeights?: Map<NodeId, { readonly list: Hash; readonly weight: number }>;
-  /** log/review: the losing branch that is being folded, those that wait, and the last blocks of those that were. */
+  /**
+   * The losing branch that is being folded to see what it held, those that wait, and the last blocks of finished ones.
+   */
   review: Replay | null;
   toReview: Rival[];
   readonly reviewed: Set<Hash>;
-  /** log/branch-parts: by the peer that has the branch. */
+  /** The branches that are being fetched in parts, by the peer that has each. */
   readonly fetches: Map<NodeId, BranchFetch>;
-  /** log/merging */
+  /** In older contests: the submissions that a merge of a losing branch is expected to bring. */
   expected: { readonly until: number; readonly submissions: ReadonlySet<Hash> } | null;
-  /** log/merging */
+  /** The councils of a losing branch, whose attestations are believed for a while. */
   droppedCouncils: { readonly until: number; readonly councils: readonly CutOffCouncil[] } | null;
-  /** evaluation/legacy/dropped-results */
+  /** In older contests: the results that were logged on a losing branch. */
   readonly results: Map<string, Statement>;
   /** The first differing block of each fork that this node has verified. */
   readonly seen: number[];
@@ -365,6 +374,7 @@ export interface BranchFetch extends FoldedBranch, BranchRest {
   advancedAt: Instant;
 }
 
+/** Rebuilds the state along another branch, to switch to it or to review it. */
 export interface Replay {
   readonly purpose: "switch" | "review";
   /** The prefix of its reads. */

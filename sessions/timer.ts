@@ -1,4 +1,9 @@
-/** Dispatches each timer to its module. */
+/**
+ * Dispatches each timer that fires to its module. A timer is known by its name, and a timer for one task has the task's
+ * id after a prefix.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
+ */
 import type { Hash } from "../protocol/model/index.ts";
 import { CYCLE_TIMER } from "./batching/load.ts";
 import { endCycle } from "./batching/cycle.ts";
@@ -63,7 +68,8 @@ import { CLOSING_TIMER } from "./recovery/closing.ts";
 
 type TimerHandler = (m: Machine, live: Live) => void;
 
-const HANDLERS: Readonly<Record<string, TimerHandler>> = {
+/** These timers do nothing until the member list is known. */
+const LIVE_HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [SESSION_TIMER]: (m, live) => followClock(m, live, false),
   [END_TIMER]: (m, live) => followClock(m, live, false),
   [MAP_TIMER]: onMapTimer,
@@ -109,7 +115,7 @@ const HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [STATEMENTS_TIMER]: requestStatements,
 };
 
-const PREFIXED: readonly (readonly [string, (m: Machine, live: Live, id: string) => void])[] = [
+const PREFIX_HANDLERS: readonly (readonly [string, (m: Machine, live: Live, id: string) => void])[] = [
   [TASK_TIMER_PREFIX, onTaskTimer],
   [HEDGE_TIMER_PREFIX, onHedgeTimer],
   [DEPUTY_TIMER_PREFIX, onDeputyTimer],
@@ -118,38 +124,25 @@ const PREFIXED: readonly (readonly [string, (m: Machine, live: Live, id: string)
 ];
 
 export function onTimer(m: Machine, timer: string): void {
+  // These timers run at any time.
   if (timer === CYCLE_TIMER) return endCycle(m);
-  if (timer === JOIN_TIMER) {
-    continueJoining(m);
-    return;
-  }
-  if (timer === CLOCK_TIMER) {
-    onClockTimer(m);
-    return;
-  }
-  if (timer === CARRYING_TIMER) {
-    onCarryingTimer(m);
-    return;
-  }
-  if (timer === HOSTING_TIMER) {
-    onHostingTimer(m);
-    return;
-  }
-  if (timer === SECRECY_TIMER) {
-    onSecrecyTimer(m);
-    return;
-  }
+  if (timer === JOIN_TIMER) return continueJoining(m);
+  if (timer === CLOCK_TIMER) return onClockTimer(m);
+  if (timer === CARRYING_TIMER) return onCarryingTimer(m);
+  if (timer === HOSTING_TIMER) return onHostingTimer(m);
+  if (timer === SECRECY_TIMER) return onSecrecyTimer(m);
   if (timer === LOBBY_TIMER) return onLobbyTimer(m);
   if (timer === HAND_OVER_TIMER) return continueHandOver(m);
   if (timer === REPAIR_TIMER) return onRepairTimer(m);
+
+  // A node that has lost data suspends some duties until it has caught up.
   if (m.repair !== null && SUSPENDED_TIMERS.has(timer)) return;
   const { live } = m;
   if (live === null) return;
-  const handler = HANDLERS[timer];
-  if (handler !== undefined) {
-    handler(m, live);
-    return;
-  }
-  const prefixed = PREFIXED.find(([prefix]) => timer.startsWith(prefix));
-  prefixed?.[1](m, live, timer.slice(prefixed[0].length));
+
+  const handler = LIVE_HANDLERS[timer];
+  if (handler !== undefined) return handler(m, live);
+
+  for (const [prefix, onPrefixedTimer] of PREFIX_HANDLERS)
+    if (timer.startsWith(prefix)) return onPrefixedTimer(m, live, timer.slice(prefix.length));
 }

@@ -1,4 +1,10 @@
-/** Builds the read-only views that `views.ts` declares. */
+/**
+ * Builds the read-only views of a node that `views.ts` declares: its status, the scoreboard, its peers and submissions.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. The ledger is the
+ * contest's state as the log gives it. A session is a period of the contest with its own clusters of judges. A sage is
+ * an organizer's machine, and a standby is a spare one.
+ */
 import {
   type Board,
   type Ranking,
@@ -72,20 +78,14 @@ export function statusOf(m: Machine): Status {
     ...(m.manifest?.registration.exam === true && { isExam: true as const }),
     ...(withdrawn && { withdrawn }),
     ...(secrecy === undefined ? {} : { secrecy }),
+
     session: view?.session ?? null,
     sessionEndsAt: live === null || view === undefined ? null : sessionStart(live.basis, view.session + 1),
-    cluster:
-      view?.cluster === null || view === undefined
-        ? null
-        : {
-            index: view.cluster,
-            members: view.members,
-            leader: view.leaders.get(view.cluster)?.leader ?? null,
-            isElecting: isElecting(live),
-          },
+    cluster: ownClusterOf(live),
     clusters: view?.drawn.map.clusters.length ?? 0,
     central: live?.leader ? { leader: live.leader.leader, term: termOfCertificate(live.leader) } : null,
     council: live?.chain.committed.councils.at(-1) ?? [],
+
     blocks: (live?.chain.committed.head.index ?? -1) + 1,
     head: live?.chain.committed.head.hash ?? null,
     pending: live?.ledger.pending.size ?? 0,
@@ -93,6 +93,7 @@ export function statusOf(m: Machine): Status {
     disputed: live?.ledger.disputes.open.size ?? 0,
     ...(live === null || live.forks.seen.length === 0 ? {} : { forks: [...live.forks.seen] }),
     ...repairView(m),
+
     outbox: outbox.length,
     ...(waits === undefined ? {} : { waits }),
     undelivered: outbox.filter((id) => !live?.ledger.submissions.has(id)).length,
@@ -100,6 +101,7 @@ export function statusOf(m: Machine): Status {
     queued: live?.evaluator.queue.size ?? 0,
     isClusterLeader: live !== null && leadsCluster(m, live),
     isCentralLeader: live?.leading?.status === "active",
+
     clock: { offsetMs: Math.round(m.clock.offsetMs), uncertaintyMs: uncertaintyMs(m) },
     ...(upgrade === undefined ? {} : { upgrade }),
     ...(m.line.isSlow && { isConnectionSlow: true }),
@@ -107,13 +109,22 @@ export function statusOf(m: Machine): Status {
   };
 }
 
+function ownClusterOf(live: Live | null): Status["cluster"] {
+  const view = live?.sessions[0];
+  if (view === undefined || view.cluster === null) return null;
+  const leader = view.leaders.get(view.cluster)?.leader ?? null;
+  return { index: view.cluster, members: view.members, leader, isElecting: isElecting(live) };
+}
+
 function scheduleOf(m: Machine): Pick<Status, "startsAt" | "endsAt" | "durationMs"> {
+  // The organizer may have changed the duration before the start, and the log may not have that yet.
   const earlyMs = earlyDurationOf(m);
   if (m.live !== null) {
     const { timeline } = m.live.ledger.administration;
-    const own = ownTimeline(earlyMs === undefined ? timeline : { ...timeline, durationMs: earlyMs }, m.self);
-    return { startsAt: own.startsAt, endsAt: endOf(own), durationMs: own.durationMs };
+    const ownTime = ownTimeline(earlyMs === undefined ? timeline : { ...timeline, durationMs: earlyMs }, m.self);
+    return { startsAt: ownTime.startsAt, endsAt: endOf(ownTime), durationMs: ownTime.durationMs };
   }
+
   const startsAt = plannedStartOf(m);
   const durationMs = earlyMs ?? m.manifest?.durationMs ?? null;
   return { startsAt, endsAt: startsAt === null ? null : ((startsAt + (durationMs ?? 0)) as Instant), durationMs };
@@ -127,15 +138,15 @@ export function isElecting(live: Live | null): boolean {
 
 function phaseOf(m: Machine): Phase {
   const { live } = m;
-  if (live === null)
-    return m.admission === null && m.config.role !== "observer" && m.config.role !== "sage" ? "joining" : "waiting";
+  const awaitsAdmission = m.admission === null && m.config.role !== "observer" && m.config.role !== "sage";
+  if (live === null) return awaitsAdmission ? "joining" : "waiting";
   if (m.now < live.basis.startsAt) return "waiting";
   return isOver(timelineUntilEnd(m, live), m.now) ? "ended" : "running";
 }
 
 /**
- * Null before the member list is known, and before the viewer's window opens. The same object until the board changes.
- * With `full`, organizers look behind the freeze.
+ * The scoreboard, which stays the same object until it changes. It is null before the member list is known, and before
+ * the viewer's own time has started. With `full`, organizers see behind the freeze.
  */
 export function boardOf(m: Machine, full = false): Board | null {
   const ranking = rankingOf(m, full);
@@ -146,9 +157,9 @@ export function boardOf(m: Machine, full = false): Board | null {
 export function rankingOf(m: Machine, full = false): Ranking | null {
   const { live } = m;
   if (live === null || isClosed(m)) return null;
-  const isHidden = !full || !readsAsOrganizer(m, live.ledger);
-  const { standings } = isHidden ? live.ledger : readableLedger(m, live);
-  return rankingOfStandings(standings, isHidden ? hiddenFrom(live.ledger, m.now) : null);
+  const isPublic = !full || !readsAsOrganizer(m, live.ledger);
+  const { standings } = isPublic ? live.ledger : readableLedger(m, live);
+  return rankingOfStandings(standings, isPublic ? hiddenFrom(live.ledger, m.now) : null);
 }
 
 export function peersOf(m: Machine): readonly PeerView[] {
@@ -202,24 +213,27 @@ function standingOf({ ledger }: Live, node: NodeId): PeerView["standing"] {
   return isQuarantined(ledger, node) ? "quarantined" : "good";
 }
 
-/** Newest first. A null `of` means everyone's. */
+/** The submissions of the team `of`, or everyone's if that is null, newest first. */
 export function submissionsOf(m: Machine, of: NodeId | null, countMax: number): readonly SubmissionView[] {
-  const found: SubmissionView[] = [];
-  const wanted = Math.min(countMax, SUBMISSIONS_SHOWN_MAX);
+  const views: SubmissionView[] = [];
+  const limit = Math.min(countMax, SUBMISSIONS_SHOWN_MAX);
   const logged = isClosed(m) ? undefined : m.live?.ledger.submissions;
+
+  // Those that the log does not have yet are the newest.
   for (const [id, { message }] of [...m.outbox].reverse()) {
-    if (found.length >= wanted) return found;
-    const isWanted = message.signer === (of ?? m.self);
-    const view = logged?.has(id) || !isWanted ? undefined : submissionView(m, id);
-    if (view !== undefined) found.push(view);
+    if (views.length >= limit) return views;
+    const matches = message.signer === (of ?? m.self);
+    const view = logged?.has(id) || !matches ? undefined : submissionView(m, id);
+    if (view !== undefined) views.push(view);
   }
-  const made = m.live === null || logged === undefined ? [] : submissionsBy(m.live.ledger, of);
-  for (const submission of made.slice(Math.max(0, made.length - wanted)).reverse()) {
-    if (found.length >= wanted) break;
+
+  const submissions = m.live === null || logged === undefined ? [] : submissionsBy(m.live.ledger, of);
+  for (const submission of submissions.slice(Math.max(0, submissions.length - limit)).reverse()) {
+    if (views.length >= limit) break;
     const view = submissionView(m, submission.id);
-    if (view !== undefined) found.push(view);
+    if (view !== undefined) views.push(view);
   }
-  return found;
+  return views;
 }
 
 export function submissionOf(m: Machine, submission: Hash, stored?: Report): SubmissionView | undefined {

@@ -1,4 +1,10 @@
-/** Read-only views of a node's state for people and tools, as plain data that can be written as JSON. */
+/**
+ * The types of a node's read-only views, for pages, commands and tools. All are plain data that can be written as JSON.
+ *
+ * The manifest is the contest's signed rules, and a sage is an organizer's machine. A session is a period of the
+ * contest with its own clusters of judges, or evaluators. The central leader orders the log, and the council commits
+ * it. A receipt is the entry that records a submission. A guest is a contestant in a browser, served by a host.
+ */
 import type { Hash, Instant, Language, NodeId, TestResult, Verdict } from "../protocol/model/index.ts";
 import type { NodeRole } from "./config.ts";
 import type { OverrideView } from "../protocol/contest/index.ts";
@@ -7,9 +13,10 @@ import type { RepairView } from "./repair/state.ts";
 import type { ClockWarning } from "./clock/state.ts";
 import type { UpgradeStatus } from "./upgrades/state.ts";
 
-/** joining: not admitted yet · waiting: admitted, no member list yet or not started · running · ended. */
+/** A node is `joining` until it is admitted, and then `waiting` until it has the member list and the contest starts. */
 export type Phase = "joining" | "waiting" | "running" | "ended";
 
+/** A contestant's own time, in a contest where each one presses Start. */
 export interface WindowView {
   /** With extra time. After the start it is shorter if the contest closes first. */
   readonly durationMs: number;
@@ -71,6 +78,7 @@ export interface Status {
   readonly council: readonly NodeId[];
   /** Committed blocks. */
   readonly blocks: number;
+  /** The hash of the last committed block. */
   readonly head: Hash | null;
   /** The number of receipts without a verdict in the whole contest, according to the log. */
   readonly pending: number;
@@ -81,10 +89,11 @@ export interface Status {
   readonly forks?: readonly number[];
   /** Present while the node catches up after losing data. What it shows may be incomplete. */
   readonly repair?: RepairView;
-  /** Own submissions not yet settled, and of those the ones without a receipt. */
+  /** The number of this node's submissions that are not settled yet. */
   readonly outbox: number;
   /** While one of this node's submissions waits for machines: a sentence that says why. */
   readonly waits?: string;
+  /** How many of those in the outbox have no receipt yet. */
   readonly undelivered: number;
   /** At this node: running and waiting evaluations. */
   readonly evaluating: number;
@@ -98,13 +107,13 @@ export interface Status {
   readonly clock: { readonly offsetMs: number; readonly uncertaintyMs: number | null };
   readonly upgrade?: UpgradeStatus;
   readonly clockWarning?: ClockWarning;
-  /** This node's own line cannot keep up with what it has to send. */
+  /** This node's uplink cannot keep up with what it has to send. */
   readonly isConnectionSlow?: true;
 }
 
 /**
- * queued: no receipt yet · accepted: the receipt is committed · assigned · settled · dead-letter: JE after all
- * attempts.
+ * A submission is `queued` until its receipt is committed, then `accepted`, `assigned` to judges, and `settled` with a
+ * verdict. It is a `dead-letter`, with the verdict JE, if every attempt to judge it has failed.
  */
 export type SubmissionPhase = "queued" | "accepted" | "assigned" | "settled" | "dead-letter";
 
@@ -131,7 +140,7 @@ export interface SubmissionView {
   readonly heldOut?: "not-started" | "too-many" | "old-login" | "not-finalized";
   /** Present if the jury has taken it out of the scoring. */
   readonly dismissed?: { readonly reason: string };
-  /** How much later it counts than the council timed it, if that is more than two honest clocks differ. */
+  /** By how much its time differs from the council's, if that is more than honest clocks differ. Positive is later. */
   readonly movedMs?: number;
   /** Present if it is practice, but the deadline has been extended since. It then counts in the grades. */
   readonly isPunctual?: true;

@@ -1,4 +1,15 @@
-/** Handles local commands for contest administration. */
+/**
+ * Handles the commands with which this node's user runs the contest or takes part in its administration: an organizer's
+ * commands, a contestant's questions and start, and the views of both.
+ *
+ * An organizer's command (`AdminCommand`) arrives as `{ type: "order", wish }`, which is its released spelling. It is
+ * turned into an action, the form that the log has, and is then checked, signed and sent. The guard delays a command
+ * that reveals a secret until this node's log is known to be current. The lobby takes questions and some commands
+ * before the start.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A sage is an
+ * organizer's machine. `request` identifies the caller that waits for the replies, and the last reply is `final`.
+ */
 import { isOverForAll, printFlagOf, signedBoardOf } from "../../protocol/contest/index.ts";
 import { answerable } from "../../protocol/ledger/administration/comments.ts";
 import {
@@ -67,6 +78,7 @@ export function onAdministrationCommand(
     if (planned !== undefined) return reply({ type: "ordered", id: planned, at: m.now, action: "judge" }, true);
     return beforeStart(m, request, command, reply);
   }
+
   switch (command.type) {
     case "ask":
       ask(m, live, request, command, reply);
@@ -90,15 +102,17 @@ export function onAdministrationCommand(
       reply(
         {
           type: "rejudgings",
-          rejudgings: [...live.ledger.administration.rejudgings.values()].map((each) => rejudgingView(m, each)),
+          rejudgings: [...live.ledger.administration.rejudgings.values()].map((rejudging) =>
+            rejudgingView(m, rejudging),
+          ),
         },
         true,
       );
       return;
     case "rejudging": {
-      const found = live.ledger.administration.rejudgings.get(command.rejudging);
-      if (found === undefined) reply(faulty(live.ledger, "unknown-rejudging", m.now), true);
-      else reply({ type: "rejudging", rejudging: previewOf(m, live, found) }, true);
+      const rejudging = live.ledger.administration.rejudgings.get(command.rejudging);
+      if (rejudging === undefined) reply(faulty(live.ledger, "unknown-rejudging", m.now), true);
+      else reply({ type: "rejudging", rejudging: previewOf(m, live, rejudging) }, true);
       return;
     }
     case "life":
@@ -119,13 +133,16 @@ function beforeStart(m: Machine, request: string, command: AdministrationCommand
   if (ledger === undefined) return reply(tooEarly, true);
   if (command.type === "clarifications") return reply(clarificationsIn(m, ledger), true);
   if (command.type === "ask") {
-    const wrong = textFailure(command.text);
-    return wrong === undefined ? askEarly(m, request, command.problem, command.text, reply) : reply(wrong, true);
+    const textError = textFailure(command.text);
+    return textError === undefined
+      ? askEarly(m, request, command.problem, command.text, reply)
+      : reply(textError, true);
   }
+
   if (command.type !== "order" || !EARLY_ACTIONS.has(command.wish.type)) return reply(tooEarly, true);
   if (!isOrganizer(m)) return reply(notOrganizer(m), true);
-  const wrong = "text" in command.wish ? textFailure(command.wish.text) : undefined;
-  if (wrong !== undefined) return reply(wrong, true);
+  const textError = "text" in command.wish ? textFailure(command.wish.text) : undefined;
+  if (textError !== undefined) return reply(textError, true);
   const action = plainActionOf(m, ledger, command.wish);
   reply(typeof action === "string" ? faulty(ledger, action, m.now) : decideEarly(m, ledger, action), true);
 }
@@ -144,11 +161,12 @@ function ask(
     );
     return;
   }
-  const wrong = textFailure(text);
+  const textError = textFailure(text);
+
   const flags = printFlagOf(live.basis.manifest, text);
   const fault =
     validateQuestion(live.ledger, m.self, { problem, again: null, ...flags }) ?? (isFull(m) ? "too-many" : undefined);
-  if (wrong !== undefined) reply(wrong, true);
+  if (textError !== undefined) reply(textError, true);
   else if (fault !== undefined) reply(faulty(live.ledger, fault, m.now), true);
   else {
     const content = letterFor(m, readersOf(live.ledger), text);
@@ -163,7 +181,7 @@ function start(m: Machine, live: Live, request: string, reply: Reply): void {
   else reply({ type: "sent", id: submitRequest(m, signed(m, START_KIND, { at: m.now }), request) }, false);
 }
 
-/** The log may have grown while a command waited, so it is checked again. */
+/** Issues the commands that the guard has released. The log may have grown meanwhile, so each is checked again. */
 export function onGuardTimer(m: Machine, live: Live): void {
   for (const [request, { command, despite, hasDoubts }] of releaseCommands(m, live))
     issue(m, live, request, command, (body, final) => m.effects.push({ type: "reply", request, body, final }), {
@@ -176,11 +194,11 @@ export function onGuardTimer(m: Machine, live: Live): void {
 interface GuardStage extends Overruling {
   /** The guard has let the command pass. */
   readonly isCleared?: true;
-  /** It has passed although the guard had doubts, because it can be revised. */
+  /** The guard had doubts, but let the command pass because its effect can be revised. */
   readonly hasDoubts?: true;
 }
 
-/** Returns false if the command can be signed now. */
+/** Hands the command to the guard if it needs that. Returns false if it can be signed now. */
 function holdForGuard(m: Machine, live: Live, request: string, command: AdminCommand, stage: GuardStage): boolean {
   const { isCleared, force } = stage;
   const despite = force === true ? stage.despite : undefined;
@@ -190,21 +208,20 @@ function holdForGuard(m: Machine, live: Live, request: string, command: AdminCom
   return holdForReports(m, live, request, { step: command.type, command, despite });
 }
 
+/** Checks an organizer's command, and signs and sends it unless the guard holds it back. */
 function issue(m: Machine, live: Live, request: string, command: AdminCommand, reply: Reply, stage: GuardStage): void {
-  if (!mayAdministerSoon(m, live, m.self)) {
-    reply(notOrganizer(m), true);
-    return;
-  }
+  if (!mayAdministerSoon(m, live, m.self)) return reply(notOrganizer(m), true);
+
   if (command.type === "schedule") return reply(START_IS_FIXED, true);
-  const text = "text" in command ? textFailure(command.text) : undefined;
-  if (text !== undefined) {
-    reply(text, true);
-    return;
-  }
+  const textError = "text" in command ? textFailure(command.text) : undefined;
+  if (textError !== undefined) return reply(textError, true);
+
+  // Final results can be signed again if late facts or corrected verdicts have changed them.
   const correctsRanks = command.type === "finalize" && hasOutdatedRanks(live);
   const mayFinalize = live.ledger.administration.finalized === null || hasLateFacts(live.ledger) || correctsRanks;
   if (command.type === "finalize" && mayFinalize && isDelivering(m, live))
     return reply(failed("unjudged", cannotFinalizeText(blockersAt(m, live))), true);
+
   const action = actionOf(m, live, command);
   if (typeof action === "string") return reply(faulty(live.ledger, action, m.now), true);
   const validate = correctsRanks ? validateAction : validateAdminCommand;
@@ -215,38 +232,38 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
     const objection = objectionToFinalizing(m, live);
     if (objection !== undefined) return reply(objection, true);
   }
-  if (fault !== undefined) reply(faulty(live.ledger, fault, m.now, action.type), true);
-  else if (isFull(m)) reply(faulty(live.ledger, "too-many", m.now), true);
-  else {
-    if (holdForGuard(m, live, request, command, stage)) return;
-    const objection = awaitsConfirmations ? objectionToFinalizing(m, live) : undefined;
-    if (objection !== undefined) return reply(objection, true);
-    const complete = prepareAction(m, live, action, stage.hasDoubts !== true);
-    const id = submitRequest(m, signAdminCommand(m, complete), request);
-    markOverruled(m, id, stage);
-    reply({ type: "sent", id }, false);
-  }
+  if (fault !== undefined) return reply(faulty(live.ledger, fault, m.now, action.type), true);
+  if (isFull(m)) return reply(faulty(live.ledger, "too-many", m.now), true);
+
+  if (holdForGuard(m, live, request, command, stage)) return;
+  const objection = awaitsConfirmations ? objectionToFinalizing(m, live) : undefined;
+  if (objection !== undefined) return reply(objection, true);
+
+  const complete = prepareAction(m, live, action, stage.hasDoubts !== true);
+  const id = submitRequest(m, signAdminCommand(m, complete), request);
+  markOverruled(m, id, stage);
+  reply({ type: "sent", id }, false);
 }
 
-/** No fact is late if a verdict is corrected while the final results are on their way, but a rank can still change. */
+/** Whether a rank has changed without a late fact, as when a verdict is corrected just as the results are signed. */
 function hasOutdatedRanks({ ledger }: Live): boolean {
   if (ledger.facts.final === null || hasLateFacts(ledger)) return false;
   return outdatedIn(compareResults(ledger)).length > 0;
 }
 
-/** The last step before signing. A finalization names its facts, which are signed in parts of their own. */
+/** Completes an action for signing. A finalization names the facts behind its results, which are signed separately. */
 export const prepareAction = rule((m: Machine, live: Live, action: Action, isCleared: boolean): Action => {
   return action.type === "finalize" ? signFindings(m, live, live.ledger.facts, action, isCleared) : action;
 });
 
-/** These commands lead to keys being published, which cannot be undone. */
+/** Some commands lead to keys being published, which cannot be undone. They fail until all clocks agree on the end. */
 function validateClock(m: Machine, { ledger }: Live, { type }: Action): "clock-disputed" | undefined {
   if (type !== "finalize" && type !== "unfreeze" && type !== "final-tests") return undefined;
   const { timeline } = ledger.administration;
   return isOverForAll(timeline, m.now) && !isOverForAll(timeline, undisputedNow(m)) ? "clock-disputed" : undefined;
 }
 
-/** The reply tells a former sage who holds its seat now. */
+/** The error for a node without authority. It tells a former sage which machine has taken over. */
 function notOrganizer(m: Machine): Failed {
   const { seats } = m.joining;
   const holder = seats?.seats.includes(m.self) === true ? seats.holderOf(m.self) : undefined;
@@ -283,9 +300,10 @@ export const encryptedVerdictsField = rule(({ ledger }: Live): { readonly verdic
   return hasEncryptedVerdicts(ledger) ? { verdicts: verdictsHashOf(ledger) } : {};
 });
 
-/** For the commands that need no log. The others must have been dealt with. */
+/** The action for a command that does not depend on the running contest. `actionOf` handles the others first. */
 function plainActionOf(m: Machine, ledger: Ledger, command: AdminCommand): Action | AdministrationFailure {
   if (command.type === "replace") return { ...command, key: fromHex(command.key) };
+
   if (command.type !== "answer") return command as Action;
   const question = answerable(ledger, command.question, command.toAll);
   if (question === undefined) return "unknown-question";
@@ -299,6 +317,7 @@ function plainActionOf(m: Machine, ledger: Ledger, command: AdminCommand): Actio
   };
 }
 
+/** Whether this node has too many requests that are waiting for the log or the guard. */
 function isFull(m: Machine): boolean {
   return unloggedOf(m, "request", m.self).length + m.guard.waiting.size >= QUOTAS.request;
 }

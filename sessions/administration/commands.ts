@@ -1,4 +1,11 @@
-/** Commands for contest administration and their replies, as plain data that can be written as JSON. */
+/**
+ * The commands with which a user administers a contest or asks about its administration, and their replies. All are
+ * plain data that can be written as JSON.
+ *
+ * A sage is an organizer's machine. A rejudging runs submissions again, and changes no verdict until it is applied. A
+ * dead letter is a submission that no one could judge. In a fork, two parts of a contest continue the log separately,
+ * and a merge carries the events of one into the other. Fields that end in `Micros` count millionths of a point.
+ */
 import type { Overruling } from "../../protocol/model/doubts.ts";
 import type { Board } from "../../protocol/contest/index.ts";
 import type { Action, Hash, Instant, NodeId, Selection, Verdict } from "../../protocol/model/index.ts";
@@ -10,7 +17,10 @@ import type { Ruling } from "../../protocol/model/messages/jury.ts";
 import type { FailedCommand, QueuedCommand } from "../unlogged/state.ts";
 import type { Decision } from "../../protocol/model/messages/merge.ts";
 
-/** An admin command in plain text. The node encrypts answers and computes the scoreboard's hash. */
+/**
+ * An organizer's command as a user gives it. The node turns it into the log's `Action`, for example by encrypting an
+ * answer or computing the scoreboard's hash.
+ */
 export type AdminCommand =
   | Exclude<
       Action,
@@ -55,11 +65,14 @@ export interface OverrideCommand {
 export type AdministrationCommand =
   /** Replies `sent` at once and `asked` when it is logged, or `failed`. */
   | { readonly type: "ask"; readonly problem: string | null; readonly text: string }
-  /** Replies `sent` at once and `ordered` when it is logged, or `failed`. Sages and the organizer only. */
+  /**
+   * An organizer's command; `order` and `wish` are its released spellings. Replies `sent` at once and `ordered` when it
+   * is logged, or `failed`. Only the organizer and the sages may give it.
+   */
   | ({ readonly type: "order"; readonly wish: AdminCommand } & Overruling)
   /** Confirms or discards a removed machine's command. Replies like `order`. */
   | { readonly type: "decide-held"; readonly command: Hash; readonly decision: Decision }
-  /** Opens the individual window. Replies `sent` at once and `started` when it is logged, or `failed`. */
+  /** Starts this team's own time. Replies `sent` at once and `started` when it is logged, or `failed`. */
   | { readonly type: "start" }
   /** Answer: `clarifications`. */
   | { readonly type: "clarifications" }
@@ -67,7 +80,7 @@ export type AdministrationCommand =
   | { readonly type: "rejudgings" }
   /** Answer: `rejudging`, with its preview. */
   | { readonly type: "rejudging"; readonly rejudging: Hash }
-  /** Answer: `life`. */
+  /** Asks for the contest's state. Answer: `life`, with an {@link AdministrationView}. */
   | { readonly type: "life" };
 
 export type AdministrationFailure =
@@ -86,6 +99,7 @@ export type AdministrationFailure =
   | "cut-off"
   | "too-long";
 
+/** An announcement by the organizers. */
 export interface NoticeView {
   readonly id: Hash;
   readonly at: Instant;
@@ -96,6 +110,7 @@ export interface NoticeView {
   readonly audience?: string;
 }
 
+/** A contestant's clarification request, with its answers. */
 export interface QuestionView {
   /** True if `id` is a submission, and the answers are an organizer's comments on it. */
   readonly isComment?: true;
@@ -110,6 +125,7 @@ export interface QuestionView {
     readonly at: Instant;
     readonly by: NodeId;
     readonly toAll: boolean;
+    /** The question's text, if a public answer quotes it. */
     readonly asked: string | null;
     readonly text: string | null;
   }[];
@@ -159,6 +175,7 @@ export interface RejudgingPreview extends RejudgingView {
 
 export type Standing = Pick<Board["rows"][number], "rank" | "solved" | "penaltyMinutes" | "pointsMicros">;
 
+/** The contest's state as this node's user may see it. */
 export interface AdministrationView {
   /** For a contestant, this and the next two fields describe its own time, with its window and extra time. */
   readonly startsAt: Instant;
@@ -193,7 +210,7 @@ export interface AdministrationView {
   readonly disqualified: readonly { readonly node: NodeId; readonly displayName: string; readonly reason: string }[];
   /** At a sage, the number of sources that it has not collected yet. */
   readonly uncollected: number;
-  /** Submissions that claim a much earlier time than the one that counts. The order `accept-time` accepts it. */
+  /** Submissions that claim a much earlier time than the one that counts. The command `accept-time` grants it. */
   readonly delayed?: readonly {
     readonly submission: Hash;
     readonly displayName: string;
@@ -212,7 +229,7 @@ export interface AdministrationView {
    * finalizing it or publishing its keys must be confirmed.
    */
   readonly cutOff?: { readonly reachable: number; readonly members: number };
-  /** At an organizer: teams lost this time, and an extension gives it back. */
+  /** At an organizer: a pause that ended unnoticed. Teams lost that time, and an extension gives it back. */
   readonly unheardResume?: UnheardResume;
   /** At their author: commands that have been waiting for the log, and those that failed after such a wait. */
   readonly queuedCommands?: readonly QueuedCommand[];
@@ -281,7 +298,7 @@ export interface MergeView extends MergeSummary {
   readonly merged: readonly { readonly command: Action["type"]; readonly at: Instant }[];
   /** Merged commands that wait for verdicts. */
   readonly waiting: number;
-  /** The first ones. `decisions` counts them all. */
+  /** Only the first findings are listed. `decisions` counts them all. */
   readonly findings: readonly MergeFinding[];
 }
 

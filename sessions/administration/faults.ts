@@ -1,4 +1,4 @@
-/** Error replies to administration commands. */
+/** The error replies to administration commands, with the sentence that a user reads for each code. */
 import type { ErrorDetails } from "../../protocol/model/error-details.ts";
 import type { Action } from "../../protocol/model/index.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
@@ -93,10 +93,19 @@ const SENTENCES: Readonly<Record<AdministrationFailure, string>> = {
   "too-many": "too many requests are waiting; try again later",
 };
 
-const BLOCKED: ReadonlySet<AdministrationFailure> = new Set(["not-over", "unjudged", "unanswered", "final-tests-due"]);
+/** The codes that mean that work is still open. */
+const FINALIZING_BLOCKERS: ReadonlySet<AdministrationFailure> = new Set([
+  "not-over",
+  "unjudged",
+  "unanswered",
+  "final-tests-due",
+]);
 
-/** @param command the admin command that failed, if it was one */
+/**
+ * The error reply for a code. If open work keeps the organizer from finalizing, it names the most urgent work as of
+ * `at`. `command` is the type of the organizer's command that failed, if it was one.
+ */
 export function faulty(ledger: Ledger, code: AdministrationFailure, at: number, command?: Action["type"]): Failed {
-  const isBlocked = command === "finalize" && BLOCKED.has(code);
+  const isBlocked = command === "finalize" && FINALIZING_BLOCKERS.has(code);
   return failed(code, isBlocked ? cannotFinalizeText(mostUrgent(openWork(ledger, at))) : SENTENCES[code]);
 }

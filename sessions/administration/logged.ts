@@ -1,4 +1,11 @@
-/** How a node reacts to committed administration entries. */
+/**
+ * How a node reacts when the log commits an organizer's command, a contestant's question, or a transfer of a sage's
+ * authority. It answers the local caller that was waiting, notifies its user, and starts any work that follows.
+ *
+ * The log's spelling of a command is `order`. One that turns out invalid is void. A sage is an organizer's machine, and
+ * collects every submission's source. The lobby holds what was announced before the start. `m` is this node's whole
+ * state, and `live` is the part that exists once the member list is known.
+ */
 import { AUTHORITY_BYTES_MAX, authority, codec, type SignedMessage } from "../../protocol/model/index.ts";
 import { settleDetail } from "../submissions/details.ts";
 import { notify } from "../effects.ts";
@@ -23,9 +30,13 @@ import { onUpgradeTimer } from "../upgrades/switching.ts";
 import { concludeWith } from "../unlogged/outcomes.ts";
 import { renewLateEnd } from "./late-end.ts";
 
+type LoggedCommand = Extract<LedgerChange, { readonly type: "ordered" }>["order"];
+
 export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, { readonly type: "ordered" }>): void {
-  const { order, fault } = change;
-  const { id, by, at, action } = order;
+  const { order: command, fault } = change;
+  const { id, by, at, action } = command;
+
+  // A new end that has passed only because the command was delayed is signed again, as the earliest possible one.
   if (fault === "too-short" && renewLateEnd(m, live, id)) return;
   if (fault === null) concludeWith(m, id, { type: "ordered", id, at, action: action.type });
   else concludeWith(m, id, faulty(live.ledger, fault, m.now, action.type));
@@ -33,12 +44,14 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
     notify(m, { type: "order-void", order: id, by, action: action.type, fault });
     return;
   }
+
   if (m.lobby.facts.has(id)) {
-    // This node's users have been told before the start.
+    // This node's users already heard of it before the start.
     notify(m, { type: "lobby-changed" });
     if (action.type === "replace") announceRevisions(m, live, action.problem);
     if (action.type !== "extend") return;
   }
+
   if (action.type === "notice") {
     notify(m, { type: "notice-posted", id, problem: action.problem, text: action.text });
     return;
@@ -53,6 +66,11 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
   notify(m, { type: "board-changed", index: live.chain.committed.head.index });
   followEnd(m, live);
   requestStatements(m, live);
+  followUpAction(m, live, action, at);
+}
+
+/** Updates the submissions, disputes or sandbox that an action affects. */
+function followUpAction(m: Machine, live: Live, action: LoggedCommand["action"], at: number): void {
   if (action.type === "override") {
     notify(m, { type: "verdict-overridden", submission: action.submission });
     notifyWatchers(m, action.submission);
@@ -63,6 +81,7 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
       notifyWatchers(m, id);
     }
   }
+
   const dismissed = action.type === "dismiss" ? live.ledger.submissions.get(action.submission) : undefined;
   if (dismissed !== undefined) {
     const { submitter, problem } = dismissed;
@@ -72,15 +91,17 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
     forget(m, live, dismissed);
     onSettledAtEvaluator(m, live, dismissed, null);
   }
+
   if (action.type === "close-disputes") onDisputesClosed(m, live, at);
   if (action.type === "switch-sandbox") onUpgradeTimer(m, live);
   if (action.type === "open-verdicts") for (const { submission } of action.keys) notifyWatchers(m, submission);
 }
 
+/** Reports the disputes that the command at `at` has closed without a new verdict. */
 function onDisputesClosed(m: Machine, live: Live, at: number): void {
-  for (const heard of live.ledger.disputes.heard) {
-    const submission = heard.at === at && heard.after === null && live.ledger.submissions.get(heard.submission);
-    if (submission) onDisputeResolved(m, live, submission, heard);
+  for (const hearing of live.ledger.disputes.heard) {
+    const submission = hearing.at === at && hearing.after === null && live.ledger.submissions.get(hearing.submission);
+    if (submission) onDisputeResolved(m, live, submission, hearing);
   }
 }
 
@@ -104,6 +125,7 @@ export function onTransferLogged(m: Machine, live: Live, message: SignedMessage)
   for (const question of live.ledger.administration.questions.values()) sealAgainIfNeeded(m, live, question);
 }
 
+/** Encrypts this node's unanswered question again, if the organizer's machines have changed since it was sent. */
 function sealAgainIfNeeded(m: Machine, { ledger }: Live, question: LoggedQuestion): void {
   const { id, asker, problem, content, answers, resealed } = question;
   if (asker !== m.self || answers.length > 0 || resealed >= ledger.administration.seats.chain.length) return;
@@ -111,16 +133,18 @@ function sealAgainIfNeeded(m: Machine, { ledger }: Live, question: LoggedQuestio
   if (text !== null) submitRequest(m, signQuestion(m, problem, letterFor(m, readersOf(ledger), text), id));
 }
 
-const REQUEUE: ReadonlySet<LedgerChange["type"]> = new Set(["ordered", "merged", "rederived"]);
+/** These can make submissions wait for an assignment again. */
+const REQUEUING_CHANGES: ReadonlySet<LedgerChange["type"]> = new Set(["ordered", "merged", "rederived"]);
 const NO_CHANGES: readonly LedgerChange[] = [];
 
 /** An earlier time can turn practice into a live submission. Most retimed submissions are assigned already. */
 function needsAssigning(change: LedgerChange): boolean {
-  // The leader took it for practice, but a stamp that was logged before its receipt makes it count.
+  // The leader took it for practice, but a sage's earlier record of its time makes it count.
   if (change.type === "received") return change.wasStamped === true && change.submission.phase === "accepted";
-  return change.type === "retimed" ? change.submission.phase === "accepted" : REQUEUE.has(change.type);
+  return change.type === "retimed" ? change.submission.phase === "accepted" : REQUEUING_CHANGES.has(change.type);
 }
 
+/** Whether the change may reveal that a pause ended earlier than the teams knew. */
 function mayBringResume(change: LedgerChange): boolean {
   if (change.type === "ordered") return change.order.action.type === "resume" && change.order.loggedAt !== undefined;
   return change.type === "merged" || change.type === "present";
@@ -128,6 +152,7 @@ function mayBringResume(change: LedgerChange): boolean {
 
 /** Called after a block's changes have been handled. */
 export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
+  // A sage notes each new source that it has to fetch.
   for (const change of collects(m) ? changes : NO_CHANGES) {
     if (change.type !== "received") continue;
     if (keepOwnCopy(m, change.submission.id)) continue;
@@ -136,6 +161,7 @@ export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChang
     if (isFirst) scheduleCollecting(m, live);
   }
   if (collects(m) && changes.some(mayBringResume)) giveTimeBack(m, live);
+
   if (live.leading === null) return;
   // If one block has an extension and a receipt, a submission that looked like practice may count.
   if (changes.some(needsAssigning)) assignUnassigned(m, live);

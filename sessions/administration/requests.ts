@@ -1,4 +1,12 @@
-/** Signs this node's admin commands and questions for `unlogged/` to deliver, and queues them at the leader. */
+/**
+ * Requests for an entry in the log: an organizer's commands, and contestants' questions and starts. Their author signs
+ * them here, and `unlogged/` resends them until they are logged. The central leader, which orders the log, checks and
+ * queues them here.
+ *
+ * A command's message and entry are spelled `order`. A fact is a signed statement that counts wherever it stands in the
+ * log. A letter is a text that may be encrypted for its readers. `m` is this node's whole state, and `live` is the part
+ * that exists once the member list is known.
+ */
 import {
   type Action,
   type Hash,
@@ -35,6 +43,7 @@ import { asDecision } from "./deciding.ts";
 
 const NONCE_BYTES = 16;
 
+/** `settles` names the earlier decisions that this command replaces. */
 export function signAdminCommand(m: Machine, action: Action, settles: readonly Hash[] = []): SignedMessage {
   const { live } = m;
   const head = live === null ? {} : headField(live, action);
@@ -59,7 +68,10 @@ export function signQuestion(
   return signed(m, QUESTION_KIND, { nonce, at: m.now, problem, content, again, ...flags });
 }
 
-/** The caller has checked that the request is valid and that there is room. */
+/**
+ * Stores and sends a request. `request` is the local caller that waits for it, if any. The caller has checked that it
+ * is valid and that there is room.
+ */
 export function submitRequest(m: Machine, message: SignedMessage, request?: string): Hash {
   const id = keepFact(m, message, request === undefined ? { isAutomatic: true } : { waitingCommands: [request] });
   deliverFacts(m);
@@ -71,18 +83,20 @@ export function isCommandWaiting({ requests }: Machine, type: Action["type"]): b
   return [...requests.values()].some(({ message }) => openOrder(message)?.action.type === type);
 }
 
-/** Runs at the leader, and at former leaders, which forward it. The signature has been checked. */
+/** Queues a request if this node leads, and else forwards it. Its signature is already verified. */
 export const onRequest = rule(
   (m: Machine, live: Live, message: SignedMessage, signer: NodeId, from: NodeId): Validity => {
     const { ledger, leading } = live;
     if (leading === null) {
-      // Reminders between council members must not keep a step alive that its signer has given up.
+      // A council member watches that the leader logs a command. It does not watch a second-hand copy of a command that
+      // reveals a secret, because its signer may have given it up since.
       const isRelayedStep = from !== signer && guardedStepIn(message) !== undefined;
       if (isAdministrative(message) && !isRelayedStep) watchRequest(m, live, message);
       const leader = live.leader?.leader;
       if (from === signer && leader !== undefined && leader !== m.self) forward(m, leader, message);
       return ACCEPT;
     }
+
     const id = requestIdOf(message);
     if (ledger.administration.requests.has(id) || leading.queued.has(id)) return ignore("known");
     if (travelsAsFact(live, message)) {
@@ -93,19 +107,22 @@ export const onRequest = rule(
       enqueueOnce(m, live, id, { type: "entry", entry, expiresAt: expiryOf(m, message) });
       return ACCEPT;
     }
+
     if (message.kind === ORDER_KIND) {
       const body = openOrder(message);
       if (body === undefined) return reject("malformed");
       if (!mayAdministerSoon(m, live, signer)) return ignore("not-entitled");
-      // The transfers must precede it in the log.
+      // The transfers that gave the signer its authority must precede the command in the log.
       logTransfers(m, live);
-      // A void command is logged too, so that its sender learns why. Commands that anyone could repeat forever are not.
+      // An invalid command is logged too, so that its sender learns why it failed. One beyond a limit is not.
       if (validateAdminCommand(ledger, body.action, m.now) === "too-many") return ignore("too-many");
       enqueueOnce(m, live, id, { type: "entry", entry: { type: "order", message }, expiresAt: expiryOf(m, message) });
       return ACCEPT;
     }
+
     if (message.kind === MERGE_KIND) return ignore("not-entitled");
     if (message.kind === START_KIND) return onStart(m, live, message);
+
     const body = openQuestion(message);
     if (body === undefined) return reject("malformed");
     const fault = validateQuestion(ledger, signer, body, id);
@@ -122,7 +139,8 @@ function onStart(m: Machine, live: Live, message: SignedMessage): Validity {
   if (fault !== undefined) return ignore(fault);
   if (!isCountersigned(m.config.verifier, live.ledger, message)) return ignore("forged");
   const isQueued = live.leading?.queue.some(
-    (each) => each.type === "entry" && each.entry.type === "start" && each.entry.message.signer === message.signer,
+    (proposal) =>
+      proposal.type === "entry" && proposal.entry.type === "start" && proposal.entry.message.signer === message.signer,
   );
   if (isQueued !== true) enqueue(m, live, { type: "entry", entry: { type: "start", message } });
   return ACCEPT;

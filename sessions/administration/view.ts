@@ -1,4 +1,11 @@
-/** Views of the contest's administration, for people and tools. */
+/**
+ * Builds the views of the contest's state, its clarifications and its rejudgings, for pages and commands. They only
+ * read, and leave out what this node's user may not see, such as verdicts behind the scoreboard's freeze.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. The ledger is the
+ * contest's state as the log gives it. A rejudging runs submissions again, and changes no verdict until it is applied.
+ * A dead letter is a submission that no one could judge. A sage is an organizer's machine.
+ */
 import {
   type Board,
   boardOf,
@@ -41,14 +48,14 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
   const { ledger } = live;
   const { administration } = ledger;
   const work = ledger.work.get(m.self);
-  const own = ownTimeline(administration.timeline, m.self);
+  const ownTime = ownTimeline(administration.timeline, m.self);
   return {
-    startsAt: own.startsAt,
-    endsAt: endOf(own),
-    durationMs: own.durationMs,
+    startsAt: ownTime.startsAt,
+    endsAt: endOf(ownTime),
+    durationMs: ownTime.durationMs,
     paused: isPaused(administration.timeline, m.now),
     pausedFor: isPaused(administration.timeline, m.now) ? administration.pausedFor : "",
-    over: isOver(own, m.now),
+    over: isOver(ownTime, m.now),
     frozenFrom: hiddenFrom(ledger, m.now),
     freeze: isFreezeScheduled(ledger) ? "auto" : administration.freeze.type,
     finalized: administration.finalized,
@@ -76,13 +83,14 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
     })),
     uncollected: live.uncollected.size,
     ...(readsAsOrganizer(m, ledger) ? organizerParts(m, live) : {}),
-    // A guest's view borrows the state of its host.
+    // A browser's view is built from its host's state with another `self`, and must not show the host's commands.
     ...(m.self === m.config.signer.id ? commandOutcomesOf(m, live) : {}),
     ...(work === undefined ? {} : { work: { givenMs: work.givenMs, usedMs: work.usedMs } }),
     mayOrder: mayOrder(live.ledger, m.self),
   };
 }
 
+/** The fields that only organizers see. */
 export const organizerParts = rule((m: Machine, live: Live): Partial<AdministrationView> => {
   const cutOff = cutOffOf(m);
   const unheard = unheardResume(m, live);
@@ -116,6 +124,7 @@ export function questionsOf(
 
 function questionView(m: Machine, { ledger }: Pick<Live, "ledger">, question: LoggedQuestion): QuestionView {
   const { id, asker, at, problem, content } = question;
+  // An organizer's comment on a submission is stored as an answer, under the submission's id.
   const isComment = ledger.submissions.has(id);
   const subject = asker === m.self || readsAsOrganizer(m, ledger) ? `Comment on submission ${id.slice(0, 8)}` : null;
   return {
@@ -148,9 +157,9 @@ export function rejudgingView(m: Machine, rejudging: Rejudging): RejudgingView {
 export function previewOf(m: Machine, live: Live, logged: Rejudging): RejudgingPreview {
   const ledger = readableLedger(m, live);
   const rejudging = readableRejudging(m, logged);
-  const from = readsAsOrganizer(m, ledger) ? null : hiddenFrom(ledger, m.now);
-  const seen = changedBy(rejudging).filter(({ submission }) => !isHidden(m, submission));
-  const changes = seen.map(({ submission, before, after }) => ({
+  const frozenFrom = readsAsOrganizer(m, ledger) ? null : hiddenFrom(ledger, m.now);
+  const visible = changedBy(rejudging).filter(({ submission }) => !isHidden(m, submission));
+  const changes = visible.map(({ submission, before, after }) => ({
     submission: submission.id,
     submitter: submission.submitter,
     displayName: nameOf(ledger, submission.submitter),
@@ -166,45 +175,53 @@ export function previewOf(m: Machine, live: Live, logged: Rejudging): RejudgingP
     changes,
     verdicts: verdictsOf(m, rejudging),
     failed: [...rejudging.results].filter(([, verdict]) => verdict === null).map(([id]) => id),
-    rows: changedRows(boardWith(ledger, rejudging, "before", from), boardWith(ledger, rejudging, "after", from)),
+    rows: changedRows(
+      boardWith(ledger, rejudging, "before", frozenFrom),
+      boardWith(ledger, rejudging, "after", frozenFrom),
+    ),
   };
 }
 
+/** Counts the rejudged submissions by their old and new verdict. */
 function verdictsOf(m: Machine, { submissions, before, results }: Rejudging): RejudgingPreview["verdicts"] {
-  const found = new Map<string, { before: Verdict; after: Verdict; submissions: number }>();
+  const groups = new Map<string, { before: Verdict; after: Verdict; submissions: number }>();
   for (const submission of submissions) {
-    const old = before.get(submission.id)?.statement.verdict;
-    const now = results.get(submission.id)?.statement.verdict;
-    if (old === undefined || now === undefined || isHidden(m, submission)) continue;
-    const group = found.get(`${old} ${now}`) ?? { before: old, after: now, submissions: 0 };
+    const oldVerdict = before.get(submission.id)?.statement.verdict;
+    const newVerdict = results.get(submission.id)?.statement.verdict;
+    if (oldVerdict === undefined || newVerdict === undefined || isHidden(m, submission)) continue;
+    const group = groups.get(`${oldVerdict} ${newVerdict}`) ?? {
+      before: oldVerdict,
+      after: newVerdict,
+      submissions: 0,
+    };
     group.submissions += 1;
-    found.set(`${old} ${now}`, group);
+    groups.set(`${oldVerdict} ${newVerdict}`, group);
   }
-  return [...found.values()];
+  return [...groups.values()];
 }
 
-/** The unfrozen scoreboard as it would be with this rejudging's verdicts. */
-function boardWith(ledger: Ledger, rejudging: Rejudging, which: "before" | "after", from: Instant | null): Board {
+/** The scoreboard before or after this rejudging. It hides the submissions from `frozenFrom` on. */
+function boardWith(ledger: Ledger, rejudging: Rejudging, side: "before" | "after", frozenFrom: Instant | null): Board {
   const standings = newStandings(ledger.standings.rules, teamsOf(ledger));
   for (const submission of ledger.submissions.values()) {
     if (submission.practice || submission.dismissed) continue;
     const verdict =
-      (which === "after" ? rejudging.results.get(submission.id) : undefined) ??
+      (side === "after" ? rejudging.results.get(submission.id) : undefined) ??
       rejudging.before.get(submission.id) ??
       submission.verdict;
     record(standings, judged({ ...submission, verdict }));
   }
-  return boardOf(standings, from);
+  return boardOf(standings, frozenFrom);
 }
 
 function changedRows(before: Board, after: Board): RejudgingPreview["rows"] {
   const rowsBefore = new Map(before.rows.map((row) => [row.team, row]));
   return after.rows.flatMap((row) => {
-    const old = rowsBefore.get(row.team);
-    const one = old === undefined ? null : standingOf(old);
-    const two = standingOf(row);
-    if (JSON.stringify(one) === JSON.stringify(two)) return [];
-    return [{ team: row.team, displayName: row.displayName, before: one, after: two }];
+    const oldRow = rowsBefore.get(row.team);
+    const oldStanding = oldRow === undefined ? null : standingOf(oldRow);
+    const newStanding = standingOf(row);
+    if (JSON.stringify(oldStanding) === JSON.stringify(newStanding)) return [];
+    return [{ team: row.team, displayName: row.displayName, before: oldStanding, after: newStanding }];
   });
 }
 
@@ -216,6 +233,7 @@ function nameOf(ledger: Ledger, node: NodeId): string {
   return displayNameOf(ledger.maps, node) ?? "";
 }
 
+/** The submissions that claim an earlier time than the log gives them. */
 function delayedOf(ledger: Ledger): NonNullable<AdministrationView["delayed"]> {
   return [...ledger.administration.claims].flatMap((id) => {
     const logged = ledger.submissions.get(id);

@@ -1,7 +1,11 @@
 /**
- * One node as the driver and the simulator run it: the session machine alone, or beside it the sage's, behind one
- * `step`. Messages of a kind in `SAGE_KINDS`, timers and records `sage/…` go to the sage, everything else to the
- * session machine; what the sage publishes, the session machine of the same node hears as received from itself.
+ * One node as the driver and the simulator run it. Every node has the session machine, called `participant` here. An
+ * organizer's node also has the sage's machine, which registers contestants and signs the member list (spelled
+ * `roster`). Both stand behind one `step`.
+ *
+ * Messages of a kind in `SAGE_KINDS`, and timers and records named `sage/…`, go to the sage, and everything else goes
+ * to the session machine. Whatever the sage publishes, the session machine of the same node receives too. A seat is a
+ * sage's authority, and a transfer moves it to another machine. A guest is a contestant in a browser.
  */
 import { awaitsOwnAdmission } from "../index.ts";
 import {
@@ -92,7 +96,7 @@ export interface NodeMachine {
   attachSage(config: SageConfig, records: readonly StoredRecord[]): void;
 }
 
-function isSages({ key }: StoredRecord): boolean {
+function isSageRecord({ key }: StoredRecord): boolean {
   return key.startsWith(SAGE_PREFIX);
 }
 
@@ -117,13 +121,15 @@ export function nodeMachine(
 export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig | null): Restoring<NodeMachine> {
   const participant = yield* participantRestoring(config);
   let sage: SageState | null = null;
-  const attachSage = (given: SageConfig, kept: readonly StoredRecord[]): void => {
-    holdRootKeys(participant, given.problemKeys);
-    participant.secrets.inviteSecret = given.seatSecret;
-    sage = restoreSage(given, [...inherited(participant, kept), ...kept.filter(isSages)]);
+  const attachSage = (newSageConfig: SageConfig, records: readonly StoredRecord[]): void => {
+    holdRootKeys(participant, newSageConfig.problemKeys);
+    participant.secrets.inviteSecret = newSageConfig.seatSecret;
+    sage = restoreSage(newSageConfig, [...inheritedRecords(participant, records), ...records.filter(isSageRecord)]);
   };
   if (sageConfig !== null) attachSage(sageConfig, yield SAGE_RANGE);
+
   /** Before the member list, only a sage knows the number of registrations. It counts them on request. */
+
   const countRegistered = (): void => {
     if (sage !== null && participant.live === null) participant.registered = viewOfSage(sage).registered;
   };
@@ -156,7 +162,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
         if (event.type === "command-received") countRegistered();
         if (sage !== null) return withPlannedStart(participant, sage, event, stepBoth);
         if (event.type === "command-received" && SAGE_COMMANDS.has(event.command.type))
-          return answered([{ type: "reply", request: event.request, body: NO_SAGE, final: true }]);
+          return withoutValidity([{ type: "reply", request: event.request, body: NO_SAGE, final: true }]);
         return handleEvent(participant, event as ParticipantEvent);
       },
     ),
@@ -164,10 +170,10 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
 }
 
 /** What a node that becomes a sage already knows as a participant: the seats' holders and the member list. */
-function inherited(participant: ParticipantState, kept: readonly StoredRecord[]): readonly StoredRecord[] {
+function inheritedRecords(participant: ParticipantState, stored: readonly StoredRecord[]): readonly StoredRecord[] {
   const { rosterCertificate: certificate, joining } = participant;
   const chain = joining.seats?.chain ?? [];
-  const known = [
+  const records = [
     ...(chain.length === 0
       ? []
       : [{ key: SAGE_RECORDS.authorities, value: codec.encode(authorities, { messages: chain }) }]),
@@ -175,11 +181,11 @@ function inherited(participant: ParticipantState, kept: readonly StoredRecord[])
       ? []
       : [{ key: SAGE_RECORDS.roster, value: codec.encode(memberListCertificate, certificate) }]),
   ];
-  return known.filter(({ key }) => !kept.some((record) => record.key === key));
+  return records.filter(({ key }) => !stored.some((record) => record.key === key));
 }
 
 /** The result of an event that is not a message. */
-function answered(effects: readonly Effect[]): StepResult {
+function withoutValidity(effects: readonly Effect[]): StepResult {
   return { effects, validity: null };
 }
 
@@ -237,34 +243,46 @@ function listFromOwnSage(
   );
 }
 
-/** Only the session machine knows the facts that these commands have to name. */
+/**
+ * These commands end a machine's authority, so they name which of its decisions still count. Only the session machine
+ * knows those.
+ */
 const ENDING_AUTHORITY: ReadonlySet<string> = new Set(["transfer", "give-back", "reclaim"]);
 
+/** Routes an event on a node that has both machines, and keeps the two informed of each other's news. */
 function stepBoth(participant: ParticipantState, sage: SageState, event: Event): StepResult {
   const toParticipant = (): StepResult => {
-    const known = event.type === "started" ? sage.seats.chain.length : participant.joining.seats?.chain.length;
+    // At the start, the sage is told whatever the session machine has restored beyond the sage's own records.
+    const transfersBefore =
+      event.type === "started" ? sage.seats.chain.length : participant.joining.seats?.chain.length;
     const listBefore = event.type === "started" ? null : participant.rosterCertificate;
     const { effects, validity } = handleEvent(participant, event as ParticipantEvent);
-    const hasNews = (participant.joining.seats?.chain.length ?? 0) > (known ?? 0);
-    const all = hasNews ? [...effects, transfersForOwnSage(participant)] : effects;
-    const routed = withOwnQuestions(participant, sage, event, all);
+    const hasNewTransfers = (participant.joining.seats?.chain.length ?? 0) > (transfersBefore ?? 0);
+    const withTransfers = hasNewTransfers ? [...effects, transfersForOwnSage(participant)] : effects;
+    const routed = withOwnSageRequests(participant, sage, event, withTransfers);
     const isSameList = participant.rosterCertificate === listBefore;
     return { effects: isSameList ? routed : [...routed, ...listForOwnSage(participant, sage, event)], validity };
   };
+
   const toSage = (): StepResult => {
-    const held = holdBackSage(participant, sage, event);
-    if (held !== undefined) return held;
+    const heldResult = holdBackSage(participant, sage, event);
+    if (heldResult !== undefined) return heldResult;
     const { effects, validity } = stepSageOnClock(participant, sage, event as SageEvent);
     const routed = withOwnPublications(participant, event, effects);
-    const isList = event.type === "message-received" && event.message.kind === "roster";
-    return { effects: isList ? [...routed, ...listFromOwnSage(participant, sage, event)] : routed, validity };
+    const isMemberList = event.type === "message-received" && event.message.kind === "roster";
+    return { effects: isMemberList ? [...routed, ...listFromOwnSage(participant, sage, event)] : routed, validity };
   };
+
   switch (event.type) {
     case "started":
-      return answered([...toSage().effects, ...toParticipant().effects, ...listFromOwnSage(participant, sage, event)]);
+      return withoutValidity([
+        ...toSage().effects,
+        ...toParticipant().effects,
+        ...listFromOwnSage(participant, sage, event),
+      ]);
     case "peer-connected":
     case "peer-disconnected":
-      return answered([...toSage().effects, ...toParticipant().effects]);
+      return withoutValidity([...toSage().effects, ...toParticipant().effects]);
     case "message-received":
       return SAGE_KINDS.has(event.message.kind) ? toSage() : toParticipant();
     case "timer-fired":
@@ -279,10 +297,10 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
           event,
           stepSageOnClock(participant, sage, { type: "started", at }).effects,
         );
-        return answered([...started, { type: "reply", request, body: { type: "done" }, final: true }]);
+        return withoutValidity([...started, { type: "reply", request, body: { type: "done" }, final: true }]);
       }
       if (event.command.type === "ban")
-        return answered([...banFromLog(participant, event as SageEvent), ...toSage().effects]);
+        return withoutValidity([...banFromLog(participant, event as SageEvent), ...toSage().effects]);
       if (ENDING_AUTHORITY.has(event.command.type) && !("accepts" in event.command)) {
         const command = { ...event.command, accepts: factsToAccept(participant) };
         return stepBoth(participant, sage, { ...event, command });
@@ -308,19 +326,19 @@ function withOwnPublications(
   return effects.flatMap((effect): readonly Effect[] => {
     const isOwn = effect.type === "send" && effect.to === id;
     if (effect.type !== "publish" && !isOwn) return [effect];
-    const heard = handleEvent(participant, {
+    const response = handleEvent(participant, {
       type: "message-received",
       at: cause.at,
       from: id,
       via: isOwn ? "direct" : "gossip",
       message: effect.message,
     });
-    return isOwn ? heard.effects : [effect, ...heard.effects];
+    return isOwn ? response.effects : [effect, ...response.effects];
   });
 }
 
 /** Routes the session machine's requests for its guests to the sage on the same node. */
-function withOwnQuestions(
+function withOwnSageRequests(
   participant: ParticipantState,
   sage: SageState,
   cause: Event,

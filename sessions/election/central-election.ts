@@ -1,7 +1,14 @@
 /**
- * The cluster leaders elect the central leader (protocol.md §4, central scope). The voters are the council at the end
- * of the log. A vote is also the `Sealed` promise of §5: it reports the voter's head, and the voter stops acknowledging
- * lower terms. The winner continues from the highest head among its votes, so any candidate may win.
+ * A candidate's side of the election of the central leader, which orders the log (protocol.md §4, central scope). The
+ * candidates are the leaders of the clusters (groups of judges), those of the first few clusters before the others. The
+ * voters are the council, the nodes that commit blocks. A term is a session of the contest and a round within it.
+ *
+ * A vote is also the `Sealed` promise of §5: it reports the voter's head, its last block, and the voter stops
+ * acknowledging lower terms. The winner continues from the highest head among its votes, so any candidate may win.
+ *
+ * A node's role goes from `idle` through `waiting` to `candidate` or `voter`, and is `settled` once it knows the
+ * leader. Its standing is its right to be a candidate. `m` is this node's whole state, and `live` is the part that
+ * exists once the member list is known.
  */
 import { isClockUnchecked } from "../clock/doubt.ts";
 import { askTime } from "../liveness/clock.ts";
@@ -58,6 +65,7 @@ export function beginCentralElection(m: Machine, live: Live, session: number): v
   election.role = { type: "idle" };
   election.failures = 0;
   election.heardAt = m.now;
+
   if (live.leader !== null && live.leader.session === session) settle(m, live, live.leader, live.leading !== null);
   else watchOrStand(m, live);
 }
@@ -76,7 +84,7 @@ export function watchOrStand(m: Machine, live: Live): void {
     if (isFollowed(m, live, election.role.certificate)) watchLeader(m, live);
     else nextRound(m, live, "leader-silent");
   }
-  // Otherwise its timer was started with its role.
+  // In any other role, the timer was started when the node took that role.
 }
 
 function watchLeader(m: Machine, live: Live): void {
@@ -96,13 +104,14 @@ function considerOpening(m: Machine, live: Live): void {
   const election = live.centralElection;
   const view = live.sessions[0];
   if (election.role.type !== "idle" || view === undefined || standingOf(m, live) === undefined) return;
-  const total = Math.min(view.drawn.map.clusters.length, m.timing.standingClusters);
+  const clusterCount = Math.min(view.drawn.map.clusters.length, m.timing.standingClusters);
   const { centralGraceMs, centralOpenMs } = m.timing;
   const sinceMs = m.now - view.enteredAt;
-  const known = firstLeaders(m, view).length;
+  const leaderCount = firstLeaders(m, view).length;
+
   const isOpen =
-    (known === total && standsFirst(m, view.drawn.map, view.cluster)) ||
-    (sinceMs >= centralGraceMs && known >= majorityOf(total)) ||
+    (leaderCount === clusterCount && standsFirst(m, view.drawn.map, view.cluster)) ||
+    (sinceMs >= centralGraceMs && leaderCount >= majorityOf(clusterCount)) ||
     sinceMs >= centralOpenMs;
   if (isOpen) {
     election.role = { type: "waiting" };
@@ -148,12 +157,13 @@ export function onCentralElectionTimer(m: Machine, live: Live): void {
     case "settled":
       if (role.certificate.leader === m.self && live.leading !== null) {
         setTimer(m, CENTRAL_ELECTION_TIMER, m.timing.suspectMs);
-      } else if (isFollowed(m, live, role.certificate)) missLeader(m, live);
+      } else if (isFollowed(m, live, role.certificate)) onLeaderOverdue(m, live);
       else nextRound(m, live, "leader-silent");
   }
 }
 
-function missLeader(m: Machine, live: Live): void {
+/** The leader's heartbeat is overdue. This node waits a little longer, or starts a new round. */
+function onLeaderOverdue(m: Machine, live: Live): void {
   const waitMs = waitOn(m, live.centralElection, centralTimeoutMs(m, live), m.timing);
   if (waitMs > 0) setTimer(m, CENTRAL_ELECTION_TIMER, waitMs);
   else nextRound(m, live, "leader-silent");
@@ -170,6 +180,7 @@ export function nextRound(m: Machine, live: Live, reason: "timeout" | "leader-si
   election.round = Math.min(ROUNDS_MAX, Math.max(election.round, promisedRound, refusedBelow) + 1);
   election.role = { type: "waiting" };
   notify(m, { type: "re-election", scope: "central", session, round: election.round, reason });
+
   const silent = role.type === "settled" ? role.certificate.leader : undefined;
   const candidates = firstLeaders(m, live.sessions[0]).filter((leader) => leader !== silent);
   setTimer(m, CENTRAL_ELECTION_TIMER, waitToStand(m, live, candidates));
@@ -204,17 +215,17 @@ function retry(m: Machine, live: Live): void {
   setTimer(m, CENTRAL_ELECTION_TIMER, Math.min(role.until - m.now, requestRetry(m, votersOf(live), role.asks)));
 }
 
-function askVoters(m: Machine, live: Live, again: boolean): void {
+function askVoters(m: Machine, live: Live, isRetry: boolean): void {
   const election = live.centralElection;
   const standing = standingOf(m, live);
   const { role } = election;
   if (role.type !== "candidate" || standing === undefined) return;
-  const wanted = votersOf(live).filter(
-    (voter) => voter !== m.self && (again ? !role.votes.has(voter) : !role.asked.has(voter)),
+  const receivers = votersOf(live).filter(
+    (voter) => voter !== m.self && (isRetry ? !role.votes.has(voter) : !role.asked.has(voter)),
   );
-  for (const voter of wanted) role.asked.add(voter);
+  for (const voter of receivers) role.asked.add(voter);
   const { session, round } = election;
-  sendAll(m, wanted, "vote-request", { cluster: null, session, round, standing });
+  sendAll(m, receivers, "vote-request", { cluster: null, session, round, standing });
 }
 
 export function onCentralVote(m: Machine, live: Live, body: Vote, signer: NodeId, signature: Uint8Array): Validity {
@@ -262,22 +273,27 @@ export function tryWin(m: Machine, live: Live): void {
   if (election.role.type !== "candidate") return;
   askVoters(m, live, false);
   if (live.forks.replay !== null) return;
+
   // After a fork, every candidate may have sat on the losing council. It then wins without its own vote.
-  const own = isBehindFence(m, live) || (hasDropped(m, live) && !countsDropped(live, m.self)) ? [] : [m.self];
+  // So does a node that has lost data, and may have forgotten an earlier vote.
+  const mustNotVote = isBehindFence(m, live) || (hasDropped(m, live) && !countsDropped(live, m.self));
+  const selfVote = mustNotVote ? [] : [m.self];
   const end = endOf(live.chain);
-  const given = [...election.role.votes].filter(
+  const countedVotes = [...election.role.votes].filter(
     ([voter, { head, dropped }]) =>
       head !== null && compareHeads(head, end.head) <= 0 && (dropped !== true || countsDropped(live, voter)),
   );
+
   const term = termOf(election.session, election.round);
   // It may have voted for another candidate, or taken a newer leader's blocks, while its requests were in flight.
   if (term <= live.promised) return;
-  if (!majorityOfEach(councilsInForce(live), new Set([...own, ...given.map(([voter]) => voter)]))) return;
+  if (!majorityOfEach(councilsInForce(live), new Set([...selfVote, ...countedVotes.map(([voter]) => voter)]))) return;
+
   const ballot = castFor(m, live, term, m.self);
   const { signature } = signed(m, VOTE_KIND, ballot);
   const usable: (readonly [NodeId, CastVote])[] = [
-    ...given,
-    ...own.map((voter) => [voter, castOf(ballot, signature)] as const),
+    ...countedVotes,
+    ...selfVote.map((voter) => [voter, castOf(ballot, signature)] as const),
   ];
   const certificate: LeaderCertificate = {
     cluster: null,
@@ -286,6 +302,7 @@ export function tryWin(m: Machine, live: Live): void {
     leader: m.self,
     votes: usable.map(([voter, cast]) => ({ voter, ...cast })),
   };
+
   const announcement = signed(m, "leader", certificate);
   for (const voter of votersOf(live)) if (voter !== m.self) forward(m, voter, announcement);
   publish(m, announcement);
@@ -313,6 +330,7 @@ export function learnCentralLeader(
     if (announcement !== null) accuse(m, live, "false-announcement", announcement.signer, [announcement]);
     return reject(fault);
   }
+
   if (live.ledger.excluded.has(certificate.leader)) return ignore("excluded");
   if (isFutureTerm(m, live, termOfCertificate(certificate))) return ignore("from-the-future");
   emit(m, { type: "central-led", certificate, won: false });
@@ -348,6 +366,7 @@ function supersedesLeader({ leader, ledger }: Live, certificate: LeaderCertifica
   return ledger.term === term && ledger.central?.leader === certificate.leader && leader.leader !== certificate.leader;
 }
 
+/** Follows an elected leader, which may be this node. */
 function settle(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): void {
   const election = live.centralElection;
   election.round = certificate.round;
@@ -371,7 +390,7 @@ export function deposeCentralLeader(m: Machine, live: Live): void {
   watchOrStand(m, live);
 }
 
-/** Eligible nodes watch the leader. */
+/** Handles the leader's heartbeat, which postpones the election timer of a node that could replace it. */
 export function onCentralLeaderHeard(m: Machine, live: Live): void {
   const election = live.centralElection;
   const { leader } = live;

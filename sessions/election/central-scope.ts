@@ -1,4 +1,12 @@
-/** What candidates and voters of the central election share (protocol.md §4, central scope; §5 `Sealed`). */
+/**
+ * What the candidates and the voters share in the election of the central leader, which orders the log (protocol.md §4,
+ * central scope; §5 `Sealed`). The candidates are the leaders of clusters (groups of judges), and the voters are the
+ * council, the nodes that commit blocks. A term is a session of the contest and a round within it. A recovery replaces
+ * a council that has lost its majority.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A sage is an
+ * organizer's machine.
+ */
 import { isBehindFence } from "../repair/fence.ts";
 import {
   type LeaderCertificate,
@@ -26,7 +34,10 @@ export function hasRetired(m: Machine, { ledger }: Live): boolean {
   return m.stopping !== null && ledger.attendance.absent.has(m.self);
 }
 
-/** The right to stand: a cluster leader's certificate, or null for a sage that needs none. Undefined: no right. */
+/**
+ * This node's right to be a candidate: its certificate as a cluster's leader, or null if it may stand without one.
+ * Undefined means that it may not stand.
+ */
 export function standingOf(m: Machine, live: Live): LeaderCertificate | null | undefined {
   const view = live.sessions[0];
   if (live.ledger.excluded.has(m.self)) return undefined;
@@ -39,8 +50,10 @@ export function standingOf(m: Machine, live: Live): LeaderCertificate | null | u
 
 /** The council that the members have just named may stand too, because no cluster may be left that has a leader. */
 export function standsAfterRecovery(live: Live, node: NodeId): boolean {
-  const { known } = live.recovery;
-  return known?.statement.byMembers === true && isInForce(live, known) && known.statement.council.includes(node);
+  const recovery = live.recovery.known;
+  return (
+    recovery?.statement.byMembers === true && isInForce(live, recovery) && recovery.statement.council.includes(node)
+  );
 }
 
 /** A sage may stand while it sits on the council, and in a session without clusters. */
@@ -50,8 +63,9 @@ export const standsAsSage = rule((m: Machine, live: Live, view: SessionView, nod
 });
 
 /**
- * Whether a plain vote would be evidence against this node. A sage cannot be accused of that, and recoveries need its
- * vote.
+ * Whether this node must mark its vote as `dropped`, because its log may lack a block that it has acknowledged. That
+ * happens after a fork or a loss of data, and a plain vote would then be evidence of a lie. A sage cannot be accused of
+ * that, and recoveries need its vote.
  */
 export function hasDropped(m: Machine, live: Live): boolean {
   if (isBehindFence(m, live)) return true;
@@ -67,10 +81,10 @@ export function ballotOf(election: Election): Ballot {
 }
 
 export function leadersOf(view: SessionView | undefined): readonly NodeId[] {
-  return [...(view?.leaders.values() ?? [])].map((each) => each.leader);
+  return [...(view?.leaders.values() ?? [])].map(({ leader }) => leader);
 }
 
-/** Everyone in a council of the log's end, as this node knows it now. */
+/** The members of every council that is in force at the end of this node's log. */
 export function votersOf(live: Live): readonly NodeId[] {
   return [...new Set(councilsInForce(live).flat())];
 }
@@ -80,7 +94,7 @@ export function decidesCentral(m: Machine, live: Live): boolean {
   return standingOf(m, live) !== undefined || votersOf(live).includes(m.self);
 }
 
-/** The promise is durable before the vote is sent. */
+/** Casts this node's vote. It is stored before the caller can send it. */
 export function castFor(m: Machine, live: Live, term: number, candidate: NodeId): Vote {
   const ballot: Vote = {
     cluster: null,
@@ -107,7 +121,7 @@ export function isAbandoned({ leader, distrust }: Live, node: NodeId): boolean {
   return leader?.leader === node && termOfCertificate(leader) === distrust.abandonedTerm;
 }
 
-/** This node has just given the leader up. It does not elect it again before the other members have had their say. */
+/** Whether this node has just given that leader up. It does not reelect it before the others have had their say. */
 export const isJustGivenUp = rule((m: Machine, { leader, distrust, distrustedTerm }: Live, node: NodeId): boolean => {
   if (leader?.leader !== node || termOfCertificate(leader) !== distrustedTerm) return false;
   return m.now - distrust.givenUpAt < m.timing.censorshipMs / 2;

@@ -1,4 +1,12 @@
-/** One cluster elects its leader (protocol.md §4, cluster scope). */
+/**
+ * A cluster, which is a group of judges, elects its leader by majority (protocol.md §4, cluster scope). Clusters are
+ * drawn for each session, a period of the contest, and an election takes one or more rounds. This is the candidate's
+ * side. The winner's votes form its certificate, which it reports to the central leader for the log.
+ *
+ * A node's role goes from `waiting` to `candidate` or `voter`, and is `settled` once it knows the leader. `m` is this
+ * node's whole state, and `live` is the part that exists once the member list is known. `view` is this node's knowledge
+ * of one session.
+ */
 import { setClusterLeader } from "../session-views.ts";
 import {
   later,
@@ -45,11 +53,11 @@ export function beginClusterElection(m: Machine, live: Live, view: SessionView, 
     rests: false,
   };
   live.clusterElection = election;
-  const known = view.leaders.get(view.cluster);
-  if (known !== undefined) settle(m, live, election, view, known, false);
+  const leader = view.leaders.get(view.cluster);
+  if (leader !== undefined) settle(m, live, election, view, leader, false);
   else {
-    const wait = candidacyWait(m, live, ballotOf(election, view), view.members, view.members, 0);
-    setTimer(m, CLUSTER_ELECTION_TIMER, listenFirst ? m.timing.suspectMs + wait : wait);
+    const waitMs = candidacyWait(m, live, ballotOf(election, view), view.members, view.members, 0);
+    setTimer(m, CLUSTER_ELECTION_TIMER, listenFirst ? m.timing.suspectMs + waitMs : waitMs);
   }
 }
 
@@ -77,7 +85,7 @@ export function onClusterElectionTimer(m: Machine, live: Live): void {
       nextRound(m, live, election, view, "timeout");
       return;
     case "settled":
-      if (role.certificate.leader !== m.self) missLeader(m, live, election, view);
+      if (role.certificate.leader !== m.self) onLeaderOverdue(m, live, election, view);
   }
 }
 
@@ -91,9 +99,10 @@ export function watchClusterLeader(m: Machine, live: Live, election: Election): 
   );
 }
 
-function missLeader(m: Machine, live: Live, election: Election, view: SessionView): void {
-  const pace = clusterTiming(m, live);
-  const waitMs = waitOn(m, election, leaderTimeoutMs(m, live, election, pace), pace);
+/** The leader's heartbeat is overdue. This node waits a little longer, or starts a new round. */
+function onLeaderOverdue(m: Machine, live: Live, election: Election, view: SessionView): void {
+  const timing = clusterTiming(m, live);
+  const waitMs = waitOn(m, election, leaderTimeoutMs(m, live, election, timing), timing);
   if (waitMs > 0) setTimer(m, CLUSTER_ELECTION_TIMER, waitMs);
   else nextRound(m, live, election, view, "leader-silent");
 }
@@ -110,20 +119,22 @@ function nextRound(
   election.round = Math.min(ROUNDS_MAX, Math.max(election.round, roundAfterVote(m, view.session) - 1) + 1);
   election.role = { type: "waiting" };
   notify(m, { type: "re-election", scope: view.cluster ?? 0, session: view.session, round: election.round, reason });
+
   const silent = role.type === "settled" ? role.certificate.leader : undefined;
   const candidates = view.members.filter((member) => member !== silent);
-  const wait = candidacyWait(m, live, ballotOf(election, view), candidates, view.members, election.failures);
-  setTimer(m, CLUSTER_ELECTION_TIMER, wait);
+  const waitMs = candidacyWait(m, live, ballotOf(election, view), candidates, view.members, election.failures);
+  setTimer(m, CLUSTER_ELECTION_TIMER, waitMs);
 }
 
 function standForCluster(m: Machine, live: Live, election: Election, view: SessionView): void {
-  // It looks again, because a recovery can make it present.
+  // A stopping node that the log marks as absent does not stand. It checks again, because that mark can be lifted.
   if (hasRetired(m, live)) return setTimer(m, CLUSTER_ELECTION_TIMER, m.timing.suspectMs);
   if (!mayVote(m, election.session, election.round)) {
     // Its clock was set back to before its last vote, so it just follows the leader that the others elect.
     election.role = { type: "idle" };
     return;
   }
+
   const until = later(m.now, electionTimeout(m, view.members, election.failures));
   election.role = {
     type: "candidate",
@@ -154,7 +165,7 @@ function askVoters(m: Machine, election: Election, view: SessionView): void {
   setTimer(m, CLUSTER_ELECTION_TIMER, Math.min(role.until - m.now, requestRetry(m, view.members, role.asks)));
 }
 
-/** The signature was checked: it goes into the certificate. */
+/** Counts a vote. Its signature is already verified, and goes into the certificate. */
 export function onClusterVote(m: Machine, live: Live, body: Vote, signer: NodeId, signature: Uint8Array): Validity {
   const election = live.clusterElection;
   const view = live.sessions[0];
@@ -174,8 +185,9 @@ function countVotes(m: Machine, live: Live, election: Election, view: SessionVie
   const { role } = election;
   if (role.type !== "candidate" || view.cluster === null) return;
   if (role.votes.size + 1 < majorityOf(view.members.length) || !mayVote(m, election.session, election.round)) return;
-  const own = signed(m, VOTE_KIND, castFor(m, view, election.round, m.self));
-  const votes = new Map(role.votes).set(m.self, { head: null, signature: own.signature });
+
+  const ownVote = signed(m, VOTE_KIND, castFor(m, view, election.round, m.self));
+  const votes = new Map(role.votes).set(m.self, { head: null, signature: ownVote.signature });
   const certificate: LeaderCertificate = {
     cluster: view.cluster,
     session: election.session,
@@ -183,6 +195,7 @@ function countVotes(m: Machine, live: Live, election: Election, view: SessionVie
     leader: m.self,
     votes: [...votes].map(([voter, cast]) => ({ voter, ...cast })),
   };
+
   const announcement = signed(m, "leader", certificate);
   // The cluster is waiting, so it is told directly, as are the first candidates. Everyone else learns it from the log.
   for (const member of view.members) if (member !== m.self) forward(m, member, announcement);
@@ -197,11 +210,12 @@ export function learnClusterLeader(
   certificate: LeaderCertificate,
   announcement: SignedMessage | null,
 ): Validity {
-  const view = live.sessions.find((each) => each.session === certificate.session);
+  const view = live.sessions.find((sessionView) => sessionView.session === certificate.session);
   if (view === undefined || certificate.cluster === null) return ignore("other-session");
-  const known = rivalOf(live, view, certificate);
-  if (known !== undefined && known.round > certificate.round) return ignore("known");
-  if (known?.round === certificate.round && known.leader === certificate.leader) return ignore("known");
+  const incumbent = rivalOf(live, view, certificate);
+  if (incumbent !== undefined && incumbent.round > certificate.round) return ignore("known");
+  if (incumbent?.round === certificate.round && incumbent.leader === certificate.leader) return ignore("known");
+
   const members = view.drawn.map.clusters[certificate.cluster];
   if (members === undefined) return ignore("unknown-cluster");
   if (live.ledger.excluded.has(certificate.leader)) return ignore("excluded");
@@ -210,30 +224,36 @@ export function learnClusterLeader(
     if (announcement !== null) accuse(m, live, "false-announcement", announcement.signer, [announcement]);
     return reject(fault);
   }
-  if (known?.round === certificate.round) {
-    accuseDoubleVoters(m, live, known, certificate);
+  if (incumbent?.round === certificate.round) {
+    accuseDoubleVoters(m, live, incumbent, certificate);
     return ignore("second-certificate");
   }
   emit(m, { type: "cluster-led", certificate, won: false });
   return ACCEPT;
 }
 
-/** A liar can win a round that someone else has won too. Once it is excluded, the other certificate counts. */
+/**
+ * The known certificate that a new one has to beat. A liar can win a round that someone else has won too, so an
+ * excluded leader's certificate does not stand in the way of another from the same round.
+ */
 function rivalOf(
   { ledger }: Live,
   view: SessionView,
   { cluster, round, leader }: LeaderCertificate,
 ): LeaderCertificate | undefined {
-  const known = cluster === null ? undefined : view.leaders.get(cluster);
-  return known?.round === round && known.leader !== leader && ledger.excluded.has(known.leader) ? undefined : known;
+  const incumbent = cluster === null ? undefined : view.leaders.get(cluster);
+  return incumbent?.round === round && incumbent.leader !== leader && ledger.excluded.has(incumbent.leader)
+    ? undefined
+    : incumbent;
 }
 
 /** Acts on a checked certificate, received or won. */
 export function onClusterLed(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): void {
-  const view = live.sessions.find((each) => each.session === certificate.session);
+  const view = live.sessions.find((sessionView) => sessionView.session === certificate.session);
   if (view === undefined || certificate.cluster === null) return;
-  const known = rivalOf(live, view, certificate);
-  if (known !== undefined && known.round >= certificate.round) return;
+  const incumbent = rivalOf(live, view, certificate);
+  if (incumbent !== undefined && incumbent.round >= certificate.round) return;
+
   setClusterLeader(view, certificate.cluster, certificate);
   notify(m, {
     type: "leader-elected",
@@ -249,6 +269,7 @@ export function onClusterLed(m: Machine, live: Live, certificate: LeaderCertific
   }
 }
 
+/** Follows an elected leader, which may be this node. */
 function settle(
   m: Machine,
   live: Live,
@@ -265,6 +286,7 @@ function settle(
     nextRound(m, live, election, view, "leader-silent");
     return;
   }
+
   election.role = { type: "settled", certificate };
   election.failures = 0;
   noteNewLeader(m, election);
@@ -281,17 +303,17 @@ function settle(
  */
 export function returnToLeader(m: Machine, live: Live, view: SessionView, leader: NodeId, round: number): boolean {
   const election = live.clusterElection;
-  const known = view.cluster === null ? undefined : view.leaders.get(view.cluster);
-  if (election === null || known === undefined || election.session !== view.session) return false;
-  if (known.leader !== leader || known.round !== round || leader === m.self) return false;
+  const certificate = view.cluster === null ? undefined : view.leaders.get(view.cluster);
+  if (election === null || certificate === undefined || election.session !== view.session) return false;
+  if (certificate.leader !== leader || certificate.round !== round || leader === m.self) return false;
   if (election.role.type === "settled" || view !== live.sessions[0] || isAbandoned(live, leader)) return false;
-  settle(m, live, election, view, known, false);
+  settle(m, live, election, view, certificate, false);
   return true;
 }
 
 /**
- * A cluster gets work once the log names its leader, so the leader reports to the central leader until it does. Gossip
- * usually brings the central leader the first candidates anyway.
+ * A cluster gets work once the log names its leader, so the leader reports to the central leader until it does.
+ * `isNews` marks the first report. The leaders of the first clusters skip it, because they were announced by gossip.
  */
 export function reportLeadership(m: Machine, live: Live, isNews: boolean): void {
   const [view] = live.sessions;
@@ -300,10 +322,12 @@ export function reportLeadership(m: Machine, live: Live, isNews: boolean): void 
   if (view === undefined || view.cluster === null || role?.type !== "settled" || central === null) return;
   const { certificate } = role;
   if (certificate.leader !== m.self || central.session !== view.session) return;
+
   // If this node has not caught up, its log may still describe the previous session.
   const logged = live.ledger.leaders.get(view.cluster);
   if (logged?.session === view.session && logged.round >= certificate.round) return;
-  if (isNews ? standsFirst(m, view.drawn.map, view.cluster) : m.now - live.reportedAt < m.timing.suspectMs) return;
+  const canWait = isNews ? standsFirst(m, view.drawn.map, view.cluster) : m.now - live.reportedAt < m.timing.suspectMs;
+  if (canWait) return;
   if (!isReportDue(m, live, view)) return;
   live.reportedAt = m.now;
   if (central.leader !== m.self) send(m, central.leader, "leader-known", certificate);

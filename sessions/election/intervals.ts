@@ -1,7 +1,12 @@
 /**
- * Election delays (protocol.md §4): measured round trips within fixed bounds, and longer after lost rounds. The
- * order of candidates in a round is drawn by lot from the session's beacon and the round, so two candidates rarely
- * collide and a failed candidate comes later in the next round.
+ * Election delays (protocol.md §4): measured round trips within fixed bounds, and longer after lost rounds. The order
+ * of candidates in a round is drawn by lot from the session's beacon and the round, so two candidates rarely collide
+ * and a failed candidate comes later in the next round.
+ *
+ * The scope is one cluster of judges, or the whole contest. The beacon is a random number that all nodes share for a
+ * session, a period of the contest. The spread is the range of the candidates' waits, and `failures` counts the rounds
+ * in a row that elected no one. `m` is this node's whole state, and `live` is the part that exists once the member list
+ * is known.
  */
 import { sessionStart } from "../../protocol/ledger/clusters/session-clock.ts";
 import { compareText, sortitionRank } from "../../protocol/ledger/clusters/cluster-map.ts";
@@ -42,15 +47,19 @@ export function candidacyWait(
   failures: number,
 ): number {
   const { electionSpreadMaxMs, electionOrder } = m.timing;
+  // A node that has just given up leading because of its slow uplink lets the others go first.
   if (candidacyDelayMs(m) > 0) return candidacyDelayMs(m) + randomWait(m, electionSpreadMaxMs);
+  // Simulations sometimes force a collision.
   if (buggify(m, "stand-at-once")) return 0;
   if (electionOrder === "random") return m.timing.electionDelayMs + drawWait(m, spread(m, voters, failures));
-  const own = lotOf(live, ballot, m.self);
-  const step = stepOf(m, voters) * 2 ** Math.min(failures, WIDENINGS_MAX);
+
+  // Wait one step for each rival that the lot puts ahead of this node.
+  const ownLot = lotOf(live, ballot, m.self);
+  const stepMs = stepOf(m, voters) * 2 ** Math.min(failures, WIDENINGS_MAX);
   const rivals = candidates.filter((node) => node !== m.self);
-  const before = rivals.filter((node) => lotOf(live, ballot, node) < own && !givesWay(m, node, step)).length;
-  const turnMs = Math.min(electionSpreadMaxMs, before * step) + handicapMs(m, rivals, ballot.round);
-  return turnMs + randomWait(m, Math.min(electionSpreadMaxMs, step) / 2);
+  const rivalsAhead = rivals.filter((node) => lotOf(live, ballot, node) < ownLot && !givesWay(m, node, stepMs)).length;
+  const turnMs = Math.min(electionSpreadMaxMs, rivalsAhead * stepMs) + handicapMs(m, rivals, ballot.round);
+  return turnMs + randomWait(m, Math.min(electionSpreadMaxMs, stepMs) / 2);
 }
 
 function drawWait(m: Machine, rangeMs: number): number {
@@ -68,8 +77,8 @@ function drawWait(m: Machine, rangeMs: number): number {
 }
 
 /**
- * How long a reserve candidate waits. The first candidates get their turn, and thousands of others do not request votes
- * at once.
+ * The wait of a reserve candidate, which leads none of the first clusters. Those clusters' leaders get their turn
+ * first, and thousands of others do not request votes at once.
  */
 export function reserveWait(m: Machine, clusters: number, voters: readonly NodeId[]): number {
   const spreadMs = clusters * Math.min(RESERVE_STEP_MS_MAX, stepOf(m, voters));
@@ -80,9 +89,9 @@ export function reserveWait(m: Machine, clusters: number, voters: readonly NodeI
 const RESERVE_STEP_MS_MAX = 100;
 
 /** Whether another candidate in the same round outranks this one, which then votes for it. */
-export function goesBefore(m: Machine, live: Live, ballot: Ballot, other: NodeId): boolean {
+export function goesBefore(m: Machine, live: Live, ballot: Ballot, rival: NodeId): boolean {
   if (m.timing.electionOrder === "random") return false;
-  return compareText(lotOf(live, ballot, other), lotOf(live, ballot, m.self)) < 0;
+  return compareText(lotOf(live, ballot, rival), lotOf(live, ballot, m.self)) < 0;
 }
 
 function lotOf(live: Live, { scope, session, round }: Ballot, node: NodeId): Hash {
@@ -96,16 +105,16 @@ function stepOf(m: Machine, voters: readonly NodeId[]): number {
 
 function spread(m: Machine, voters: readonly NodeId[], failures: number): number {
   const { electionSpreadMinMs, electionSpreadMaxMs } = m.timing;
-  const wanted = Math.max(electionSpreadMinMs, SPREAD_ROUND_TRIPS * roundTrip(m, voters));
-  return Math.min(electionSpreadMaxMs, wanted * 2 ** Math.min(failures, WIDENINGS_MAX));
+  const baseMs = Math.max(electionSpreadMinMs, SPREAD_ROUND_TRIPS * roundTrip(m, voters));
+  return Math.min(electionSpreadMaxMs, baseMs * 2 ** Math.min(failures, WIDENINGS_MAX));
 }
 
 /** The election timeout, with jitter so that the voters of a split round do not start the next one together. */
 export function electionTimeout(m: Machine, voters: readonly NodeId[], failures: number): number {
   const { electionTimeoutMinMs, electionTimeoutMaxMs } = m.timing;
-  const wanted = Math.max(electionTimeoutMinMs, TIMEOUT_ROUND_TRIPS * roundTrip(m, voters));
-  const bounded = Math.min(electionTimeoutMaxMs, wanted * 2 ** Math.min(failures, WIDENINGS_MAX));
-  return bounded + randomWait(m, bounded / 4);
+  const baseMs = Math.max(electionTimeoutMinMs, TIMEOUT_ROUND_TRIPS * roundTrip(m, voters));
+  const boundedMs = Math.min(electionTimeoutMaxMs, baseMs * 2 ** Math.min(failures, WIDENINGS_MAX));
+  return boundedMs + randomWait(m, boundedMs / 4);
 }
 
 /**
@@ -113,8 +122,8 @@ export function electionTimeout(m: Machine, voters: readonly NodeId[], failures:
  * that a slow network is not flooded before a round trip has been measured.
  */
 export function requestRetry(m: Machine, voters: readonly NodeId[], asks: number): number {
-  const first = Math.max(m.timing.electionTimeoutMinMs * RETRY_PART, RETRY_ROUND_TRIPS * roundTrip(m, voters));
-  return first * 2 ** Math.min(Math.max(0, asks - FREE_ASKS), WIDENINGS_MAX);
+  const firstMs = Math.max(m.timing.electionTimeoutMinMs * RETRY_PART, RETRY_ROUND_TRIPS * roundTrip(m, voters));
+  return firstMs * 2 ** Math.min(Math.max(0, asks - FREE_ASKS), WIDENINGS_MAX);
 }
 
 /** This many requests are sent without backoff, so that one percent of packet loss delays no election. */
@@ -146,7 +155,7 @@ const ROUNDS_PER_TIMEOUT = 4;
  */
 export function roundTrip(m: Machine, voters: readonly NodeId[]): number {
   const measured = voters.map((voter) => m.peers.get(voter)?.rttMs ?? null).filter((rttMs) => rttMs !== null);
-  const known =
-    measured.length > 0 ? measured : [...m.peers.values()].map((each) => each.rttMs).filter((each) => each !== null);
-  return known.sort((a, b) => a - b)[Math.floor(known.length / 2)] ?? 0;
+  const samples =
+    measured.length > 0 ? measured : [...m.peers.values()].map(({ rttMs }) => rttMs).filter((rttMs) => rttMs !== null);
+  return samples.sort((a, b) => a - b)[Math.floor(samples.length / 2)] ?? 0;
 }

@@ -222,7 +222,7 @@ function startNext(m: Machine, live: Live): void {
       notify(m, { type: "evaluation-started", submission: job.task.submission, attempt: job.task.attempt });
   }
 
-  // The quick lane gives new jobs a short turn while long ones fill the slots.
+  // The quick lane gives a waiting job a turn that is cut short if a test runs long.
   const opensInMs = quickLaneOpensInMs(m, live) ?? 0;
   if (opensInMs > 0) setTimer(m, EVALUATION_TIMER_PREFIX + QUICK_LANE, opensInMs);
 }

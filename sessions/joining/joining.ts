@@ -1,6 +1,13 @@
 /**
  * Joining a contest (protocol.md §2): the node registers until it is admitted, and then polls until it has the member
  * list.
+ *
+ * A sage is an organizer's machine. The manifest is the contest's signed rules, and lists the sages' seats. A transfer
+ * moves a seat to another machine, and a reclaim takes it back. The member list, spelled `roster` in messages, names
+ * everyone who was admitted before the start. A node whose owner signs in as a team registers with that team's proof,
+ * and claims its mandate: the right to judge and vote for it. A reveal is a sage's share of a session's random number.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  */
 import {
   type Admission,
@@ -62,17 +69,18 @@ import type { TeamProof } from "../../protocol/model/messages/mandates.ts";
 export const JOIN_TIMER = "join";
 const MANIFEST_KEY = STORED.manifest;
 const ADMISSION_KEY = STORED.admission;
-/** With its signature. */
+/** The admission again, as the message that the sage signed. */
 const SIGNED_ADMISSION_KEY = STORED.signedAdmission;
 const MEMBER_LIST_KEY = STORED.roster;
 const WITHDRAWAL_KEY = STORED.withdrawal;
 const AUTHORITIES_KEY = STORED.seats;
 const PROBLEM_KEYS_KEY = STORED.problemKeys;
 const MEMBER_LIST_POLL_MS = 3000;
+/** A sage that has answered nothing for this long, after `UNANSWERED_ATTEMPTS` requests, may be hanging. */
 const SAGE_SILENCE_MS = 4 * MEMBER_LIST_POLL_MS;
 const UNANSWERED_ATTEMPTS = 6;
 /** After a reclaim, thousands of nodes may have to resend their admissions. They spread them over this time. */
-const SHOWN_WITHIN_MS = 3000;
+const RESEND_SPREAD_MS = 3000;
 /** The maximum number of stored future reveals: a few sessions for all sages. */
 const REVEALS_MAX = 256;
 
@@ -88,37 +96,52 @@ export function continueJoining(m: Machine): void {
   }
   // The sages would take any further message for this node's return.
   if (m.stopping !== null) return;
+
   const sages = sagesOf(m).filter((sage) => sage !== m.self);
   const sage = sages[m.joining.attempt % Math.max(1, sages.length)];
   m.joining.attempt += 1;
-  if (sage !== undefined) {
-    const { withdrawal } = m.joining;
-    if (withdrawal !== null) forward(m, sage, withdrawal);
-    else if (proof !== null && m.admission?.team !== proof.team) sendRegistration(m, sage);
-    else if (!isSilent(m) && (m.admission === null || wantsOtherName(m))) sendRegistration(m, sage);
-    else for (const each of showAgain(m)) sendRegistration(m, each);
-    // A rejected node may still follow as an observer.
-    if (isSilent(m) || proof !== null || m.admission !== null || m.joining.rejectedBy.size > 0) requestContest(m, sage);
-  }
-  // The sages that this node knows may be gone, and every sage that is left may have missed the start.
+  if (sage !== undefined) askSage(m, sage, proof);
+  askPeerIfNeeded(m, sages);
+
+  // A node that is waiting for the start polls often, because it may have missed the member list's gossip.
+  const waitMs = backOff(m, m.joining.attempt);
+  const waitsForStart = m.admission !== null || (skipsRegistration(m) && m.manifest !== null);
+  setTimer(m, JOIN_TIMER, waitsForStart ? Math.min(waitMs, MEMBER_LIST_POLL_MS) : waitMs);
+}
+
+/** Sends the sage this node's withdrawal or registration, if one is due, and asks for the member list. */
+function askSage(m: Machine, sage: NodeId, proof: TeamProof | null): void {
+  const { withdrawal } = m.joining;
+  if (withdrawal !== null) forward(m, sage, withdrawal);
+  else if (proof !== null && m.admission?.team !== proof.team) sendRegistration(m, sage);
+  else if (!skipsRegistration(m) && (m.admission === null || wantsOtherName(m))) sendRegistration(m, sage);
+  else for (const otherSage of showAgain(m)) sendRegistration(m, otherSage);
+
+  // A rejected node may still follow as an observer.
+  const wantsMemberList =
+    skipsRegistration(m) || proof !== null || m.admission !== null || m.joining.rejectedBy.size > 0;
+  if (wantsMemberList) requestContest(m, sage);
+}
+
+/** The sages that this node knows may be gone, and every sage that is left may have missed the start. */
+function askPeerIfNeeded(m: Machine, sages: readonly NodeId[]): void {
   const peers = [...m.peers].flatMap(([id, { connected }]) => (connected && !sages.includes(id) ? [id] : []));
   const peer = peers[m.joining.attempt % Math.max(1, peers.length)];
-  const isCutOff = !sages.some((each) => m.peers.get(each)?.connected === true);
+  if (peer === undefined) return;
+
+  const isCutOff = !sages.some((sage) => m.peers.get(sage)?.connected === true);
   // A sage that hangs keeps its connections open.
   const isUnanswered =
     m.joining.attempt > UNANSWERED_ATTEMPTS &&
-    sages.every((each) => m.now - (m.peers.get(each)?.heardAt ?? 0) > SAGE_SILENCE_MS);
+    sages.every((sage) => m.now - (m.peers.get(sage)?.heardAt ?? 0) > SAGE_SILENCE_MS);
   const asksPeers = isCutOff || isUnanswered || isSage(m, m.self);
-  if (peer !== undefined && asksPeers && (m.manifest !== null || m.joining.attempt > sages.length + 1))
-    requestContest(m, peer);
-  // A node that is waiting for the start polls often, because it may have missed the member list's gossip.
-  const wait = backOff(m, m.joining.attempt);
-  const waitsForStart = m.admission !== null || (isSilent(m) && m.manifest !== null);
-  setTimer(m, JOIN_TIMER, waitsForStart ? Math.min(wait, MEMBER_LIST_POLL_MS) : wait);
+  const hasTriedEverySage = m.joining.attempt > sages.length + 1;
+  if (asksPeers && (m.manifest !== null || hasTriedEverySage)) requestContest(m, peer);
 }
 
+/** Registers after the start, and keeps trying until the log names this node. */
 function registerLate(m: Machine, live: Live): void {
-  if (isSilent(m) || takesPart(live.ledger.maps, m.self)) return;
+  if (skipsRegistration(m) || takesPart(live.ledger.maps, m.self)) return;
   const isAdmitted = showAdmission(m, live);
   const expired = admissionToRenew(m, live);
   if (!isAdmitted && expired === undefined && !mayComeLate(live, m.now)) return;
@@ -138,11 +161,13 @@ export function isRegistered(m: Machine): boolean {
   return m.admission !== null && m.joining.withdrawal === null;
 }
 
-/** Observers follow without registering. */
-function isSilent(m: Machine): boolean {
-  const { config, joining, admission: own } = m;
+/** Observers and sages follow the contest without registering, and so does a node that has withdrawn. */
+function skipsRegistration(m: Machine): boolean {
+  const { config, joining, admission: admitted } = m;
   // A node that was admitted for a team must not register under its own name after it has signed out.
-  return config.role === "observer" || config.role === "sage" || joining.withdrawal !== null || own?.team !== undefined;
+  return (
+    config.role === "observer" || config.role === "sage" || joining.withdrawal !== null || admitted?.team !== undefined
+  );
 }
 
 /** Leaves before the contest begins; false when this node is not registered or the member list is signed. */
@@ -174,32 +199,37 @@ export function wasRemoved(m: Machine, sage: NodeId): boolean {
   return m.joining.seats?.wasRemoved(sage) === true;
 }
 
-/** Handles seat transfers, received or restored. Valid ones are stored and forwarded. */
+/** Handles seat transfers, received or restored, and stores the valid ones. Returns whether any was new. */
 export function learnAuthorities(m: Machine, messages: readonly SignedMessage[]): boolean {
   const { seats } = m.joining;
   if (seats === null) return false;
-  const before = seats.chain.length;
-  let claim: Authority | undefined;
+  const knownTransfers = seats.chain.length;
+  let reclaim: Authority | undefined;
   for (const message of messages) {
-    const value = codec.decode(authority, message.body, AUTHORITY_BYTES_MAX);
-    const from = value && seats.holderOf(value.seat);
-    if (value === undefined || from === undefined || !seats.apply(message, m.config.verifier, m.contest)) continue;
-    const isClaim = value.standby === undefined && value.serial % EPOCH_SERIALS === 0;
-    if (isClaim) claim = value;
-    if (value.recoveryKey !== undefined) dropPlannedApprovals(m);
+    const transfer = codec.decode(authority, message.body, AUTHORITY_BYTES_MAX);
+    const from = transfer && seats.holderOf(transfer.seat);
+    if (transfer === undefined || from === undefined || !seats.apply(message, m.config.verifier, m.contest)) continue;
+
+    // A reclaim begins a new epoch of serial numbers.
+    const isReclaim = transfer.standby === undefined && transfer.serial % EPOCH_SERIALS === 0;
+    if (isReclaim) reclaim = transfer;
+    if (transfer.recoveryKey !== undefined) dropPlannedApprovals(m);
     // The sage may be lost before it has told its new standby who is registered.
-    if (value.standby === true && m.admission !== null && value.to !== m.self) m.joining.resendTo.add(value.to);
-    if (value.to !== m.self) m.effects.push({ type: "remember-peer", peer: value.to, addresses: value.addresses });
+    if (transfer.standby === true && m.admission !== null && transfer.to !== m.self)
+      m.joining.resendTo.add(transfer.to);
+    if (transfer.to !== m.self)
+      m.effects.push({ type: "remember-peer", peer: transfer.to, addresses: transfer.addresses });
     notify(m, {
       type: "authority-passed",
-      seat: value.seat,
+      seat: transfer.seat,
       from,
-      to: value.to,
-      ...(value.standby === undefined ? {} : { standby: value.standby }),
+      to: transfer.to,
+      ...(transfer.standby === undefined ? {} : { standby: transfer.standby }),
     });
   }
-  if (seats.chain.length === before) return false;
-  if (claim !== undefined && onReclaimed(m, claim)) setTimer(m, JOIN_TIMER, randomWait(m, SHOWN_WITHIN_MS));
+
+  if (seats.chain.length === knownTransfers) return false;
+  if (reclaim !== undefined && onReclaimed(m, reclaim)) setTimer(m, JOIN_TIMER, randomWait(m, RESEND_SPREAD_MS));
   store(m, { key: AUTHORITIES_KEY, value: codec.encode(authorities, { messages: seats.chain }) });
   emit(m, { type: "seat-passed" });
   return true;
@@ -208,7 +238,7 @@ export function learnAuthorities(m: Machine, messages: readonly SignedMessage[])
 function sendRegistration(m: Machine, sage: NodeId): void {
   const { config } = m;
   const team = teamProofOf(m);
-  if (team === null && isSilent(m)) return;
+  if (team === null && skipsRegistration(m)) return;
   send(m, sage, "register", {
     ...(team === null ? {} : { team }),
     at: m.now,
@@ -248,7 +278,7 @@ const signedManifest = codec.struct({
   signature: codec.bytes(64, 64),
 }) as codec.Shape<SignedMessage>;
 
-/** @returns whether the member list is (now) known. */
+/** Returns whether the member list is known now. A `trusted` one comes from this node's own store or configuration. */
 export function learnMemberList(m: Machine, certificate: MemberListCertificate, trusted: boolean): boolean {
   if (m.live !== null) {
     if (!trusted && renewMemberList(m, certificate)) storeMemberList(m, certificate);
@@ -259,6 +289,7 @@ export function learnMemberList(m: Machine, certificate: MemberListCertificate, 
     ? parseMemberList(certificate.roster)
     : openMemberList(m.config.verifier, m.contest, m.manifest, m.joining.seats ?? new Seats(m.manifest), certificate);
   if (opened === undefined || opened.epoch !== 0) return false;
+
   m.rosterCertificate = certificate;
   m.live = newLive(m, m.manifest, certificate, opened);
   storeMemberList(m, certificate);
@@ -319,18 +350,21 @@ const signedKeys = codec.struct({
   signature: codec.bytes(64, 64),
 }) as codec.Shape<SignedMessage>;
 
+/** A sage's reply to a registration. It has the manifest and this node's admission. */
 function onWelcome(m: Machine, body: codec.ShapeOf<typeof welcome>, signer: NodeId): Validity {
   if (!learnManifest(m, body.manifest)) return reject("wrong-manifest");
   if (!isSage(m, signer)) return reject("not-a-sage");
   m.joining.resendTo.delete(signer);
   for (const { peer, addresses } of body.peers) m.effects.push({ type: "remember-peer", peer, addresses });
   m.registered = Math.max(m.registered, body.registered);
+
   const admitted = admissionIn(m, body.admission);
   if (admitted === undefined) return reject("bad-admission");
   if (m.admission !== null && m.admission.at >= admitted.at) {
     onOldAdmission(m, admitted);
     return ACCEPT;
   }
+
   m.admission = admitted;
   m.joining.admission = body.admission;
   m.joining.attempt = 0;
@@ -378,7 +412,7 @@ export const JOINING_ROUTES = {
     screen: (m, body) => (body.node === m.self && mayBeRejected(m, body.code) ? undefined : ignore("not-for-me")),
     handle(m, body, signer) {
       if (!isSage(m, signer)) return reject("not-a-sage");
-      // A node that is refused or banned stops.
+      // A node stops when it is refused or banned, so a removed sage must not be able to say that.
       if (wasRemoved(m, signer)) return ignore("not-a-sage");
       m.joining.resendTo.delete(signer);
       if (onNameRejected(m, body.code, body.reason)) return ACCEPT;

@@ -1,4 +1,8 @@
-/** A node's initial contest state, once the member list has opened the contest. */
+/**
+ * Creates `live`, the part of a node's state (`m`) that exists once the member list has opened the contest. The
+ * manifest is the contest's signed rules. The ledger is the state that folding the log gives, and the basis is what is
+ * fixed before its first block.
+ */
 import { memberListHashOf } from "../../protocol/ledger/certificates/member-list.ts";
 import { cachingVerifier } from "../../protocol/ledger/certificates/caching-verifier.ts";
 import { genesisOf } from "../../protocol/ledger/genesis.ts";
@@ -18,21 +22,22 @@ export function newLive(
   m: Machine,
   manifest: Manifest,
   certificate: MemberListCertificate,
-  value: MemberList,
+  memberList: MemberList,
   folding = m.config.folding ?? OWN_LEDGER,
 ): Live {
   const basis = {
     contest: m.contest,
     manifest,
-    roster: value,
+    roster: memberList,
     rosterHash: memberListHashOf(certificate),
-    startsAt: value.startsAt as Instant,
+    startsAt: memberList.startsAt as Instant,
     ...(m.config.placementRule && { placementRule: m.config.placementRule }),
   };
   const ledger = folding.begin(basis);
+
   return {
     basis,
-    roster: value,
+    roster: memberList,
     rulebook: m.rulebook,
     ...genesisOf(
       basis,
@@ -99,7 +104,10 @@ export function newLive(
   };
 }
 
-/** After a fork, `fresh` becomes this node's contest. The sages' reveals are valid on every branch. */
+/**
+ * Switches to the state that another branch of the log gives. The reveals, which are the organizers' shares of each
+ * session's random number, are valid on every branch.
+ */
 export function replaceLive(m: Machine, old: Live, fresh: Live): void {
   for (const [key, reveal] of old.reveals) fresh.reveals.set(key, reveal);
   m.live = fresh;

@@ -1,4 +1,14 @@
-/** Heartbeats, failure detection and rejoining (protocol.md §8). */
+/**
+ * Heartbeats, failure detection and rejoining (protocol.md §8).
+ *
+ * Each cluster (a group of judges) has a leader, and the central leader orders the log. Leaders send heartbeats, and
+ * members answer with echoes. A silent member is first suspected, and then taken for dead. A node that hears no leader
+ * says `hello` to a peer, whose `bearings` name the leaders and the head, the last committed block. A cluster without
+ * work rests, with fewer heartbeats.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A sage is an
+ * organizer's machine.
+ */
 import { peerOf } from "./state.ts";
 import {
   type BodyOf,
@@ -66,6 +76,7 @@ export function onHeartbeatTimer(m: Machine, live: Live): void {
     beatCentral(m, live, view);
     keepUp(m, live);
   }
+
   if (!inCluster && live.leading === null) return;
   const { heartbeatMs } = live.leading === null ? clusterTiming(m, live) : m.timing;
   setTimer(m, HEARTBEAT_TIMER, Math.max(heartbeatMs, heartbeatMsMin(m), quietIntervalMs(m, live)));
@@ -108,14 +119,15 @@ function watchMember(m: Machine, live: Live, view: SessionView, member: NodeId):
   const since = Math.max(m.peers.get(member)?.heardAt ?? 0, live.clusterElection?.settledAt ?? 0);
   const silentMs = m.now - since - slackMs(m);
   const wasSuspect = live.suspects.has(member);
-  const pace = clusterTiming(m, live);
-  if (silentMs >= pace.deadMs) {
+  const timing = clusterTiming(m, live);
+
+  if (silentMs >= timing.deadMs) {
     if (live.dead.has(member)) return;
     live.suspects.add(member);
     live.dead.add(member);
     notify(m, { type: "died", peer: member, scope });
     emit(m, { type: "member-died", member, scope });
-  } else if (silentMs >= pace.suspectMs) {
+  } else if (silentMs >= timing.suspectMs) {
     if (wasSuspect) return;
     live.suspects.add(member);
     notify(m, { type: "suspected", peer: member, scope });
@@ -163,6 +175,7 @@ function nextInTurn(m: Machine, live: Live, leading: Leading, view: SessionView 
   );
 }
 
+/** Each leader gets about two heartbeats before it would take the central leader for dead. */
 const TURN_MS_PART = 1 / 2;
 
 export function onHeartbeat(m: Machine, live: Live, body: Heartbeat, signer: NodeId): Validity {
@@ -176,6 +189,7 @@ export function onHeartbeat(m: Machine, live: Live, body: Heartbeat, signer: Nod
     else if (newer.leader !== signer) send(m, signer, "leader-known", newer);
     return ignore("unknown-leader");
   }
+
   if (!isEchoDue(m, live, body, signer)) return ACCEPT;
   const { cluster, session, round, at } = body;
   const reportsDead = cluster === null && live.dead.size > 0;
@@ -200,12 +214,13 @@ const ECHOES_UNTIL_DEAD = 5;
 
 /** A known certificate for the same scope that supersedes the heartbeat's. */
 function newerLeader(live: Live, body: Heartbeat): LeaderCertificate | undefined {
-  const view = live.sessions.find((each) => each.session === body.session);
-  const known = body.cluster === null ? live.leader : view?.leaders.get(body.cluster);
-  if (known === null || known === undefined) return undefined;
-  return termOfCertificate(known) > termOf(body.session, body.round) ? known : undefined;
+  const view = live.sessions.find((sessionView) => sessionView.session === body.session);
+  const certificate = body.cluster === null ? live.leader : view?.leaders.get(body.cluster);
+  if (certificate === null || certificate === undefined) return undefined;
+  return termOfCertificate(certificate) > termOf(body.session, body.round) ? certificate : undefined;
 }
 
+/** Returns whether the heartbeat is from the central leader that this node knows. */
 function hearCentral(m: Machine, live: Live, body: Heartbeat, signer: NodeId): boolean {
   const { leader } = live;
   if (leader?.leader !== signer || leader.session !== body.session || leader.round !== body.round) return false;
@@ -215,6 +230,7 @@ function hearCentral(m: Machine, live: Live, body: Heartbeat, signer: NodeId): b
   return true;
 }
 
+/** Returns false if the heartbeat is from a leader that this node does not know, so that one of the two is behind. */
 function hearCluster(m: Machine, live: Live, body: Heartbeat, signer: NodeId): boolean {
   const view = live.sessions[0];
   const election = live.clusterElection;
@@ -236,11 +252,12 @@ export function onLeaderConnection(m: Machine, live: Live, peer: NodeId, isConne
   const ledContest = noteConnection(m, centralElection, peer, isConnected);
   const ledCluster = clusterElection !== null && noteConnection(m, clusterElection, peer, isConnected);
   if (!isConnected) {
-    const others = new Set<NodeId>(ledCluster ? othersOf(m, live, clusterElection) : []);
-    if (ledContest && decidesCentral(m, live)) for (const node of othersOf(m, live, centralElection)) others.add(node);
+    const otherVoters = new Set<NodeId>(ledCluster ? othersOf(m, live, clusterElection) : []);
+    if (ledContest && decidesCentral(m, live))
+      for (const node of othersOf(m, live, centralElection)) otherVoters.add(node);
     // The greeting reconnects a live leader. The time that this may take is measured again with the other voters.
-    askTime(m, others);
-    if (others.size > 0) sayHello(m, live, peer);
+    askTime(m, otherVoters);
+    if (otherVoters.size > 0) sayHello(m, live, peer);
   }
   if (ledContest) watchOrStand(m, live);
   if (ledCluster) watchClusterLeader(m, live, clusterElection);
@@ -268,31 +285,42 @@ function noteDead(m: Machine, live: Live, dead: readonly NodeId[], signer: NodeI
 
 /** A node that hears no leader, or has none, asks a peer that should know. */
 export function onDiscoveryTimer(m: Machine, live: Live): void {
-  const isIdle = hasNoCluster(m, live);
+  const isUnclustered = hasNoCluster(m, live);
   const lostAt =
-    live.heardLeaderAt + (isIdle ? UNCLUSTERED_TIMEOUT_FACTOR * m.timing.deadMs : clusterTiming(m, live).deadMs);
+    live.heardLeaderAt + (isUnclustered ? UNCLUSTERED_TIMEOUT_FACTOR * m.timing.deadMs : clusterTiming(m, live).deadMs);
   // No one has a leader before the first election, and a crowd would ask the sage and the council all at once.
   const isTooEarly = isCrowd(live) && m.now < live.basis.startsAt + m.timing.deadMs;
   const isLost = m.now > lostAt && !isTooEarly;
-  const near = isIdle && !mayBeDrawn(m, live) ? connectedMembers(m, live) : [];
-  if (isLost && (near.length === 0 || nextInteger(m.random, 4) === 0)) {
-    const anyone = nextInteger(m.random, 2) === 0 ? sourcesOf(m, live) : live.roster.members.map((member) => member.id);
+
+  // A lost node greets a random peer. The choice varies, because any one group of peers may be unreachable.
+  const neighbors = isUnclustered && !mayBeDrawn(m, live) ? connectedMembers(m, live) : [];
+  if (isLost && (neighbors.length === 0 || nextInteger(m.random, 4) === 0)) {
+    const members =
+      nextInteger(m.random, 2) === 0 ? sourcesOf(m, live) : live.roster.members.map((member) => member.id);
     const sages = sagesOf(m);
-    const pool = nextInteger(m.random, 4) === 0 ? sages : anyone;
+    const pool = nextInteger(m.random, 4) === 0 ? sages : members;
     const peer = pool[nextInteger(m.random, Math.max(1, pool.length))];
     if (peer !== undefined && peer !== m.self) sayHello(m, live, peer);
   }
-  if (isClockUnreliable(m) || nextInteger(m.random, CALM_ASKS) === 0) sendClockProbe(m, live);
-  const asked = near[nextInteger(m.random, Math.max(1, near.length))] ?? live.leader?.leader;
-  if (isIdle && asked !== undefined && asked !== m.self) sayHello(m, live, asked);
+
+  if (isClockUnreliable(m) || nextInteger(m.random, TURNS_PER_CLOCK_PROBE) === 0) sendClockProbe(m, live);
+
+  // A member without a cluster polls a neighbor, or else the leader.
+  const informant = neighbors[nextInteger(m.random, Math.max(1, neighbors.length))] ?? live.leader?.leader;
+  if (isUnclustered && informant !== undefined && informant !== m.self) sayHello(m, live, informant);
+
   const soonMs = m.timing.deadMs / 2;
-  const idleMs = mayBeDrawn(m, live) ? soonMs : UNDRAWN_SLOWER * soonMs;
+  const pollMs = mayBeDrawn(m, live) ? soonMs : UNDRAWN_SLOWER * soonMs;
   // A node that has a leader checks again when that leader would time out.
-  setTimer(m, DISCOVERY_TIMER, isIdle ? idleMs : Math.max(soonMs, lostAt - m.now) + randomWait(m, m.timing.deadMs));
+  setTimer(
+    m,
+    DISCOVERY_TIMER,
+    isUnclustered ? pollMs : Math.max(soonMs, lostAt - m.now) + randomWait(m, m.timing.deadMs),
+  );
 }
 
 /** One time request in this many turns is enough for a clock that agrees with the others. */
-const CALM_ASKS = 3;
+const TURNS_PER_CLOCK_PROBE = 3;
 /** A member without a cluster gets no heartbeats, so it polls instead. */
 const UNCLUSTERED_TIMEOUT_FACTOR = 2;
 /**
@@ -306,10 +334,12 @@ function hasNoCluster(m: Machine, { ledger, sessions: [view] }: Live): boolean {
   return ledger.maps.members.has(m.self) && view !== undefined && !view.drawn.map.clusterOf.has(m.self);
 }
 
+/** Only a node that can judge some language is drawn into a cluster. */
 function mayBeDrawn(m: Machine, { ledger }: Live): boolean {
   return (ledger.maps.members.get(m.self)?.capabilities.languages.length ?? 0) > 0;
 }
 
+/** Handles `bearings`, the reply to `hello`. */
 export const onStatusReply = rule((m: Machine, live: Live, body: BodyOf<"bearings">, signer: NodeId): Validity => {
   if (!checkHead(m, live, signer, body.head)) followReportedHead(m, live, signer, body.head.index);
   if (body.central !== null) learnCentralLeader(m, live, body.central, signer, null);
@@ -319,7 +349,10 @@ export const onStatusReply = rule((m: Machine, live: Live, body: BodyOf<"bearing
   return ACCEPT;
 });
 
-/** No gossip will bring the blocks that a sage committed while this node was away. */
+/**
+ * Fetches the blocks behind a peer's head. Gossip may still bring a member's, but not those that a sage committed while
+ * this node was away.
+ */
 export const followReportedHead = rule((m: Machine, live: Live, peer: NodeId, index: number): void => {
   if (isSage(m, peer)) noteHead(m, live, peer, index);
   else expectHead(m, live, peer, index);
@@ -364,8 +397,8 @@ export function onHello(m: Machine, live: Live, body: codec.ShapeOf<typeof hello
 
 /** Any message proves that its signer is alive. */
 export function recordContact(m: Machine, peer: NodeId, at: Instant): void {
-  const known = m.peers.get(peer);
-  if (known !== undefined) known.heardAt = at;
+  const record = m.peers.get(peer);
+  if (record !== undefined) record.heardAt = at;
   else if (isKnown(m, peer)) peerOf(m, peer).heardAt = at;
 }
 

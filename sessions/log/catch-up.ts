@@ -1,4 +1,13 @@
-/** Filling gaps in the log by range (protocol.md §5): from peers' memory, or from their stores. */
+/**
+ * Fills gaps in this node's log by asking peers for ranges of blocks, and answers such requests from memory or from the
+ * store (protocol.md §5). New blocks usually arrive by gossip, so a small gap is first only waited for.
+ *
+ * The head is the last committed block, and the tail is the uncommitted ones after it. A group is the blocks that one
+ * message commits. In `live.catchUp`, `target` is the highest index that a peer has reported, `claimant` is a peer that
+ * reported one, and `awaited` is the index for which the timer runs. A crowd is a very large contest, and the council
+ * is the nodes that commit blocks. `m` is this node's whole state, and `live` is the part that exists once the member
+ * list is known.
+ */
 import {
   AUTHORITIES_KIND,
   codec,
@@ -54,7 +63,7 @@ export function expectHead(m: Machine, live: Live, from: NodeId, index: number):
   if (isUnanswered && asked === from && isCrowd(live)) {
     awaitBlocks(m, live, index);
     onCatchUpTimer(m, live);
-  } else if (missing > COMING_MAX || isUnanswered) noteHead(m, live, from, index);
+  } else if (missing > IN_FLIGHT_BLOCKS_MAX || isUnanswered) noteHead(m, live, from, index);
   else awaitBlocks(m, live, index);
 }
 
@@ -64,16 +73,16 @@ export function expectHead(m: Machine, live: Live, from: NodeId, index: number):
 const TIMEOUT_PERIODS = 4;
 
 /** A gap larger than this cannot be blocks in flight, so this node must have been offline. */
-const COMING_MAX = 64;
+const IN_FLIGHT_BLOCKS_MAX = 64;
 
 /** Starts a timer for the current gap. A gap that is found later gets its own timer afterwards. */
 export function awaitBlocks(m: Machine, live: Live, index: number): void {
   const { catchUp, chain } = live;
-  const known = chain.committed.head.index;
+  const headIndex = chain.committed.head.index;
   catchUp.target = Math.max(catchUp.target, index);
-  if (catchUp.asked !== null || catchUp.awaited > known) return;
+  if (catchUp.asked !== null || catchUp.awaited > headIndex) return;
   catchUp.awaited = catchUp.target;
-  catchUp.startedFrom = known;
+  catchUp.startedFrom = headIndex;
   // A batch takes about as long to reach a crowd as the leader took to gather it.
   setTimer(m, CATCH_UP_TIMER, periodMs(m) + (isCrowd(live) ? 2 : 1) * announceMs(m, live));
 }
@@ -88,6 +97,7 @@ export function noteHead(m: Machine, live: Live, from: NodeId, index: number): v
   ask(m, live, from);
 }
 
+/** How long a request may take before another peer is asked. */
 function periodMs(m: Machine): number {
   return m.timing.catchUpMs + slackMs(m);
 }
@@ -125,6 +135,7 @@ export function onCatchUpTimer(m: Machine, live: Live): void {
     return;
   }
   if (isAnswerArriving(m, live)) return setTimer(m, CATCH_UP_TIMER, periodMs(m));
+
   catchUp.attempts += 1;
   const peer = peerToAsk(m, live);
   // A head that no peer can supply is forgotten, because the node that claimed it may have lied. The next claim starts
@@ -138,7 +149,9 @@ export function onCatchUpTimer(m: Machine, live: Live): void {
   ask(m, live, peer);
 }
 
+/** The number of requests after which a reported head is given up. */
 const CLAIM_ATTEMPTS_MAX = 8;
+/** In a crowd, this many requests go to neighbours before any goes to the leader or the council. */
 const NEIGHBOUR_ATTEMPTS = 2;
 
 /**
@@ -147,14 +160,15 @@ const NEIGHBOUR_ATTEMPTS = 2;
  */
 function peerToAsk(m: Machine, live: Live): NodeId | undefined {
   const { attempts, claimant } = live.catchUp;
-  const busy = [live.leader?.leader, ...live.chain.committed.councils.flat()];
+  const busyNodes = [live.leader?.leader, ...live.chain.committed.councils.flat()];
   // Suppose that a long block is still on its way through a thousand nodes. If all that have heard of it asked the
   // leader or the council, their lines would be too full for heartbeats. A voter cannot wait, so it asks them anyway.
-  const isBystander = isCrowd(live) && !busy.includes(m.self);
+  const isBystander = isCrowd(live) && !busyNodes.includes(m.self);
   const sparesBusy = isBystander && attempts <= NEIGHBOUR_ATTEMPTS;
-  const neighbours = sparesBusy ? connectedMembers(m, live).filter((member) => !busy.includes(member)) : [];
+  const neighbours = sparesBusy ? connectedMembers(m, live).filter((member) => !busyNodes.includes(member)) : [];
   const peers = neighbours.length > 0 ? neighbours : sourcesOf(m, live);
-  const mayAskClaimant = claimant !== null && (neighbours.length === 0 || !busy.includes(claimant));
+
+  const mayAskClaimant = claimant !== null && (neighbours.length === 0 || !busyNodes.includes(claimant));
   // A bystander begins with the claimant, because its neighbours depend on the same gossip as it does.
   const isClaimantsTurn = peers.length === 0 || attempts % 2 === (isBystander ? 1 : 0);
   if (mayAskClaimant && isClaimantsTurn) return claimant;
@@ -186,13 +200,14 @@ type Group = RecentLog["groups"][number];
 const groups = memo<Uint8Array, Group>();
 
 function groupOf(first: number, last: number, body: Uint8Array): Group {
-  const known = groups.get(body);
-  if (known?.first === first && known.last === last) return known;
+  const cached = groups.get(body);
+  if (cached?.first === first && cached.last === last) return cached;
   const group = { first, last, body };
   groups.set(body, group);
   return group;
 }
 
+/** Keeps a committed group in memory for peers that have just missed it, and drops outdated cached replies. */
 export function remember(live: Live, first: number, last: number, body: Uint8Array): void {
   const { recent } = live;
   while (ranges[0] !== undefined && ranges[0].range.head.index + RECENT_COUNT_MAX < last) ranges.shift();
@@ -216,7 +231,7 @@ function leavesToOthers(m: Machine, { leading, ledger, chain, catchUp }: Live, p
   if (leading === null || m.line === UNLIMITED_LINE) return false;
   // The next block may have to wait for a voter.
   if (!ledger.maps.members.has(peer) || ledger.council.includes(peer)) return false;
-  return chain.committed.head.index - from > COMING_MAX && !catchUp.referred.has(peer);
+  return chain.committed.head.index - from > IN_FLIGHT_BLOCKS_MAX && !catchUp.referred.has(peer);
 }
 
 export function onLogRequest(m: Machine, live: Live, body: codec.ShapeOf<typeof logRequest>, signer: NodeId): Validity {
@@ -230,13 +245,15 @@ export function onLogRequest(m: Machine, live: Live, body: codec.ShapeOf<typeof 
     live.catchUp.referred.add(signer);
     return ignore("busy");
   }
+
   if (oldest !== undefined && oldest.first <= body.from) {
-    const bodies = live.recent.groups.filter((each) => each.last >= body.from).map((each) => each.body);
+    const bodies = live.recent.groups.filter((group) => group.last >= body.from).map((group) => group.body);
     answer(m, live, signer, body.from, bodies, body.tail);
     return ACCEPT;
   }
   m.effects.push({
     type: "read",
+    // The read's name carries the request to `onLogRead`.
     read: `${LOG_READ_PREFIX}${signer}/${body.from}/${body.tail ? "tail" : "committed"}`,
     from: logKey(body.from),
     to: `${LOG_KEY_PREFIX}~`,
@@ -253,22 +270,25 @@ export function onLogRead(m: Machine, live: Live, read: string, records: readonl
 }
 
 function answer(m: Machine, live: Live, to: NodeId, from: number, bodies: readonly Uint8Array[], tail: boolean): void {
-  const groups: Committed[] = [];
+  const rangeGroups: Committed[] = [];
   let bytes = 0;
   for (const body of bodies) {
     bytes += body.length;
-    if (groups.length > 0 && bytes > RANGE_BYTES_MAX) break;
+    if (rangeGroups.length > 0 && bytes > RANGE_BYTES_MAX) break;
     const group = groupIn(body);
-    if (group !== undefined) groups.push(group);
+    if (group !== undefined) rangeGroups.push(group);
   }
+
   const head: LogHead = live.chain.committed.head;
-  const blocks = tail ? live.chain.tail.map((each) => each.message) : [];
+  const blocks = tail ? live.chain.tail.map((link) => link.message) : [];
   // A candidate may continue from these blocks only if it has the sources that their receipts name.
   if (tail && live.castVote?.candidate === to) sendBodies(m, live, to, receiptsIn(live, live.chain.tail));
-  // A recovery may be signed by a seat's new holder, whose transfer the log has only after it.
+  // A recovery, which replaces a lost council, may be signed by an organizer's new machine. The peer needs the transfer
+  // of authority to verify it, and the log has that only after the recovery.
   const hasRecovery = live.ledger.history.recoveries.some(({ index }) => index >= from);
   if (hasRecovery || knowsRemoval(m)) sendTransfers(m, to);
-  const range = { from, committed: groups, tail: blocks, head };
+
+  const range = { from, committed: rangeGroups, tail: blocks, head };
   forward(m, to, signMessage(m.config.signer, m.contest, "log-range", encodedRange(range)));
 }
 
@@ -293,8 +313,8 @@ const RANGES_MAX = 4;
 type Range = codec.ShapeOf<typeof logRange>;
 
 function groupIn(body: Uint8Array): Committed | undefined {
-  const known = readGroups.get(body);
-  if (known !== undefined) return known;
+  const cached = readGroups.get(body);
+  if (cached !== undefined) return cached;
   const group = codec.decode(committed, body, LOG_RANGE_BYTES_MAX);
   if (group === undefined) return undefined;
   readGroups.set(body, group);
@@ -308,15 +328,16 @@ export function encodingOf(group: Committed): Uint8Array {
 }
 
 function encodedRange(range: Range): Uint8Array {
-  const index = ranges.findIndex((each) => isSame(each.range, range));
-  const [known] = index < 0 ? [] : ranges.splice(index, 1);
-  const answered = known ?? { range, encoded: encodeBody("log-range", range) };
+  // A hit moves to the end, so the least recently used reply is dropped first.
+  const index = ranges.findIndex((entry) => isSameRange(entry.range, range));
+  const [cached] = index < 0 ? [] : ranges.splice(index, 1);
+  const reply = cached ?? { range, encoded: encodeBody("log-range", range) };
   if (ranges.length >= RANGES_MAX) ranges.shift();
-  ranges.push(answered);
-  return answered.encoded;
+  ranges.push(reply);
+  return reply.encoded;
 }
 
-function isSame(a: Range, b: Range): boolean {
+function isSameRange(a: Range, b: Range): boolean {
   return (
     a.from === b.from &&
     a.head.hash === b.head.hash &&

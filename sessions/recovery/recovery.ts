@@ -7,6 +7,11 @@
  *
  * A sage signs one statement per head, and another only after four times the timeout. The log would fork if the earlier
  * council had only been unreachable for the sages all that time.
+ *
+ * The council is the nodes that commit blocks, and the head is the last committed block. A sage is an organizer's
+ * machine, and holds a seat. If the sages are gone too, the members can sign a recovery themselves (`byMembers`). In
+ * `live.recovery`, `signed` is this sage's latest statement, and `known` is the latest complete recovery. `m` is this
+ * node's whole state, and `live` is the part that exists once the member list is known.
  */
 import { isByRemovedSages } from "../../protocol/ledger/log-rules.ts";
 import {
@@ -38,7 +43,7 @@ import { isOver } from "../../protocol/contest/index.ts";
 import { checkForClosing, scheduleClosing } from "./closing.ts";
 
 /** A sage signs another statement for the same head after this many timeouts. */
-const SIGN_AGAIN = 4;
+const SIGN_AGAIN_TIMEOUTS = 4;
 
 export function startWatching(m: Machine, live: Live): void {
   scheduleMemberPoll(m, live);
@@ -59,16 +64,16 @@ export function onRecoveryTimer(m: Machine, live: Live): void {
     live.recovery.watchedSince = m.now;
     return;
   }
-  const { known } = live.recovery;
-  if (known !== null && isInForce(live, known)) {
-    sendAll(m, known.statement.council, "recovery", known);
-  }
+
+  const { known: latest } = live.recovery;
+  if (latest !== null && isInForce(live, latest)) sendAll(m, latest.statement.council, "recovery", latest);
   retryDeadLetters(m, live);
   const proposal = lookAtCouncil(m, live);
   if (proposal !== undefined) propose(m, live, proposal);
   scheduleClosing(m, live);
 }
 
+/** Around the end, contestants switch their machines off, so a sage checks the council more often. */
 export function onClosingTimer(m: Machine, live: Live): void {
   const proposal = checkForClosing(m, live);
   if (proposal !== undefined) propose(m, live, proposal);
@@ -76,6 +81,7 @@ export function onClosingTimer(m: Machine, live: Live): void {
   if (live.ledger.administration.finalized === null || live.recovery.closing !== null) scheduleClosing(m, live);
 }
 
+/** Returns a new council to propose, if the present one has to be replaced. */
 export const lookAtCouncil = rule((m: Machine, live: Live): RecoveryProposal | undefined => {
   checkReplacement(m, live);
   return checkForTakeover(m, live, m.joining.seats?.holders() ?? []);
@@ -87,22 +93,26 @@ export const mayRecoverAgainAtOnce = rule(({ joining, self }: Machine): boolean 
 });
 
 function propose(m: Machine, live: Live, proposal: RecoveryProposal): void {
-  const { signed: before, known } = live.recovery;
+  const { signed: ownVote, known: latest } = live.recovery;
   const { head } = live.chain.committed;
-  const again = before !== null && before.statement.base.hash === head.hash;
-  if (again && !mayRecoverAgainAtOnce(m) && m.now - before.at < m.timing.recoveryMs * SIGN_AGAIN) {
+  const hasSignedThisHead = ownVote !== null && ownVote.statement.base.hash === head.hash;
+  if (
+    hasSignedThisHead &&
+    !mayRecoverAgainAtOnce(m) &&
+    m.now - ownVote.at < m.timing.recoveryMs * SIGN_AGAIN_TIMEOUTS
+  ) {
     // The vote is still open, and the others may have missed it.
-    sendAll(m, others(m), RECOVERY_VOTE_KIND, before.statement);
+    sendAll(m, otherSages(m), RECOVERY_VOTE_KIND, ownVote.statement);
     return;
   }
 
   // A machine that was added later knows earlier attempts only from the log.
   const logged = live.ledger.history.recoveries.at(-1)?.attempt ?? 0;
-  const attempt = Math.max(before?.statement.attempt ?? 0, known?.statement.attempt ?? 0, logged) + 1;
+  const attempt = Math.max(ownVote?.statement.attempt ?? 0, latest?.statement.attempt ?? 0, logged) + 1;
   sign(m, live, { attempt, base: head, ...proposal });
 }
 
-function others(m: Machine): readonly NodeId[] {
+function otherSages(m: Machine): readonly NodeId[] {
   return sagesOf(m).filter((sage) => sage !== m.self);
 }
 
@@ -112,8 +122,8 @@ function sign(m: Machine, live: Live, statement: RecoveryStatement): void {
   const message = signed(m, RECOVERY_VOTE_KIND, statement);
   live.recovery.votes.clear();
   live.recovery.votes.set(m.self, message.signature);
-  for (const sage of others(m)) m.effects.push({ type: "send", to: sage, message });
-  conclude(m, live);
+  for (const sage of otherSages(m)) m.effects.push({ type: "send", to: sage, message });
+  announceIfComplete(m, live);
 }
 
 /** A member votes, or another sage proposes or agrees. */
@@ -125,51 +135,57 @@ export function onRecoveryVote(
   signature: Uint8Array,
 ): Validity {
   if (body.byMembers === true) {
-    const found = countMemberVote(live, body, signer, signature);
-    if (found !== undefined && live.rules.isCouncil(body.council) && live.rules.isRecovery(found))
-      announce(m, live, found);
+    const recovery = countMemberVote(live, body, signer, signature);
+    if (recovery !== undefined && live.rules.isCouncil(body.council) && live.rules.isRecovery(recovery))
+      announce(m, live, recovery);
     return ACCEPT;
   }
+
   if (!isSage(m, m.self) || !sagesOf(m).includes(signer)) return reject("not-a-sage");
-  const { signed: own, known } = live.recovery;
-  if (own !== null && sameStatement(own.statement, body)) {
+  const { signed: ownVote, known: latest } = live.recovery;
+  if (ownVote !== null && sameStatement(ownVote.statement, body)) {
     live.recovery.votes.set(signer, signature);
-    conclude(m, live);
+    announceIfComplete(m, live);
     return ACCEPT;
   }
+
   noteHead(m, live, signer, body.base.index);
   if (body.base.hash !== live.chain.committed.head.hash) return ignore("other-head");
-  const mayAgain =
-    own === null || own.statement.base.hash !== body.base.hash || m.now - own.at >= m.timing.recoveryMs * SIGN_AGAIN;
-  if (!mayAgain || !agrees(m, live, body) || !live.rules.isCouncil(body.council)) return ignore("disagrees");
-  if (body.attempt <= Math.max(own?.statement.attempt ?? 0, known?.statement.attempt ?? 0))
+  const maySign =
+    ownVote === null ||
+    ownVote.statement.base.hash !== body.base.hash ||
+    m.now - ownVote.at >= m.timing.recoveryMs * SIGN_AGAIN_TIMEOUTS;
+  if (!maySign || !agrees(m, live, body) || !live.rules.isCouncil(body.council)) return ignore("disagrees");
+  if (body.attempt <= Math.max(ownVote?.statement.attempt ?? 0, latest?.statement.attempt ?? 0))
     return ignore("old-attempt");
+
   sign(m, live, body);
   live.recovery.votes.set(signer, signature);
-  conclude(m, live);
+  announceIfComplete(m, live);
   return ACCEPT;
 }
 
+/** A sage signs another's proposal only if it sees the fault itself. Overruling needs a council that is failing. */
 export const agrees = rule((m: Machine, live: Live, { overrules }: RecoveryStatement): boolean => {
   const cause = takeoverCauseOf(m, live);
   return overrules === true ? cause === "failing" : cause !== undefined;
 });
 
-function conclude(m: Machine, live: Live): void {
-  const { signed: own, votes } = live.recovery;
+function announceIfComplete(m: Machine, live: Live): void {
+  const { signed: ownVote, votes } = live.recovery;
   const { seats } = m.joining;
-  if (own === null || seats === null || !seats.areMajority(votes.keys())) return;
-  const found: Recovery = {
-    statement: own.statement,
+  if (ownVote === null || seats === null || !seats.areMajority(votes.keys())) return;
+  const recovery: Recovery = {
+    statement: ownVote.statement,
     votes: [...votes].map(([sage, signature]) => ({ sage, signature })),
   };
-  announce(m, live, found);
+  announce(m, live, recovery);
 }
 
-function announce(m: Machine, live: Live, found: Recovery): void {
-  if (!accept(m, live, found)) return;
-  publish(m, signed(m, "recovery", found));
-  sendAll(m, found.statement.council, "recovery", found);
+function announce(m: Machine, live: Live, recovery: Recovery): void {
+  if (!accept(m, live, recovery)) return;
+  publish(m, signed(m, "recovery", recovery));
+  sendAll(m, recovery.statement.council, "recovery", recovery);
 }
 
 /** Arrives by gossip or from a sage. Its signatures authenticate it. */
@@ -182,13 +198,14 @@ export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId)
   if (body.statement.byMembers === true && hearsCouncil(m, live)) return ignore("council-alive");
   const { seats } = m.joining;
   if (seats === null || !live.rules.isCouncil(body.statement.council)) return ignore("unknown-seats");
-  // That machine may simply not have heard of its removal.
+  // A removed sage may simply not have heard of its removal, so this is no fault.
   if (isByRemovedSages(live.ledger, body, seats)) return ignore("former-sage");
-  // A thief could otherwise take over again and again, and its removal would never be logged.
+  // Someone with a stolen laptop could otherwise take over again and again, and its removal would never be logged.
   if (body.votes.every(({ sage }) => body.statement.byMembers !== true && seats.wasRemoved(sage)))
     return ignore("former-sage");
   if (!live.rules.isRecovery(body)) return reject("forged");
   const { head } = live.chain.committed;
+
   // A node that knows a later committed block tells the sages, and needs no recovery.
   if (head.index > body.statement.base.index) {
     sayHello(m, live, from);
@@ -199,17 +216,19 @@ export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId)
   return ACCEPT;
 }
 
-function accept(m: Machine, live: Live, found: Recovery): boolean {
-  if (!isNewRecovery(live, found)) return false;
-  live.recovery.known = found;
+/** Adopts a verified recovery. Returns whether it was new. */
+function accept(m: Machine, live: Live, recovery: Recovery): boolean {
+  if (!isNewRecovery(live, recovery)) return false;
+  live.recovery.known = recovery;
   // Members must not be able to put off a sage's takeover by signing one recovery after another.
-  if (found.statement.byMembers !== true || !isSage(m, m.self)) live.recovery.watchedSince = m.now;
-  store(m, { key: RECOVERY_KEY, value: codec.encode(recoveryShape, found) });
-  const { attempt, council, overrules, byMembers } = found.statement;
+  if (recovery.statement.byMembers !== true || !isSage(m, m.self)) live.recovery.watchedSince = m.now;
+  store(m, { key: RECOVERY_KEY, value: codec.encode(recoveryShape, recovery) });
+
+  const { attempt, council, overrules, byMembers } = recovery.statement;
   const isClosing = overrules !== true && byMembers !== true && isOver(live.ledger.administration.timeline, m.now);
   notify(m, { type: "recovery", attempt, council, ...(isClosing && { isClosing }) });
   // A leader that has outlived its council still sends heartbeats, but only a new term can log the recovery.
-  if (isInForce(live, found) && found.statement.council.includes(m.self)) {
+  if (isInForce(live, recovery) && recovery.statement.council.includes(m.self)) {
     standDown(m, live);
     if (live.leader !== null && live.leader.leader !== m.self) stopFollowing(live, live.leader);
     deposeCentralLeader(m, live);
@@ -219,8 +238,9 @@ function accept(m: Machine, live: Live, found: Recovery): boolean {
   return true;
 }
 
-/** After a restart the time-out of an earlier signature begins again. */
+/** After a restart, the wait before this sage may sign again starts over. */
 export function resumeSigned(m: Machine, live: Live): void {
-  const { signed: own } = live.recovery;
-  if (own !== null && own.at > m.now) live.recovery.signed = { statement: own.statement, at: later(m.now, 0) };
+  const { signed: ownVote } = live.recovery;
+  if (ownVote !== null && ownVote.at > m.now)
+    live.recovery.signed = { statement: ownVote.statement, at: later(m.now, 0) };
 }

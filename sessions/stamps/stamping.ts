@@ -94,8 +94,8 @@ function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash, latestT
 }
 
 /**
- * When this machine first knew of a fact that it has had since `hadAt`. A sighting, which is a report of the fact that
- * came ahead of the fact itself, can move that back as far as the council's time.
+ * When this machine first knew of a fact that it has had since `hadAt`. If it heard the fact's id earlier, which is a
+ * sighting, that counts instead, but only as far back as the council's time.
  */
 function withSighting(m: Machine, live: Live, id: Hash, hadAt: number, times: readonly number[]): number {
   const sightedAt = sightedAtOf(m, live, id);

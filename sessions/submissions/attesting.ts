@@ -2,6 +2,14 @@
  * Keeps a submission's time through an outage (protocol.md §6.2). A sage or council member that is shown a submission
  * without a receipt signs the time, stores both, and delivers them itself: the submitter may leave, and cannot take an
  * attested submission back.
+ *
+ * That signature is an attestation, and its signer an attestor. A sage is an organizer's machine. The council is the
+ * group of nodes that commit the log, and a receipt is the entry that records a submission. One sage's attestation is a
+ * proof of the time, and so are those of a majority of the council. To offer is to send what this node holds to the
+ * central leader. A stamp is a sage's lasting record of the time, which also names any outage that delayed it.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. Read `rule(f)` as
+ * `f`: it only lets older contests replace the function.
  */
 import { isOverFor } from "../../protocol/contest/index.ts";
 import { keepsVouching } from "../../protocol/ledger/administration/authority.ts";
@@ -67,7 +75,7 @@ export const stampers = rule(({ joining }: Machine, { ledger }: Live): readonly 
   return (joining.seats ?? ledger.administration.seats).holders();
 });
 
-/** The log can verify that machine's attestation only once it names the machine, but its stamp is sure to follow. */
+/** Whether a sage has attested the submission. The log may not know that sage yet, but its stamp is sure to follow. */
 export function isStampPromised(m: Machine, live: Live, id: Hash): boolean {
   const attestations = live.attested.get(id)?.attestations;
   return attestations !== undefined && stampers(m, live).some((node) => attestations.has(node));
@@ -76,7 +84,8 @@ export function isStampPromised(m: Machine, live: Live, id: Hash): boolean {
 /** A sage that has handed over must not promise a time any more, because no one would believe it. */
 export const mayAttest = rule((m: Machine, live: Live): boolean => {
   const isReplaced = m.joining.seats?.departureOf(m.self)?.isReplaced === true;
-  if (m.joining.seats?.wasSage(m.self) === true && !isReplaced && !stampers(m, live).includes(m.self))
+  const hasHandedOver = m.joining.seats?.wasSage(m.self) === true && !isReplaced && !stampers(m, live).includes(m.self);
+  if (hasHandedOver)
     // A submitter that has not heard of the hand-over would take a council member's word for a sage's.
     return (
       !live.ledger.administration.seats.isHolder(m.self) &&
@@ -86,19 +95,22 @@ export const mayAttest = rule((m: Machine, live: Live): boolean => {
   return isAttestor(live, m.self) || stampers(m, live).includes(m.self);
 });
 
-/** A valid submission has reached this node and is not in the log. A given `sender` gets the attestation. */
+/** Attests a valid submission that is not in the log. The attestation goes to `sender`, or else to the submitter. */
 export function attest(m: Machine, live: Live, message: SignedMessage, sender?: NodeId): void {
   const id = submissionIdOf(message);
   if (!mayAttest(m, live) || live.ledger.submissions.has(id) || isTimeSuspect(m)) return;
-  const known = live.attested.get(id);
-  if (known?.submission == null && !hasRoom(live, message)) return;
+  const held = live.attested.get(id);
+  if (held?.submission == null && !hasRoom(live, message)) return;
+
+  // A long submission may have sent a header ahead, which can give it an earlier time.
   const header = decodeBody("submission", message.body)?.header;
   const fact = header && submissionIn(header);
   const at = completeUpload(m, live, fact);
   if (fact !== undefined) stampArrival(m, live, fact, at);
-  const own = known?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at });
-  if (known?.submission == null || !known.attestations.has(m.self)) hold(m, live, id, [own, message]);
-  forward(m, sender ?? message.signer, own);
+
+  const attestation = held?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at });
+  if (held?.submission == null || !held.attestations.has(m.self)) hold(m, live, id, [attestation, message]);
+  forward(m, sender ?? message.signer, attestation);
 }
 
 function hasRoom({ attested }: Live, { signer, body }: SignedMessage): boolean {
@@ -117,6 +129,7 @@ export function hold(m: Machine, live: Live, id: Hash, messages: readonly Signed
   sweepWithin(m, live.attested, ATTESTED_TIMER, sweepIntervalMs(m, live));
 }
 
+/** Adds the messages to what this node holds in memory. Of each signer it keeps the earliest attestation. */
 function merge(m: Machine, live: Live, id: Hash, messages: readonly SignedMessage[]): Attested {
   const { attested } = live;
   let held = attested.get(id);
@@ -126,9 +139,14 @@ function merge(m: Machine, live: Live, id: Hash, messages: readonly SignedMessag
     held = { submission: null, attestations: new Map(), since: m.now, retryAt, attempts: 0, offers: 0 };
   }
   for (const message of messages) {
-    const known = held.attestations.get(message.signer);
-    if (message.kind === "submission") held.submission = message;
-    else if (known === undefined ? held.attestations.size < ATTESTATIONS_MAX : timeOf(message) < timeOf(known)) {
+    if (message.kind === "submission") {
+      held.submission = message;
+      continue;
+    }
+    const previous = held.attestations.get(message.signer);
+    const isWorthKeeping =
+      previous === undefined ? held.attestations.size < ATTESTATIONS_MAX : timeOf(message) < timeOf(previous);
+    if (isWorthKeeping) {
       held.attestations.set(message.signer, message);
     }
   }
@@ -136,7 +154,7 @@ function merge(m: Machine, live: Live, id: Hash, messages: readonly SignedMessag
   return held;
 }
 
-/** Drops the oldest attestations that came without their submission. */
+/** Makes room by dropping the oldest entry that has attestations but no submission. */
 function dropSpare(m: Machine, attested: Live["attested"]): void {
   for (const [id, { submission }] of attested) if (submission === null) return drop(m, attested, id);
 }
@@ -155,21 +173,22 @@ export function restoreAttested(m: Machine, live: Live, key: string, value: Uint
   merge(m, live, key.slice(STORED.attested.length) as Hash, decodeBody("submissions", value)?.messages ?? []);
 }
 
-/** At the submitter, a guest's host, an attestor or the leader. The caller has the leader look at it afterwards. */
+/** Keeps an attestation: at the submitter or its host, at another attestor, or at the leader, which then logs it. */
 export function onAttestation(m: Machine, live: Live, { submission }: Attestation, message: SignedMessage): Validity {
   const { ledger, leading } = live;
   const { signer } = message;
   const councils = [...recentCouncils(ledger, m.now), ...believedCouncils(m, live)];
   const wasOnCouncil = councils.some(({ council }) => council.includes(signer));
-  if (
-    !isAttestor(live, signer) &&
-    !stampers(m, live).includes(signer) &&
-    !wasOnCouncil &&
-    !wasOnCutOffCouncil(m, live, signer)
-  )
-    return ignore("not-an-attestor");
+  const isEntitled =
+    isAttestor(live, signer) ||
+    stampers(m, live).includes(signer) ||
+    wasOnCouncil ||
+    wasOnCutOffCouncil(m, live, signer);
+  if (!isEntitled) return ignore("not-an-attestor");
+
   const item = m.outbox.get(submission);
   if (item === undefined && live.attested.get(submission)?.submission == null) {
+    // Without the submission, only the leader and a sage have a use for it, and they do not store it.
     const isSage = ledger.administration.seats.isHolder(m.self);
     if (leading === null && !(isSage && wasOnCutOffCouncil(m, live, signer))) return ignore("not-mine");
     merge(m, live, submission, [message]);
@@ -177,21 +196,24 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
     sweepWithin(m, live.attested, ATTESTED_TIMER, m.timing.retryMinMs);
     return ACCEPT;
   }
-  const known = live.attested.get(submission)?.attestations.get(signer);
+
+  const previous = live.attested.get(submission)?.attestations.get(signer);
   if (item !== undefined && ledger.administration.seats.isHolder(signer)) {
     m.outbox.sage = { answeredAt: m.now, isSilent: false };
     if (m.outbox.window.waiting.has(submission)) park(item, m.now);
     else unpark(item);
   }
-  if (known !== undefined && timeOf(known) <= timeOf(message)) return ACCEPT;
-  const before = provenTime(m, live, submission);
+  if (previous !== undefined && timeOf(previous) <= timeOf(message)) return ACCEPT;
+
+  const provenBefore = provenTime(m, live, submission);
   hold(m, live, submission, [message]);
   adoptDroppedProof(m, live, submission);
   const at = provenTime(m, live, submission);
-  if (item === undefined || before !== undefined || at === undefined) return ACCEPT;
+  if (item === undefined || provenBefore !== undefined || at === undefined) return ACCEPT;
   // The submitter already knows a better time if the receipt is earlier.
   if (at < (ledger.submissions.get(submission)?.at ?? Infinity))
     notify(m, { type: "submission-attested", submission, at });
+
   // Sharing takes twenty messages, so it waits until the first offer is due.
   const held = live.attested.get(submission) as Attested;
   if (held.attempts > 0 || held.retryAt <= m.now) shareProof(m, live, held);
@@ -207,8 +229,9 @@ function adoptDroppedProof(m: Machine, live: Live, id: Hash): void {
 }
 
 /**
- * The sage does not pass such a time off as its own, but names it in the outage that makes the council believed. With
- * an outage for each submission, the organizer could not reject a pretended split with one decision.
+ * Stamps the time that such a council has proven. The sage does not pass it off as its own, but names the outage in
+ * which that council was out of its reach. All submissions of that council name an outage with the same start, so that
+ * the organizer can reject a pretended split with one decision.
  */
 export const vouchForCouncil = rule((m: Machine, live: Live, id: Hash, { at, council }: CouncilProof): void => {
   const { ledger } = live;
@@ -278,14 +301,15 @@ export function deliverAttested(m: Machine, live: Live, atOnce = false): void {
   for (const [id, held] of live.attested) {
     const loggedAt = live.ledger.submissions.get(id)?.at;
     const hasChanged = loggedAt !== held.loggedAt;
-    // Before this node's turn came, another one has delivered the proof that this node has a part of.
+    // If the logged time changes before this node's first offer, another attestor has delivered the proof.
     const isRetimed = hasChanged && loggedAt !== undefined && held.loggedAt !== undefined;
     if (isRetimed && held.attempts === 0) held.offers = OFFERS_MAX;
     held.loggedAt = loggedAt;
     if (atOnce) held.attempts = 0;
     if (atOnce || (hasChanged && held.attempts === 0)) held.retryAt = firstOfferAt(m, live, id);
+
     const isDue = held.retryAt <= m.now && (loggedAt !== undefined || !isLeftToHost(m, live, id, held));
-    // That check decodes the submission, which is too costly for a whole backlog in each sweep.
+    // `isDone` decodes the submission, which is too costly for a whole backlog in each sweep.
     if ((isDue || hasChanged || sweepMs === 0) && isDone(m, live, id, held)) {
       drop(m, live.attested, id);
       continue;
@@ -298,8 +322,8 @@ export function deliverAttested(m: Machine, live: Live, atOnce = false): void {
 }
 
 /**
- * The submitter's own copy is most likely in the leader's queue. Its receipt usually has the earlier time, and then the
- * attestations are not needed.
+ * When to make the first offer. It waits, because the submitter's own copy is most likely in the leader's queue, and
+ * its receipt will make the attestations needless.
  */
 function firstOfferAt(m: Machine, live: Live, id: Hash): Instant {
   const { submissions, administration } = live.ledger;
@@ -327,6 +351,7 @@ function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   // A submitter may reach the council and no sage. A council's time is believed only if a sage learns of it soon.
   if (!isLogged && held.attempts === 1) showToSages(m, live, held);
   offerToSages(m, live, id, held);
+
   held.attempts += 1;
   if (isLogged || held.submission === null) held.offers += 1;
   held.retryAt = later(m.now, retryDelayMs(m, held.attempts));
@@ -337,7 +362,7 @@ export const showToSages = rule((m: Machine, { ledger }: Live, { submission }: A
   for (const sage of ledger.administration.seats.holders()) if (sage !== m.self) forward(m, sage, submission);
 });
 
-/** The leader can do nothing with the proof of a council that was cut off for long. */
+/** The leader can do nothing with the proof of a council that was cut off for long, so the sages get it instead. */
 function offerToSages(m: Machine, live: Live, id: Hash, { attestations }: Attested): void {
   if (cutOffTime(m, live, id) === undefined) return;
   const { seats } = live.ledger.administration;
@@ -345,6 +370,7 @@ function offerToSages(m: Machine, live: Live, id: Hash, { attestations }: Attest
   for (const sage of seats.holders()) for (const message of attestations.values()) forward(m, sage, message);
 }
 
+/** Whether there is nothing left to deliver: the log has the best time, or will never take the submission. */
 function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
   const logged = live.ledger.submissions.get(id);
   if (logged === undefined) {
@@ -358,6 +384,7 @@ function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
     if (refusal?.code === "not-in-roster") return live.ledger.administration.finalized !== null;
     return refusal?.retryMs === null;
   }
+
   const cutOffAt = cutOffTime(m, live, id);
   if (cutOffAt !== undefined && takesTime(live, id, cutOffAt)) return false;
   // A proof is offered for as long as the log can take it, because the leader may be out of reach for any time.
@@ -366,7 +393,10 @@ function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
   return earliest >= logged.at || held.offers >= OFFERS_MAX;
 }
 
-/** Its stamp, its team's admission or the start of its window may be on their way from the same branch. */
+/**
+ * Whether to keep offering a submission that would be refused now. After a fork, its stamp, its team's admission or its
+ * team's start may still be on their way from the other branch.
+ */
 export const mayBeCarried = rule(({ now }: Machine, { since }: Attested): boolean => {
   return now - since < CARRIED_MS;
 });
@@ -379,10 +409,11 @@ export function awaitingReceipt(m: Machine, live: Live): readonly Attested[] {
     const body = decodeBody("submission", submission.body);
     if (body === undefined) return [];
     const isPunctual = overtakesPractice(m, live, id, submission.signer);
-    return validateSubmission(m, live, body, submission.signer, { isPunctual, isStamped: hasStamp(m, live, id) }) ===
-      undefined
-      ? [held]
-      : [];
+    const refusal = validateSubmission(m, live, body, submission.signer, {
+      isPunctual,
+      isStamped: hasStamp(m, live, id),
+    });
+    return refusal === undefined ? [held] : [];
   });
 }
 

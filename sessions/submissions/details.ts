@@ -1,4 +1,11 @@
-/** Evaluators' reports on this node's submissions. Memory holds the recent ones, and the driver stores them all. */
+/**
+ * The details of this node's submissions, and of those of its guests (contestants in browsers): each test's result and
+ * the compiler's output. The log has only the verdict, so a judge, or evaluator, sends these in a report. A report
+ * counts only if its judge has signed the verdict, and one that comes before the verdict is buffered as early.
+ *
+ * Memory holds the recent details, and the driver stores them all. `m` is this node's whole state. A rejudging runs
+ * submissions again, and changes no verdict until it is applied.
+ */
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
 import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import { isFullHost } from "../guests/carrying.ts";
@@ -19,13 +26,13 @@ const EARLY_MAX = 4;
 const EARLY_BYTES_MAX = 64 * 1024 * 1024;
 /** Memory for a report without tests or messages. */
 const REPORT_BYTES = 1024;
-const NONE: ReadonlyMap<NodeId, EvaluatorReport> = new Map();
+const NO_REPORTS: ReadonlyMap<NodeId, EvaluatorReport> = new Map();
 
 export function newDetailUsage(): DetailUsage {
   return { own: { count: 0, bytes: 0 }, guests: { count: 0, bytes: 0 }, earlyBytes: 0, unsaved: null };
 }
 
-/** Own and guests' submissions have separate limits. */
+/** Starts to keep a submission's details. This node's own and its guests' have separate limits. */
 export function beginDetail(m: Machine, id: Hash, submitter: NodeId): void {
   if (m.details.has(id)) return;
   const isGuests = submitter !== m.self;
@@ -40,7 +47,7 @@ export function beginDetail(m: Machine, id: Hash, submitter: NodeId): void {
   );
 }
 
-/** Call this for the oldest submission first. */
+/** Puts a stored report into memory. Call this for the oldest submission first, because the oldest is dropped first. */
 export function restoreDetail(m: Machine, id: Hash, isGuests: boolean, report: Report): void {
   forgetDetail(m, id);
   m.details.set(id, newDetail(isGuests, report));
@@ -61,19 +68,20 @@ export function heardDetail(
   from: NodeId,
   report: EvaluatorReport,
 ): boolean {
-  const own = m.details.get(id) ?? resumeDetail(m, id);
-  if (own === undefined) return false;
+  const detail = m.details.get(id) ?? resumeDetail(m, id);
+  if (detail === undefined) return false;
   if (verdict !== null && explains(verdict, from, report)) {
-    noteDetail(m, id, own, report);
+    acceptReport(m, id, detail, report);
     return true;
   }
+
   const explainsRejudging = rejudgedVerdictsOf(m, id).some((rejudged) => explains(rejudged, from, report));
-  if (explainsRejudging && save(m, id, own, report) && isCrowded(m)) return true;
+  if (explainsRejudging && queueForStore(m, id, detail, report) && isCrowded(m)) return true;
 
   const isLate = report.attempt <= (verdict?.statement.attempt ?? 0);
-  const isFull = own.early.size >= EARLY_MAX && !own.early.has(from);
+  const isFull = detail.early.size >= EARLY_MAX && !detail.early.has(from);
   if (isLate || isFull || m.detailUsage.earlyBytes >= EARLY_BYTES_MAX) return false;
-  setEarly(m, own, new Map(own.early).set(from, report));
+  setEarly(m, detail, new Map(detail.early).set(from, report));
   return true;
 }
 
@@ -103,10 +111,11 @@ function rejudgedVerdictsOf({ live }: Machine, id: Hash): readonly LedgerVerdict
  * now. It also waits in memory, unless a large rejudging would then leave no room for the reports on new submissions.
  */
 export function saveRejudgedDetail(m: Machine, id: Hash, verdict: LedgerVerdict | null): void {
-  const own = m.details.get(id);
-  if (own === undefined || verdict === null) return;
-  for (const [from, report] of own.early)
-    if (explains(verdict, from, report) && save(m, id, own, report) && isCrowded(m)) setEarly(m, own, NONE);
+  const detail = m.details.get(id);
+  if (detail === undefined || verdict === null) return;
+  for (const [from, report] of detail.early)
+    if (explains(verdict, from, report) && queueForStore(m, id, detail, report) && isCrowded(m))
+      setEarly(m, detail, NO_REPORTS);
 }
 
 function isCrowded({ detailUsage }: Machine): boolean {
@@ -114,7 +123,7 @@ function isCrowded({ detailUsage }: Machine): boolean {
 }
 
 /** Returns false if the driver stores no reports. */
-function save(
+function queueForStore(
   { detailUsage: { unsaved } }: Machine,
   id: Hash,
   { isGuests }: SubmissionDetail,
@@ -126,23 +135,25 @@ function save(
 
 /** Call this when a verdict takes effect or is confirmed. It determines whose report counts. */
 export function settleDetail(m: Machine, id: Hash, verdict: LedgerVerdict | null): void {
-  const own = m.details.get(id);
-  if (own === undefined || own.early.size === 0) return;
-  for (const [from, report] of own.early)
-    if (verdict !== null && explains(verdict, from, report)) noteDetail(m, id, own, report);
-  setEarly(m, own, NONE);
+  const detail = m.details.get(id);
+  if (detail === undefined || detail.early.size === 0) return;
+  for (const [from, report] of detail.early)
+    if (verdict !== null && explains(verdict, from, report)) acceptReport(m, id, detail, report);
+  setEarly(m, detail, NO_REPORTS);
 }
 
+/** Whether the report belongs to this verdict: it is about the same attempt, and its judge is among the signers. */
 function explains({ voters, statement }: LedgerVerdict, from: NodeId, report: EvaluatorReport): boolean {
   return report.attempt === statement.attempt && voters.includes(from);
 }
 
+/** The details from the driver's store if it has any, or else those in memory. */
 export function detailOf(m: Machine, id: Hash, stored: Report | undefined): SubmissionDetail | undefined {
   return stored === undefined ? m.details.get(id) : newDetail(false, stored);
 }
 
 function newDetail(isGuests: boolean, report: Report): SubmissionDetail {
-  return { isGuests, shortage: null, progress: null, early: NONE, ...report };
+  return { isGuests, shortage: null, progress: null, early: NO_REPORTS, ...report };
 }
 
 /** The test results, unless they belong to a verdict that has been replaced. */
@@ -154,35 +165,35 @@ export function currentTests(
   return isStale ? null : (detail?.tests ?? null);
 }
 
-function setEarly({ detailUsage }: Machine, own: SubmissionDetail, early: SubmissionDetail["early"]): void {
-  for (const report of own.early.values()) detailUsage.earlyBytes -= REPORT_BYTES + bytesOf(report);
+function setEarly({ detailUsage }: Machine, detail: SubmissionDetail, early: SubmissionDetail["early"]): void {
+  for (const report of detail.early.values()) detailUsage.earlyBytes -= REPORT_BYTES + bytesOf(report);
   for (const report of early.values()) detailUsage.earlyBytes += REPORT_BYTES + bytesOf(report);
-  own.early = early;
+  detail.early = early;
 }
 
-function noteDetail(m: Machine, id: Hash, own: SubmissionDetail, report: EvaluatorReport): void {
-  const usage = usageOf(m, own.isGuests);
-  usage.bytes += bytesOf(report) - bytesOf(own);
-  own.tests = report.tests;
-  own.compileLog = report.compileLog;
-  own.sealed = report.sealed;
-  own.sealedBytes = report.sealedBytes;
-  own.attempt = report.attempt;
-  save(m, id, own, report);
+function acceptReport(m: Machine, id: Hash, detail: SubmissionDetail, report: EvaluatorReport): void {
+  const usage = usageOf(m, detail.isGuests);
+  usage.bytes += bytesOf(report) - bytesOf(detail);
+  detail.tests = report.tests;
+  detail.compileLog = report.compileLog;
+  detail.sealed = report.sealed;
+  detail.sealedBytes = report.sealedBytes;
+  detail.attempt = report.attempt;
+  queueForStore(m, id, detail, report);
   forgetOldest(
     m,
-    own.isGuests,
+    detail.isGuests,
     () => usage.bytes > DETAILS_BYTES_MAX,
     (old) => old === id,
   );
 }
 
-function forgetOldest(m: Machine, isGuests: boolean, isOver: () => boolean, isKept: (id: Hash) => boolean): void {
-  for (const [id, each] of m.details) {
-    if (!isOver()) return;
+function forgetOldest(m: Machine, isGuests: boolean, isOverLimit: () => boolean, isKept: (id: Hash) => boolean): void {
+  for (const [id, detail] of m.details) {
+    if (!isOverLimit()) return;
     // A buffered report is not stored yet.
-    const awaitsVerdict = each.early.size > 0 && m.live?.ledger.pending.has(id) === true;
-    if (each.isGuests === isGuests && !awaitsVerdict && !isKept(id)) forget(m, id, each);
+    const awaitsVerdict = detail.early.size > 0 && m.live?.ledger.pending.has(id) === true;
+    if (detail.isGuests === isGuests && !awaitsVerdict && !isKept(id)) forget(m, id, detail);
   }
 }
 
@@ -199,15 +210,15 @@ export function noteShortage(detail: SubmissionDetail, shortage: NonNullable<Sub
 }
 
 export function forgetDetail(m: Machine, id: Hash): void {
-  const known = m.details.get(id);
-  if (known !== undefined) forget(m, id, known);
+  const detail = m.details.get(id);
+  if (detail !== undefined) forget(m, id, detail);
 }
 
 function forget(m: Machine, id: Hash, detail: SubmissionDetail): void {
   const usage = usageOf(m, detail.isGuests);
   usage.count -= 1;
   usage.bytes -= bytesOf(detail);
-  setEarly(m, detail, NONE);
+  setEarly(m, detail, NO_REPORTS);
   m.details.delete(id);
 }
 

@@ -1,4 +1,12 @@
-/** One submission as its own node sees it: the log, the outbox and the evaluators' reports. */
+/**
+ * Builds the view of one submission from the log, the outbox of unsettled submissions, and the judges' reports on its
+ * tests. It leaves out what the viewer may not see.
+ *
+ * `m` is this node's whole state. For a guest, a contestant in a browser, `m` is its host's state with the guest as
+ * `m.self`. Sealed means encrypted, so that the host cannot read it. A receipt is the log entry that records a
+ * submission. The council, which commits the log, and the sages (the organizer's machines) each stamp the time at which
+ * they had it.
+ */
 import { DISPUTE_PANEL, type Hash, type Instant, rule, toHex } from "../../protocol/model/index.ts";
 import { readsAsOrganizer } from "../administration/reading.ts";
 import { majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
@@ -35,7 +43,7 @@ export function submissionView(m: Machine, id: Hash, stored?: Report): Submissio
   return viewOf(m, id, stored, false);
 }
 
-/** The same with `detailId` in place of `sealedDetail`, which takes far longer to make than all the rest. */
+/** Like {@link submissionView}, with `detailId` in place of `sealedDetail`, which is by far the costliest field. */
 export function submissionSummaryOf(m: Machine, id: Hash): SubmissionView | undefined {
   return viewOf(m, id, undefined, true);
 }
@@ -43,32 +51,33 @@ export function submissionSummaryOf(m: Machine, id: Hash): SubmissionView | unde
 function viewOf(m: Machine, id: Hash, stored: Report | undefined, isSummary: boolean): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
   const item = m.outbox.get(id);
-  if (logged !== undefined) {
-    const detail = maySeeDetail(m, logged) ? detailOf(m, id, stored) : undefined;
-    const shortage =
-      logged.verdict === null && logged.phase !== "dead-letter" ? shortageMessage(m, detail?.shortage) : null;
-    const waits = shortage === null ? {} : { waits: shortageText(shortage) };
-    const claimedAt = m.live === null ? undefined : pendingClaim(m, m.live, logged);
-    const readable = readableSubmission(m, logged);
-    const view = {
-      ...viewOfLogged(readable, item, detail),
-      ...waits,
-      ...(m.live !== null && hasBecomePunctual(m.live.ledger, logged) && { isPunctual: true as const }),
-      ...(claimedAt === undefined ? {} : { claimedAt }),
-    };
-    const { groupScoresMicros: _groups, testValues: _values, ...withoutGroups } = view;
-    if (isHidden(m, logged)) return { ...withoutGroups, ...HIDDEN };
-    const problem = m.manifest?.problems.find(({ id: name }) => name === logged.problem);
-    return {
-      ...withOverride(view, problem, readable.override),
-      ...sealedParts(m, logged),
-      ...sealedDetailOf(m, logged, detail, isSummary),
-      ...placeOf(m, logged),
-      ...confirmationOf(m, logged),
-      ...changesTo(m, logged),
-    };
-  }
-  return item === undefined ? undefined : viewOfQueued(m, id, item);
+  if (logged === undefined) return item === undefined ? undefined : viewOfQueued(m, id, item);
+
+  const detail = maySeeDetail(m, logged) ? detailOf(m, id, stored) : undefined;
+  const shortage =
+    logged.verdict === null && logged.phase !== "dead-letter" ? shortageMessage(m, detail?.shortage) : null;
+  const waits = shortage === null ? {} : { waits: shortageText(shortage) };
+  const claimedAt = m.live === null ? undefined : pendingClaim(m, m.live, logged);
+  const readable = readableSubmission(m, logged);
+  const view = {
+    ...viewOfLogged(readable, item, detail),
+    ...waits,
+    ...(m.live !== null && hasBecomePunctual(m.live.ledger, logged) && { isPunctual: true as const }),
+    ...(claimedAt === undefined ? {} : { claimedAt }),
+  };
+
+  const { groupScoresMicros: _groups, testValues: _values, ...withoutGroups } = view;
+  if (isHidden(m, logged)) return { ...withoutGroups, ...HIDDEN_FIELDS };
+
+  const problem = m.manifest?.problems.find(({ id: name }) => name === logged.problem);
+  return {
+    ...withOverride(view, problem, readable.override),
+    ...sealedParts(m, logged),
+    ...sealedDetailOf(m, logged, detail, isSummary),
+    ...placeOf(m, logged),
+    ...confirmationOf(m, logged),
+    ...changesTo(m, logged),
+  };
 }
 
 /** The attempt whose report the viewer may see, if memory lacks it and the disk may have it. */
@@ -82,11 +91,13 @@ export function missingReport(m: Machine, id: Hash): number | undefined {
   return mayBeStored && !isInMemory ? attempt : undefined;
 }
 
+/** What the submitter needs to be told: that the jury has dismissed it, or that its time has moved unexpectedly. */
 function changesTo({ live }: Machine, logged: LedgerSubmission): Pick<SubmissionView, "dismissed" | "movedMs"> {
   const fact = live?.ledger.facts.result.teamFacts.get(logged.id);
   if (live === null || fact === undefined) return {};
   if (logged.dismissed)
     return { dismissed: { reason: actionInForce(live.ledger.facts.result.decided, "dismiss", fact.id)?.reason ?? "" } };
+
   const councilAt = councilTimeOf(live.ledger, fact);
   const movedMs = logged.at - councilAt;
   if (movedMs > COUNCIL_LEAD_MS && awaitsSecondStamp(live.ledger.facts, fact.id, councilAt)) return {};
@@ -97,15 +108,15 @@ function changesTo({ live }: Machine, logged: LedgerSubmission): Pick<Submission
 }
 
 /**
- * A sage that wakes up stamps a waiting submission with the present time. A few seconds later it has read the log, and
- * confirms the receipt from its outage. The time in between is no one's decision.
+ * Whether a moved time is about to be corrected, and should not be shown. A sage that wakes up stamps a waiting
+ * submission with the present time. A few seconds later it has read the log, and confirms the council's time.
  */
 function awaitsSecondStamp({ result, final, inTouch }: FactBook, id: Hash, councilAt: number): boolean {
   const marks = result.marks.get(id) ?? [];
   if (final !== null || marks.length === 0 || marks.some(isInOutage)) return false;
-  const missed = [...result.outages.values()].filter((stamp) => isInOutage({ stamp, at: stamp.at, councilAt }));
+  const outages = [...result.outages.values()].filter((stamp) => isInOutage({ stamp, at: stamp.at, councilAt }));
   return marks.every(
-    ({ at, stamp: { by } }) => missed.some((each) => each.by === by) && (inTouch.get(by)?.until ?? 0) < at,
+    ({ at, stamp: { by } }) => outages.some((outage) => outage.by === by) && (inTouch.get(by)?.until ?? 0) < at,
   );
 }
 
@@ -124,13 +135,13 @@ export const confirmationOf = rule(
   },
 );
 
-/** Like a numbered ticket: its receipt's number, less the submissions that are done. That needs no scan. */
+/** Its place in the queue, estimated without a scan: its receipt's number, less the submissions that are done. */
 function placeOf({ live, details }: Machine, { id, index, verdict }: LedgerSubmission): Pick<SubmissionView, "place"> {
   if (live === null || verdict !== null || !live.ledger.pending.has(id) || details.get(id)?.progress != null) return {};
   const { receipts, pending, administration } = live.ledger;
-  // A live submission does not wait for the background lane.
-  const passed = administration.waiting.has(id) ? 0 : administration.waiting.size;
-  const place = index + 1 - (receipts - pending.size) - passed;
+  // A submission that counts does not wait for the background queue of practice and rejudging.
+  const overtaken = administration.waiting.has(id) ? 0 : administration.waiting.size;
+  const place = index + 1 - (receipts - pending.size) - overtaken;
   return place > 1 ? { place } : {};
 }
 
@@ -145,7 +156,7 @@ export function isLeaderless(m: Machine): boolean {
   return now - Math.max(live.heardLeaderAt, live.basis.startsAt) > LEADERLESS_AFTER * timing.deadMs;
 }
 
-/** An election takes a moment. */
+/** After this many times `deadMs`, so that an ordinary election does not count. */
 const LEADERLESS_AFTER = 2;
 
 /** Why this node's oldest waiting submission is waiting. */
@@ -161,8 +172,8 @@ export function waitingReason(m: Machine): string | undefined {
 export function isHidden(m: Machine, logged: LedgerSubmission): boolean {
   if (m.live === null || logged.submitter === m.self || readsAsOrganizer(m, m.live.ledger)) return false;
   if (isSealed(logged) || isClosed(m)) return true;
-  const from = hiddenFrom(m.live.ledger, m.now);
-  return from !== null && logged.at >= from;
+  const frozenFrom = hiddenFrom(m.live.ledger, m.now);
+  return frozenFrom !== null && logged.at >= frozenFrom;
 }
 
 /** What a guest's host cannot read, and passes on to the guest's browser. */
@@ -175,7 +186,7 @@ function sealedParts(m: Machine, logged: LedgerSubmission): Pick<SubmissionView,
   };
 }
 
-/** It always leaves with its padding, because a rival may see the length of a reply. */
+/** The encrypted test results. They are always padded, because a rival may see the length of a reply. */
 function sealedDetailOf(
   m: Machine,
   logged: LedgerSubmission,
@@ -192,7 +203,8 @@ function sealedDetailOf(
   return { sealedDetail: toHex(withDetailPadding(channel, logged.id, sealed, sealedBytes)) };
 }
 
-const HIDDEN = {
+/** A submission behind the freeze looks as if it were still being judged. */
+const HIDDEN_FIELDS = {
   phase: "assigned",
   settledAt: null,
   verdict: null,
@@ -273,12 +285,14 @@ function viewOfQueued(m: Machine, id: Hash, item: OutboxItem): SubmissionView {
   };
 }
 
+/** Why a submission has no receipt yet, and whether its time is safe. */
 export const waitOf = rule((m: Machine, id: Hash, item: OutboxItem): Pick<SubmissionView, "waits" | "attestedAt"> => {
   const { live } = m;
   const attestedAt = live === null ? undefined : provenTime(m, live, id);
   const time = attestedAt === undefined ? {} : { attestedAt };
   if (live === null) return time;
   if (awaitsOwnAdmission(m, live)) return { ...time, waits: CATCHING_UP };
+
   const { waiting } = m.outbox.window;
   if (waiting.size > 0 && logShowsRush(m, live)) return attestedAt === undefined ? time : { ...time, waits: BUSY };
   // A leader that has lost its council still sends heartbeats.
