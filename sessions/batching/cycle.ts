@@ -8,7 +8,7 @@ import {
   partOf,
 } from "../../protocol/model/messages/batch.ts";
 import { signed } from "../effects.ts";
-import { signFinished } from "../evaluation/evaluator.ts";
+import { signFinished } from "../evaluation/signing-results.ts";
 import type { Machine } from "../state.ts";
 
 export function endCycle(m: Machine): void {

@@ -249,7 +249,7 @@ function listFromOwnSage(
  */
 const ENDING_AUTHORITY: ReadonlySet<string> = new Set(["transfer", "give-back", "reclaim"]);
 
-/** Routes an event on a node that has both machines, and keeps the two informed of each other's news. */
+/** Routes an event on a node that has both machines, and passes on what one learns and the other needs. */
 function stepBoth(participant: ParticipantState, sage: SageState, event: Event): StepResult {
   const toParticipant = (): StepResult => {
     // At the start, the sage is told whatever the session machine has restored beyond the sage's own records.

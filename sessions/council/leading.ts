@@ -382,7 +382,7 @@ export function onAppendRefused(
 
 /**
  * If members have promised a higher term, this leader steps down and asks for an even higher one, as in Raft. The
- * caller has waited for a majority in vain. Returns whether it stepped down.
+ * caller has waited for a majority without success. Returns whether it stepped down.
  */
 function yieldToPromises(m: Machine, live: Live): boolean {
   const { leading } = live;

@@ -1,32 +1,22 @@
 /**
- * A judge, or evaluator: it runs the tasks that its cluster's leader asks for, a bounded number at a time, and signs
- * the results (protocol.md §6.5). A task is one attempt to judge a submission, and a job is a task in this judge's
- * queue. A long job runs in turns, and pauses between them. A judge that cannot give a result abstains.
+ * A judge, or evaluator: it runs the tasks that its cluster's leader asks for, a bounded number at a time (protocol.md
+ * §6.5). A task is one attempt to judge a submission, and a job is a task in this judge's queue. A long job runs in
+ * turns, and pauses between them. A judge that cannot give a result abstains. `signing-results.ts` sends the outcome.
  *
- * A result is signed only once the log confirms the assignment. The leader first gets a commitment, which is a hash of
- * the signed result, so that no judge can copy another's. Besides clusters there are the organizer's trusted judges,
- * who decide alone, and panels, which are drawn for one submission and asked by the central leader.
- *
- * `m` is this node's whole state, and `live` is the part that exists once the member list is known. Read `rule(f)` as
- * `f`: it only lets older contests replace the function.
+ * Besides clusters there are the organizer's trusted judges, who decide alone, and panels, which are drawn for one
+ * submission and asked by the central leader. `m` is this node's whole state, and `live` is the part that exists once
+ * the member list is known.
  */
 import {
   type Assignment,
   codec,
-  COMMITMENT_KIND,
-  commitmentOf,
   DISPUTE_PANEL,
-  equalBytes,
   type EvaluationOutcome,
   type Event,
   type Hash,
   type JudgeResult,
   type NodeId,
   PANEL,
-  parseHash,
-  rule,
-  type SignedMessage,
-  type Statement,
   type Submission,
   submission as submissionShape,
   SUBMISSION_BYTES_MAX,
@@ -38,36 +28,23 @@ import {
 import { challengeVerdict } from "../disputes/challenge.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import { taskId } from "./task.ts";
-import { clearTimer, emit, isBusy, notify, openCycle, send, sendAll, setTimer } from "../effects.ts";
-import type { EvaluationDone, EvaluationJob, Live, Machine } from "../state.ts";
+import { clearTimer, emit, notify, send, sendAll, setTimer } from "../effects.ts";
+import type { EvaluationJob, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, cachingVerifierOf, type Validity } from "../routing.ts";
 import { isDecidedAlone, isReservedCluster } from "../../protocol/ledger/secrecy/route.ts";
-import {
-  evaluationOf,
-  mayAskDirectly,
-  protectDetail,
-  samplesOf,
-  NO_KEY,
-  protectStatement,
-  publicReason,
-  hidesTests,
-} from "../secrecy/judging.ts";
-import type { UnsignedResult } from "./state.ts";
+import { evaluationOf, mayAskDirectly, protectDetail, samplesOf, hidesTests } from "../secrecy/judging.ts";
 import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
-import { hashIn } from "../../protocol/ledger/forks.ts";
 import { silenceLeftMs, timeLeftMs } from "./hung-judges.ts";
-import { signResults } from "./signing.ts";
-import { statementOf } from "./statement.ts";
 import { addJob } from "./task-order.ts";
 import { nextTurn, quickLaneOpensInMs } from "./turns.ts";
 import type { JudgingPause } from "../../protocol/model/judging-turn.ts";
-import { mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
+import { mustAbstain, OTHER_SANDBOX } from "../upgrades/own-sandbox.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
 import { makeRoomForTask, stopIdleRun } from "./idle.ts";
-import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
 import { collect } from "../administration/collecting.ts";
 import { keepForUnheardHosts } from "../guests/hosts.ts";
 import { sendSealedDetail } from "../guests/trimming.ts";
+import { conclude, sendResult, abstain, notifyFinished } from "./signing-results.ts";
 
 export const EVALUATION_TIMER_PREFIX = "evaluation/";
 /** Takes the place of a task's id in the name of a timer. */
@@ -76,8 +53,6 @@ const QUICK_LANE = "quick-lane";
 const QUEUE_MAX = 1024;
 /** Sources up to this size take so little memory that all pending submissions fit into the queue. */
 const SMALL_BYTES_MAX = 8 * 1024;
-/** The number of results that are kept for the submitter, and for a new leader that asks again. */
-const DONE_MAX = 4096;
 const TESTS_REPORTED_MAX = 2000;
 
 /** Returns the submission inside an assignment, or an error code. */
@@ -319,107 +294,6 @@ export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
   startNext(m, live);
 }
 
-function conclude(m: Machine, live: Live, id: string, judged: UnsignedResult): void {
-  live.evaluator.finished.set(id, judged);
-  if (signsAfterCycle(m, live, judged.job.task)) openCycle(m);
-  else signFinished(m, live);
-}
-
-/** A busy node signs many results at once. A trusted judge does not, since its next task follows this verdict. */
-export const signsAfterCycle = rule((m: Machine, { ledger }: Live, { cluster }: Task): boolean => {
-  return isBusy(m) && !isDecidedAlone(ledger, cluster);
-});
-
-/** Signs the finished results together, and commits to them. */
-export function signFinished(m: Machine, live: Live): void {
-  const { finished, done } = live.evaluator;
-  const ready = [...finished].flatMap(([id, judged]) => {
-    const statement = statementToSign(m, live, id, judged);
-    return statement === undefined ? [] : [{ id, judged, statement }];
-  });
-  finished.clear();
-
-  const messages = signResults(
-    m,
-    live,
-    ready.map(({ statement }) => statement),
-  );
-  for (const [index, { id, judged, statement }] of ready.entries()) {
-    const fresh = messages[index] as SignedMessage;
-    // If the task was judged twice, the leader may have frozen the commitment to the first signature.
-    const earlier = done.get(id)?.message;
-    const message = earlier !== undefined && equalBytes(earlier.body, fresh.body) ? earlier : fresh;
-    const { job, result } = judged;
-    rememberDone(live, id, { message, statement }, job, result);
-    notifyFinished(m, job.task, result.verdict, null);
-    sendResult(m, live, { message, statement }, job.leader);
-  }
-}
-
-/** Returns undefined if this node abstains, or has to wait for the log. */
-export const statementToSign = rule(
-  (m: Machine, live: Live, id: string, judged: UnsignedResult): Statement | undefined => {
-    const { job, result, limits, languages } = judged;
-    const digest = parseHash(result.digest);
-    // A judge error is this machine's fault and not the contestant's, so the machine abstains.
-    if (result.verdict === "JE" || digest === undefined) {
-      abstain(m, job, digest === undefined ? "the sandbox gave no digest" : "the judge could not decide");
-      return undefined;
-    }
-    const logged = live.ledger.submissions.get(job.task.submission);
-    const assigned = logged?.assignments[job.task.attempt - 1];
-    if (logged === undefined || assigned === undefined) {
-      postpone(live, id, judged);
-      return undefined;
-    }
-    if (!matchesReceipt(m, logged, job.submitter, job.submission)) {
-      abstain(m, job, FALSE_RECEIPT);
-      return undefined;
-    }
-    // A leader that names other test data or another task than the log could make an honest evaluator sign a wrong
-    // result.
-    if (!isAssigned(job, assigned)) {
-      abstain(m, job, "the log assigns another task");
-      return undefined;
-    }
-
-    const { language } = job.submission;
-    if (mustAbstain(m, live, job.task, [language, ...languages])) {
-      abstain(m, job, OTHER_SANDBOX, true);
-      return undefined;
-    }
-    const statement = {
-      ...statementOf(job.task, result, digest, live.basis.manifest.deterministic),
-      ...profileField(m, live, job.task, language, languages),
-    };
-    const protectedStatement = protectStatement(m, live, withAssigningBlock(live, statement, assigned), limits);
-    if (protectedStatement === undefined) abstain(m, job, NO_KEY);
-    return protectedStatement;
-  },
-);
-
-/** After a fork, the same task can be assigned again with other tests. The block tells the two results apart. */
-export const withAssigningBlock = rule(
-  ({ ledger, chain }: Live, statement: Statement, { index }: LoggedAssignment): Statement => {
-    const block = hashIn(ledger.history, index, chain.committed.head);
-    return block === undefined ? statement : { ...statement, block };
-  },
-);
-
-type LoggedAssignment = LedgerSubmission["assignments"][number];
-
-function isAssigned({ task, revision }: EvaluationJob, assigned: LoggedAssignment): boolean {
-  return assigned.session === task.session && assigned.cluster === task.cluster && assigned.revision === revision;
-}
-
-/** Waits for the block with the assignment to arrive. */
-function postpone(live: Live, id: string, waiting: UnsignedResult): void {
-  const { unsigned } = live.evaluator;
-  const [oldest] = unsigned.keys();
-  if (unsigned.size >= DONE_MAX && oldest !== undefined) unsigned.delete(oldest);
-  unsigned.set(id, waiting);
-}
-
 /** The log now confirms the assignment, so results that waited for it are signed. */
 export function onAssignmentLogged(m: Machine, live: Live, submission: Hash, attempt: number): void {
   if (live.evaluator.summons.size > 0) onTaskLogged(m, live, submission, attempt);
@@ -429,46 +303,6 @@ export function onAssignmentLogged(m: Machine, live: Live, submission: Hash, att
   if (waiting === undefined) return;
   live.evaluator.unsigned.delete(id);
   conclude(m, live, id, waiting);
-}
-
-/** An evaluator first sends only a commitment (protocol.md §6.5). A trusted judge's signature is the certificate. */
-function sendResult(m: Machine, live: Live, done: Pick<EvaluationDone, "message" | "statement">, leader: NodeId): void {
-  const { message, statement } = done;
-  const { submission, attempt, session, cluster } = statement;
-  if (isDecidedAlone(live.ledger, cluster)) {
-    const votes = [{ evaluator: m.self, signature: message.signature }];
-    send(m, live.leader?.leader ?? leader, "verdict", { statement, votes });
-  } else send(m, leader, COMMITMENT_KIND, { submission, attempt, session, cluster, commitment: commitmentOf(message) });
-}
-
-function rememberDone(
-  live: Live,
-  id: string,
-  signedResult: Pick<EvaluationDone, "message" | "statement">,
-  job: EvaluationJob,
-  result: JudgeResult,
-): void {
-  const { done } = live.evaluator;
-  const [oldest] = done.keys();
-  if (done.size >= DONE_MAX && oldest !== undefined) done.delete(oldest);
-  const { submitter, leader } = job;
-  done.set(id, { ...signedResult, submitter, leader, tests: result.tests, compileLog: result.compileLog });
-}
-
-export const abstain = rule((m: Machine, job: EvaluationJob, reason: string, isOverloaded: boolean = false): void => {
-  const busy = isOverloaded ? ({ busy: true } as const) : {};
-  notifyFinished(m, job.task, "abstained", reason);
-  send(m, job.leader, "abstention", { ...job.task, reason: publicReason(m, reason).slice(0, 300), ...busy });
-});
-
-function notifyFinished(
-  m: Machine,
-  task: Task,
-  verdict: JudgeResult["verdict"] | "abstained",
-  reason: string | null,
-): void {
-  const { submission, attempt } = task;
-  notify(m, { type: "evaluation-finished", submission, attempt, verdict, reason });
 }
 
 /**

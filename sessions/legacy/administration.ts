@@ -16,7 +16,7 @@ import { noteOlderReport } from "../guard/legacy/reports.ts";
 import { requestReports } from "../guard/reports.ts";
 import { doubtsAboutEnd } from "../guard/unheard-council.ts";
 import { canBeRevised } from "../guard/waiting.ts";
-import { onKeysKnown } from "../joining/joining.ts";
+import { onKeysKnown } from "../joining/routes.ts";
 import { greet } from "../liveness/greeting.ts";
 import { onStatusReply } from "../liveness/heartbeats.ts";
 import { hasLobby, lobbyLedger } from "../lobby/ledger.ts";

@@ -16,7 +16,7 @@ import { objectionTo } from "../council/validate-block.ts";
 import { isLeftToBatch } from "../effects.ts";
 import { continuesTenure } from "../election/central-election.ts";
 import { isJustGivenUp, standsAsSage } from "../election/central-scope.ts";
-import { signsAfterCycle } from "../evaluation/evaluator.ts";
+import { signsAfterCycle } from "../evaluation/signing-results.ts";
 import { namedDead } from "../evaluation/legacy/stand-ins.ts";
 import { ledgerToProve } from "../guests/checkpoints.ts";
 import { admissionToRenew } from "../joining/late-joiner.ts";

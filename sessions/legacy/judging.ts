@@ -17,7 +17,7 @@ import { clusterAfterDecline } from "../evaluation/abstentions.ts";
 import { membersToAsk } from "../evaluation/asking.ts";
 import { isStillJudged } from "../evaluation/reports.ts";
 import { attemptTimeoutMs, reassignAgainMs } from "../evaluation/dispatch.ts";
-import { abstain, withAssigningBlock } from "../evaluation/evaluator.ts";
+import { abstain, withAssigningBlock } from "../evaluation/signing-results.ts";
 import { refillCluster } from "../evaluation/legacy/refill.ts";
 import { awaitsTrustedJudge, proofOfDecline, withProof } from "../evaluation/no-verdict-reason.ts";
 import { needsCluster, reportShortages } from "../evaluation/shortage.ts";

@@ -283,8 +283,8 @@ function answer(m: Machine, live: Live, to: NodeId, from: number, bodies: readon
   const blocks = tail ? live.chain.tail.map((link) => link.message) : [];
   // A candidate may continue from these blocks only if it has the sources that their receipts name.
   if (tail && live.castVote?.candidate === to) sendBodies(m, live, to, receiptsIn(live, live.chain.tail));
-  // A recovery, which replaces a lost council, may be signed by an organizer's new machine. The peer needs the transfer
-  // of authority to verify it, and the log has that only after the recovery.
+  // An organizer's new machine may have signed a recovery, which replaces a lost council. To verify that, the peer
+  // needs the machine's authority, and the log has its transfer only after the recovery.
   const hasRecovery = live.ledger.history.recoveries.some(({ index }) => index >= from);
   if (hasRecovery || knowsRemoval(m)) sendTransfers(m, to);
 

@@ -13,11 +13,8 @@
  */
 import {
   codec,
-  COMPANIONS_MAX,
   decodeMessage,
   encodeMessage,
-  FILENAME,
-  hasDistinctNames,
   type Hash,
   type Instant,
   later,
@@ -25,18 +22,14 @@ import {
   type refusal,
   rule,
   type SignedMessage,
-  sourceBytesOf,
-  sourceFilesOf,
   STORED,
   type Submission,
   submission as submissionShape,
   SUBMISSION_BYTES_MAX,
   submissionIdOf,
 } from "../../protocol/model/index.ts";
-import type { ErrorDetails } from "../../protocol/model/error-details.ts";
-import { isOverFor, isPaused } from "../../protocol/contest/index.ts";
-import { mustStartFirst } from "../../protocol/ledger/administration/windows.ts";
-import type { CommandFailure, ParticipantCommand } from "../commands.ts";
+import { isOverFor } from "../../protocol/contest/index.ts";
+import type { ParticipantCommand } from "../commands.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
 import { forward, notify, store } from "../effects.ts";
 import { plannedStartOf } from "../lobby/ledger.ts";
@@ -45,12 +38,8 @@ import type { Live, Machine } from "../state.ts";
 import { OUTBOX_TIMER, outboxItem, type OutboxItem } from "./state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { beginDetail } from "./details.ts";
-import { takesPart } from "../../protocol/ledger/clusters/history.ts";
-import { countOf } from "../../protocol/ledger/scheduling/limits.ts";
-import { sentBytesMax } from "../../protocol/model/secrecy.ts";
 import { sealOwnSubmission } from "../secrecy/judging.ts";
 import { isBeingMerged } from "../log/merging.ts";
-import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
 import { RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
 import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
 import { isStampPromised, provenTime, stampers } from "./attesting.ts";
@@ -60,7 +49,6 @@ import { advanceWindow, countVerdict, enterWindow, LAST_MOMENTS_MS, passesWindow
 import { signSubmission } from "../../protocol/model/submission-header.ts";
 import { secondText } from "../../protocol/model/time.ts";
 import { ATTEST_AFTER_MS, mayBeQueued, measureOpenWait, retryDelayMs, sweepIntervalMs } from "./retries.ts";
-import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
 import {
   becomeAsked,
   becomeRefused,
@@ -71,14 +59,11 @@ import {
   refusalOf,
   unpark,
 } from "./delivery.ts";
+import { type Failure, fail, validateNewSubmission } from "./preflight.ts";
 
 export { OUTBOX_TIMER };
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
-/** The maximum number of own submissions without a verdict. */
-const OUTBOX_MAX = 256;
 const NONCE_BYTES = 16;
-const FILENAME_LENGTH_MAX = 100;
-
 export type SubmitCommand = Extract<ParticipantCommand, { readonly type: "submit" }>;
 
 /** Signs, stores and sends a submission. A command with the fingerprint of an earlier one returns that submission. */
@@ -142,87 +127,6 @@ export function notStartedMessage(m: Machine): string {
     : "the contest should have started, but this node has not heard from the organizer's machine. Is it running? `dikast doctor` says more";
 }
 
-interface Failure {
-  readonly code: CommandFailure;
-  readonly reason: string;
-  readonly details?: ErrorDetails;
-}
-
-function fail(code: CommandFailure, reason: string, details?: ErrorDetails): Failure {
-  return { code, reason, ...(details && { details }) };
-}
-
-type Program = Pick<SubmitCommand, "problem" | "language" | "filename" | "source" | "companions">;
-
-/** Why the contest would not accept this program from this submitter now, or undefined if it would. */
-export function validateNewSubmission(
-  m: Machine,
-  live: Live,
-  command: Program,
-  submitter: NodeId,
-): Failure | undefined {
-  const { manifest } = live.basis;
-  if (m.now < live.basis.startsAt) return fail("not-started", "the contest has not started");
-  const isJoining = submitter === m.self && awaitsOwnAdmission(m, live);
-  if (!isJoining && !takesPart(live.ledger.maps, submitter))
-    return fail("not-joined", "this node does not take part in the contest, or not yet: `dikast doctor` says why");
-  const { administration } = live.ledger;
-  const { pausedFor } = administration;
-  if (isPaused(administration.timeline, m.now))
-    return fail("paused", pauseReason(pausedFor), pausedFor === "" ? undefined : { pausedFor });
-  if (administration.disqualified.has(submitter))
-    return fail("disqualified", "the organizers have disqualified this participant");
-  if (mustStartFirst(administration.timeline, submitter, m.now))
-    return fail("not-started", "your time has not started; press Start on the page, or run `dikast begin`");
-
-  const files = { ...command, companions: command.companions ?? [] };
-  const problem = manifest.problems.find((candidate) => candidate.id === command.problem);
-  if (problem === undefined) return fail("unknown-problem", `there is no problem ${command.problem}`);
-  const languages = problem.languages ?? manifest.languages;
-  if (!languages.includes(command.language)) {
-    const scope = problem.languages === undefined ? "the contest" : `problem ${problem.label}`;
-    return fail(
-      "language-not-allowed",
-      problem.outputOnly !== undefined
-        ? `${scope} is output-only: submit the answer files, not a program`
-        : `${LANGUAGE_NAMES[command.language]} is not offered; ${scope} allows ${languages.join(", ")}`,
-      { languages },
-    );
-  }
-
-  // A guest's source is already encrypted, which makes it longer.
-  const bytesMax = submitter === m.self ? problem.sourceBytesMax : sentBytesMax(problem);
-  if (sourceBytesOf(files) > bytesMax) {
-    return fail("source-too-large", `at most ${problem.sourceBytesMax} bytes are allowed`, {
-      bytesMax: problem.sourceBytesMax,
-    });
-  }
-  const misnamed = sourceFilesOf(files).find(
-    ({ filename }) => !FILENAME.test(filename) || filename.length > FILENAME_LENGTH_MAX,
-  );
-  if (misnamed !== undefined)
-    return fail("bad-filename", "the file name may contain only letters, digits, ., _, + and -", {
-      filename: misnamed.filename.slice(0, FILENAME_LENGTH_MAX),
-    });
-  if (!hasDistinctNames(files)) return fail("bad-filename", "two files have the same name");
-  if (files.companions.length > COMPANIONS_MAX)
-    return fail("bad-filename", `at most ${COMPANIONS_MAX + 1} files`, { filesMax: COMPANIONS_MAX + 1 });
-
-  const { submissionsMax } = problem;
-  if (submissionsMax !== null && !isOverFor(administration.timeline, submitter, m.now)) {
-    const waiting = [...m.outbox.of(submitter)].filter(
-      ([id, { submission }]) => submission.problem === problem.id && !live.ledger.submissions.has(id),
-    ).length;
-    if (countOf(live.ledger.limits, submitter, problem.id) + waiting >= submissionsMax)
-      return fail("too-many", `the contest allows ${submissionsMax} submissions for ${problem.label}`, {
-        submissionsMax,
-      });
-  }
-  if (submitter === m.self && m.outbox.of(m.self).size >= OUTBOX_MAX)
-    return fail("outbox-full", `${OUTBOX_MAX} submissions are already waiting for their verdicts`);
-  return undefined;
-}
-
 /** The outbox without guests' submissions. */
 export function ownOutbox({ outbox, self }: Machine): readonly Hash[] {
   return [...outbox.of(self).keys()];
@@ -240,10 +144,6 @@ export function awaitsReceipts({ outbox, now, timing }: Machine, { ledger }: Liv
   }
   // A refused submission holds back its successors unless it is attested, which happens promptly or not at all.
   return [...waiting].some((queue) => !blocked.has(queue) || now - since < timing.deadMs);
-}
-
-function pauseReason(why: string): string {
-  return `the contest is paused${why === "" ? "" : ` (${why})`}: the organizers will announce when it resumes`;
 }
 
 export function restoreOutboxItem(m: Machine, value: Uint8Array): void {
@@ -294,8 +194,8 @@ export function deliver(m: Machine, submitter?: NodeId): void {
 }
 
 /**
- * Sends a submission to whoever needs it now, and plans the next try. Unless `maySend`, it waits for its host's window,
- * and only seeks an attestation.
+ * Sends a submission to the nodes that need it now, and plans the next try. Unless `maySend`, it waits for its host's
+ * window, and only seeks an attestation.
  */
 function retry(m: Machine, live: Live, id: Hash, item: OutboxItem, maySend: boolean): void {
   const wantsProof = needsAttestation(m, live, id, item);

@@ -150,7 +150,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "reveal-unwatched",
     "the council lets a leader leave a reveal out",
-    "sessions/joining/joining.ts",
+    "sessions/joining/routes.ts",
     "watchRequest(m, m.live, message);",
     "",
   ),

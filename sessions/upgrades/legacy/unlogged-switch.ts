@@ -8,7 +8,7 @@ import { before, type Difference } from "../../../protocol/model/legacy/differen
 import { needsCrossCheck } from "../../confirmation/cross-check.ts";
 import { challengeVerdict } from "../../disputes/challenge.ts";
 import { publish, signed } from "../../effects.ts";
-import { abstain, statementToSign } from "../../evaluation/evaluator.ts";
+import { abstain, statementToSign } from "../../evaluation/signing-results.ts";
 import { contradictsDroppedResult } from "../../evaluation/legacy/dropped-results.ts";
 import type { UnsignedResult } from "../../evaluation/state.ts";
 import type { Live, Machine, SessionRulebook } from "../../state.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { DISPUTE_PANEL, hashOfText, submissionIdOf } from "../../../protocol/model/index.ts";
-import { statementToSign } from "../../../sessions/evaluation/evaluator.ts";
+import { statementToSign } from "../../../sessions/evaluation/signing-results.ts";
 import { rememberDroppedResults } from "../../../sessions/evaluation/legacy/dropped-results.ts";
 import { ANN, BOB, GUS } from "../../protocol/ledger/support/log.ts";
 import { loggedNode } from "../support/logged-node.ts";

@@ -1,0 +1,183 @@
+/**
+ * What a judge does when a run has ended: it signs the result as a statement, or abstains (protocol.md §6.5). A signed
+ * wrong result is evidence of a lie, so the judge signs only once its own log confirms the task, which is one attempt
+ * to judge a submission.
+ *
+ * A cluster's leader first gets a commitment, which is a hash of the signed result, so that no judge can copy
+ * another's. A trusted judge of the organizer's decides alone. A busy node collects its work for a short time, a cycle,
+ * and then signs it together.
+ *
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. Read `rule(f)` as
+ * `f`: it only lets older contests replace the function.
+ */
+import {
+  COMMITMENT_KIND,
+  commitmentOf,
+  equalBytes,
+  type JudgeResult,
+  type NodeId,
+  parseHash,
+  rule,
+  type SignedMessage,
+  type Statement,
+  type Task,
+} from "../../protocol/model/index.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import { isBusy, notify, openCycle, send } from "../effects.ts";
+import type { EvaluationDone, EvaluationJob, Live, Machine } from "../state.ts";
+import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
+import { NO_KEY, protectStatement, publicReason } from "../secrecy/judging.ts";
+import type { UnsignedResult } from "./state.ts";
+import { hashIn } from "../../protocol/ledger/forks.ts";
+import { signResults } from "./signing.ts";
+import { statementOf } from "./statement.ts";
+import { mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
+import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
+
+/** The number of results that are kept for the submitter, and for a new leader that asks again. */
+const DONE_MAX = 4096;
+export function conclude(m: Machine, live: Live, id: string, judged: UnsignedResult): void {
+  live.evaluator.finished.set(id, judged);
+  if (signsAfterCycle(m, live, judged.job.task)) openCycle(m);
+  else signFinished(m, live);
+}
+
+/** A busy node signs many results at once. A trusted judge does not, since its next task follows this verdict. */
+export const signsAfterCycle = rule((m: Machine, { ledger }: Live, { cluster }: Task): boolean => {
+  return isBusy(m) && !isDecidedAlone(ledger, cluster);
+});
+
+/** Signs the finished results together, and commits to them. */
+export function signFinished(m: Machine, live: Live): void {
+  const { finished, done } = live.evaluator;
+  const ready = [...finished].flatMap(([id, judged]) => {
+    const statement = statementToSign(m, live, id, judged);
+    return statement === undefined ? [] : [{ id, judged, statement }];
+  });
+  finished.clear();
+
+  const messages = signResults(
+    m,
+    live,
+    ready.map(({ statement }) => statement),
+  );
+  for (const [index, { id, judged, statement }] of ready.entries()) {
+    const fresh = messages[index] as SignedMessage;
+    // If the task was judged twice, the leader may have frozen the commitment to the first signature.
+    const earlier = done.get(id)?.message;
+    const message = earlier !== undefined && equalBytes(earlier.body, fresh.body) ? earlier : fresh;
+    const { job, result } = judged;
+    rememberDone(live, id, { message, statement }, job, result);
+    notifyFinished(m, job.task, result.verdict, null);
+    sendResult(m, live, { message, statement }, job.leader);
+  }
+}
+
+/** Returns undefined if this node abstains, or has to wait for the log. */
+export const statementToSign = rule(
+  (m: Machine, live: Live, id: string, judged: UnsignedResult): Statement | undefined => {
+    const { job, result, limits, languages } = judged;
+    const digest = parseHash(result.digest);
+    // A judge error is this machine's fault and not the contestant's, so the machine abstains.
+    if (result.verdict === "JE" || digest === undefined) {
+      abstain(m, job, digest === undefined ? "the sandbox gave no digest" : "the judge could not decide");
+      return undefined;
+    }
+    const logged = live.ledger.submissions.get(job.task.submission);
+    const assigned = logged?.assignments[job.task.attempt - 1];
+    if (logged === undefined || assigned === undefined) {
+      postpone(live, id, judged);
+      return undefined;
+    }
+    if (!matchesReceipt(m, logged, job.submitter, job.submission)) {
+      abstain(m, job, FALSE_RECEIPT);
+      return undefined;
+    }
+    // A leader that names other test data or another task than the log could make an honest evaluator sign a wrong
+    // result.
+    if (!isAssigned(job, assigned)) {
+      abstain(m, job, "the log assigns another task");
+      return undefined;
+    }
+
+    const { language } = job.submission;
+    if (mustAbstain(m, live, job.task, [language, ...languages])) {
+      abstain(m, job, OTHER_SANDBOX, true);
+      return undefined;
+    }
+    const statement = {
+      ...statementOf(job.task, result, digest, live.basis.manifest.deterministic),
+      ...profileField(m, live, job.task, language, languages),
+    };
+    const protectedStatement = protectStatement(m, live, withAssigningBlock(live, statement, assigned), limits);
+    if (protectedStatement === undefined) abstain(m, job, NO_KEY);
+    return protectedStatement;
+  },
+);
+
+/** After a fork, the same task can be assigned again with other tests. The block tells the two results apart. */
+export const withAssigningBlock = rule(
+  ({ ledger, chain }: Live, statement: Statement, { index }: LoggedAssignment): Statement => {
+    const block = hashIn(ledger.history, index, chain.committed.head);
+    return block === undefined ? statement : { ...statement, block };
+  },
+);
+
+type LoggedAssignment = LedgerSubmission["assignments"][number];
+
+function isAssigned({ task, revision }: EvaluationJob, assigned: LoggedAssignment): boolean {
+  return assigned.session === task.session && assigned.cluster === task.cluster && assigned.revision === revision;
+}
+
+/** Waits for the block with the assignment to arrive. */
+function postpone(live: Live, id: string, waiting: UnsignedResult): void {
+  const { unsigned } = live.evaluator;
+  const [oldest] = unsigned.keys();
+  if (unsigned.size >= DONE_MAX && oldest !== undefined) unsigned.delete(oldest);
+  unsigned.set(id, waiting);
+}
+
+/** An evaluator first sends only a commitment (protocol.md §6.5). A trusted judge's signature is the certificate. */
+export function sendResult(
+  m: Machine,
+  live: Live,
+  done: Pick<EvaluationDone, "message" | "statement">,
+  leader: NodeId,
+): void {
+  const { message, statement } = done;
+  const { submission, attempt, session, cluster } = statement;
+  if (isDecidedAlone(live.ledger, cluster)) {
+    const votes = [{ evaluator: m.self, signature: message.signature }];
+    send(m, live.leader?.leader ?? leader, "verdict", { statement, votes });
+  } else send(m, leader, COMMITMENT_KIND, { submission, attempt, session, cluster, commitment: commitmentOf(message) });
+}
+
+function rememberDone(
+  live: Live,
+  id: string,
+  signedResult: Pick<EvaluationDone, "message" | "statement">,
+  job: EvaluationJob,
+  result: JudgeResult,
+): void {
+  const { done } = live.evaluator;
+  const [oldest] = done.keys();
+  if (done.size >= DONE_MAX && oldest !== undefined) done.delete(oldest);
+  const { submitter, leader } = job;
+  done.set(id, { ...signedResult, submitter, leader, tests: result.tests, compileLog: result.compileLog });
+}
+
+export const abstain = rule((m: Machine, job: EvaluationJob, reason: string, isOverloaded: boolean = false): void => {
+  const busy = isOverloaded ? ({ busy: true } as const) : {};
+  notifyFinished(m, job.task, "abstained", reason);
+  send(m, job.leader, "abstention", { ...job.task, reason: publicReason(m, reason).slice(0, 300), ...busy });
+});
+
+export function notifyFinished(
+  m: Machine,
+  task: Task,
+  verdict: JudgeResult["verdict"] | "abstained",
+  reason: string | null,
+): void {
+  const { submission, attempt } = task;
+  notify(m, { type: "evaluation-finished", submission, attempt, verdict, reason });
+}
