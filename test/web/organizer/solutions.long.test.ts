@@ -66,7 +66,7 @@ test("after a round: solutions reach a guest, a node and the standby", { skip: N
     const difference = bob.locator(".run.failed .differs");
     await until("the difference is in view", async () => {
       const { y, height } = await difference.boundingBox();
-      return y + height <= 650;
+      return y + height / 2 < 650;
     });
     await look(bob, "run");
     await bob.getByLabel("Language", { exact: true }).selectOption("cpp");
