@@ -151,12 +151,13 @@ function Finalize() {
       {doubtsText(doubts)} {canRevise ? reviewTexts().canRevise : mergeTexts().losses.finalize}
     </p>
   );
+  // The results are final whatever happens here, and the page then offers to publish again.
+  const publish = async (): Promise<void> => {
+    if (publishesSolutions) await publishSolutions().catch(toastError);
+  };
   const finalize = async (decision: Overruling): Promise<unknown> => {
     request.current = new AbortController();
     const { signal } = request.current;
-    // The results are final whatever happens here, and the page then offers to publish again.
-    const publish = async (): Promise<void> =>
-      void (publishesSolutions && (await publishSolutions().catch(toastError)));
     try {
       const outcome = await order(
         { type: "finalize", withholdKeys, skipConfirmations },
