@@ -1,10 +1,17 @@
 /** Mailings from a complete node to a real mail server. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { globSync, readFileSync, statSync } from "node:fs";
 import { request } from "node:http";
+import { createServer } from "node:net";
+import path from "node:path";
 import { text as bodyOf } from "node:stream/consumers";
 import { test } from "node:test";
 import { eraseNotes } from "../../../src/api/classes/index.ts";
+import { erasePerson } from "../../../src/classroom/operations/erasing.ts";
+import { createClass } from "../../../src/classroom/store/editing/people.ts";
+import { everyoneIn, keepInitialClass, readRegistry, saveEdit } from "../../../src/classroom/store/index.ts";
+import { saveMembership } from "../../../src/node/config/index.ts";
 import { serveGuests } from "../../../src/servers/guests/index.ts";
 import { mailServer, NEEDS_MAILPIT, SMTP_PASSWORD } from "../../support/mail-server.ts";
 import { memoryNode } from "../../support/memory-node.ts";
@@ -20,10 +27,17 @@ const skip = NEEDS_MAILPIT;
 const listOf = (count) =>
   `Name,Email\n${Array.from({ length: count }, (_, n) => `Pupil ${n},p${n}@example.org\n`).join("")}`;
 
-async function contestWithMail(t, list = LIST, perMinute = 60_000) {
+async function contestWithMail(t, list = LIST, perMinute = 60_000, isClass = false) {
   const server = await mailServer(t);
   const cup = { server, laptop: await memoryNode(t, YAML) };
   cup.call = async (...call) => await cup.laptop.call(...call);
+  if (isClass) {
+    const { dataDirectory, node, settle } = cup.laptop;
+    await saveMembership(dataDirectory, { role: "sage", contest: node.contest, sages: [], name: "Winter Cup" });
+    await saveEdit(dataDirectory, (registry) => createClass(registry, "9A", "class"));
+    await keepInitialClass("9A", dataDirectory);
+    await settle(node.organizing.classLink.follow());
+  }
   await cup.call("import-roster", { files: [{ name: "list.csv", bytes: Buffer.from(list).toString("base64") }] });
   await cup.call("mail-setup", { ...server.settings, perMinute });
   cup.laptop.node.command({ type: "serve-guests", pages: ["http://127.0.0.1:1"] }, () => {});
@@ -123,8 +137,8 @@ test("mail: an announcement: opening its link changes nothing, and the button de
   const cup = await contestWithMail(t);
   const client = { files: async () => ({ files: [] }) };
   const web = await serveGuests({ address: "127.0.0.1", port: 0, client, desk: cup.laptop.guests });
-  const visit = async (path, method) => {
-    const asked = request({ host: "127.0.0.1", port: web.port, path, method, agent: false });
+  const visit = async (target, method) => {
+    const asked = request({ host: "127.0.0.1", port: web.port, path: target, method, agent: false });
     const [response] = await once(asked.end(method === "POST" ? "List-Unsubscribe=One-Click" : undefined), "response");
     return `${response.statusCode} ${await bodyOf(response)}`;
   };
@@ -229,4 +243,54 @@ test("mail: a mailing that is cancelled sends no more", { skip }, async (t) => {
   assert.partialDeepStrictEqual((await cup.call("mail-cancel", { id })).mailings, [{ state: "cancelled" }]);
   await cup.laptop.pass(25_000);
   assert.equal((await cup.messages()).length, 1);
+});
+
+test("mail: in a class: the person keeps her opt-out, and erasing her leaves no address behind", {
+  skip,
+}, async (t) => {
+  const cup = await contestWithMail(t, LIST, 60_000, true);
+  const { node, dataDirectory: root, settle, guests } = cup.laptop;
+  await cup.send(NEWS);
+  await cup.drained();
+  await settle(guests.declineAnnouncements((await cup.messages())[0].text.trim().split("/").at(-1), true));
+  await settle(node.organizing.classLink.follow());
+  const ann = everyoneIn(readRegistry(root)).find(({ name }) => name === "Ann");
+  assert.partialDeepStrictEqual([ann, await cup.team("Ann")], Array(2).fill({ unsubscribed: ["ann@example.org"] }));
+
+  await cup.server.refuse(100, 451);
+  await cup.send({ kind: "logins" });
+  await cup.until("all are deferred", () => cup.mail().queue.retries.size === 3);
+  await settle(cup.mail().send({ to: ann.email, subject: "Link", text: "", team: (await cup.team("Ann")).id }));
+  await settle(erasePerson({ options: { root }, opener: { withNode: (_known, use) => use(node) } }, ann, false));
+
+  const files = globSync("**", { cwd: root }).map((name) => path.join(root, name));
+  const saved = files.filter((file) => statSync(file).isFile()).map((file) => readFileSync(file, "latin1"));
+  const everything = JSON.stringify([saved, node.organizing.desk.entries()]);
+  assert.deepEqual([everything.includes("bo@"), everything.includes("ann@")], [true, false]);
+  assert.equal(cup.mail().queue.retries.size, 2);
+});
+
+test("mail: a server that never answers: a submission gets its receipt and its verdict meanwhile", async (t) => {
+  const sockets = [];
+  const server = createServer(
+    (socket) => sockets.push(socket.on("error", () => {}).unref()) && socket.write("220\r\n"),
+  );
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  const laptop = await memoryNode(t, YAML);
+  const { mail } = laptop.node.organizing;
+  const ann = await laptop.enroll("Ann");
+  await laptop.start();
+
+  await laptop.settle(mail.configure({ server: `127.0.0.1:${server.address().port}`, from: "cup@example.org" }));
+  await laptop.settle(mail.send({ to: "ann@example.org", subject: "Link", text: "" }));
+  await laptop.until("it is connected", () => sockets.length > 0, 0);
+  await once(sockets[0], "data");
+  // The test's clock would stand still until the server has answered.
+  const paused = t.mock.getter(mail, "isSending", () => false);
+  await laptop.judged(await (await laptop.browserOf(ann)).submit("// @FAKE@ sum"));
+  paused.mock.restore();
+  assert.equal(mail.isSending, true);
+
+  server.close();
+  sockets[0].destroy();
 });
