@@ -2,15 +2,16 @@
  * What a contest of 25,000 guests costs, with real nodes, stores and guests' clients, and the fake sandbox. It needs
  * Linux. It compares processor time and bytes, so it also works on a busy machine.
  *
- *     node bench/scale.ts [250 2500 25000] [--judges 10] [--count 20] [--no-chromium]
+ *     node bench/scale.ts [250 2500 25000] [--judges 10] [--each 4] [--count 20] [--no-chromium]
  *
  * restarts a contest of each size, in which nine in ten guests came late and each has four submissions. A standby and
  * the judges catch up, twelve scoreboards and the organizer's page open, and then each kind of event happens `count`
- * times. The history is generated once a day. With ten judges, 25,000 guests need 10 GB of memory.
+ * times. The history is generated once a day. With ten judges, 25,000 guests need 12 GB of memory and about
+ * ten minutes of processor time. With `--judges 0`, the sage is alone.
  *
- *     node bench/scale.ts rate [--standbys 0,3] [--guests 1000] [--submissions 3000] [--rounds 3]
+ *     node bench/scale.ts rate [--standbys 0,3] [--guests 400] [--submissions 3000] [--rounds 3]
  *
- * keeps 300 submissions under way among the guests' open pages, with two judges and each number of standbys.
+ * keeps 600 submissions under way among the guests' open pages, with two judges and each number of standbys.
  *
  *     --against FOLDER   the lone host of this other checkout takes turns with them, and the ratios are printed
  *     --etcd PROGRAM     also measures five members of etcd, with writes of a submission's size
@@ -36,10 +37,11 @@ const { values, positionals } = parseArgs({
   allowNegative: true,
   options: {
     judges: { type: "string", default: "10" },
+    each: { type: "string", default: "4" },
     count: { type: "string", default: "20" },
     chromium: { type: "boolean", default: true },
     standbys: { type: "string", default: "0,3" },
-    guests: { type: "string", default: "1000" },
+    guests: { type: "string", default: "400" },
     submissions: { type: "string", default: "3000" },
     rounds: { type: "string", default: "3" },
     against: { type: "string" },
@@ -57,7 +59,8 @@ function print(line: object): void {
 async function compareSizes(sizes: readonly number[]): Promise<void> {
   const { measureSize } = await import("./scale/sizes.ts");
   const chromium = values.chromium ? await (await import("../test/web/browser.ts")).startBrowser() : undefined;
-  const plan = { judges: Number(values.judges), count: Number(values.count), chromium, profiles };
+  const counts = { judges: Number(values.judges), submissionsEach: Number(values.each), count: Number(values.count) };
+  const plan = { ...counts, chromium, profiles };
   const smaller = new Map<number, Figures>();
   for (const guests of sizes) {
     const folder = path.join(scratch, `${guests}`);

@@ -7,9 +7,10 @@ import { writeContest } from "./contest.ts";
 import { MeasuredNode } from "./node.ts";
 import { inParallel, Visitor } from "./visitor.ts";
 
-const UNDER_WAY = 300;
+const UNDER_WAY = 600;
 const JUDGES = 2;
-const JUDGE_SLOTS = 16;
+/** In a rush, a slot gets one task in each cycle of 200 ms, however fast the program is. */
+const JUDGE_SLOTS = 128;
 const JOINING_AT_ONCE = 25;
 const CURVE_REPEATS = 2000;
 
@@ -18,7 +19,7 @@ export interface RatePlan {
   readonly folder: string;
   /** They take equal shares of the guests, and so does the sage, which also leads. */
   readonly standbys: number;
-  /** Each may submit every two seconds, so more of them allow a higher rate. */
+  /** After a burst, each may submit once a second, so more of them allow a higher rate. */
   readonly guests: number;
 }
 
@@ -32,7 +33,7 @@ export interface Round {
 
 export class BusyContest {
   readonly #nodes: readonly [MeasuredNode, ...MeasuredNode[]];
-  readonly #guests: Visitor[];
+  readonly #guests: readonly Visitor[];
 
   private constructor(nodes: readonly [MeasuredNode, ...MeasuredNode[]], guests: Visitor[]) {
     this.#nodes = nodes;
@@ -66,11 +67,10 @@ export class BusyContest {
     const blocksBefore = (await sage.status()).blocks;
     const [before, began] = [this.#nodes.map((node) => node.threadsMs()), performance.now()];
     const waits: number[] = [];
-    await inParallel(submissions, UNDER_WAY, async () => {
-      const [guest, sentAt] = [this.#guests.shift() as Visitor, performance.now()];
+    await inParallel(submissions, UNDER_WAY, async (index) => {
+      const [guest, sentAt] = [this.#guests[index % this.#guests.length] as Visitor, performance.now()];
       await guest.submit();
       waits.push(performance.now() - sentAt);
-      this.#guests.push(guest);
     });
 
     const perSecond = Math.round((1000 * submissions) / (performance.now() - began));

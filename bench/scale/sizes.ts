@@ -9,7 +9,6 @@ import { MeasuredNode, until } from "./node.ts";
 import { OrganizersPage, TABS } from "./organizer.ts";
 import { inParallel, Visitor } from "./visitor.ts";
 
-const SUBMISSIONS_EACH = 4;
 const SCOREBOARDS = 12;
 /** The first few of each event build indexes and compile code, and are not measured. */
 const WARM_UP_COUNT = 4;
@@ -18,10 +17,12 @@ const PAUSE_MS = 500;
 /** Every machine has asked for the desk's changes within this time. */
 const SPREAD_MS = 10_000;
 const VERDICTS_PER_TAB = 3;
+const QUIET_BYTES_MAX = 100_000;
 
 export interface SizePlan {
   readonly folder: string;
   readonly guests: number;
+  readonly submissionsEach: number;
   /** Without any, the sage judges, and has no standby either. */
   readonly judges: number;
   /** How often each event is measured. */
@@ -42,7 +43,7 @@ interface Fleet {
 
 /** Returns the host's processor time for each step, and the first judge's for catching up. */
 export async function measureSize(plan: SizePlan, report: Report): Promise<Figures> {
-  await copyOfContest(plan.folder, { guests: plan.guests, submissionsEach: SUBMISSIONS_EACH });
+  await copyOfContest(plan.folder, plan);
   const { fleet, costs } = await startFleet(plan, report);
   const { sage, standby, judges } = fleet;
 
@@ -76,7 +77,7 @@ async function startFleet(plan: SizePlan, report: Report): Promise<{ fleet: Flee
   await until("the sage leads", async () => (await sage.status()).isCentralLeader);
   const restart = Math.round(sage.processorMs());
   const { guests, judged, blocks } = await sage.status();
-  if (guests !== plan.guests || judged !== plan.guests * SUBMISSIONS_EACH)
+  if (guests !== plan.guests || judged !== plan.guests * plan.submissionsEach)
     throw new Error(`the generated log has only ${guests} guests and ${judged} verdicts`);
   report("restart", { hostMs: restart, blocks, mebibytes: sage.mebibytes() });
   await saveProfile(plan, sage, "restart");
@@ -98,8 +99,19 @@ async function startFleet(plan: SizePlan, report: Report): Promise<{ fleet: Flee
     catchUp("standby", 1),
     ...Array.from({ length: plan.judges }, async (_, index) => await catchUp("judge", index + 1)),
   ]);
+  await untilQuiet(standby.node);
+  report("with its sources", { ownMs: Math.round(standby.node.processorMs()) });
   const fleet = { sage, standby: standby.node, judges: judges.map(({ node }) => node) };
   return { fleet, costs: { restart, "a new judge": judges[0]?.ownMs ?? Number.NaN } };
+}
+
+/** A standby that has the log still collects every source, which would be counted with the events. */
+async function untilQuiet(standby: MeasuredNode): Promise<void> {
+  await until("the standby has the sources", async () => {
+    const before = await standby.ask("receivedBytes");
+    await delay(SPREAD_MS / 2);
+    return (await standby.ask("receivedBytes")) - before < QUIET_BYTES_MAX;
+  });
 }
 
 async function measureTabs(page: OrganizersPage, authors: readonly Visitor[], report: Report): Promise<void> {
