@@ -6,9 +6,9 @@
  * Layout: version 1 ‖ one-time public key (33) ‖ readers (1) ‖ per reader: tag (8), wrapped key (48) ‖ sealed text.
  */
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
-import { sha256 } from "@noble/hashes/sha2.js";
 import * as secp from "@noble/secp256k1";
 import { concat, equalBytes } from "./bytes.ts";
+import { hashBytesOf } from "./hashing.ts";
 import { type NodeId, publicKeyOf } from "./ids.ts";
 import { unlessMalformed } from "./decoding.ts";
 
@@ -107,11 +107,11 @@ function parse(box: Uint8Array) {
 
 /** Lets a reader find its own wrapped key. */
 function tagOf(oneTime: Uint8Array, reader: Uint8Array): Uint8Array {
-  return sha256(concat(domain("tag"), oneTime, reader)).subarray(0, TAG_BYTES);
+  return hashBytesOf(concat(domain("tag"), oneTime, reader)).subarray(0, TAG_BYTES);
 }
 
 function wrappingKey(oneTime: Uint8Array, reader: Uint8Array, shared: Uint8Array): Uint8Array {
-  return sha256(concat(domain("key"), oneTime, reader, shared));
+  return hashBytesOf(concat(domain("key"), oneTime, reader, shared));
 }
 
 function domain(of: string): Uint8Array {

@@ -134,6 +134,8 @@ export class PagedStreams {
 
   #markStale(page: Page, names: readonly Name[]): void {
     for (const name of names) {
+      // In a rush, this is true of nearly every page at nearly every block.
+      if (page.reminders.has(name)) continue;
       const toldMs = page.toldMs.get(name);
       const waitMs = toldMs === undefined ? 0 : toldMs + REMINDER_MS - monotonicTime();
       if (waitMs > 0) {
@@ -152,7 +154,7 @@ export class PagedStreams {
       forgetTold(page, name);
       this.#markStale(page, [name]);
     };
-    if (!page.reminders.has(name)) page.reminders.set(name, setTimeout(remind, waitMs).unref());
+    page.reminders.set(name, setTimeout(remind, waitMs).unref());
   }
 
   async #tell(page: Page, isScoreboard: boolean): Promise<number> {
