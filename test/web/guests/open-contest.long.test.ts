@@ -1,7 +1,12 @@
 /** An open contest with a real mail server, two of the organizer's machines and Chromium. */
 import assert from "node:assert/strict";
+import path from "node:path";
 import { test } from "node:test";
+import { askAboutAccount } from "../../../src/guest-client/mailed-links.ts";
+import { command, contestFolder, freePort, guestAt, Machine, newStorage, until } from "../../src/host/machine.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
+import { repeats } from "../../support/forms.ts";
 import { mailServer, NEEDS_MAILPIT } from "../../support/mail-server.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { enter, newPage, submit } from "./actions.ts";
@@ -127,6 +132,20 @@ test("an open contest: a stranger registers, confirms, chooses a region, forgets
   await scanner.getByLabel("Division").selectOption("Latin America");
   await scanner.locator("[aria-rowcount='3']").waitFor();
   assert.equal(await ranks.textContent(), "1Overall rank (1)");
+
+  const organizer = room.service(home);
+  await organizer.ask("order", { wish: { type: "end" }, force: true });
+  await organizer.ask("order", { wish: { type: "finalize" }, force: true });
+  const { id, recipients } = await organizer.ask("mail-preview", { kind: "results" });
+  assert.equal(recipients, 2);
+  const result = await linkAfter(
+    server,
+    "zoe@example.org",
+    async () => await organizer.ask("mail-send", { kind: "results", id }),
+  );
+  assert.match(result.text, /Rank in Latin America: 1/);
+  await phone.goto(result.link);
+  await phone.locator(".board-row.own").getByText("Zoë <b>").waitFor();
 });
 
 test("an open contest: without mail, a guest chooses her division at a contestant's node", {
@@ -139,4 +158,59 @@ test("an open contest: without mail, a guest chooses her division at a contestan
   await page.getByText("The problems will appear here when the contest starts.").waitFor();
   const { teams } = await room.service("sage").ask("roster", {});
   assert.equal(teams.find(({ name }) => name === "Ada").division, "Europe");
+});
+
+const FULL_ONLY = repeats("test/sage/divisions.test.ts", "test/src/node/accounts/router.test.ts").skip;
+
+async function hostCup(t, rules, ...options) {
+  const machines = [];
+  t.after(async () => await Promise.all(machines.map(async (machine) => await machine.kill())));
+  const directory = await temporaryDirectory(t);
+  machines.push(...["laptop", "spare", "own"].map((name) => new Machine(path.join(directory, name))));
+  const [laptop, spare, own] = machines;
+  const folder = await contestFolder(path.join(directory, "cup"), "Cup", `languages: [python3]\n${DIVISIONS}${rules}`);
+  const place = `127.0.0.1:${await freePort()}`;
+  const { contest, invite } = await laptop.start(["sage", "--guests", place, "--contest", folder, ...options]);
+  return { laptop, spare, own, contest, invite, address: `http://${place}` };
+}
+
+test("an open contest: a node chooses its division", { skip: FULL_ONLY }, async (t) => {
+  const { laptop, own, contest, invite } = await hostCup(t, "");
+  const refused = await own.command(["join", invite, "--no-open", "--name", "Ada", "--division", "Mars"]);
+  assert.match(refused.stderr, /no division Mars; choose one of Europe, Latin America/);
+  await own.start(["join", invite, "--name", "Ada", "--division", "latin america"]);
+  await until("she is registered", async () => (await laptop.call(contest, "roster")).teams.length === 1);
+  await laptop.open(contest);
+  await until(
+    "her row has it",
+    async () => (await own.call(contest, "board")).board.rows[0].division === "Latin America",
+  );
+});
+
+test("an open contest: the laptop's link works on its standby, and the login on her own node", {
+  skip: NEEDS_MAILPIT || FULL_ONLY,
+}, async (t) => {
+  const server = await mailServer(t);
+  const { laptop, spare, own, contest, invite, address } = await hostCup(
+    t,
+    "registration: email\n",
+    "--smtp-file",
+    server.file,
+  );
+  const place = `127.0.0.1:${await freePort()}`;
+  await spare.start(["join", (await command(laptop, "standby", "invite"))[0].invite, "--guests", place]);
+  await until("the standby has the server", async () => (await spare.call(contest, "mail")).server);
+  await own.start(["join", invite, "--role", "observer"]);
+  const askAt = async (at, action) =>
+    await askAboutAccount(await (await guestAt(at, contest, newStorage())).host(), action);
+  const request = { type: "send-link", address: "ada@example.org", language: "en" };
+  const { link } = await linkAfter(server, request.address, async () => await askAt(address, request));
+
+  await laptop.kill();
+  const action = { type: "register", link: link.split("#link=")[1], name: "Ada L", division: "Europe" };
+  const { username, password } = await until("the standby decides", async () => await askAt(`http://${place}`, action));
+  await laptop.start(["sage"]);
+  await until("the laptop has her", async () => (await laptop.call(contest, "roster")).teams[0].division === "Europe");
+  await assert.rejects(askAt(address, action), /already has an account/);
+  assert.match((await own.command(["login", username], `${password}\n`)).stdout, /Ada L/);
 });
