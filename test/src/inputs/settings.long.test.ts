@@ -51,6 +51,7 @@ function candidatesOf(folder, port) {
     name: carelessTexts(60),
     region: carelessTexts(32),
     unofficial: ["on"],
+    division: carelessTexts(32),
     logLevel: ["trace", "silent"],
     cacheMib: NUMBERS,
     slots: NUMBERS,
