@@ -183,6 +183,7 @@ export function fakeContest(options: ContestOptions): FakeContest {
       part: partOf(board, own, filter, from, count),
     }),
     "solutions-state": { type: "solutions-state", state: "unpublished" },
+    season: { type: "season", season: null },
     upsolved: { type: "upsolved", problems: [] },
     usage: { type: "usage", usage: {}, isMeasuring: false },
     venue: { type: "venue", balloons: true, printing: true },

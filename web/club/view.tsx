@@ -12,13 +12,15 @@ export function SeasonView() {
   const isGuest = GUEST_CONTEST !== undefined;
   return (
     <div class="sheet">
-      <h1>{words.title(season.value.club)}</h1>
+      <div class="sheet-head">
+        <h1>{words.title(season.value.club)}</h1>
+        {isGuest && (
+          <a href={urlAt(undefined, "/history")} data-leaves>
+            {words.programs}
+          </a>
+        )}
+      </div>
       <SeasonTable season={season.value} hasLinks={isGuest} />
-      {isGuest && (
-        <a href={urlAt(undefined, "/history")} data-leaves>
-          {words.programs}
-        </a>
-      )}
     </div>
   );
 }
