@@ -125,19 +125,25 @@ async function start(api: ApiClient, options: RejudgeOptions): Promise<void> {
       progress.clear();
     };
   });
-  let preview = await previewOf(api, id);
+
+  // A preview ranks everyone twice, which holds up a large contest's receipts for a second. The list only counts.
+  const countsNow = async (): Promise<RejudgingView> =>
+    (await rejudgingsOf(api)).find((rejudging) => rejudging.id === id) ?? (await previewOf(api, id));
+  let counts = await countsNow();
   let warnAtMs = monotonicTime() + SOURCES_WAIT_MS;
-  while (preview.status === "judging") {
+  while (counts.status === "judging") {
     if (monotonicTime() > warnAtMs) {
       warnAtMs = Number.POSITIVE_INFINITY;
       progress.clear();
       await warnOfMissingSources(api, id);
     }
-    progress.show(`${preview.judged} of ${preview.submissions} rejudged`);
+    progress.show(`${counts.judged} of ${counts.submissions} rejudged`);
     await delay(POLL_MS);
-    preview = await previewOf(api, id);
+    counts = await countsNow();
   }
   progress.clear();
+
+  const preview = await previewOf(api, id);
   show(preview, options, await titlesAt(api));
   if (options.apply === true) {
     const apply = { type: "rejudge-apply", rejudging: id } as const;
