@@ -16,7 +16,7 @@ export function withChosenDivision(
 ): Register {
   // Ann chooses Europe on her laptop, and signs in on her phone before the start. The phone registers her again, and
   // does not know of her choice.
-  const name = request.division ?? (request.region || known?.region) ?? "";
+  const name = request.division ?? divisionAmong(choices, request.region) ?? known?.region ?? "";
   const region = divisionAmong(choices, name);
   return region === undefined ? request : { ...request, region };
 }

@@ -38,7 +38,6 @@ const OF_CONTEST = [
   "stun",
   "region",
   "unofficial",
-  "division",
   "slots",
   "sandbox",
   "api",

@@ -11,7 +11,8 @@ test("divisions: a choice survives a restart and a request without one, and a re
   sage.register(bea, { region: "South" });
   sage.register(cyd, { region: "rack 1" });
   sage.restart();
-  sage.register(ada);
+  sage.now += 1;
+  sage.register(ada, { region: "rack 1" });
   assert.deepEqual(chosenAt(sage), ["North", "South", undefined]);
   sage.now += 1;
   sage.register(ada, { division: "South" });

@@ -88,7 +88,7 @@ const COMPANIONS = {
   tlsKey: { guests: "127.0.0.1:0" },
 };
 
-const isSentToOthers = ([key]) => ["name", "region", "announce", "guestsUrl"].includes(key);
+const isSentToOthers = ([key]) => ["name", "region", "division", "announce", "guestsUrl"].includes(key);
 
 /** One text for each different value that the setting accepts. */
 function acceptedTexts(key, candidates) {
