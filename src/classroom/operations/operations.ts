@@ -177,7 +177,13 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
       host,
       contests.flatMap(({ known }) => after.get(known.contest) ?? []),
     );
-    return { type: "groups", groups, warnings: faults };
+    if (isPreview) return { type: "groups", groups, warnings: faults };
+
+    // A club has just admitted those who joined by name.
+    const latest = readRegistry(host.options.root);
+    const sizes = new Map(Array.from(latest.classes.values(), ({ id, name }) => [name, membersOf(latest, id).length]));
+    const counted = groups.map((group) => ({ ...group, members: sizes.get(group.name) ?? group.members }));
+    return { type: "groups", groups: counted, warnings: faults };
   },
   "grade-book": async ({ host }, { classes, best }) => {
     const { book, warnings } = await openBook(host, classes, best);
