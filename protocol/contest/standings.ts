@@ -9,7 +9,7 @@ import type { JudgedSubmission, ScoringRules, Team } from "./rules.ts";
 
 export interface Standings {
   rules: ScoringRules;
-  /** It can change in place, so a cache of it must also watch {@link teamChangesIn}. */
+  /** This table can change in place, so a cache of it must also watch {@link teamChangesIn}. */
   teams: ReadonlyMap<NodeId, Team>;
   /** Each team's submissions in log order. The lists are short, and take a third of the memory of maps. */
   readonly submissions: Map<NodeId, readonly JudgedSubmission[]>;
@@ -21,9 +21,9 @@ export interface Standings {
 const tables = new WeakMap<readonly Team[], ReadonlyMap<NodeId, Team>>();
 
 function tableOf(teams: readonly Team[]): ReadonlyMap<NodeId, Team> {
-  const known = tables.get(teams) ?? new Map(teams.map((team) => [team.id, team]));
-  tables.set(teams, known);
-  return known;
+  const table = tables.get(teams) ?? new Map(teams.map((team) => [team.id, team]));
+  tables.set(teams, table);
+  return table;
 }
 
 export function newStandings(rules: ScoringRules, teams: readonly Team[]): Standings {
@@ -34,8 +34,8 @@ export function setTeams(standings: Standings, teams: readonly Team[]): void {
   const before = standings.teams;
   standings.teams = tableOf(teams);
   if (standings.shown === undefined) return;
-  for (const id of before.keys()) if (!standings.teams.has(id)) touchTeam(standings, id);
-  for (const team of teams) if (!isSame(before.get(team.id), team)) touchTeam(standings, team.id);
+  for (const id of before.keys()) if (!standings.teams.has(id)) markTeamChanged(standings, id);
+  for (const team of teams) if (!isSame(before.get(team.id), team)) markTeamChanged(standings, team.id);
 }
 
 /** The tables that are changed in place, with the team of each change. All others may be shared, and never change. */
@@ -55,12 +55,15 @@ export function setTeam(standings: Standings, team: Team): void {
   }
   (standings.teams as Map<NodeId, Team>).set(team.id, team);
   changes.push(team.id);
-  touchTeam(standings, team.id);
+  markTeamChanged(standings, team.id);
 }
 
-/** Makes a copy of some standings use their table of teams. `seen` is what the previous call has returned. */
+/**
+ * Makes `copy` use the table of teams of the standings that it was copied from. Returns how many of the table's changes
+ * it has seen, which the next call takes as `seen`.
+ */
 export function shareTeams(copy: Standings, teams: Standings["teams"], seen: number): number {
-  for (const id of teamChangesIn(copy.teams).slice(seen)) touchTeam(copy, id);
+  for (const id of teamChangesIn(copy.teams).slice(seen)) markTeamChanged(copy, id);
   if (copy.teams !== teams) setTeams(copy, [...teams.values()]);
   copy.teams = teams;
   return teamChangesIn(teams).length;
@@ -68,14 +71,17 @@ export function shareTeams(copy: Standings, teams: Standings["teams"], seen: num
 
 /** Called when the end moves, when a pause begins or ends, or when a team starts its window. */
 export function setRules(standings: Standings, rules: ScoringRules): void {
-  const { starts: before, ...old } = standings.rules;
-  const { starts, ...rest } = rules;
+  const { starts: oldStarts, ...oldRules } = standings.rules;
+  const { starts, ...newRules } = rules;
   standings.rules = rules;
-  if (standings.shown === undefined || before === undefined || starts === undefined || !isSame(old, rest)) {
+
+  // If only some teams' starts differ, only their rows are recomputed. Any other change can affect every row.
+  const hasStarts = oldStarts !== undefined && starts !== undefined;
+  if (standings.shown === undefined || !hasStarts || !isSame(oldRules, newRules)) {
     standings.shown = undefined;
     return;
   }
-  for (const id of standings.teams.keys()) if (before[id] !== starts[id]) touchTeam(standings, id);
+  for (const id of standings.teams.keys()) if (oldStarts[id] !== starts[id]) markTeamChanged(standings, id);
 }
 
 function isSame(a: object | undefined, b: object): boolean {
@@ -85,41 +91,45 @@ function isSame(a: object | undefined, b: object): boolean {
 /** Replaces all of a team's submissions. They are in log order. */
 export function recordTeam(standings: Standings, team: NodeId, submissions: readonly JudgedSubmission[]): void {
   standings.submissions.set(team, submissions);
-  touchTeam(standings, team);
+  markTeamChanged(standings, team);
 }
 
 /** Removes a submission from the scoring. */
 export function forget(standings: Standings, submission: JudgedSubmission): void {
   const { submitter, id } = submission;
-  const left = standings.submissions.get(submitter)?.filter((each) => each.id !== id) ?? [];
-  standings.submissions.set(submitter, left);
-  touch(standings, submission);
+  const remaining = standings.submissions.get(submitter)?.filter((entry) => entry.id !== id) ?? [];
+  standings.submissions.set(submitter, remaining);
+  markChanged(standings, submission);
 }
 
 /** Adds or replaces a submission. */
 export function record(standings: Standings, submission: JudgedSubmission): void {
   const { submitter, id } = submission;
-  const known = standings.submissions.get(submitter) ?? [];
-  // Stays in log order. The reported submission is almost always new, or among the last ones.
-  let place = known.length;
-  while (place > 0 && (known[place - 1] as JudgedSubmission).index > submission.index) place -= 1;
-  const isKnown = known[place - 1]?.id === id;
+  const history = standings.submissions.get(submitter) ?? [];
+  // The list stays in log order. The search goes backwards, because the submission is almost always among the last.
+  let place = history.length;
+  while (place > 0 && (history[place - 1] as JudgedSubmission).index > submission.index) place -= 1;
+  const isReplacement = history[place - 1]?.id === id;
   standings.submissions.set(
     submitter,
-    isKnown ? known.with(place - 1, submission) : known.toSpliced(place, 0, submission),
+    isReplacement ? history.with(place - 1, submission) : history.toSpliced(place, 0, submission),
   );
-  touch(standings, submission);
+  markChanged(standings, submission);
 }
 
-function touch({ shown }: Standings, { submitter, problem }: Pick<JudgedSubmission, "submitter" | "problem">): void {
+/** Notes in each cached scoreboard that this team and this problem must be recomputed. */
+function markChanged(
+  { shown }: Standings,
+  { submitter, problem }: Pick<JudgedSubmission, "submitter" | "problem">,
+): void {
   for (const { changedTeams, changedProblems } of shown ?? []) {
     changedTeams.add(submitter);
     changedProblems.add(problem);
   }
 }
 
-function touchTeam(standings: Standings, submitter: NodeId): void {
-  for (const { id } of standings.rules.problems) touch(standings, { submitter, problem: id });
+function markTeamChanged(standings: Standings, submitter: NodeId): void {
+  for (const { id } of standings.rules.problems) markChanged(standings, { submitter, problem: id });
 }
 
 /** Returns the same object until something changes. `hiddenFrom` is the start of the freeze, or null for no freeze. */
@@ -127,16 +137,18 @@ export function boardOf(standings: Standings, hiddenFrom: number | null): Board 
   return wholeBoardOf(rankingOf(standings, hiddenFrom));
 }
 
-/** For readers of some rows. The next call changes it in place. */
+/**
+ * Like {@link boardOf}, but cheaper for a caller that needs only some rows. The next call changes the result in place.
+ */
 export function rankingOf(standings: Standings, hiddenFrom: number | null): Ranking {
-  const kept = standings.shown?.find((each) => each.hiddenFrom === hiddenFrom);
-  if (kept !== undefined) {
-    update(kept, standings);
-    return kept;
+  const cached = standings.shown?.find((ranking) => ranking.hiddenFrom === hiddenFrom);
+  if (cached !== undefined) {
+    update(cached, standings);
+    return cached;
   }
   const ranking = rank(standings, hiddenFrom);
-  const other = standings.shown?.filter(({ head }) => head.frozen !== ranking.head.frozen) ?? [];
-  standings.shown = [ranking, ...other];
+  const counterpart = standings.shown?.filter(({ head }) => head.frozen !== ranking.head.frozen) ?? [];
+  standings.shown = [ranking, ...counterpart];
   return ranking;
 }
 

@@ -1,6 +1,10 @@
 /**
  * Audits a log without trusting anyone (protocol.md §10). It checks every block, signature, certificate,
  * acknowledgement and assignment, and folds the valid ones with the same pure functions that nodes use.
+ *
+ * The council is the few members that acknowledge each block, and a term is one leader's time in office. A void entry
+ * is an invalid one that every node skips, so it does not make the log invalid. A seat is the right of one of the
+ * organizer's machines to sign for the contest.
  */
 import { type Board, boardOf, isOverForAll, ownElapsedMs, signedBoardOf, type Timeline } from "../contest/index.ts";
 import {
@@ -28,7 +32,7 @@ import { findMisdatedReceipt } from "./legacy/times.ts";
 import { type LinkedBlock, type LogRules, parseBlocks } from "./linked-block.ts";
 import { genesisOf } from "./genesis.ts";
 import { applyBlock } from "./fold.ts";
-import type { Ledger } from "./state.ts";
+import type { Ledger, LedgerChange } from "./state.ts";
 import type { Override } from "./submission.ts";
 
 /** Where and why the log is invalid. `code` is stable. */
@@ -89,20 +93,24 @@ export function auditCommitted(audit: LogAudit, body: Committed): LogError | und
   if (first.block.index !== next) {
     return { code: "gap", block: next, reason: `block ${first.block.index} comes where block ${next} should` };
   }
+
+  // Both steps return an error code as a string if they fail.
   const tail = linkCommitted(rules, chain, blocks);
-  if (typeof tail === "string") return { code: tail, block: next, reason: SENTENCES[tail] ?? tail };
-  const done = commit(rules, chain, tail, body.acks);
-  if (typeof done === "string") {
-    return { code: done, block: tail.at(-1)?.block.index ?? next, reason: SENTENCES[done] ?? done };
+  if (typeof tail === "string") return { code: tail, block: next, reason: REASONS[tail] ?? tail };
+  const committed = commit(rules, chain, tail, body.acks);
+  if (typeof committed === "string") {
+    return { code: committed, block: tail.at(-1)?.block.index ?? next, reason: REASONS[committed] ?? committed };
   }
-  for (const each of done) {
-    const fault = auditBlock(audit, each);
+
+  for (const block of committed) {
+    const fault = auditBlock(audit, block);
     if (fault !== undefined) return fault;
   }
   return undefined;
 }
 
-const SENTENCES: Readonly<Record<string, string>> = {
+/** What each error code says about a block. */
+const REASONS: Readonly<Record<string, string>> = {
   "not-next": "its index does not follow the previous block's",
   "wrong-previous": "it does not name the block before it",
   "old-term": "its term is over",
@@ -129,21 +137,25 @@ function auditBlock(audit: LogAudit, { block }: LinkedBlock): LogError | undefin
     audit.termBeganAt = block.at as Instant;
     audit.terms += 1;
   }
+
   const receipt = findMisdatedReceipt(ledger, block, audit.termBeganAt);
   if (receipt !== undefined) {
     const reason = `the receipt of ${receipt.submission} names a time outside the term that logged it`;
     return { code: "receipt-time", block: index, reason };
   }
+
   for (const entry of block.entries) audit.entries.set(entry.type, (audit.entries.get(entry.type) ?? 0) + 1);
   for (const change of applyBlock(ledger, block, audit.rules.verifier)) {
-    const void_ =
-      change.type === "void"
-        ? `${change.entry}: ${change.fault}`
-        : change.type === "ordered" && change.fault !== null
-          ? `order: ${change.fault}`
-          : undefined;
-    if (void_ !== undefined) audit.voids.set(void_, (audit.voids.get(void_) ?? 0) + 1);
+    const cause = voidCauseOf(change);
+    if (cause !== undefined) audit.voids.set(cause, (audit.voids.get(cause) ?? 0) + 1);
   }
+  return undefined;
+}
+
+/** The entry's kind and its fault, or undefined if the entry was not void. */
+function voidCauseOf(change: LedgerChange): string | undefined {
+  if (change.type === "void") return `${change.entry}: ${change.fault}`;
+  if (change.type === "ordered" && change.fault !== null) return `order: ${change.fault}`;
   return undefined;
 }
 

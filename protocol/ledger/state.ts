@@ -1,4 +1,13 @@
-/** The state that the committed log defines, and the changes that entries make. The fold is in `fold.ts`. */
+/**
+ * The ledger, which is the contest's state according to the committed log, and the changes that entries make to it.
+ * `fold.ts` applies the entries.
+ *
+ * - A member is a machine that takes part. A guest takes part from a browser. A sage is an organizer's machine.
+ * - The central leader signs the blocks of its term, and the council is the few members that acknowledge them.
+ * - For each session, a draw divides the members into clusters, which judge. The sages' reveals are its randomness.
+ * - A receipt records that a submission has arrived. A dead letter is a submission that no one could judge.
+ * - A void entry is an invalid one, which every node skips.
+ */
 import { scorePrecisionOf } from "../model/messages/manifest.ts";
 import { newStandings, type ScoringRules, type Standings, type Timeline } from "../contest/index.ts";
 import {
@@ -47,6 +56,7 @@ import type { Merge } from "./legacy/merge/state.ts";
 
 export type { LedgerSubmission, LedgerVerdict } from "./submission.ts";
 
+/** What is fixed before the first block. `roster` is the member list that the sages signed. */
 export interface LedgerBasis {
   readonly contest: ContestId;
   readonly manifest: Manifest;
@@ -59,10 +69,12 @@ export interface LedgerBasis {
 
 export interface Ledger {
   readonly basis: LedgerBasis;
+  /** The functions that an older protocol replaces. It is empty for a current contest. */
   readonly rulebook: Rulebook<"ledger">;
   term: number;
+  /** The votes that elected the central leader. */
   central: LeaderCertificate | null;
-  /** In force after the last block. */
+  /** The council that is in force after the last block. */
   council: readonly NodeId[];
   /** Leaders of the clusters of the term's session. */
   readonly leaders: Map<number, LeaderCertificate>;
@@ -80,17 +92,20 @@ export interface Ledger {
   readonly limits: Limits;
   /** The time of the last block. */
   blockAt: number;
+  /** The number of submissions that have got a verdict. */
   judged: number;
   /** Every verdict in the order in which it took effect. These are the leaves of a checkpoint. */
   readonly verdicts: LedgerVerdict[];
   /** Maintained by `administration/`. */
   readonly administration: ContestAdministration;
-  /** The times, `administration` and `standings` follow from it. */
+  /**
+   * The signed facts that the log carries. The submissions' times, `administration` and `standings` follow from them.
+   */
   readonly facts: FactBook;
   /** Maintained by `disputes/`. */
   readonly disputes: DisputeBook;
   readonly quarantine: QuarantineBook;
-  /** secrecy/ */
+  /** Maintained by `secrecy/`: who may see the tests, and which results are encrypted. */
   readonly secrecy: SecrecyBook;
   readonly attendance: Attendance;
   readonly work: Map<NodeId, Work>;
@@ -98,7 +113,7 @@ export interface Ledger {
   nextDraw: NextDraw;
 }
 
-/** See `clusters/attendance.ts`. */
+/** Who is present, and may therefore be drawn. Maintained by `clusters/attendance.ts`. */
 export interface Attendance {
   /** Members and sages that no draw includes, each with the block that recorded its absence (−1: the member list). */
   readonly absent: Map<NodeId, number>;
@@ -110,10 +125,11 @@ export interface Attendance {
   presentAtDraw: number;
   /** Nodes that are excluded only because they are disqualified. That can be undone; proof of a lie cannot. */
   readonly barred: Set<NodeId>;
-  /** By team. See `clusters/team-seats.ts`. */
+  /** By team. Maintained by `clusters/mandates.ts`. */
   readonly mandates: Map<NodeId, Mandate>;
 }
 
+/** A team's one place among the members. Several of its nodes may sign in, but only the holder votes and judges. */
 export interface Mandate {
   /** Null from a reset until a node signs in with the new login. */
   readonly holder: NodeId | null;
@@ -126,7 +142,7 @@ export interface Mandate {
   readonly silentSince?: number | undefined;
 }
 
-/** See `clusters/next-draw.ts`. */
+/** The inputs of the next draw, which are fixed before its randomness is known (`clusters/next-draw.ts`). */
 export interface NextDraw {
   readonly session: number;
   readonly absent: readonly NodeId[];
@@ -138,7 +154,7 @@ export interface NextDraw {
   readonly reveals: readonly Reveal[] | null;
 }
 
-/** See `scheduling/work.ts`. Times are expected judging times. */
+/** How much judging a member has done for others, and has used itself, in expected judging time. */
 export interface Work {
   readonly givenMs: number;
   readonly usedMs: number;
@@ -266,17 +282,19 @@ function mandatesInMemberList({ members }: MemberList): Map<NodeId, Mandate> {
 const participants = new WeakMap<MemberList, readonly ListedGuest[]>();
 
 function participantsOf(memberList: MemberList): readonly ListedGuest[] {
-  const known = participants.get(memberList) ?? [...memberList.members.filter(competes), ...(memberList.guests ?? [])];
-  participants.set(memberList, known);
-  return known;
+  const teams = participants.get(memberList) ?? [...memberList.members.filter(competes), ...(memberList.guests ?? [])];
+  participants.set(memberList, teams);
+  return teams;
 }
 
+/** The expected time to judge a submission, in ms. */
 export function costOf(ledger: Ledger, submission: { readonly problem: string; readonly language: Language }): number {
   return expectedCost(ledger.scheduler, submission.problem, submission.language, firstGuess(ledger, submission));
 }
 
+/** The expected time to judge a submission before any has been measured, in ms. */
 export function firstGuess(ledger: Ledger, submission: { readonly problem: string }): number {
-  const problem = ledger.basis.manifest.problems.find((each) => each.id === submission.problem);
+  const problem = ledger.basis.manifest.problems.find(({ id }) => id === submission.problem);
   return problem?.expectedCostMs ?? 1000;
 }
 

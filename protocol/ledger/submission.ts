@@ -1,4 +1,11 @@
-/** One submission according to the log. */
+/**
+ * One submission according to the log, with its verdict and its entry on the scoreboard.
+ *
+ * - Its receipt is the log entry that records its arrival.
+ * - An assignment gives it to a cluster, a group of members that judge together. Each assignment is one attempt.
+ * - A dead letter is a submission that no one could judge.
+ * - Sealed means encrypted. At a secret level, where only trusted machines see the tests, a freeze seals the verdicts.
+ */
 import { type JudgedSubmission, measuredIn, record, type Standings } from "../contest/index.ts";
 import {
   type Block,
@@ -114,7 +121,7 @@ export interface Choice {
 }
 
 export interface Override {
-  /** The order's id, signer and time. */
+  /** The command's id, signer and time. */
   readonly id: Hash;
   readonly by: NodeId;
   readonly at: Instant;
@@ -156,8 +163,8 @@ export function verdictOf(
 ): LedgerVerdict {
   const { resultKey, id } = submission;
   if (resultKey !== undefined) return openedVerdict(verdictOf(certificate, { id }, judges, block), resultKey);
-  const known = verdicts.get(certificate);
-  if (known?.at === block.at && known.block === block.index) return known;
+  const cached = verdicts.get(certificate);
+  if (cached?.at === block.at && cached.block === block.index) return cached;
   const verdict = copyVerdict(certificate, submission, judges, block);
   verdicts.set(certificate, verdict);
   return verdict;
@@ -179,7 +186,7 @@ function copyVerdict(
       attempt: statement.attempt,
       session: statement.session,
       cluster: statement.cluster,
-      verdict: VERDICTS.find((each) => each === statement.verdict) ?? statement.verdict,
+      verdict: VERDICTS.find((name) => name === statement.verdict) ?? statement.verdict,
       scoreMicros: statement.scoreMicros,
       groupScoresMicros: groups.length === 0 ? NO_GROUPS : [...groups],
       costMax: statement.costMax,
@@ -200,6 +207,7 @@ function copyVerdict(
 
 const NO_GROUPS: readonly number[] = [];
 
+/** The submission as the scoreboard sees it. */
 export function judged(submission: LedgerSubmission): JudgedSubmission {
   const entry = boardEntryOf(submission);
   return submission.afterEnd === true ? { ...entry, afterEnd: true } : entry;
@@ -209,18 +217,31 @@ function boardEntryOf(submission: LedgerSubmission): JudgedSubmission {
   const { id, submitter, problem, at, index, verdict, override, finalFigures } = submission;
   const figures = finalFigures ?? verdict?.statement;
   if (figures === undefined || isSealed(submission)) return { id, submitter, problem, at, index };
+
   if (override !== undefined) {
     const points = override.pointsMicros === null ? {} : { awardedMicros: override.pointsMicros };
     // A run that the judges stopped early has no figure that could be compared.
     const measured = measuredIn(figures, submission.measure);
     return { id, submitter, problem, at, index, verdict: override.verdict, ...points, ...measured };
   }
-  const known = boardEntries.get(finalFigures ?? (verdict as LedgerVerdict));
-  const isSameReceipt = known?.id === id && known.submitter === submitter && known.problem === problem;
-  if (isSameReceipt && known.at === at && known.index === index) return known;
+
+  const cached = boardEntries.get(finalFigures ?? (verdict as LedgerVerdict));
+  const isSameReceipt = cached?.id === id && cached.submitter === submitter && cached.problem === problem;
+  if (isSameReceipt && cached.at === at && cached.index === index) return cached;
+
   const { verdict: outcome, scoreMicros, groupScoresMicros, testValues } = figures;
-  const further = { ...(testValues && { testValues }), ...measuredIn(figures, submission.measure) };
-  const entry = { id, submitter, problem, at, index, verdict: outcome, scoreMicros, groupScoresMicros, ...further };
+  const optionalFigures = { ...(testValues && { testValues }), ...measuredIn(figures, submission.measure) };
+  const entry = {
+    id,
+    submitter,
+    problem,
+    at,
+    index,
+    verdict: outcome,
+    scoreMicros,
+    groupScoresMicros,
+    ...optionalFigures,
+  };
   boardEntries.set(finalFigures ?? (verdict as LedgerVerdict), entry);
   return entry;
 }

@@ -3,6 +3,9 @@
  *
  * `addFact` keeps it current. It only ever stores the fact and works out again what that fact can affect, from all the
  * facts that are stored. So their order and their repetition make no difference.
+ *
+ * A fact is a signed statement: a team's submission or start, an organizer's decision, or a stamp, which says when a
+ * machine first had a team's fact. An outcome says whether a submission counts, and at which time.
  */
 import type { Timeline } from "../contest/index.ts";
 import { type Hash, type Instant, type NodeId, unreachable } from "../model/index.ts";
@@ -134,9 +137,9 @@ function addTeamFact(result: Result, fact: TeamFact, changed: Changed): void {
 }
 
 function addCouncilStamp(result: Result, stamp: CouncilStamp, changed: Changed): void {
-  const known = result.councilStamps.get(stamp.fact) ?? [];
-  if (known.some(({ at, isOpen }) => at === stamp.at && isOpen === stamp.isOpen)) return;
-  result.councilStamps.set(stamp.fact, known.toSpliced(known.length, 0, stamp));
+  const stamps = result.councilStamps.get(stamp.fact) ?? [];
+  if (stamps.some(({ at, isOpen }) => at === stamp.at && isOpen === stamp.isOpen)) return;
+  result.councilStamps.set(stamp.fact, stamps.toSpliced(stamps.length, 0, stamp));
   deriveFact(result, stamp.fact, changed);
 }
 
@@ -145,9 +148,9 @@ function addStamp(result: Result, { items, ...stamp }: StampFact, changed: Chang
   const acceptsOthers = stamp.isSingle !== true && addLink(result.authority, stamp);
   if (stamp.outage !== undefined) result.outages.set(stamp.id, stamp);
   for (const { fact, ...item } of items) {
-    const known = result.marks.get(fact) ?? [];
-    if (stamp.isSingle === true && known.some((mark) => mark.stamp.id === stamp.id)) continue;
-    result.marks.set(fact, known.toSpliced(known.length, 0, { stamp, ...item }));
+    const marks = result.marks.get(fact) ?? [];
+    if (stamp.isSingle === true && marks.some((mark) => mark.stamp.id === stamp.id)) continue;
+    result.marks.set(fact, marks.toSpliced(marks.length, 0, { stamp, ...item }));
     deriveFact(result, fact, changed);
   }
   if (acceptsOthers) deriveAll(result, changed);
@@ -193,13 +196,16 @@ function deriveFact(result: Result, id: Hash, changed: Changed): void {
   if (fact === undefined) return;
   if (fact.type === "start") return deriveTeam(result, fact.team, changed);
   const time = timeOf(result, fact);
+
   const before = result.outcomes.get(id);
-  const own = result.byTeam.get(fact.team) ?? [];
-  let place = before === undefined ? own.length : own.lastIndexOf(before);
-  if (time !== undefined) while (place > 0 && compareTimed(own[place - 1] as Outcome, { fact, time }) > 0) place -= 1;
-  const rest: Timed<SubmissionFact>[] = own.slice(place).filter((each) => each !== before);
+  const teamOutcomes = result.byTeam.get(fact.team) ?? [];
+  let place = before === undefined ? teamOutcomes.length : teamOutcomes.lastIndexOf(before);
+  if (time !== undefined)
+    while (place > 0 && compareTimed(teamOutcomes[place - 1] as Outcome, { fact, time }) > 0) place -= 1;
+
+  const rest: Timed<SubmissionFact>[] = teamOutcomes.slice(place).filter((outcome) => outcome !== before);
   if (time !== undefined) rest.push({ fact, time });
-  setOutcomes(result, fact.team, own.slice(0, place), rest, changed);
+  setOutcomes(result, fact.team, teamOutcomes.slice(0, place), rest, changed);
 }
 
 function deriveTeam(result: Result, team: NodeId, changed: Changed): void {
@@ -226,6 +232,7 @@ function deriveAll(result: Result, changed: Changed): void {
   result.decided = decide(result.basis, countedDecisions(result));
   for (const team of result.starts.keys()) deriveWindows(result, team);
   result.timeline = withWindows(result.decided.timeline, result.windows);
+
   const timed = new Map<NodeId, Timed<SubmissionFact>[]>([...result.byTeam.keys()].map((team) => [team, []]));
   for (const fact of result.teamFacts.values()) {
     if (fact.type !== "submission") continue;
@@ -235,7 +242,7 @@ function deriveAll(result: Result, changed: Changed): void {
     if (!timed.has(fact.team)) timed.set(fact.team, []);
     timed.get(fact.team)?.push({ fact, time });
   }
-  for (const [team, own] of timed) setOutcomes(result, team, [], own, changed);
+  for (const [team, submissions] of timed) setOutcomes(result, team, [], submissions, changed);
 }
 
 /** @param outcomes the team's first outcomes, which stay. The others are added to it. */

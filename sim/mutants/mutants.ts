@@ -79,7 +79,7 @@ export const MUTANTS: readonly Mutant[] = [
         find: 'if (submission.phase !== "assigned") return;',
         replace: "return;",
       },
-      { file: "protocol/ledger/fold.ts", find: "!isSealedAsRequired(submission, statement)", replace: "false" },
+      { file: "protocol/ledger/tasks.ts", find: "!isSealedAsRequired(submission, statement)", replace: "false" },
       { file: BUILD_BLOCK, find: " && isSealedAsRequired(submission, statement)", replace: "" },
     ],
   },
@@ -143,7 +143,7 @@ export const MUTANTS: readonly Mutant[] = [
   one(
     "held-up-unchecked",
     "no panel checks the verdict of a task that was held up",
-    "protocol/ledger/disputes/fold.ts",
+    "protocol/ledger/disputes/spot-checks.ts",
     "isHeldUp ? 100 :",
     "false ? 100 :",
   ),

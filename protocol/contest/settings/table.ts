@@ -1,6 +1,13 @@
 /**
  * Every setting of contest.yaml. The parser, the template, the page's form, the manifest's fields, the report of later
  * edits and the reference page are all made from this table. docs/ARCHITECTURE.md says how to add a row.
+ *
+ * - `keys` are the setting's name in the file, followed by its aliases. `kind` says how its value is parsed.
+ * - `storedIn` says where the value goes: into a field of the signed manifest, into the packed problems, into another
+ *   setting, or nowhere but the contest's folder.
+ * - `default` is the value if the file has none. `ifOmitted` says in words what happens then.
+ * - `initial` is written into a new file, and `example` is only shown.
+ * - `remedy` tells the organizer what to do instead of editing the file once the contest is open.
  */
 import { DEFAULT_CLUSTER_SIZE } from "../secrecy-advice.ts";
 import { JAVASCRIPT_TIME_FACTOR } from "../../model/problem.ts";

@@ -1,4 +1,13 @@
-/** Folds admin commands. An invalid one is void on every node, with the same code. */
+/**
+ * Validates and folds the organizer's commands, such as a pause, an answer or a rejudging. An invalid one is void:
+ * every node skips it, with the same error code.
+ *
+ * - The log's format calls a command an `order`. Its `action` says what to do.
+ * - A decision is a command that affects the result. It is validated here before it is sent, but `facts/` folds it.
+ * - A dead letter is a submission that no one could judge. A sage is one of the organizer's machines.
+ *
+ * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.
+ */
 import {
   elapsedMs,
   isOverForAll,
@@ -77,15 +86,17 @@ export function applyAdminCommand(
   const id = requestIdOf(message);
   if (ledger.administration.requests.has(id)) return { type: "void", entry: "order", fault: "duplicate" };
   if (!verifyMessage(verifier, contest, message)) return { type: "void", entry: "order", fault: "forged" };
+
+  // The id is recorded even if the command is invalid, so that no one can log it again when it would be valid.
   const at = block.at as Instant;
   const fault = validateAdminCommand(ledger, body.action, at);
   ledger.administration.requests.add(id);
-  const order: LoggedAdminCommand = { id, by: message.signer, at, action: body.action };
+  const command: LoggedAdminCommand = { id, by: message.signer, at, action: body.action };
   if (fault === undefined) {
-    ledger.administration.orders.push(order);
-    carryOut(ledger, order);
+    ledger.administration.orders.push(command);
+    carryOut(ledger, command);
   }
-  return { type: "ordered", order, fault: fault ?? null };
+  return { type: "ordered", order: command, fault: fault ?? null };
 }
 
 /**
@@ -101,6 +112,7 @@ export const validateAdminCommand = rule(
   },
 );
 
+/** Whether this action is still allowed after the contest has been finalized. */
 export const staysPossible = rule((ledger: Ledger, action: Action): boolean => {
   if (action.type === "teams") return isFinalReset(ledger, action.teams);
   if (AFTER_FINALIZING.has(action.type)) return true;
@@ -111,7 +123,7 @@ export const staysPossible = rule((ledger: Ledger, action: Action): boolean => {
 });
 
 const CORRECTIONS = new Set<Action["type"]>(["accept-time", "correct-clock", "discard", "reject-outage"]);
-/** What another finalization may need first. */
+/** The actions that settle open work. They are needed again if facts arrive after the finalization. */
 const SETTLING = new Set<Action["type"]>([
   "answer",
   "close-disputes",
@@ -124,6 +136,7 @@ const SETTLING = new Set<Action["type"]>([
   "resume",
 ]);
 
+/** The actions that are always allowed after the finalization. */
 export const AFTER_FINALIZING = new Set<Action["type"]>([
   "notice",
   "message",
@@ -134,6 +147,7 @@ export const AFTER_FINALIZING = new Set<Action["type"]>([
   "switch-sandbox",
 ]);
 
+/** Returns why the contest's present state does not allow this action. */
 export const validateAction = rule((ledger: Ledger, action: Action, at: number): AdminCommandError | undefined => {
   const { administration } = ledger;
   switch (action.type) {
@@ -196,6 +210,7 @@ export const validateAction = rule((ledger: Ledger, action: Action, at: number):
       return validateTeams(ledger, action.teams);
     case "disqualify":
       if (!takesPart(ledger.maps, action.node)) return "unknown-node";
+      // The team is already disqualified, or already is not. The code for this is part of the frozen fold.
       return administration.disqualified.has(action.node) === action.out ? "unknown-node" : undefined;
     case "reject-outage": {
       const outage = outagesOf(ledger).find(({ machine, from }) => machine === action.machine && from === action.from);
@@ -214,7 +229,7 @@ export const validateAction = rule((ledger: Ledger, action: Action, at: number):
 });
 
 function isProblem(ledger: Ledger, problem: string): boolean {
-  return ledger.basis.manifest.problems.some((each) => each.id === problem);
+  return ledger.basis.manifest.problems.some(({ id }) => id === problem);
 }
 
 /** A contest can be reopened after its end, but its end cannot be moved into the past. */
@@ -222,7 +237,8 @@ function validateExtension(ledger: Ledger, byMs: number, at: number): AdminComma
   // The next finalization waits for this end, which a late decision may have moved since the last one.
   const timeline = latestTimeline(ledger);
   const durationMs = timeline.durationMs + byMs;
-  return durationMs < 1000 || (byMs < 0 && durationMs < elapsedMs(timeline, at)) ? "too-short" : undefined;
+  const endsInPast = byMs < 0 && durationMs < elapsedMs(timeline, at);
+  return durationMs < 1000 || endsInPast ? "too-short" : undefined;
 }
 
 function validateUnfreeze(ledger: Ledger, at: number): AdminCommandError | undefined {
@@ -239,7 +255,8 @@ export const validateRejudging = rule(
     const rejudging = ledger.administration.rejudgings.get(id);
     if (rejudging === undefined) return "unknown-rejudging";
     if (rejudging.status === "applied" || rejudging.status === "cancelled") return "rejudging-ended";
-    // Final tests that no machine can finish must not cost the results that are there.
+    // A run of the final tests can be ended at any time. Otherwise one test that no machine finishes would block all
+    // results.
     if (ledger.secrecy.finalRuns.has(id)) return undefined;
     return type === "rejudge-apply" && !mayApply(ledger, rejudging) ? "still-judging" : undefined;
   },
@@ -270,12 +287,15 @@ export function unfinished(ledger: Ledger, at: number): Unfinished {
   };
 }
 
-/** The command names its facts, so its scoreboard does not depend on what the log has by the time that it arrives. */
+/**
+ * Only open work prevents finalizing. The command names the facts that count, so its scoreboard needs no check against
+ * what the log has when it arrives.
+ */
 function validateFinalize(ledger: Ledger, at: number): AdminCommandError | undefined {
-  const open = unfinished(ledger, at);
-  if (open.isRunning) return "not-over";
-  if (open.unjudged + open.deadLetters + open.rejudgings + open.disputes > 0) return "unjudged";
-  return open.unanswered > 0 ? "unanswered" : undefined;
+  const work = unfinished(ledger, at);
+  if (work.isRunning) return "not-over";
+  if (work.unjudged + work.deadLetters + work.rejudgings + work.disputes > 0) return "unjudged";
+  return work.unanswered > 0 ? "unanswered" : undefined;
 }
 
 export function hasEncryptedVerdicts({ secrecy, submissions }: Ledger): boolean {
@@ -287,17 +307,17 @@ export function hasEncryptedVerdicts({ secrecy, submissions }: Ledger): boolean 
  * first. Opening an encrypted verdict does not change it, because a sage may be doing that at the same time.
  */
 export function verdictsHashOf({ submissions, standings: { rules, teams } }: Ledger): Hash {
-  const plain = { ...newStandings(rules, []), teams };
+  const plainStandings = { ...newStandings(rules, []), teams };
   const encrypted: string[] = [];
   for (const submission of submissions.values()) {
     const { id, at, practice, verdict, override, sealedOverride } = submission;
     if (practice || verdict === null) continue;
     const { sealed } = verdict.statement;
-    if (sealed === undefined) rescore(plain, submission);
+    if (sealed === undefined) rescore(plainStandings, submission);
     else encrypted.push(`${id}/${at}/${toHex(sealed)}/${(sealedOverride ?? override)?.id ?? ""}`);
   }
   // A merge logs the same submissions in another order.
-  return hashOfText([boardHashOf(signedBoardOf(plain)), ...encrypted.sort()].join());
+  return hashOfText([boardHashOf(signedBoardOf(plainStandings)), ...encrypted.sort()].join());
 }
 
 /**
@@ -310,15 +330,16 @@ export function boardHashOf(board: Board): Hash {
 
 export { hiddenFrom };
 
-export const carryOut = rule((ledger: Ledger, order: LoggedAdminCommand): void => {
-  const { id, by, at, action } = order;
+/** Applies a valid command to the ledger. */
+export const carryOut = rule((ledger: Ledger, command: LoggedAdminCommand): void => {
+  const { id, by, at, action } = command;
   const { administration } = ledger;
   switch (action.type) {
     case "judge":
     case "open-verdicts":
     case "final-tests":
     case "publish-keys":
-      applySecrecyCommand(ledger, order, action);
+      applySecrecyCommand(ledger, command, action);
       return;
     case "notice":
       administration.notices.push({ id, by, at, problem: action.problem, text: action.text });

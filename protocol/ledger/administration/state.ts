@@ -1,4 +1,9 @@
-/** The administrative state in the log: commands, questions, pauses, the freeze, rejudgings and the end. */
+/**
+ * The administrative state in the log: the organizer's commands, questions, pauses, the freeze, rejudgings and the end.
+ *
+ * A sage is one of the organizer's machines, and its seat is its right to sign commands, which it can transfer. A dead
+ * letter is a submission that no one could judge. In the records below, `by` is the signer and `at` the time.
+ */
 import type { Timeline } from "../../contest/index.ts";
 import {
   type Hash,
@@ -25,6 +30,7 @@ export const REQUESTS_MAX = 100_000;
 /** The maximum number of unanswered questions per participant, and also of its waiting printouts. */
 export const QUESTIONS_OPEN_MAX = 10;
 
+/** An announcement to all teams. */
 export interface LoggedNotice {
   readonly id: Hash;
   readonly by: NodeId;
@@ -37,6 +43,7 @@ export interface LoggedAnswer {
   readonly id: Hash;
   readonly by: NodeId;
   readonly at: Instant;
+  /** Whether every team may read the answer, and not only the one that asked. */
   readonly toAll: boolean;
   readonly asked: string | null;
   readonly content: Letter;
@@ -64,6 +71,7 @@ export interface Rejudging {
   readonly reason: string;
   /** In the order of their receipts. */
   readonly submissions: readonly LedgerSubmission[];
+  /** The verdicts that were in force when the rejudging began. */
   readonly before: ReadonlyMap<Hash, LedgerVerdict>;
   /** A null result means that no cluster could rejudge the submission, and the old verdict stands. */
   readonly results: Map<Hash, LedgerVerdict | null>;
@@ -91,6 +99,7 @@ export interface Revision {
 export interface Finalized {
   readonly by: NodeId;
   readonly at: Instant;
+  /** The hash of the final scoreboard. */
   readonly board: Hash;
   /** The organizer keeps the tests and sources secret after the contest. */
   readonly withholdKeys?: true;
@@ -119,22 +128,27 @@ export interface ContestAdministration {
   readonly toRetry: Set<Hash>;
   /** Submissions whose receipt names an earlier time that the submitter claims. */
   readonly claims: Set<Hash>;
+  /** The disqualified teams, each with the reason. */
   readonly disqualified: Map<NodeId, string>;
   /** The latest entry of each team that a `teams` command named. */
   readonly teams: Map<NodeId, TeamEntry>;
   /** By problem; the n-th is revision n. */
   readonly revisions: Map<string, Revision[]>;
   finalized: Finalized | null;
-  /** Maintained by `merge/`, which replaces these lists and never changes them. */
+  /**
+   * The merges of forks in a contest of an older protocol. `legacy/merge/` replaces this list, and never changes it.
+   */
   merges: readonly Merge[];
   /** The switches of the sandbox, each with its block. */
   upgrades: readonly (SandboxProfiles & { readonly index: number })[];
+  /** The merged commands that cannot take effect yet, also in older contests only. */
   deferred: readonly DeferredCommand[];
   /**
    * A low-priority FIFO queue for rejudging and practice. The leader assigns only a few of these at a time, so that
    * they never delay a live verdict.
    */
   readonly waiting: Map<Hash, LedgerSubmission>;
+  /** The submissions that have left `waiting`, and are being judged. */
   readonly inWork: Set<Hash>;
 }
 

@@ -1,4 +1,10 @@
-/** The member list and its certificate: what a node believes about who takes part (protocol.md §2). */
+/**
+ * The member list and its certificate: what a node believes about who takes part (protocol.md §2).
+ *
+ * The sages, which are the organizer's machines, agree on the list in numbered ballots. Each holds a seat, which is its
+ * right to vote. The certificate has their votes, and the encoded list in the field `roster`. A reveal is a sage's
+ * share of the randomness that draws the first clusters, and the manifest commits to it with a `tip`.
+ */
 import {
   codec,
   type ContestId,
@@ -19,10 +25,10 @@ import {
 import { isMemberListTooNew } from "../../model/legacy/manifest.ts";
 import { revealFits } from "../clusters/beacon.ts";
 
-/** Nodes in one process share a parsed member list, its hash and its records if they have the same bytes. */
-const parsed = new WeakMap<Uint8Array, MemberList>();
+/** These caches let the nodes of one process share the work on a member list, which can be large. */
+const parsedLists = new WeakMap<Uint8Array, MemberList>();
 const hashes = new WeakMap<Uint8Array, Hash>();
-const records = new WeakMap<MemberListCertificate, Uint8Array>();
+const encodedCertificates = new WeakMap<MemberListCertificate, Uint8Array>();
 
 /**
  * Returns the member list, or undefined unless the holders of a majority of the seats signed it in one ballot.
@@ -38,18 +44,23 @@ export function openMemberList(
   seats: Seats,
   certificate: MemberListCertificate,
 ): MemberList | undefined {
-  const value = parseMemberList(certificate.roster);
-  if (value === undefined || !isWellFormed(manifest, value) || isMemberListTooNew(manifest, value)) return undefined;
+  const memberList = parseMemberList(certificate.roster);
+  if (memberList === undefined || !isWellFormed(manifest, memberList) || isMemberListTooNew(manifest, memberList))
+    return undefined;
+
   const voters = new Set(certificate.votes.map((vote) => vote.sage));
-  if (voters.size !== certificate.votes.length || [...voters].some((voter) => !seats.wasSage(voter))) return undefined;
+  const areDistinctSages =
+    voters.size === certificate.votes.length && [...voters].every((voter) => seats.wasSage(voter));
+  if (!areDistinctSages) return undefined;
   const memberListHash = memberListHashOf(certificate);
   if (!seats.maySign(memberListHash, [...voters])) return undefined;
-  const { epoch } = value;
+
+  const { epoch } = memberList;
   const { ballot } = certificate;
   const body = codec.encode(memberListVote, { epoch, ballot, roster: memberListHash });
   const digest = signingDigest(MEMBER_LIST_VOTE_KIND, contest, body);
-  const genuine = certificate.votes.every((vote) => verifier.verify(digest, vote.signature, vote.sage));
-  return genuine ? value : undefined;
+  const areVotesGenuine = certificate.votes.every((vote) => verifier.verify(digest, vote.signature, vote.sage));
+  return areVotesGenuine ? memberList : undefined;
 }
 
 /**
@@ -78,17 +89,17 @@ export function memberListHashOf({ roster: bytes }: MemberListCertificate): Hash
 
 /** Returns the stored form. */
 export function encodeCertificate(certificate: MemberListCertificate): Uint8Array {
-  const bytes = records.get(certificate) ?? codec.encode(memberListCertificate, certificate);
-  records.set(certificate, bytes);
+  const bytes = encodedCertificates.get(certificate) ?? codec.encode(memberListCertificate, certificate);
+  encodedCertificates.set(certificate, bytes);
   return bytes;
 }
 
 export function parseMemberList(bytes: Uint8Array): MemberList | undefined {
-  const known = parsed.get(bytes);
-  if (known !== undefined) return known;
-  const value = decodeMemberList(bytes);
-  if (value !== undefined) parsed.set(bytes, value);
-  return value;
+  const cached = parsedLists.get(bytes);
+  if (cached !== undefined) return cached;
+  const memberList = decodeMemberList(bytes);
+  if (memberList !== undefined) parsedLists.set(bytes, memberList);
+  return memberList;
 }
 
 function isWellFormed(manifest: Manifest, { members, guests = [], absent, reveals }: MemberList): boolean {

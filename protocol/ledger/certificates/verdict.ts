@@ -1,5 +1,7 @@
 /**
- * Checking a verdict (protocol.md §6.6): equal statements signed by more than half of the cluster, the submitter aside.
+ * Checks a verdict's certificate (protocol.md §6.6). A cluster is the group of members that judges a submission, and
+ * each of them is an evaluator. The certificate is one statement of the result, signed by more than half of the
+ * cluster, the submitter aside.
  */
 import {
   codec,
@@ -27,8 +29,8 @@ export type VerdictError =
  * The submitter may be a member of the cluster, but its signature makes the certificate invalid. Suppose that Ann and
  * her friend Bob are two of three members. They could otherwise accept her wrong program without any other machine.
  *
- * A quarantined member still counts towards the size of the majority, but is not among the `electors` that can make it
- * up. So distrusting a member never makes a verdict easier to forge.
+ * A member that is quarantined for contradicting verdicts still counts towards the size of the majority, but is not
+ * among the `electors` that can make it up. So distrusting a member never makes a verdict easier to forge.
  */
 export function validateVerdict(
   check: CertificateCheck,
@@ -43,7 +45,7 @@ export function validateVerdict(
     electors = cluster,
   }: { readonly quorum?: number; readonly electors?: readonly NodeId[] } = {},
 ): VerdictError | undefined {
-  const evaluators = certificate.votes.map((one) => one.evaluator);
+  const evaluators = certificate.votes.map((vote) => vote.evaluator);
   if (new Set(evaluators).size !== evaluators.length) return "duplicate-evaluator";
   if (evaluators.some((evaluator) => !cluster.includes(evaluator))) return "foreign-evaluator";
   if (evaluators.includes(submitter)) return "own-verdict";
@@ -52,14 +54,14 @@ export function validateVerdict(
 }
 
 /** Caches the signature check, because a leader sees a certificate on arrival and again when its block is committed. */
-const genuine = memo<VerdictCertificate, CertificateCheck>();
+const genuineCertificates = memo<VerdictCertificate, CertificateCheck>();
 
 function isGenuine(check: CertificateCheck, certificate: VerdictCertificate): boolean {
   const { verifier, contest } = check;
-  const known = genuine.get(certificate);
-  if (known?.verifier === verifier && known.contest === contest) return true;
+  const checkedWith = genuineCertificates.get(certificate);
+  if (checkedWith?.verifier === verifier && checkedWith.contest === contest) return true;
   const digest = signingDigest(RESULT_KIND, contest, codec.encode(statement, certificate.statement));
-  if (!certificate.votes.every((one) => verifyResult(verifier, digest, one.signature, one.evaluator))) return false;
-  genuine.set(certificate, { verifier, contest });
+  if (!certificate.votes.every((vote) => verifyResult(verifier, digest, vote.signature, vote.evaluator))) return false;
+  genuineCertificates.set(certificate, { verifier, contest });
   return true;
 }

@@ -1,4 +1,12 @@
-/** A contest's cluster maps: the logged inputs, the beacon's values, and each session's map (protocol.md §3). */
+/**
+ * Who takes part in a contest, and its cluster map for each session (protocol.md §3).
+ *
+ * - A session is a period of the contest. Its map divides the members into clusters, the groups that judge together.
+ * - The beacon is the session's random value, from which the map is drawn. It is a hash of the previous beacon and of
+ *   the reveals: secret values to which the organizer's machines (sages) committed in the manifest.
+ * - The inputs of a draw are the reveals and who is left out. The log records them, and an anchor keeps them here.
+ * - `roster` is the member list that the sages signed at the start.
+ */
 import {
   type EntryOf,
   type Hash,
@@ -21,9 +29,11 @@ interface Anchor {
   readonly beacon: Hash;
   /** Members who were admitted after the member list and before this anchor. They take part in the draw. */
   readonly latecomers: readonly ListedMember[];
+  /** The nodes that the draw leaves out: the absent and the excluded ones. */
   readonly away: ReadonlySet<NodeId>;
   /** The hash of `away`. */
   readonly awayHash: Hash;
+  /** The nodes that are left out for good. */
   readonly excluded: ReadonlySet<NodeId>;
   readonly excludedHash: Hash;
   /** The latest session whose beacon was hashed. */
@@ -62,10 +72,10 @@ export const ANCHORS_MAX = 64;
 
 const NO_NODES: ReadonlySet<NodeId> = new Set();
 /**
- * Inputs are reused for this many sessions. Then nodes reported dead are drawn again; otherwise a map of dead nodes
- * only would never be replaced.
+ * Without new inputs, absent nodes are left out for this many sessions, and then drawn again. Otherwise a map whose
+ * nodes have all died would never be replaced.
  */
-const INPUTS_SERVE = 2;
+const ABSENCE_SESSIONS_MAX = 2;
 
 /** Pure results shared by all machines of a process: the simulator runs thousands of them. Emptied when full. */
 export const SHARED_MAX = 64;
@@ -115,7 +125,7 @@ export function competes(member: ListedMember | undefined): boolean {
   return member?.role === "participant" && member.team === undefined;
 }
 
-/** Whose interests a node serves: its team's, whether or not it holds the seat now, or else its own. */
+/** The team that a node belongs to, whether or not it acts for that team now. Any other node is its own team. */
 export function teamOf({ members }: MapHistory, node: NodeId): NodeId {
   return members.get(node)?.team ?? node;
 }
@@ -164,12 +174,16 @@ interface Participation {
 }
 
 /** Records logged inputs. Returns an error code if they are invalid. */
-export function recordInputs(history: MapHistory, entry: EntryOf<"map">, drawn: Participation): string | undefined {
+export function recordInputs(
+  history: MapHistory,
+  entry: EntryOf<"map">,
+  participation: Participation,
+): string | undefined {
   const fault = validateInputs(history, entry);
   if (fault !== undefined) return fault;
   // The log says who is drawn, so the entry must name no one.
   if (entry.dead.length > 0) return "dead-not-confirmed";
-  return addAnchor(history, entry, drawn);
+  return addAnchor(history, entry, participation);
 }
 
 export function validateInputs(history: MapHistory, entry: EntryOf<"map">): string | undefined {
@@ -177,9 +191,9 @@ export function validateInputs(history: MapHistory, entry: EntryOf<"map">): stri
   if (entry.session <= newest.session) return "not-newer";
   if (entry.session - newest.session > SLEEP_SESSIONS_MAX) return "too-far";
   if (entry.epoch !== history.roster.epoch) return "unknown-epoch";
-  for (const shown of entry.reveals) {
-    const tip = history.manifest.beacon.find((commitment) => commitment.sage === shown.sage)?.tip;
-    if (tip === undefined || shown.session !== entry.session || !revealFits(tip, shown.session, shown.preimage)) {
+  for (const reveal of entry.reveals) {
+    const tip = history.manifest.beacon.find((commitment) => commitment.sage === reveal.sage)?.tip;
+    if (tip === undefined || reveal.session !== entry.session || !revealFits(tip, reveal.session, reveal.preimage)) {
       return "bad-reveal";
     }
   }
@@ -192,7 +206,7 @@ export function addAnchor(
   { session, reveals }: EntryOf<"map">,
   { absent, latecomers, excluded }: Participation,
 ): "unsorted" | undefined {
-  if (!isSortedSet(reveals.map((shown) => shown.sage))) return "unsorted";
+  if (!isSortedSet(reveals.map((reveal) => reveal.sage))) return "unsorted";
   const beacon = nextBeacon(beaconAt(history.anchors.at(-1) as Anchor, session - 1), reveals);
   history.anchors.push(anchorOf(session, beacon, latecomers, absent, excluded));
   if (history.anchors.length > ANCHORS_MAX) history.anchors.shift();
@@ -211,18 +225,21 @@ export function mapOf(history: MapHistory, session: number): SessionMap | undefi
   if (anchor === undefined) return undefined;
   const beacon = beaconAt(anchor, session);
   const away = absentAt(anchor, session);
+
   const { latecomers } = anchor;
-  const late = latecomers.map(({ id }) => id).join();
-  const key = `${history.rosterHash}/${late}/${beacon}/${away === anchor.away ? anchor.awayHash : anchor.excludedHash}`;
-  const known = sharedMaps.get(key);
-  if (known !== undefined) return known;
+  const lateIds = latecomers.map(({ id }) => id).join();
+  const awayHash = away === anchor.away ? anchor.awayHash : anchor.excludedHash;
+  const key = `${history.rosterHash}/${lateIds}/${beacon}/${awayHash}`;
+  const cached = sharedMaps.get(key);
+  if (cached !== undefined) return cached;
+
   const { clusterSize, keepRegions, evaluators, judgeProfile } = history.manifest;
   const members = latecomers.length === 0 ? history.roster.members : withLateJoiners(history.roster, latecomers);
   const map = drawClusters({ beacon, members, away, clusterSize, keepRegions, evaluators, judgeProfile });
-  const drawn = { key, map, languages: map.clusters.map((cluster) => languagesOf(history, cluster)) };
+  const sessionMap = { key, map, languages: map.clusters.map((cluster) => languagesOf(history, cluster)) };
   if (sharedMaps.size >= SHARED_MAX) sharedMaps.clear();
-  sharedMaps.set(key, drawn);
-  return drawn;
+  sharedMaps.set(key, sessionMap);
+  return sessionMap;
 }
 
 /** Returns all members in member list order. */
@@ -237,15 +254,15 @@ export function absentIn(history: MapHistory, session: number): ReadonlySet<Node
 }
 
 function absentAt(anchor: Anchor, session: number): ReadonlySet<NodeId> {
-  return session - anchor.session < INPUTS_SERVE ? anchor.away : anchor.excluded;
+  return session - anchor.session < ABSENCE_SESSIONS_MAX ? anchor.away : anchor.excluded;
 }
 
 /** The maximum number of sessions without logged inputs. Only a wrong clock can exceed it. */
 const SLEEP_SESSIONS_MAX = 100_000;
 
 export function anchorFor(history: MapHistory, session: number): Anchor | undefined {
-  const found = history.anchors.findLast((anchor) => anchor.session <= session);
-  return found === undefined || session - found.session > SLEEP_SESSIONS_MAX ? undefined : found;
+  const latest = history.anchors.findLast((anchor) => anchor.session <= session);
+  return latest === undefined || session - latest.session > SLEEP_SESSIONS_MAX ? undefined : latest;
 }
 
 /** A session without logged inputs hashes the previous beacon. The last result is cached. */
@@ -277,18 +294,19 @@ export function anchorOf(
 function languagesOf(history: MapHistory, cluster: readonly NodeId[]): ReadonlySet<string> {
   const counts = new Map<string, number>();
   for (const member of cluster) {
-    const own = history.members.get(member)?.capabilities.languages ?? [];
+    const offered = history.members.get(member)?.capabilities.languages ?? [];
     // Any judge can check answer files.
-    for (const language of own.length === 0 ? own : [...own, "text"]) {
+    for (const language of offered.length === 0 ? offered : [...offered, "text"]) {
       counts.set(language, (counts.get(language) ?? 0) + 1);
     }
   }
-  const enough = majorityOf(cluster.length);
-  const languages = [...counts].flatMap(([language, count]) => (count >= enough ? [language] : [])).sort();
+
+  const majority = majorityOf(cluster.length);
+  const languages = [...counts].flatMap(([language, count]) => (count >= majority ? [language] : [])).sort();
   const key = languages.join();
-  const known = languageSets.get(key) ?? new Set(languages);
-  languageSets.set(key, known);
-  return known;
+  const interned = languageSets.get(key) ?? new Set(languages);
+  languageSets.set(key, interned);
+  return interned;
 }
 
 export function isSortedSet(names: readonly string[]): boolean {
@@ -305,10 +323,11 @@ export function redraw(
   const { anchors, latecomers } = history;
   const beacon = beaconOf(history, session);
   if (beacon === undefined) return;
+
   const later = anchors.filter((anchor) => anchor.session > session);
   anchors.length = anchors.findLastIndex((anchor) => anchor.session < session) + 1;
-  for (const each of [{ session, beacon }, ...later])
-    anchors.push(anchorOf(each.session, each.beacon, latecomers, absent, excluded));
+  for (const draw of [{ session, beacon }, ...later])
+    anchors.push(anchorOf(draw.session, draw.beacon, latecomers, absent, excluded));
   if (anchors.length > ANCHORS_MAX) anchors.shift();
 }
 
@@ -332,16 +351,17 @@ export function lotOrder(history: MapHistory, session: number): readonly NodeId[
   const anchor = anchorFor(history, session);
   if (anchor === undefined) return [];
   const beacon = beaconAt(anchor, session);
-  const late = history.latecomers.map(({ id }) => id);
-  const key = `${beacon}/${anchor.latecomers.length}/${late.join()}`;
+
+  const lateIds = history.latecomers.map(({ id }) => id);
+  const key = `${beacon}/${anchor.latecomers.length}/${lateIds.join()}`;
   let order = sharedOrders.get(key);
   if (order === undefined) {
-    // A team's nodes share one place, so it gains nothing by moving its seat once the beacon is known.
-    const drawn = new Map<NodeId, NodeId[]>();
+    // A team's nodes share one place, so it gains nothing by switching nodes once the beacon is known.
+    const nodesByTeam = new Map<NodeId, NodeId[]>();
     for (const { id, team = id } of [...history.roster.members, ...anchor.latecomers])
-      drawn.set(team, [...(drawn.get(team) ?? []), id]);
-    const places = bySortition(hashOfText(`${beacon}/council`), [...drawn.keys()]);
-    order = [...places.flatMap((team) => drawn.get(team) ?? []), ...late.slice(anchor.latecomers.length)];
+      nodesByTeam.set(team, [...(nodesByTeam.get(team) ?? []), id]);
+    const places = bySortition(hashOfText(`${beacon}/council`), [...nodesByTeam.keys()]);
+    order = [...places.flatMap((team) => nodesByTeam.get(team) ?? []), ...lateIds.slice(anchor.latecomers.length)];
     if (sharedOrders.size >= ORDERS_MAX) sharedOrders.clear();
     sharedOrders.set(key, order);
   }

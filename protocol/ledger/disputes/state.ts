@@ -37,6 +37,11 @@ export interface Hearing {
   jury: DisputePanel | null;
 }
 
+/** A hearing that no one has asked for, and that has no panel yet. */
+export function newHearing(submission: LedgerSubmission, before: LedgerVerdict, at: Instant, from: number): Hearing {
+  return { submission, before, by: null, reason: "", dissents: new Map(), at, from, heard: 0, jury: null };
+}
+
 export interface DisputePanel {
   readonly session: number;
   /** Its number among the submission's assignments. */

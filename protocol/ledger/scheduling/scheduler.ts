@@ -1,28 +1,36 @@
 /**
- * Which cluster gets a task: the least pending expected cost among the clusters that have a leader and the language
- * (protocol.md §6.3). A fold of the log, so that anyone can check every choice.
+ * Tracks the clusters' loads, which decide where a task goes (protocol.md §6.3). It is a fold of the log, so anyone can
+ * check the leader's choices.
+ *
+ * A cluster is a group of members that judge together for one session, and a task is one submission for it to judge. A
+ * cluster's load is the expected judging time of its unfinished tasks. A task's `home` is the cluster that the lot
+ * gives it. A receipt is the log's record that a submission has arrived.
  */
 import type { Hash, NodeId } from "../../model/index.ts";
 import { LeastLoaded } from "./least-loaded.ts";
 
 export interface SchedulerCluster {
   readonly languages: ReadonlySet<string>;
-  /** Has a logged leader. */
+  /** Whether the log names a leader for it. */
   led: boolean;
   /** True if enough of its members' results count to form a majority (§9). */
   fit: boolean;
   /** Sum of the expected costs of its unsettled tasks, in ms. */
   load: number;
   tasks: number;
-  /** 100 is one slot at the usual speed on each machine. */
+  /**
+   * How much it can judge: 100 is one slot at the usual speed on each machine. Absent until {@link setShares} is
+   * called.
+   */
   capacity?: number;
 }
 
 export interface Scheduler {
   session: number;
   clusters: SchedulerCluster[];
-  /** The block that drew these clusters, and the running total of their capacities. */
+  /** The block that drew these clusters. */
   drawn: { readonly index: number; readonly at: number };
+  /** The running total of the clusters' capacities. */
   shares: readonly number[];
   /** When the last full group of receipts was logged, and when one last filled quickly. Only retries use it. */
   arrivals: { readonly groupAt: number; readonly rushAt: number };
@@ -78,7 +86,7 @@ export function recordArrival(scheduler: Scheduler, receipts: number, at: number
 /** Starts a new session, with new clusters that have no load. */
 export function resetClusters(scheduler: Scheduler, session: number, languages: readonly ReadonlySet<string>[]): void {
   scheduler.session = session;
-  scheduler.clusters = languages.map((each) => ({ languages: each, led: false, fit: true, load: 0, tasks: 0 }));
+  scheduler.clusters = languages.map((offered) => ({ languages: offered, led: false, fit: true, load: 0, tasks: 0 }));
   scheduler.assigned.clear();
   scheduler.byLanguage.clear();
 }
@@ -87,7 +95,7 @@ export function markLed(scheduler: Scheduler, cluster: number): void {
   const entry = scheduler.clusters[cluster];
   if (entry === undefined) return;
   entry.led = true;
-  weigh(scheduler, cluster, entry);
+  updateWeights(scheduler, cluster, entry);
 }
 
 /** Known liars may make up most of a cluster. Other clusters then get its work. */
@@ -97,12 +105,14 @@ export function markFit(scheduler: Scheduler, isFit: (cluster: number) => boolea
 }
 
 /** Called when anything changed that decides whether a cluster gets the next task. */
-function weigh({ byLanguage }: Scheduler, index: number, cluster: SchedulerCluster): void {
+function updateWeights({ byLanguage }: Scheduler, index: number, cluster: SchedulerCluster): void {
   for (const [language, loads] of byLanguage) loads.set(index, weightOf(cluster, language));
 }
 
+/** The cluster with the lowest weight gets the next task in this language. Infinity means that it cannot take one. */
 export function weightOf({ languages, led, fit, load, capacity }: SchedulerCluster, language: string): number {
-  // Being led plays no part here, because the central leader decides when to log a cluster's leader.
+  // With capacities, it does not matter whether a cluster is led. The central leader decides when to log a cluster's
+  // leader, and could otherwise steer tasks by waiting.
   if (capacity !== undefined)
     return fit && languages.has(language) ? loadMsOf({ load, capacity }) : Number.POSITIVE_INFINITY;
   if (!led || !languages.has(language)) return Number.POSITIVE_INFINITY;
@@ -139,14 +149,16 @@ export function leastLoadedFrom(
   canJudge: (cluster: number) => boolean,
 ): number | undefined {
   const loads = loadsFor(scheduler, language);
+
+  // A cluster that cannot judge the task is hidden from the search by an infinite load, and restored afterwards.
   const skipped = new Map<number, number>();
-  let found = loads.find(home);
-  for (; found !== undefined && !canJudge(found); found = loads.find(home)) {
-    skipped.set(found, loads.loadOf(found));
-    loads.set(found, Number.POSITIVE_INFINITY);
+  let candidate = loads.find(home);
+  for (; candidate !== undefined && !canJudge(candidate); candidate = loads.find(home)) {
+    skipped.set(candidate, loads.loadOf(candidate));
+    loads.set(candidate, Number.POSITIVE_INFINITY);
   }
   for (const [index, load] of skipped) loads.set(index, load);
-  return found;
+  return candidate;
 }
 
 export function expectedCost(scheduler: Scheduler, problem: string, language: string, firstGuessMs: number): number {
@@ -190,10 +202,13 @@ export function addLoad(scheduler: Scheduler, cluster: number, cost: number): vo
   const entry = scheduler.clusters[cluster];
   if (entry === undefined) return;
   entry.load += cost;
-  weigh(scheduler, cluster, entry);
+  updateWeights(scheduler, cluster, entry);
 }
 
-/** `tookMs` is the time from assignment to verdict, by the blocks' times. The weight is 1/4, in integers only. */
+/**
+ * Moves the expected cost a quarter of the way towards `tookMs`, the time from assignment to verdict. It is rounded to
+ * an integer, so that all nodes agree.
+ */
 export function learnCost(
   scheduler: Scheduler,
   problem: string,

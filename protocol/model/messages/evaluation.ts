@@ -1,4 +1,13 @@
-/** From submission to verdict (protocol.md §6). */
+/**
+ * The messages on the way from a submission to its verdict (protocol.md §6).
+ *
+ * The submitter sends its program to the central leader, who logs a receipt and assigns a task to a cluster: a group of
+ * members that judge together, with a leader of its own. Each member that runs the program is an evaluator. It first
+ * sends a commitment, which is a hash of its result, and reveals the result only when the commitments are fixed, so
+ * that it cannot copy another's. Equal results from a majority form the verdict's certificate.
+ *
+ * A sage is one of the organizer's machines. At a secret level, only trusted judges and solvers see the tests.
+ */
 import {
   bytes,
   decode,
@@ -128,17 +137,19 @@ export function hasDistinctNames(body: Pick<Submission, "filename" | "source" | 
  * an id that no header has, so it cannot be passed off as the source of a receipt.
  */
 export function submissionIdOf(message: SignedMessage): Hash {
-  return remembered(submissionIds, message, () => idByHeader(message) ?? hashOfJoined(message.signer, message.body));
+  return cachedHash(submissionIds, message, () => idByHeader(message) ?? hashOfJoined(message.signer, message.body));
 }
 
 /** Cached, because every stage of processing asks for it. */
 const submissionIds = memo<SignedMessage, Hash>();
 const commitmentHashes = memo<SignedMessage, Hash>();
 
-function remembered(known: Memo<SignedMessage, Hash>, message: SignedMessage, find: () => Hash): Hash {
-  let found = known.get(message);
-  if (found === undefined) known.set(message, (found = find()));
-  return found;
+function cachedHash(cache: Memo<SignedMessage, Hash>, message: SignedMessage, compute: () => Hash): Hash {
+  const cached = cache.get(message);
+  if (cached !== undefined) return cached;
+  const computed = compute();
+  cache.set(message, computed);
+  return computed;
 }
 
 /** A million points. */
@@ -183,7 +194,7 @@ export const statement = struct({
   /** Since protocol 4: see `JudgeResult.testValues`. */
   testValues: optional(list(nullable(integer(0, VALUE_MICROS_MAX)), TEST_VALUES_MAX, 1)),
 });
-/** A statement with the most groups and test values, and a little room. */
+/** The size of a statement with the most groups and test values, plus a little room. */
 export const RESULT_BYTES_MAX = 4096;
 export type Statement = ShapeOf<typeof statement>;
 
@@ -222,7 +233,7 @@ export const commitment = struct({ ...task, commitment: hash });
 export const COMMITMENT_KIND = "commitment";
 
 export function commitmentOf(result: SignedMessage): Hash {
-  return remembered(commitmentHashes, result, () => hashOfJoined(`${result.signer}/`, result.body, result.signature));
+  return cachedHash(commitmentHashes, result, () => hashOfJoined(`${result.signer}/`, result.body, result.signature));
 }
 
 /**
@@ -254,7 +265,7 @@ export const abstention = struct({
 /** evaluator → cluster leader and submitter, best effort. */
 export const progress = struct({ ...task, done: integer(0, 100_000), total: integer(0, 100_000) });
 
-/** A member says that its sandbox is not the contest's. */
+/** member → sage and other members: its sandbox is not the contest's. */
 export const sandboxReport = struct({ judgeProfile: hash, at: integer(0, INSTANT_MAX) });
 
 export const REFUSALS = [
@@ -312,7 +323,7 @@ export const detail = struct({
   sealedBytes: optional(integer(1024, DETAIL_BYTES_MAX / 2)),
 });
 
-/** A busy sage to a judge: it restores the padding of encrypted details itself. */
+/** busy sage → judge: leave out the padding of encrypted details, because the sage restores it. */
 export const trimRequest = struct({});
 
 /** Council members and leaders fetch the submissions that belong to receipts from each other, this many at a time. */

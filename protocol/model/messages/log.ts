@@ -1,4 +1,13 @@
-/** The contest log (protocol.md §5): blocks, their entries, acknowledgements, catch-up. */
+/**
+ * The shapes of the contest's log (protocol.md §5): its blocks, their entries, and the messages that replicate them.
+ *
+ * - The central leader signs the blocks of its term. A block is committed when a majority of the council, a few of the
+ *   members, has acknowledged it.
+ * - For each session, a map divides the members into clusters, which judge the submissions.
+ * - A sage is one of the organizer's machines, and its seat is its right to sign for the contest.
+ * - A fork is a log that has grown two branches, as after a network split. One branch loses, and its blocks are
+ *   dropped.
+ */
 import {
   boolean,
   bytes,
@@ -53,7 +62,7 @@ const mapEntry = struct({
   /** Sorted. */
   dead: list(nodeId, DEAD_MAX),
 });
-/** A submission's receipt (§6.2). */
+/** Records that a submission has arrived (§6.2). */
 const receiptEntry = struct({
   type: literal("receipt"),
   submission: hash,
@@ -69,7 +78,7 @@ const receiptEntry = struct({
   /** Since protocol 7: the team's signature. `at` is then only the council's stamp. */
   header: optional(signedMessage),
 });
-/** In the session of the block's term (§6.3). */
+/** Gives a submission to a cluster of the block's session (§6.3). */
 const assignmentEntry = struct({
   type: literal("assignment"),
   submission: hash,
@@ -138,7 +147,7 @@ const attestedEntry = struct({ type: literal("attested"), messages: list(signedM
 /** A contestant opens its individual window. */
 const startEntry = struct({ type: literal("start"), message: signedMessage });
 
-/** Since protocol 4: a node takes its team's mandate. */
+/** Since protocol 4: a node takes its team's mandate, the right to vote and judge for that team. */
 const mandateEntry = struct({ type: literal("team-seat"), message: signedMessage });
 
 /** Since protocol 4: facts from the losing branch of a fork (§5). */
@@ -147,7 +156,7 @@ const mergeEntry = struct({ type: literal("merge"), message: signedMessage });
 /** Since protocol 6: an organizer's machine confirms or corrects verdicts (§7). */
 const confirmationEntry = struct({ type: literal("confirmation"), message: signedMessage });
 
-/** Since protocol 7: an organizer's stamp, or a part of a finalization. */
+/** Since protocol 7: a sage's stamp, which says when it first had some submissions, or a part of a finalization. */
 const factEntry = struct({ type: literal("fact"), message: signedMessage });
 
 export const logEntry = union(
@@ -221,7 +230,7 @@ export const appendRefused = struct({ term: integer(0, TERM_MAX), promised: inte
 /** council member → possible candidates and the leader's cluster: it no longer follows this term's leader. */
 export const distrust = struct({ term: integer(0, TERM_MAX) });
 
-/** Since 0.8.0. Older nodes ignore it. */
+/** central leader → all: submissions are queueing for its link. Nodes before 0.8.0 ignore it. */
 export const congested = struct({ term: integer(0, TERM_MAX), at: integer(0, INSTANT_MAX) });
 
 /** Requests the log from an index onward. Candidates also get the uncommitted tail. */
@@ -244,5 +253,6 @@ export const droppedBlocks = struct({
   end: optional(hash),
 });
 
+/** A dropped branch that is longer than one message is fetched in parts. `end` is the hash of its last block. */
 export const droppedRequest = struct({ end: hash, part: integer(0, BLOCKS_MAX) });
 export const droppedPart = struct({ part: integer(0, BLOCKS_MAX), committed: list(committed, 4096, 1) });

@@ -1,4 +1,12 @@
-/** The contest manifest (protocol.md §2): everything that decides a contest, signed by its organizer. */
+/**
+ * The contest manifest (protocol.md §2): everything that decides a contest, signed by its organizer.
+ *
+ * - A sage is one of the organizer's machines. It registers the members, and releases the problems' keys at the start.
+ * - For each session, the members are drawn into clusters, which judge. The council is the few that replicate the log.
+ * - A bundle is an archive of a problem's files. A sealed one is encrypted until the start.
+ * - A secret level is `evaluators: organizers` or `solvers`, under which other machines never see the hidden tests.
+ * - A judge profile is a hash of everything in the sandbox that can affect a verdict.
+ */
 import {
   boolean,
   bytes,
@@ -258,9 +266,9 @@ export function protocolOf(message: SignedMessage): number {
   return decode(manifest, message.body, MANIFEST_BYTES_MAX)?.protocol ?? 1;
 }
 
-/** The manifest of contest `wanted`, or undefined unless it hashes to it and its organizer signed it. */
-export function openManifest(verifier: Verifier, wanted: ContestId, message: SignedMessage): Manifest | undefined {
-  if (message.kind !== MANIFEST_KIND || contestIdOf(message) !== wanted) return undefined;
+/** The manifest of `contest`, or undefined unless it hashes to that id and its organizer signed it. */
+export function openManifest(verifier: Verifier, contest: ContestId, message: SignedMessage): Manifest | undefined {
+  if (message.kind !== MANIFEST_KIND || contestIdOf(message) !== contest) return undefined;
   const value = decode(manifest, message.body, MANIFEST_BYTES_MAX);
   if (value === undefined || value.organizer !== message.signer || validateManifest(value) !== undefined)
     return undefined;
@@ -271,38 +279,41 @@ export function openManifest(verifier: Verifier, wanted: ContestId, message: Sig
 export function validateManifest(value: Manifest): string | undefined {
   const tooNew = settingTooNew(value);
   if (tooNew !== undefined) return tooNew;
-  const sages = new Set<string>(value.sages.map((sage) => sage.id));
-  if (sages.size !== value.sages.length) return "a sage is named twice";
-  if (new Set(value.problems.map((problem) => problem.id)).size !== value.problems.length) {
-    return "two problems have the same short name";
-  }
-  if (new Set(value.problems.map((problem) => problem.label)).size !== value.problems.length) {
-    return "two problems have the same label";
-  }
-  if (new Set(value.languages).size !== value.languages.length) return "a language is named twice";
-  if (value.recoveryKey !== undefined && !sages.has(value.organizer))
+
+  const sages = value.sages.map((sage) => sage.id);
+  if (hasDuplicates(sages)) return "a sage is named twice";
+  if (hasDuplicates(value.problems.map((problem) => problem.id))) return "two problems have the same short name";
+  if (hasDuplicates(value.problems.map((problem) => problem.label))) return "two problems have the same label";
+  if (hasDuplicates(value.languages)) return "a language is named twice";
+  if (value.recoveryKey !== undefined && !sages.includes(value.organizer))
     return "a contest with a recovery key needs its organizer as a sage";
-  if (new Set(value.packs?.map((pack) => pack.language)).size !== (value.packs?.length ?? 0))
-    return "a language has two packs";
-  if (value.beacon.some((entry) => !sages.has(entry.sage))) return "a beacon commitment names no sage";
-  if (new Set(value.beacon.map((entry) => entry.sage)).size !== value.beacon.length) return "a sage has two beacons";
+  if (hasDuplicates(value.packs?.map((pack) => pack.language) ?? [])) return "a language has two packs";
+  if (value.beacon.some((entry) => !sages.includes(entry.sage))) return "a beacon commitment names no sage";
+  if (hasDuplicates(value.beacon.map((entry) => entry.sage))) return "a sage has two beacons";
   if (value.registration.policy === "token" && value.registration.tokenHash === null) return "the token is missing";
-  return validateKinds(value) ?? validateMeasure(value) ?? validateSecrets(value) ?? validateOfficialRules(value);
+  return validateProblemKinds(value) ?? validateMeasure(value) ?? validateSecrets(value) ?? validateFeedback(value);
 }
 
-function validateOfficialRules(value: Manifest): string | undefined {
+function hasDuplicates(names: readonly string[]): boolean {
+  return new Set(names).size !== names.length;
+}
+
+/** If contestants see only the samples' results, the hidden tests must be packed as final tests. */
+function validateFeedback(value: Manifest): string | undefined {
   const { feedback } = value.rules;
-  const open = value.problems.find(({ finalTests, outputOnly }) => (finalTests ?? outputOnly) === undefined);
-  return feedback === "samples" && open !== undefined
-    ? `problem ${open.label} was not packed for "feedback: samples"`
+  const withoutFinalTests = value.problems.find(
+    ({ finalTests, outputOnly }) => (finalTests ?? outputOnly) === undefined,
+  );
+  return feedback === "samples" && withoutFinalTests !== undefined
+    ? `problem ${withoutFinalTests.label} was not packed for "feedback: samples"`
     : undefined;
 }
 
-function validateKinds(value: Manifest): string | undefined {
+function validateProblemKinds(value: Manifest): string | undefined {
   for (const { label, outputOnly, optimization, languages = [], sourceBytesMax } of value.problems) {
     const isProgram = !languages.includes("text") && sourceBytesMax <= PROGRAM_BYTES_MAX;
-    if (outputOnly === undefined ? !isProgram : languages.join() !== "text")
-      return `problem ${label} must take either programs or answer files`;
+    const fitsItsKind = outputOnly === undefined ? isProgram : languages.join() === "text";
+    if (!fitsItsKind) return `problem ${label} must take either programs or answer files`;
     if (optimization !== undefined && value.rules.type !== "ioi")
       return `problem ${label} is an optimization problem, which needs "scoreboard_type: score"`;
   }
@@ -355,11 +366,12 @@ function validateSecrets(value: Manifest): string | undefined {
   // At the other levels one key opens a problem's statement and its tests, and every machine that judges needs it.
   if (value.windowMs !== undefined && !isSecret)
     return 'individual windows need "evaluators: organizers" or "evaluators: solvers"';
+
   for (const { label, rootKeyHash, sourceKey: firstKey, secretTests, finalTests } of value.problems) {
     const hasSecrets = isSecret || finalTests !== undefined;
-    const fits = (rootKeyHash !== undefined) === hasSecrets && (firstKey !== undefined) === isSecret;
-    if (!fits || (secretTests !== undefined) !== isSecret)
-      return `problem ${label} was not packed for "evaluators: ${value.evaluators}"`;
+    const hasRightKeys = (rootKeyHash !== undefined) === hasSecrets && (firstKey !== undefined) === isSecret;
+    const hasRightTests = (secretTests !== undefined) === isSecret;
+    if (!hasRightKeys || !hasRightTests) return `problem ${label} was not packed for "evaluators: ${value.evaluators}"`;
   }
   return undefined;
 }

@@ -2,6 +2,14 @@
  * Every kind of message: its shape, its largest body, how urgent it is at a busy node, who sends it and who acts upon
  * it. Routing, priorities and limits read this table.
  * How to add a kind: docs/ARCHITECTURE.md.
+ *
+ * The roles in the table:
+ * - A sage is one of the organizer's machines. Its seat is its right to sign for the contest, which it can transfer.
+ * - A member is a registered machine. A guest takes part from a browser, through a host.
+ * - The central leader writes the log, and the council is the few members that acknowledge its blocks.
+ * - A cluster is a group of members that judge together. Its leader collects the results of its evaluators.
+ *
+ * The kinds' names are sent, so they keep their first spellings: `roster` is the member list, and `order` a command.
  */
 import { decode, encode, type Shape, type ShapeOf } from "../codec.ts";
 import { AUTHORITIES_BYTES_MAX, AUTHORITY_BYTES_MAX, authorities, authority } from "./authority.ts";
@@ -123,6 +131,7 @@ interface Sending<T> {
   readonly isPublic?: true;
 }
 
+/** All messages of the kind have one subject, so only the newest waits to be sent. */
 const ONLY_NEWEST = { subject: () => "" };
 const PUBLIC = { isPublic: true } as const;
 
@@ -710,6 +719,7 @@ export function subjectOf(message: SignedMessage): string | undefined {
   return sendingOf(message.kind).subject?.(lazyBodyOf(message));
 }
 
+/** Returns a function that decodes the body when it is first needed. */
 function lazyBodyOf({ kind, body }: SignedMessage): () => unknown {
   let decoded: unknown;
   return () => (decoded ??= decodeBody(kind as MessageKind, body));
