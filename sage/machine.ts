@@ -1,5 +1,11 @@
-/** A sage's state machine. This entry point only dispatches. */
-import { type Admission, divisionAmong } from "../protocol/model/messages/registration.ts";
+/**
+ * The state machine of a sage, which is one of the organizer's machines. It registers the nodes, agrees with the other
+ * sages on the member list, releases the problems' keys at the start, and reveals randomness for each session. This
+ * entry point only dispatches events.
+ *
+ * `s` is the sage's state. Its seat is its right to sign for the contest, and `authorities` are the messages that
+ * transfer seats. A sage "listens" while it waits to hear of a member list that may exist already.
+ */
 import {
   contestIdOf,
   decodeMessage,
@@ -20,22 +26,13 @@ import {
   MemberListSpace,
 } from "../protocol/model/index.ts";
 import { sageRulebookOf } from "./legacy/rulebook.ts";
-import type { SageCommand, SageConfig, SageEffect, SageEvent, SageReply } from "./types.ts";
+import type { SageConfig, SageEffect, SageEvent, SageReply } from "./types.ts";
 import { hasParticipants } from "./opening.ts";
-import {
-  ADMISSION_KEY_PREFIX,
-  ban,
-  enroll,
-  ENROLLED,
-  merge,
-  REMOVAL_KEY_PREFIX,
-  sendAuthorities,
-  newcomerRefusal,
-} from "./registration.ts";
+import { ADMISSION_KEY_PREFIX, askForAdmissions, merge, REMOVAL_KEY_PREFIX, sendAuthorities } from "./registration.ts";
 import {
   askForMemberList,
   BALLOT_TIMER,
-  followMemberList,
+  openContest,
   propose,
   reopenRegistration,
   restoreAgreement,
@@ -45,15 +42,12 @@ import {
   announce,
   AUTHORITIES_KEY,
   beginListening,
-  giveBack,
   mayHaveMissed,
-  NO_AUTHORITY,
   publishAuthorities,
-  reclaim,
   remindFormer,
   restoreAuthorities,
-  transfer,
 } from "./authority.ts";
+import { onCommand } from "./commands.ts";
 import { compareAdmissions } from "./comparing.ts";
 import {
   KEYS_TIMER,
@@ -78,7 +72,6 @@ import {
   everybodyOf,
   presentOf,
   type Sage,
-  send,
   setTimer,
   signed,
 } from "./state.ts";
@@ -96,9 +89,11 @@ export const SAGE_RECORDS = { authorities: AUTHORITIES_KEY, roster: MEMBER_LIST_
 export interface SageView {
   /** Whether this node currently holds a seat. */
   readonly holdsSeat: boolean;
+  /** The number of registered machines. */
   readonly registered: number;
   /** The same count with guests and the teams of a roster. */
   readonly everybody: number;
+  /** Whether registration has closed for the member list. */
   readonly closed: boolean;
 }
 
@@ -157,17 +152,22 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     keysReleased: false,
     doubtMs: 0,
   };
+
   const stored = [...records];
   // Transfers come first, because the signers of the other records may have received their seats through them.
   for (const { key, value } of stored) if (key === AUTHORITIES_KEY) restoreAuthorities(s, value);
   for (const message of config.authorities ?? []) s.seats.apply(message, config.verifier, contest);
   if (!s.seats.wasSage(s.self)) throw new InvariantError("the manifest does not name this sage");
+
   for (const { key, value } of stored) {
     restoreAgreement(s, key, value);
-    if (!key.startsWith(ADMISSION_KEY_PREFIX) && !key.startsWith(REMOVAL_KEY_PREFIX)) continue;
+    const isRegistration = key.startsWith(ADMISSION_KEY_PREFIX) || key.startsWith(REMOVAL_KEY_PREFIX);
+    if (!isRegistration) continue;
     const message = decodeMessage(value, REGISTER_BYTES_MAX);
     if (message !== undefined) merge(s, message, "own");
   }
+
+  // Restoring repeats the writes and notices of the first time, which must not happen again.
   s.effects = [];
   return s;
 }
@@ -177,11 +177,14 @@ export function handleSageEvent(state: SageState, event: SageEvent): StepResult<
   const s = state;
   s.effects = [];
   s.now = event.at > s.now ? event.at : s.now;
+
   let validity: Validity | null = null;
   if (event.type === "message-received") validity = onMessage(s, event.message, event.from);
   else dispatch(s, event);
   openIfFull(s);
+  // The messages that this sage has sent to itself are handled in the same step.
   for (let message = s.local.shift(); message !== undefined; message = s.local.shift()) receive(s, message, "own");
+
   const { effects } = s;
   s.effects = [];
   return { effects, validity };
@@ -196,11 +199,14 @@ function onMessage(s: Sage, message: SignedMessage, from: NodeId): Validity {
   const { signer } = message;
   // A goodbye has no date, so a node that kept one could repeat it after its signer has returned.
   if (message.kind === "goodbye" && from !== signer) return { outcome: "ignore", code: "ignored" };
+
+  // A guest's browser cannot be dialled, so the answer goes back through the host that carried its request.
   const isCarried = message.kind === "register" && from !== signer;
   if (isCarried) s.carriers.set(signer, from);
   const code = receive(s, message);
   // The signer is not a known guest, so replies reach it without a host.
   if (isCarried && !s.guests.has(signer)) s.carriers.delete(signer);
+
   if (code === "ok") s.heardAt.set(message.signer, s.now);
   if (code === "ok" && message.kind !== "goodbye") s.stopped.delete(signer);
   return { outcome: code === "ok" ? "accept" : code === "ignored" ? "ignore" : "reject", code };
@@ -249,24 +255,13 @@ function onStarted(s: Sage): void {
   else if (s.closed) setTimer(s, BALLOT_TIMER, s.timing.ballotMs);
 }
 
-/**
- * An empty list requests the other side's admissions. A node that takes over the last seat during the contest asks the
- * former holders.
- */
-function askForAdmissions(s: Sage): void {
-  const asked = new Set([...(s.closed ? [] : othersOf(s)), ...(s.admitted.size === 0 ? s.seats.seats : [])]);
-  for (const sage of asked) if (sage !== s.self) send(s, sage, "admissions", { messages: [] });
-}
-
 function onTimer(s: Sage, timer: string): void {
   switch (timer) {
     case OPEN_TIMER:
       if (plannedStartOf(s) === null) return;
       if (isAlone(s)) s.aloneAt = s.now;
-      // A scheduled start waits for the first participant.
-      if (!hasParticipants(s) || isListening(s) || !isOpeningDue(s) || mayLackPostponement(s))
-        setTimer(s, OPEN_TIMER, s.timing.syncMs);
-      else open(s, null);
+      if (mustWaitToOpen(s)) setTimer(s, OPEN_TIMER, s.timing.syncMs);
+      else openContest(s, null);
       return;
     case BALLOT_TIMER:
       if (s.isRepairing === true) setTimer(s, BALLOT_TIMER, s.timing.ballotMs);
@@ -297,122 +292,18 @@ function onTimer(s: Sage, timer: string): void {
   }
 }
 
-/** New admissions are sent at once; this heals what was lost. */
+/** A scheduled start waits for the first participant, and until this sage is sure of its time. */
+function mustWaitToOpen(s: Sage): boolean {
+  return !hasParticipants(s) || isListening(s) || !isOpeningDue(s) || mayLackPostponement(s);
+}
+
+/** The sages compare their admissions this many `syncMs` apart. That only repairs losses: new ones are sent at once. */
 const SYNC_INTERVALS = 10;
 
 /** Opens the contest if enough nodes have registered with all sages together. */
 function openIfFull(s: Sage): void {
-  const wanted = s.config.openAtRegistered;
-  if (
-    wanted !== null &&
-    !isPostponed(s) &&
-    isSage(s) &&
-    !s.closed &&
-    !isListening(s) &&
-    presentOf(s) >= wanted &&
-    s.ballots.proposing === null
-  )
-    open(s, null);
-}
-
-function open(s: Sage, inMs: number | null): void {
-  s.openInMs = inMs;
-  propose(s);
-}
-
-function onCommand(s: Sage, command: SageCommand): SageReply {
-  switch (command.type) {
-    case "open-contest":
-      if (!isSage(s)) return NO_AUTHORITY;
-      if (s.closed) return { type: "failed", code: "already-open", reason: "the contest is already open or opening" };
-      if (!hasParticipants(s))
-        return {
-          type: "failed",
-          code: "nobody-registered",
-          reason:
-            everybodyOf(s) === 0
-              ? "nobody has registered yet"
-              : "only guests are registered, and no machine can judge them",
-        };
-      if (isListening(s))
-        return {
-          type: "failed",
-          code: "opening",
-          reason: "this sage is still checking whether the contest is already open; try again in a few seconds",
-        };
-      open(s, command.inMs);
-      return { type: "opening" };
-    case "registrations":
-      return { type: "registrations", registrations: registrationsOf(s, command.nodes) };
-    case "guest-waiting":
-      s.guestSeenAt = s.now;
-      return { type: "done" };
-    case "offer-divisions":
-      s.divisionChoices = command.choices;
-      return { type: "done" };
-    case "follow-member-list":
-      followMemberList(s, command.certificate);
-      scheduleContest(s);
-      return { type: "done" };
-    case "transfer":
-      return transfer(s, command.to, command.addresses, command.accepts);
-    case "give-back":
-      return giveBack(s, command.seat, command.addresses, command.accepts);
-    case "reclaim":
-      return takeOwnSeatBack(s, command);
-    case "check-newcomer": {
-      if (!isSage(s)) return NO_AUTHORITY;
-      const refusal = newcomerRefusal(s, command.displayName, command.node);
-      return refusal === undefined ? { type: "done" } : { type: "newcomer-refused", ...refusal };
-    }
-    case "enroll":
-      if (!isSage(s)) return NO_AUTHORITY;
-      enroll(s, command.teams);
-      return { type: "done" };
-    case "ban":
-      if (!isSage(s)) return NO_AUTHORITY;
-      if (ban(s, command.node, command.reason)) return { type: "done" };
-      return { type: "failed", code: "unknown-node", reason: "no such node is registered" };
-    default:
-      return unreachable(command);
-  }
-}
-
-function takeOwnSeatBack(
-  s: Sage,
-  { addresses, head, accepts }: Extract<SageCommand, { readonly type: "reclaim" }>,
-): SageReply {
-  const reply = reclaim(s, addresses, head, accepts);
-  if (reply.type !== "transferred") return reply;
-  askForAdmissions(s);
-  scheduleOpening(s);
-  scheduleContest(s);
-  return reply;
-}
-
-function chosenDivisionOf(s: Sage, { role, region }: Admission): { readonly division?: string } {
-  const isEnrolled = role === "guest" && region === ENROLLED;
-  const division = isEnrolled || region === "" ? undefined : divisionAmong(s.divisionChoices, region);
-  return division === undefined ? {} : { division };
-}
-
-function registrationsOf(
-  s: Sage,
-  nodes?: readonly NodeId[],
-): Extract<SageReply, { readonly type: "registrations" }>["registrations"] {
-  const admitted = nodes?.flatMap((node) => s.admitted.get(node) ?? []) ?? [...s.admitted.values()];
-  return admitted.map(({ admission, message }) => ({
-    node: admission.node,
-    displayName: admission.displayName,
-    role: admission.role,
-    ...(admission.role === "guest" || admission.region === "" ? {} : { region: admission.region }),
-    ...(admission.team === undefined ? {} : { team: admission.team }),
-    ...(admission.role === "guest" && admission.region === ENROLLED && { isFromRoster: true }),
-    ...(admission.unofficial && { unofficial: true }),
-    ...chosenDivisionOf(s, admission),
-    at: admission.at as Instant,
-    admittedBy: message.signer,
-    removed: s.removed.has(admission.node),
-    reason: s.removed.get(admission.node)?.removal.reason ?? null,
-  }));
+  const threshold = s.config.openAtRegistered;
+  if (threshold === null) return;
+  const mayOpen = !isPostponed(s) && isSage(s) && !s.closed && !isListening(s) && s.ballots.proposing === null;
+  if (mayOpen && presentOf(s) >= threshold) openContest(s, null);
 }

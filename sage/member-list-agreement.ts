@@ -1,7 +1,15 @@
 /**
- * The sages agree on one member list: single-decree Paxos (Lamport, "Paxos made simple"), whose acceptances are the
- * signatures of the published certificate. A promise closes the registration and shows the sage's reveal of session 0:
- * no node can register an id that fits a known draw (protocol.md §2, §3).
+ * The sages agree on one member list by single-decree Paxos (Lamport, "Paxos made simple"). A proposer prepares a
+ * ballot, collects promises, proposes a list, and collects votes. The votes' signatures form the list's certificate.
+ *
+ * A promise closes the sage's registration, and only then shows its reveal: its share of the randomness that draws the
+ * first clusters. So no node can register an id that fits a known draw (protocol.md §2, §3).
+ *
+ * A sage is one of the organizer's machines, and `s` is its state. Its seat is its right to sign for the contest. A
+ * seat can be transferred, and reclaimed from a holder that is lost. A sage "listens" while it waits to hear of a list
+ * that may exist already. Messages call the member list `roster`.
+ *
+ * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.
  */
 import {
   BALLOTS_MAX,
@@ -55,7 +63,7 @@ export const BALLOT_TIMER = "sage/ballot";
 const BALLOTS_KEY = STORED.sageBallots;
 export const MEMBER_LIST_KEY = STORED.sageRoster;
 const CLOSED_KEY = STORED.sageClosed;
-/** So many nodes are asked whether they have the list of a sage that has failed. */
+/** At most this many nodes are asked whether they have the list of a sage that has failed. */
 const ASKED_MAX = 256;
 
 const storedBallots = codec.struct({
@@ -66,18 +74,27 @@ const storedBallots = codec.struct({
   ),
 });
 
+/** Begins to open the contest. Without a planned start, it starts in `inMs`, or after the configured lead if null. */
+export function openContest(s: Sage, inMs: number | null): void {
+  s.openInMs = inMs;
+  propose(s);
+}
+
 /** Starts a ballot. Each sage has its own ballot numbers, so two never propose in the same one. */
 export function propose(s: Sage): void {
   if (s.certificate !== null || isListening(s)) return;
   const owners = ballotOwners(s);
-  const own = owners.indexOf(s.self);
-  if (own < 0) return;
+  const ownIndex = owners.indexOf(s.self);
+  if (ownIndex < 0) return;
   const count = owners.length;
+
   // A machine that does not answer may have opened the contest before it failed.
   if (s.proposingSince !== null) for (const node of heardLately(s).slice(0, ASKED_MAX)) askForMemberList(s, node);
   s.proposingSince ??= s.now;
-  const above = Math.max(s.ballots.promised, s.ballots.proposing?.ballot ?? -1) + 1;
-  const ballot = above + ((own - (above % count) + count) % count);
+
+  // The ballot is this sage's first one above all that it has seen.
+  const lowest = Math.max(s.ballots.promised, s.ballots.proposing?.ballot ?? -1) + 1;
+  const ballot = lowest + ((ownIndex - (lowest % count) + count) % count);
   s.ballots.proposing = { ballot, promises: new Map(), proposal: null, votes: new Map() };
   for (const sage of s.seats.holders()) send(s, sage, "roster-prepare", { epoch: s.ballots.epoch, ballot });
   setTimer(s, BALLOT_TIMER, s.timing.ballotMs + jitter(s, s.timing.ballotMs));
@@ -107,18 +124,20 @@ export function onPrepare(s: Sage, body: codec.ShapeOf<typeof memberListPrepare>
     send(s, proposer, "roster", s.certificate);
     return;
   }
+  if (body.ballot <= s.ballots.promised) return;
   // The proposer has missed the postponement, and learns of it from this node.
-  if (body.ballot <= s.ballots.promised || (isPostponed(s) && s.ballots.accepted === null)) return;
+  if (isPostponed(s) && s.ballots.accepted === null) return;
+
   s.ballots.promised = body.ballot;
   storeBallots(s);
-  close(s);
+  closeRegistration(s);
   if (proposer !== s.self) sendAdmissions(s, proposer);
   send(s, proposer, "roster-promise", {
     epoch: body.epoch,
     ballot: body.ballot,
     accepted: acceptedOf(s),
     reveal: ownReveal(s),
-    ...heardIn(heardLately(s)),
+    ...encodeHeard(heardLately(s)),
   });
   // If this proposer dies, another one takes its turn.
   if (proposer !== s.self) setTimer(s, BALLOT_TIMER, 2 * s.timing.ballotMs + jitter(s, 2 * s.timing.ballotMs));
@@ -129,7 +148,7 @@ function acceptedOf({ ballots, certificate }: Sage): AcceptedMemberList | null {
   return certificate === null ? ballots.accepted : { ballot: certificate.ballot, roster: certificate.roster };
 }
 
-function close(s: Sage): void {
+function closeRegistration(s: Sage): void {
   if (s.closed) return;
   s.closed = true;
   store(s, { key: CLOSED_KEY, value: new Uint8Array([1]) });
@@ -154,8 +173,11 @@ function ownReveal(s: Sage): Reveal | null {
   return preimage === undefined || !s.seats.heldBy(s.self).includes(seat) ? null : { sage: seat, session: 0, preimage };
 }
 
-/** Ids of tens of thousands would leave no room for a member list in the same message. */
-function heardIn(nodes: readonly NodeId[]): { readonly heard: readonly NodeId[]; readonly marks?: Uint8Array } {
+/**
+ * Names the nodes that were heard lately. Tens of thousands of ids would leave no room for a member list in the same
+ * message, so a crowd is sent as short marks.
+ */
+function encodeHeard(nodes: readonly NodeId[]): { readonly heard: readonly NodeId[]; readonly marks?: Uint8Array } {
   return nodes.length <= HEARD_MAX ? { heard: nodes } : { heard: [], marks: heardMarks.encode(nodes) };
 }
 
@@ -172,8 +194,8 @@ export function onPromise(s: Sage, body: codec.ShapeOf<typeof memberListPromise>
   proposing.promises.set(sage, { accepted: body.accepted, reveal: body.reveal, heard: body.heard, marks: body.marks });
   if (!s.seats.areMajority(proposing.promises.keys()) || !mayGoAhead(s, proposing.promises)) return;
   proposing.proposal = proposalOf(s, proposing);
-  for (const each of s.seats.holders())
-    send(s, each, "roster-propose", { ballot: body.ballot, roster: proposing.proposal });
+  for (const holder of s.seats.holders())
+    send(s, holder, "roster-propose", { ballot: body.ballot, roster: proposing.proposal });
 }
 
 /** What was accepted in the highest ballot must be proposed again; otherwise the proposer's own member list. */
@@ -185,6 +207,7 @@ function proposalOf(s: Sage, proposing: Proposing): Uint8Array {
   return accepted?.roster ?? encodeMemberList(ownMemberList(s, proposing), s.manifest.protocol);
 }
 
+/** The list that this sage proposes if none has been accepted: all who are admitted and not removed. */
 function ownMemberList(s: Sage, proposing: Proposing): MemberList {
   const names = new Set<string>();
   const members: ListedMember[] = [];
@@ -200,7 +223,8 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
     if (role === "guest") guests.push({ id, displayName });
     else members.push({ id, displayName, role, capabilities, region });
   }
-  // Two sages may each have admitted a node of one team. The earlier one gets the mandate.
+
+  // Only one node votes and judges for a team: it has the mandate. If two sages each admitted one, the earlier gets it.
   const withoutMandate = new Map(guests.map(({ id, displayName }) => [id, displayName]));
   for (const { admission } of present) {
     const { node: id, capabilities, region, team } = admission;
@@ -211,6 +235,8 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
   }
   members.sort((a, b) => (a.id < b.id ? -1 : 1));
   guests.sort((a, b) => (a.id < b.id ? -1 : 1));
+
+  // A member starts as absent unless it registered lately, or one of the sages has heard from it.
   const heard = new Set([...proposing.promises.values()].flatMap((promise) => promise.heard));
   for (const { admission } of s.admitted.values()) {
     if (s.now - admission.at <= s.timing.absentMs) heard.add(admission.node);
@@ -218,14 +244,16 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
   const marks = [...proposing.promises.values()].flatMap((promise) =>
     promise.marks === undefined ? [] : [heardMarks.decode(promise.marks)],
   );
-  const isHeard = (id: NodeId): boolean => heard.has(id) || marks.some((heardOf) => heardOf.has(markOf(id)));
+  const isHeard = (id: NodeId): boolean => heard.has(id) || marks.some((markSet) => markSet.has(markOf(id)));
   const ids = members.map(({ id }) => id);
+
   const reveals = [...proposing.promises.values()]
     .map((promise) => promise.reveal)
-    .filter((shown) => shown !== null)
+    .filter((reveal) => reveal !== null)
     // A standby shows the same reveal as the seat's holder.
     .filter(({ sage }, index, all) => all.findIndex((other) => other.sage === sage) === index)
     .sort((a, b) => (a.sage < b.sage ? -1 : 1));
+
   return {
     epoch: s.ballots.epoch,
     startsAt: startOf(s),
@@ -244,34 +272,37 @@ function startOf(s: Sage): Instant {
 /** Accepts unless it has promised a higher ballot. The acceptance is its signature on the member list. */
 export function onProposal(s: Sage, body: codec.ShapeOf<typeof memberListProposal>, proposer: NodeId): void {
   const { ballot } = body;
-  const value = decodeMemberList(body.roster);
-  if (value === undefined || value.epoch !== s.ballots.epoch || ballot < s.ballots.promised) return;
+  const memberList = decodeMemberList(body.roster);
+  if (memberList === undefined || memberList.epoch !== s.ballots.epoch || ballot < s.ballots.promised) return;
   const owners = ballotOwners(s);
   if (!isSage(s) || isListening(s) || owners[ballot % owners.length] !== proposer) return;
   s.ballots.promised = ballot;
   s.ballots.accepted = { ballot, roster: body.roster };
   storeBallots(s);
-  send(s, proposer, MEMBER_LIST_VOTE_KIND, { epoch: value.epoch, ballot, roster: hashOf(body.roster) });
+  send(s, proposer, MEMBER_LIST_VOTE_KIND, { epoch: memberList.epoch, ballot, roster: hashOf(body.roster) });
 }
 
-/** The signature was checked: it goes into the certificate. */
+/** Counts a vote, and publishes the list once there are enough. The caller has checked the signature. */
 export function onVote(s: Sage, body: codec.ShapeOf<typeof memberListVote>, sage: NodeId, signature: Uint8Array): void {
   const { proposing } = s.ballots;
-  if (proposing?.proposal === null || proposing === null || body.ballot !== proposing.ballot) return;
+  if (proposing === null || proposing.proposal === null || body.ballot !== proposing.ballot) return;
   if (body.roster !== hashOf(proposing.proposal) || s.certificate !== null) return;
   proposing.votes.set(sage, signature);
   if (!s.seats.maySign(body.roster, [...proposing.votes.keys()]) || !mayGoAhead(s, proposing.votes)) return;
-  const votes = [...proposing.votes].map(([voter, each]) => ({ sage: voter, signature: each }));
+
+  const votes = [...proposing.votes].map(([voter, vote]) => ({ sage: voter, signature: vote }));
   const certificate = {
     roster: proposing.proposal,
     ballot: proposing.ballot,
     votes: votes.sort((a, b) => (a.sage < b.sage ? -1 : 1)),
   };
   adoptMemberList(s, certificate);
+
   const message = signed(s, "roster", certificate);
   s.effects.push({ type: "publish", message });
-  // The gossip of a few nodes that have only just met may lose its first messages. A crowd has enough paths.
-  const waiting = [...s.admitted.keys()].filter((each) => isNode(s, each));
+  // A few nodes that have only just met may lose their first gossip, so they also get the list directly. A crowd has
+  // enough paths.
+  const waiting = [...s.admitted.keys()].filter((node) => isNode(s, node));
   const isCheap = waiting.length * certificate.roster.length <= BURST_BYTES;
   for (const node of [...othersOf(s), ...(isCheap ? waiting : [])]) {
     if (node !== s.self) s.effects.push({ type: "send", to: node, message });
@@ -288,25 +319,27 @@ export function learnMemberList(s: Sage, certificate: MemberListCertificate): bo
     adoptMemberList(s, certificate);
     return true;
   }
-  // After that, a former holder's signature no longer counts, unless this machine continues that holder's backup.
+
+  // A former holder's signature counts only while this sage listens, or if it continues that holder's backup.
   const isExpected = isListening(s) || s.config.authorities !== undefined;
   if (!isExpected || !isSage(s) || !isGenuine(s, certificate, (voters) => s.seats.areMajority(voters))) return false;
+
   const { ballot } = certificate;
   s.ballots.accepted = { ballot, roster: certificate.roster };
   s.ballots.promised = Math.max(s.ballots.promised, ballot);
   storeBallots(s);
   s.listenUntil = s.now;
-  close(s);
+  closeRegistration(s);
   propose(s);
   return false;
 }
 
 /** Replaces the certificate with one signed by the holders since a reclaim, the only one that newcomers accept. */
 function renew(s: Sage, certificate: MemberListCertificate): boolean {
-  const { certificate: known } = s;
-  if (s.seats.lastReclaimed === null || known === null) return false;
-  if (certificateHolds(s, known) || !certificateHolds(s, certificate)) return false;
-  if (hashOf(known.roster) !== hashOf(certificate.roster)) {
+  const { certificate: current } = s;
+  if (s.seats.lastReclaimed === null || current === null) return false;
+  if (certificateHolds(s, current) || !certificateHolds(s, certificate)) return false;
+  if (hashOf(current.roster) !== hashOf(certificate.roster)) {
     s.effects.push({ type: "notify", notice: { type: "roster-superseded" } });
     return false;
   }
@@ -317,19 +350,20 @@ function renew(s: Sage, certificate: MemberListCertificate): boolean {
 
 /** Adopts the member list that was decided in this sage's ballot or another's. */
 export function adoptMemberList(s: Sage, certificate: codec.ShapeOf<typeof memberListCertificate>): void {
-  const value = decodeMemberList(certificate.roster);
-  if (value === undefined || s.certificate !== null) return;
+  const memberList = decodeMemberList(certificate.roster);
+  if (memberList === undefined || s.certificate !== null) return;
   s.certificate = certificate;
-  s.roster = value;
+  s.roster = memberList;
   s.closed = true;
   store(s, { key: MEMBER_LIST_KEY, value: codec.encode(memberListCertificate, certificate) });
-  const { epoch, members, startsAt } = value;
+  const { epoch, members, startsAt } = memberList;
   s.effects.push({
     type: "notify",
     notice: { type: "roster-signed", epoch, members: members.length, startsAt: startsAt as Instant },
   });
 }
 
+/** Gives up this sage's member list for the one that its node now follows. */
 export function followMemberList(s: Sage, certificate: MemberListCertificate): void {
   if (s.certificate !== null && hashOf(s.certificate.roster) === hashOf(certificate.roster)) return;
   s.certificate = null;
@@ -363,10 +397,10 @@ function isGenuine(
   certificate: MemberListCertificate,
   areEnough: (voters: readonly NodeId[]) => boolean,
 ): boolean {
-  const value = decodeMemberList(certificate.roster);
+  const memberList = decodeMemberList(certificate.roster);
   const voters = new Set(certificate.votes.map((vote) => vote.sage));
-  if (value === undefined || voters.size !== certificate.votes.length || !areEnough([...voters])) return false;
-  const { epoch } = value;
+  if (memberList === undefined || voters.size !== certificate.votes.length || !areEnough([...voters])) return false;
+  const { epoch } = memberList;
   const { ballot } = certificate;
   const body = codec.encode(memberListVote, { epoch, ballot, roster: hashOf(certificate.roster) });
   const digest = signingDigest(MEMBER_LIST_VOTE_KIND, s.contest, body);

@@ -1,4 +1,10 @@
-/** The state of one sage. */
+/**
+ * The state of one sage, called `s` everywhere, and the helpers through which it emits effects.
+ *
+ * A sage is one of the organizer's machines. It admits nodes and guests (who take part from a browser), and agrees with
+ * the other sages on the member list, which fields call `roster`. Its seat is its right to sign for the contest. A
+ * reveal is its share of the randomness that draws a session's clusters.
+ */
 import type {
   Admission,
   BodyOf,
@@ -32,7 +38,7 @@ export interface Ballots {
   /** Lower ballots are not accepted. It is −1 before the first promise. */
   promised: number;
   accepted: AcceptedMemberList | null;
-  /** As proposer of `ballot`. */
+  /** The ballot that this sage is leading, if any. */
   proposing: Proposing | null;
 }
 
@@ -53,6 +59,7 @@ export interface Proposing {
     }
   >;
   proposal: Uint8Array | null;
+  /** The signature of each sage that has voted for `proposal`. */
   readonly votes: Map<NodeId, Uint8Array>;
 }
 
@@ -67,8 +74,10 @@ export interface Sage {
   readonly random: RandomState;
   now: Instant;
   effects: SageEffect[];
+  /** The messages that this sage has sent to itself, and has not handled yet. */
   readonly local: SignedMessage[];
   readonly admitted: Map<NodeId, Admitted>;
+  /** How much of the member list's size limit the admissions take. */
   readonly space: MemberListSpace;
   /** The admitted ids that take part from a browser. */
   readonly guests: Set<NodeId>;
@@ -86,7 +95,7 @@ export interface Sage {
   readonly stopped: Set<NodeId>;
   /** Guests cannot be dialled, so this has the host that last relayed for each. */
   readonly carriers: Map<NodeId, NodeId>;
-  /** The registration is closed for epoch 0. */
+  /** Whether registration has closed for the member list. Late joiners may still be admitted after the start. */
   closed: boolean;
   /** The start that the organizer has decided in place of the manifest's. Its node keeps this current. */
   decidedStart: number | null;
@@ -109,6 +118,7 @@ export interface Sage {
   roster: MemberList | null;
   /** How much of its allowance for copies of the member list the sage had used at that time. */
   listCopies: { readonly at: number; readonly spentBytes: number };
+  /** The last session whose reveal this sage has published. */
   revealed: number;
   keysReleased: boolean;
   /** How much earlier than `now` it may really be. The start and every secret wait that much longer. */
@@ -128,10 +138,10 @@ export function signed<Kind extends MessageKind>(s: Sage, kind: Kind, body: Body
   return signMessage(s.config.signer, s.contest, kind, encodeBody(kind, body));
 }
 
+/** Sends a message that is already signed. One for a guest goes to its host, which may be this sage's own node. */
 export function forward(s: Sage, to: NodeId, message: SignedMessage): void {
   const carrier = s.carriers.get(to) ?? to;
   if (to === s.self) s.local.push(message);
-  // The recipient is a guest of this node's own session machine (`sessions/core`).
   else s.effects.push({ type: "send", to: carrier, message });
 }
 
@@ -155,6 +165,7 @@ export function setTimer(s: Sage, timer: string, inMs: number): void {
   s.effects.push({ type: "set-timer", timer, at: later(s.now, Math.max(0, inMs)) });
 }
 
+/** A random number from 0 up to `boundMs`. */
 export function jitter(s: Sage, boundMs: number): number {
   return nextFraction(s.random) * boundMs;
 }
@@ -178,11 +189,12 @@ export function everybodyOf(s: Sage): number {
   return presentOf(s) + guests;
 }
 
-/** @see Sage.listenUntil */
+/** Whether the sage is still waiting to hear of a member list that may exist already. It proposes none meanwhile. */
 export function isListening(s: Sage): boolean {
   return s.now < s.listenUntil || s.isRepairing === true;
 }
 
+/** The other machines that hold a seat. */
 export function othersOf(s: Sage): readonly NodeId[] {
   return s.seats.holders().filter((sage) => sage !== s.self);
 }

@@ -1,4 +1,11 @@
-/** The inputs and outputs of a sage's machine. */
+/**
+ * The configuration, commands, replies and notices of a sage's state machine.
+ *
+ * A sage is one of the organizer's machines. It admits nodes and guests (who take part from a browser), signs the
+ * member list, and releases the problems' keys at the start. Its seat is its right to do so, which it can transfer. For
+ * each session it reveals one link of a hash chain, whose tip is in the manifest, as randomness for the draw of
+ * clusters.
+ */
 import type {
   Effect,
   Event,
@@ -66,7 +73,7 @@ export interface SageTiming {
   readonly revealLeadMs: number;
 }
 
-/** The last facts that count of a machine that loses its seat. The node adds them to a command. */
+/** When a machine loses its seat: the ids of the last facts that it signed and that still count. */
 export type Accepted = readonly Hash[] | undefined;
 
 export type SageCommand =
@@ -75,7 +82,7 @@ export type SageCommand =
    * `failed`.
    */
   | { readonly type: "open-contest"; readonly inMs: number | null }
-  /** Without `nodes`, all of them. */
+  /** Lists the registrations of these nodes, or all of them. */
   | { readonly type: "registrations"; readonly nodes?: readonly NodeId[] | undefined }
   /** This node's session machine has given up its member list for this one. */
   | { readonly type: "follow-member-list"; readonly certificate: MemberListCertificate }

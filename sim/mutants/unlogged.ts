@@ -26,7 +26,7 @@ export const UNLOGGED_MUTANTS: readonly (readonly [
     "admission-redated",
     "a renewed admission has the date of its renewal",
     "sage/registration.ts",
-    "at: admissionTime(s, known),",
+    "at: admissionTime(s, previous),",
     "at: s.now,",
   ],
   [
