@@ -1,4 +1,7 @@
-/** All checkers: one file per invariant of protocol.md. */
+/**
+ * Which checkers watch a simulated contest. A checker tests one invariant of protocol.md while the contest runs, and
+ * has a file of its own. The scenario's protocol version decides which invariants are promised.
+ */
 import { hasFacts, type Scenario } from "../contest/scenario.ts";
 import { anyOneMachine } from "./any-one-machine.ts";
 import { centralLeader } from "./central-leader.ts";
@@ -79,7 +82,7 @@ const FROM_PROTOCOL_7: readonly CheckerMaker[] = [settledOnce, guardedSteps, sco
 
 export const CHECKERS: readonly CheckerMaker[] = [...IN_EVERY_PROTOCOL, ...FROM_PROTOCOL_7, ...OLDER_CHECKERS];
 
-/** These hold even if cheaters write the log. The exemption `cartel` turns the others off. */
+/** These hold even against a cartel: cheaters who control the leader and the council, and so write the log. */
 const DESPITE_CARTEL: readonly CheckerMaker[] = [
   equalBoards,
   keptPromises,

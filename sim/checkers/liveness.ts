@@ -1,6 +1,12 @@
 /**
  * Invariant 7: with a majority of the council and of each cluster connected and no more faults, every election ends and
  * every task settles.
+ *
+ * The council is the few members that acknowledge the log's blocks, and a cluster is a group that judges. Each function
+ * here describes the first thing that is still unsettled, or returns undefined.
+ *
+ * In an organized contest, simulated organizers follow an agenda of commands, so a submission may rightly be refused.
+ * `excuses(name, condition)` says whether a named exemption applies, and counts its use.
  */
 import {
   holdsDroppedFacts,
@@ -39,9 +45,11 @@ export const liveness: CheckerMaker = (context) => ({
 export function unsettled(context: CheckerContext, isTimeUp = false): string | undefined {
   const { contest, isHonest, excuses } = context;
   const isOrganized = contest.scenario.agenda !== undefined;
-  const ofGuests = isOrganized ? untakenFromGuests(context) : contest.guests.unsettled();
-  if (ofGuests !== undefined) return ofGuests;
+  const guestsMissing = isOrganized ? untakenFromGuests(context) : contest.guests.unsettled();
+  if (guestsMissing !== undefined) return guestsMissing;
   if (!contest.secrets.isDone) return "an order of the organizer is not logged";
+
+  // The honest nodes that are up must agree on the log, and have nothing left to do.
   const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
   const split = divergence(contest, watched);
   if (split !== undefined) return split;
@@ -53,6 +61,8 @@ export function unsettled(context: CheckerContext, isTimeUp = false): string | u
     if (missing !== undefined) return `node ${host.index}: ${missing}`;
   }
   if (isOrganized) return contest.organizer.unfinished();
+
+  // Without an agenda, every planned submission of those nodes must have been accepted and judged.
   for (const { submission, planned } of contest.taken) {
     const host = contest.world.hosts[planned.node];
     if (host === undefined || !watched.includes(host)) continue;
@@ -63,13 +73,16 @@ export function unsettled(context: CheckerContext, isTimeUp = false): string | u
       return `a submission of node ${planned.node} is ${view.phase}${view.refusal === null ? "" : ` (${view.refusal})`}`;
     }
   }
-  if (contest.taken.length < contest.scenario.workload.filter(({ node }) => isWatched(node, watched)).length) {
+  const expected = contest.scenario.workload.filter(({ node }) => isWatched(node, watched));
+  if (contest.taken.length < expected.length) {
     return `only ${contest.taken.length} of ${contest.scenario.workload.length} submissions were taken on`;
   }
   return undefined;
 }
 
-/** In an organized contest, the judge of results follows a guest's submission once a host has taken it. */
+/**
+ * In an organized contest, some host must take each guest's submission. From there, the checker of results follows it.
+ */
 function untakenFromGuests({ contest, history, excuses }: CheckerContext): string | undefined {
   if (!hasFacts(contest.scenario)) return undefined;
   const { signed, refusals } = contest.guests;
@@ -99,28 +112,32 @@ function unsettledAt(host: Host, { contest, excuses }: CheckerContext, isTimeUp:
   const awaitsSession = status.disputed > 0 && contest.scenario.sessionMs >= contest.scenario.livenessMs;
   if ((status.secrecy?.pretests.length ?? 0) > 0 && !excuses("no-next-session", awaitsSession))
     return "the final tests have not decided";
+
   // "Sessions continue after the contest ends, until nothing is pending" (protocol.md §3).
   const needsLeaders = status.phase !== "ended" || contest.scenario.finalTests === true;
   if (needsLeaders && status.central === null) return "knows no central leader";
   if (needsLeaders && status.cluster !== null && status.cluster.leader === null)
     return `knows no leader of cluster ${status.cluster.index}`;
+
   // A host may not have heard of the receipt yet.
-  const ofGuests = [...state.outbox.values()].filter(({ message }) => message.signer !== host.id).length;
-  if (ofGuests > 0) return `${ofGuests} submissions of guests have no verdict there`;
-  if (needsLeaders && state.live?.ledger.attendance.absent.has(host.id) === true && !mayStayAbsent(state))
-    return "is recorded as absent";
+  const guestSubmissions = [...state.outbox.values()].filter(({ message }) => message.signer !== host.id).length;
+  if (guestSubmissions > 0) return `${guestSubmissions} submissions of guests have no verdict there`;
+  const isAbsent = state.live?.ledger.attendance.absent.has(host.id) === true;
+  if (needsLeaders && isAbsent && !mayStayAbsent(state)) return "is recorded as absent";
   if ((state.live?.attested.size ?? 0) > 0 && awaitsLog(state)) return "holds attestations that the log lacks";
   if (status.pending > 0) return `${status.pending} submissions pending`;
-  // Panels are drawn when a later session begins.
+
   const { sessionMs, livenessMs } = contest.scenario;
   const { ledger } = state.live ?? {};
   if (!status.frozen && (ledger?.secrecy.sealed.size ?? 0) > 0) return "frozen verdicts are still encrypted";
-  // If nearly every node was involved, none is left to hear it.
-  const heard = [...(ledger?.disputes.open.values() ?? [])].filter(
-    (each) => ledger && !excuses("no-panel", !mayHaveDisputePanel(ledger, each)),
+
+  // A dispute waits for a later session to draw its panel. If nearly every node was involved, none is left to hear it.
+  const hearable = [...(ledger?.disputes.open.values() ?? [])].filter(
+    (hearing) => ledger && !excuses("no-panel", !mayHaveDisputePanel(ledger, hearing)),
   );
-  const due = heard.filter(({ at }) => !isTimeUp || state.now - at > DISPUTE_SESSIONS * sessionMs);
-  if (due.length > 0 && !excuses("no-next-session", sessionMs >= livenessMs)) return `${due.length} disputes are open`;
+  const overdue = hearable.filter(({ at }) => !isTimeUp || state.now - at > DISPUTE_SESSIONS * sessionMs);
+  if (overdue.length > 0 && !excuses("no-next-session", sessionMs >= livenessMs))
+    return `${overdue.length} disputes are open`;
   return undefined;
 }
 
@@ -140,15 +157,18 @@ function unfinishedAt(state: ParticipantState, { contest, excuses }: CheckerCont
     unloggedOf(state, type),
   );
   if (fact !== undefined) return `a fact (${fact.message.kind}) is not logged`;
+
   // A cartel can put a receipt on a dropped branch, and never show its source.
   const hasDroppedFacts = hasFacts(contest.scenario) && holdsDroppedFacts(state, state.live);
   if (hasDroppedFacts && !excuses("cartel", contest.scenario.cartel !== undefined))
     return "a dropped branch has facts that the log lacks";
+
   for (const [id, item] of state.outbox) {
     const refusal = refusalOf(item);
     if (!ledger.submissions.has(id) && !excuses("refused", LASTING_REFUSALS.has(refusal)))
       return `submission ${id.slice(0, 6)} has no receipt${refusal === null ? "" : ` (${refusal})`}`;
   }
+
   const status = statusOf(state);
   if (status.pending > 0) return `${status.pending} submissions pending`;
   const isKeptOut = ledger.attendance.absent.has(state.self) && isBehindAcknowledged(state.live);
@@ -156,6 +176,7 @@ function unfinishedAt(state: ParticipantState, { contest, excuses }: CheckerCont
   return !status.frozen && ledger.secrecy.sealed.size > 0 ? "frozen verdicts are still encrypted" : undefined;
 }
 
+/** Whether the node holds an attestation, a signed time of a submission, that it must still get into the log. */
 function awaitsLog({ live, self }: ParticipantState): boolean {
   const isSage = live?.ledger.administration.seats.isHolder(self) === true;
   return [...(live?.attested ?? [])].some(([id, { submission }]) =>

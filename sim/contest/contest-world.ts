@@ -1,4 +1,11 @@
-/** A whole simulated contest: the world, its nodes, the submissions people make. */
+/**
+ * A whole simulated contest: it builds the world of machines from a scenario, and plays the contestants who submit, ask
+ * and dispute.
+ *
+ * A node is one identity, known by its index, and a host is the simulated machine that runs it. A twin is a node that
+ * runs on two hosts. A liar is a node whose messages are altered. A sage is one of the organizer's machines. The
+ * world's time is virtual, and in microseconds.
+ */
 import type { Notice, ParticipantReply, ParticipantState } from "../../sessions/index.ts";
 import { type ContestId, type Hash, type NodeId, type SignedMessage } from "../../protocol/model/index.ts";
 import { contestIdOf, STORED } from "../../protocol/model/index.ts";
@@ -45,10 +52,24 @@ const RETRY_MICROS = 500_000;
 /** Some liars reply to every reply, so with more targets their traffic would grow without bound. */
 const LIED_TO_MAX = 15;
 const START_SPREAD_MICROS = 300_000;
-/** How soon people dispute a verdict, how many do so without reason, and how long they wait for their node. */
+/** People dispute a verdict within this time. */
 const THINKING_MICROS_MAX = 3_000_000;
-const QUARREL = 0.3;
+/** The share of correct verdicts that quarrelsome contestants dispute. */
+const QUARREL_SHARE = 0.3;
+/** How often they try again while their node is down. */
 const DISPUTE_TRIES = 40;
+
+/** Such a node may fold another log than the others, so it cannot share their ledger. */
+function mayContradictItself({ liars, twin, cartel }: Scenario, node: number): boolean {
+  return node in liars || node === twin || cartel?.members.includes(node) === true;
+}
+
+/** How many nodes register before the start. Late joiners do so afterwards, and a mute node never does. */
+function expectedRegistrations({ sages, participants, jurors, lateJoiners = {}, liars }: Scenario): number {
+  const late = Object.keys(lateJoiners).filter((node) => Number(node) >= sages).length;
+  const mute = Object.values(liars).filter((role) => role === "mute").length;
+  return participants + jurors - late - mute;
+}
 
 export class ContestWorld {
   readonly scenario: Scenario;
@@ -70,7 +91,7 @@ export class ContestWorld {
   readonly failed = new Map<string, number>();
   /** Whether a submitter prefers to wait for a better moment. It is asked again with each retry. */
   holdsBack: ((planned: PlannedSubmission) => boolean) | undefined;
-  #planned = 0;
+  #nextSerial = 0;
 
   /** @param isPlain each node folds the log into a ledger of its own */
   constructor(scenario: Scenario, keys: IdealKeys, isPlain = false) {
@@ -78,6 +99,7 @@ export class ContestWorld {
     this.keys = keys;
     this.manifest = drawManifest(scenario, keys.signer);
     this.contest = contestIdOf(this.manifest);
+
     const nodes = nodesFrom(0, nodeCount(scenario));
     // Which node each host is; a twin's second host comes last.
     const hosts = scenario.twin === null ? nodes : [...nodes, scenario.twin];
@@ -89,6 +111,7 @@ export class ContestWorld {
     const spread = (node: number, purpose: string, max: number): number =>
       max === 0 ? 0 : (traits.stream(node, purpose).fraction() * 2 - 1) * max;
     const ledgers = isPlain ? undefined : new SharedLedgers();
+
     this.world = new World(
       hosts.map((node, host) =>
         contestBlueprint({
@@ -101,17 +124,8 @@ export class ContestWorld {
           sageIds,
           authorities: appointmentOf(scenario, node, this.manifest, keys.signer),
           roster: memberList,
-          // A node that contradicts itself does not share a ledger.
-          ledgers:
-            node in scenario.liars || node === scenario.twin || scenario.cartel?.members.includes(node)
-              ? undefined
-              : ledgers,
-          // A mute node never registers.
-          openAtRegistered:
-            scenario.participants +
-            scenario.jurors -
-            Object.keys(scenario.lateJoiners ?? {}).filter((late) => Number(late) >= scenario.sages).length -
-            Object.values(scenario.liars).filter((role) => role === "mute").length,
+          ledgers: mayContradictItself(scenario, node) ? undefined : ledgers,
+          openAtRegistered: expectedRegistrations(scenario),
         }),
       ),
       {
@@ -147,10 +161,12 @@ export class ContestWorld {
         evaluatorOf: (node) => this.evaluatorAs(scenario.evaluatorRoles[hosts[node] ?? node] ?? "honest", node),
       },
     );
+
     this.guests = new GuestCrowd(this);
     this.secrets = new SecretsScript(this);
     this.organizer = new Organizer(this);
     this.mishap = new MishapInjector(this.world);
+
     this.world.observers.push({
       stepped: (_host, _event, effects) => {
         // A command that arrives during a check of the clock is answered in a later step.
@@ -161,8 +177,14 @@ export class ContestWorld {
       },
     });
     if (scenario.disputers !== "none")
-      this.world.observers.push({ noticed: (host, notice) => this.#read(host, notice) });
+      this.world.observers.push({ noticed: (host, notice) => this.#readVerdict(host, notice) });
     for (const node of nodes) this.nodeOf.set(keys.signer(node).id, node);
+    this.#installLiars(nodes, traits);
+  }
+
+  /** A liar runs the unmodified machine, behind an interceptor that alters what it sends. */
+  #installLiars(nodes: readonly number[], traits: Randomness): void {
+    const { scenario, keys } = this;
     const ids = nodes.map((node) => keys.signer(node).id);
     for (const [node, role] of Object.entries(scenario.liars)) {
       const host = this.world.hosts[Number(node)];
@@ -194,20 +216,23 @@ export class ContestWorld {
       const spreadMicros = lobby === undefined ? START_SPREAD_MICROS : host.index < sages ? 1 : 1000 * lobby.arrivalsMs;
       this.world.at(lateMs * 1000 + random.integer(spreadMicros), () => this.world.start(host.index));
     }
+
     this.guests.begin();
     this.secrets.begin();
     this.organizer.begin();
     signInTeamNodes(this);
+
     const leader = (): Host | undefined => this.world.hosts.find((host) => this.stateOf(host)?.live?.leading != null);
     if (this.scenario.mishap !== undefined)
       this.mishap.schedule(this.scenario.mishap, leader, () => !this.#wouldShiftContest());
     for (const planned of this.scenario.upgrades ?? [])
       this.world.at(planned.atMs * 1000, () => upgrade(this.world, planned, (host) => this.stateOf(host)));
+
     for (const planned of this.scenario.agenda?.requests ?? [])
       if (planned.contestant < GUEST_KEYS_FROM) this.world.at(planned.atMs * 1000, () => this.#request(planned));
     for (const planned of this.scenario.workload) {
-      const serial = this.#planned;
-      this.#planned += 1;
+      const serial = this.#nextSerial;
+      this.#nextSerial += 1;
       this.world.at(planned.atMs * 1000, () => this.#submit(planned, serial));
     }
   }
@@ -224,19 +249,19 @@ export class ContestWorld {
   }
 
   /** A submitter reads its verdict, and disputes it if it is wrong. Quarrelsome ones also dispute correct verdicts. */
-  #read(host: Host, given: { readonly type: string }): void {
-    const notice = given as Notice;
+  #readVerdict(host: Host, untyped: { readonly type: string }): void {
+    const notice = untyped as Notice;
     if (notice.type !== "verdict-settled" || notice.submitter !== host.id) return;
     const planned = this.plannedOf.get(notice.submission);
     if (planned === undefined) return;
     const random = this.world.randomness.stream(host.index, `dispute/${notice.submission}`);
-    const isQuarrel = this.scenario.disputers === "quarrelsome" && random.chance(QUARREL);
+    const isQuarrel = this.scenario.disputers === "quarrelsome" && random.chance(QUARREL_SHARE);
     if (planned.verdict === notice.verdict && !isQuarrel) return;
     const { submission } = notice;
     this.world.after(random.between(1000, THINKING_MICROS_MAX), () => this.#dispute(host, submission, DISPUTE_TRIES));
   }
 
-  /** The node refuses if another one was quicker, or if too few are left to hear the dispute. */
+  /** Files a dispute. The node refuses it if another node was quicker, or if too few are left to hear it. */
   #dispute(host: Host, submission: Hash, tries: number): void {
     if (host.status !== "up") {
       if (tries > 0) this.world.after(RETRY_MICROS, () => this.#dispute(host, submission, tries - 1));
@@ -258,7 +283,10 @@ export class ContestWorld {
     for (const browser of this.guests.browsers.get(team) ?? []) later(() => browser.request({ type: "start" }));
   }
 
-  /** A wrong clock that sets the start, with no machine there to check it, shifts all times alike and harms no one. */
+  /**
+   * Whether a wrong clock would set the start, with no other machine there to check it. That shifts all times alike and
+   * harms no one, so the mishap waits.
+   */
   #wouldShiftContest(): boolean {
     const { mishap, faults, participants } = this.scenario;
     const isAlone =
@@ -283,7 +311,10 @@ export class ContestWorld {
     if (agenda === undefined || this.world.now < safetyMs * 1000) this.world.after(RETRY_MICROS, attempt);
   }
 
-  /** Equal files would cross each connection only once, and zeros would compress to nothing. */
+  /**
+   * Random bytes for a large submission. Equal files would cross each connection only once, and zeros would compress to
+   * nothing.
+   */
   #padding(bytes: number, serial: number): Uint8Array {
     const random = this.world.randomness.stream(serial, "padding");
     const words = new Uint32Array(Math.ceil(bytes / 4)).map(() => random.integer(2 ** 32));
@@ -294,6 +325,7 @@ export class ContestWorld {
     const again = (): void => this.retry(() => this.#submit(planned, serial));
     const host = this.world.hosts[planned.node];
     if (host?.status !== "up" || this.holdsBack?.(planned) === true) return again();
+
     const { incarnation } = host;
     const command = {
       type: "submit",
@@ -306,6 +338,7 @@ export class ContestWorld {
           : [{ filename: "more", source: this.#padding(planned.extraBytes, serial) }],
       source: sourceOf(planned.verdict, planned.costMs, serial),
     } as const;
+
     let isAnswered = false;
     this.world.command(planned.node, command, (body) => {
       const reply = body as ParticipantReply;
@@ -318,12 +351,13 @@ export class ContestWorld {
         again();
       }
     });
-    const look = (): void => {
+
+    const retryIfNodeDied = (): void => {
       if (isAnswered) return;
       // The node died before it answered: the submitter does it again.
       if (host.incarnation !== incarnation || host.status === "down") again();
-      else this.world.after(RETRY_MICROS, look);
+      else this.world.after(RETRY_MICROS, retryIfNodeDied);
     };
-    this.world.after(RETRY_MICROS, look);
+    this.world.after(RETRY_MICROS, retryIfNodeDied);
   }
 }

@@ -1,7 +1,10 @@
 /**
- * Guests of a simulated contest: browsers without a machine of their own. Each talks to one host, fails over when that
- * host is gone, and presents again whatever has no receipt yet, as `src/guest-client/` does. What is not logged
- * soon also goes to the nodes that carry for it.
+ * The guests of a simulated contest: browsers without a machine of their own. Each signs its submissions and presents
+ * them to one host, which is a node that serves guests. It fails over when that host is gone, and presents again
+ * whatever has no receipt in the log yet, as `src/guest-client/` does.
+ *
+ * By default only sages, the organizer's machines, are hosts. Other nodes are then carriers: a browser keeps channels
+ * to a few of them, and also sends them what is not logged soon. A host's incarnation counts its restarts.
  */
 import {
   CHANNELS_OF_PAGE,
@@ -47,7 +50,7 @@ import {
 import { signProgram } from "./signed-submission.ts";
 
 /** What guests need of a contest. */
-interface GuestLocation {
+interface GuestWorld {
   readonly scenario: Scenario;
   readonly world: World;
   readonly contest: ContestId;
@@ -69,7 +72,7 @@ const PAGE = "http://192.0.2.1:8080";
 
 export class GuestCrowd {
   readonly ids: ReadonlySet<string>;
-  /** Signed, in the order of signing: each must be judged, once. */
+  /** The guests' submissions, in the order of signing. Each must be judged exactly once. */
   readonly signed: { readonly guest: number; readonly submission: Hash }[] = [];
   /** The code with which a host last refused each submission. */
   readonly refusals = new Map<Hash, string>();
@@ -77,15 +80,16 @@ export class GuestCrowd {
   /** The newest login key of each team whose login was reset. Only its first device signs in again. */
   readonly logins = new Map<string, Signer>();
   readonly browsers = new Map<string, readonly Pick<Browser, "request" | "hasVerdict">[]>();
-  readonly #place: GuestLocation;
+  readonly #stage: GuestWorld;
   readonly #signers: readonly Signer[];
   readonly #hosts: readonly number[];
 
-  constructor(place: GuestLocation) {
-    const { scenario, keys } = place;
-    this.#place = place;
+  constructor(stage: GuestWorld) {
+    const { scenario, keys } = stage;
+    this.#stage = stage;
     this.#signers = (scenario.guests ?? []).map((_, index) => keys.signer(GUEST_KEYS_FROM + index));
     this.ids = new Set(this.#signers.map(({ id }) => id));
+
     const mayHost = (node: number): boolean =>
       isSage(scenario, node) || (scenario.contestantsHost === true && isParticipant(scenario, node));
     // A dishonest host can keep a guest's messages out of the log, and the guest can only switch hosts.
@@ -97,14 +101,14 @@ export class GuestCrowd {
   }
 
   begin(): void {
-    const { scenario, world } = this.#place;
+    const { scenario, world } = this.#stage;
     if (this.ids.size > 0 && scenario.contestantsHost !== true) world.at(0, () => this.#startCarrying());
     for (const [guest, { comesMs, submissions, devices = 1 }] of (scenario.guests ?? []).entries()) {
       const browsers = nodesFrom(0, devices).map(
-        (device) => new Browser(this.#place, guest, device, this.#signers[guest] as Signer, this.#hosts, this),
+        (device) => new Browser(this.#stage, guest, device, this.#signers[guest] as Signer, this.#hosts, this),
       );
       this.browsers.set((this.#signers[guest] as Signer).id, browsers);
-      for (const browser of browsers) world.at(comesMs * 1000, () => browser.look());
+      for (const browser of browsers) world.at(comesMs * 1000, () => browser.poll());
       for (const [index, planned] of submissions.entries())
         world.at(planned.atMs * 1000, () => browsers[index % devices]?.submit(index, planned));
       const requests = scenario.agenda?.requests.filter(({ contestant }) => contestant === GUEST_KEYS_FROM + guest);
@@ -115,10 +119,10 @@ export class GuestCrowd {
 
   /** Each node decides as a real one does that was started without `--guests`, also after a restart. */
   #startCarrying(): void {
-    const { scenario, world } = this.#place;
+    const { scenario, world } = this.#stage;
     world.after(POLL_INTERVAL_MICROS, () => this.#startCarrying());
     for (const host of world.hosts) {
-      const state = host.status === "up" ? this.#place.stateOf(host) : undefined;
+      const state = host.status === "up" ? this.#stage.stateOf(host) : undefined;
       if (state?.manifest == null) continue;
       const isOn = carriesGuests({
         guests: "default",
@@ -137,26 +141,26 @@ export class GuestCrowd {
 
   /** Describes what has not settled, or returns undefined. */
   unsettled(): string | undefined {
-    const planned = this.#place.scenario.guests ?? [];
+    const planned = this.#stage.scenario.guests ?? [];
     if (this.registered.size < planned.length)
       return `${this.registered.size} of ${planned.length} guests are registered`;
-    const all = planned.reduce((sum, { submissions }) => sum + submissions.length, 0);
-    if (this.signed.length < all) return `guests signed ${this.signed.length} of ${all} submissions`;
+    const total = planned.reduce((sum, { submissions }) => sum + submissions.length, 0);
+    if (this.signed.length < total) return `guests signed ${this.signed.length} of ${total} submissions`;
     // Once it is in the log, the node's own view shows whether it is judged.
     const waiting = this.signed.filter(({ submission }) => !this.#isLogged(submission)).length;
     return waiting > 0 ? `${waiting} submissions of guests are not in the log` : undefined;
   }
 
   #isLogged(submission: Hash): boolean {
-    const { world } = this.#place;
+    const { world } = this.#stage;
     return world.hosts.some(
-      (host) => host.status === "up" && this.#place.stateOf(host)?.live?.ledger.submissions.has(submission) === true,
+      (host) => host.status === "up" && this.#stage.stateOf(host)?.live?.ledger.submissions.has(submission) === true,
     );
   }
 }
 
 class Browser {
-  readonly #place: GuestLocation;
+  readonly #stage: GuestWorld;
   readonly #guest: number;
   readonly #device: number;
   readonly #signer: Signer;
@@ -168,51 +172,57 @@ class Browser {
   readonly #copies = new Map<Hash, SignedMessage>();
   /** Submissions for whose verdict it has not asked for a proof yet. */
   readonly #unproven = new Set<Hash>();
-  #host: number;
+  /** The position of its current host in `#hosts`. */
+  #hostIndex: number;
   /** The nodes to which it has a channel. */
   #carriers: readonly number[] = [];
   /** What its host last told it. With that it can sign while no host answers. */
-  #known: { readonly ledger: Ledger; readonly offsetMs: number } | undefined;
-  /** The incarnation of the host that knows this browser. */
-  #entered = "";
+  #lastSeen: { readonly ledger: Ledger; readonly offsetMs: number } | undefined;
+  /**
+   * The host and incarnation that has been given its unlogged submissions. If empty, the next poll presents them again.
+   */
+  #servedBy = "";
 
   constructor(
-    place: GuestLocation,
+    stage: GuestWorld,
     guest: number,
     device: number,
     signer: Signer,
     hosts: readonly number[],
     crowd: GuestCrowd,
   ) {
-    this.#place = place;
+    this.#stage = stage;
     this.#guest = guest;
     this.#device = device;
     this.#signer = signer;
     this.#hosts = hosts;
     this.#crowd = crowd;
-    this.#host = this.#isByDefault ? 0 : (guest + DEVICE_STRIDE * device) % Math.max(1, hosts.length);
+    this.#hostIndex = this.#usesCarriers ? 0 : (guest + DEVICE_STRIDE * device) % Math.max(1, hosts.length);
   }
 
-  /** Called periodically. */
-  look(): void {
-    const { world } = this.#place;
-    world.after(POLL_INTERVAL_MICROS, () => this.look());
-    const host = world.hosts[this.#hosts[this.#host] ?? 0];
+  /** Runs periodically: fails over, registers, and presents what the host may lack. */
+  poll(): void {
+    const { world } = this.#stage;
+    world.after(POLL_INTERVAL_MICROS, () => this.poll());
+    const host = world.hosts[this.#hosts[this.#hostIndex] ?? 0];
     const state = this.#stateAt(host);
     if (host === undefined || state === undefined) {
       // A host that wakes up has not restarted, and yet it has missed what was signed meanwhile.
-      if (this.#isByDefault) this.#entered = "";
-      this.#host = (this.#host + 1) % Math.max(1, this.#hosts.length);
+      if (this.#usesCarriers) this.#servedBy = "";
+      this.#hostIndex = (this.#hostIndex + 1) % Math.max(1, this.#hosts.length);
       return;
     }
+
     if (state.guests.pages.length === 0) world.command(host.index, { type: "serve-guests", pages: [PAGE] } as never);
-    if (this.#isByDefault) this.#learnFrom(state);
+    if (this.#usesCarriers) this.#learnFrom(state);
+
     // A sage may admit a guest just as others close registration. The page then sees that it is missing, and registers
     // again.
     const isLeftOut = state.live !== null && !state.live.ledger.maps.guests.has(this.#signer.id);
     if (isLeftOut) this.#crowd.registered.delete(this.#guest);
-    const isEnrolled = this.#place.scenario.guests?.[this.#guest]?.enrolled === true;
+    const isEnrolled = this.#stage.scenario.guests?.[this.#guest]?.enrolled === true;
     if (!isEnrolled && !this.#crowd.registered.has(this.#guest)) return this.#register(host, state);
+
     for (const id of this.#unlogged.keys())
       if (state.live?.ledger.submissions.has(id) === true) this.#unlogged.delete(id);
     for (const id of this.#unproven) {
@@ -221,11 +231,12 @@ class Browser {
       world.command(host.index, { type: "request-checkpoint" });
     }
     this.#returnSources(host, state);
+
     const incarnation = `${host.index}/${host.incarnation}`;
-    if (incarnation === this.#entered || state.live === null) return;
-    this.#entered = incarnation;
+    if (incarnation === this.#servedBy || state.live === null) return;
+    this.#servedBy = incarnation;
     // A real browser always presents what its new host lacks. The nodes may need that only if they lack other help.
-    const { scenario } = this.#place;
+    const { scenario } = this.#stage;
     if (losesData(scenario.mishap) && mayLackHelp(scenario))
       for (const [id, message] of this.#copies)
         if (!state.live.ledger.submissions.has(id)) this.#unlogged.set(id, message);
@@ -234,34 +245,35 @@ class Browser {
 
   /** A damaged disk can keep a receipt and lose its source. A real browser returns the sources that its host wants. */
   #returnSources(host: Host, state: ParticipantState): void {
-    const { scenario } = this.#place;
+    const { scenario } = this.#stage;
     if (!losesData(scenario.mishap) || !mayLackHelp(scenario) || host.incarnation === 0) return;
     const copies = [...this.#copies.keys()].map((submission) => ({ submission, at: null }));
     for (const id of wantedSources(state, copies)) this.#present(host, this.#copies.get(id) as SignedMessage);
   }
 
-  get #isByDefault(): boolean {
-    return this.#place.scenario.contestantsHost !== true;
+  /** True with the product's defaults, where contestants' nodes are carriers and not hosts. */
+  get #usesCarriers(): boolean {
+    return this.#stage.scenario.contestantsHost !== true;
   }
 
   #stateAt(host: Host | undefined): ParticipantState | undefined {
-    return host?.status === "up" ? this.#place.stateOf(host) : undefined;
+    return host?.status === "up" ? this.#stage.stateOf(host) : undefined;
   }
 
   #learnFrom(state: ParticipantState): void {
     const { live, now } = state;
     if (live === null || now < live.basis.startsAt || !live.ledger.maps.guests.has(this.#signer.id)) return;
     // A machine's time is that of its last step, so the largest difference is the best one.
-    const offsetMs = Math.max(now - this.#place.world.now / 1000, this.#known?.offsetMs ?? 0);
-    this.#known = { ledger: live.ledger, offsetMs };
+    const offsetMs = Math.max(now - this.#stage.world.now / 1000, this.#lastSeen?.offsetMs ?? 0);
+    this.#lastSeen = { ledger: live.ledger, offsetMs };
     const carriers = carriersOf(state, this.#signer.id).slice(0, CHANNELS_OF_PAGE);
-    this.#carriers = carriers.flatMap((id) => this.#place.nodeOf.get(id) ?? []);
+    this.#carriers = carriers.flatMap((id) => this.#stage.nodeOf.get(id) ?? []);
   }
 
   hasVerdict(submission: Hash): boolean {
-    return [this.#hosts[this.#host] ?? 0, ...this.#carriers].some(
+    return [this.#hosts[this.#hostIndex] ?? 0, ...this.#carriers].some(
       (node) =>
-        this.#stateAt(this.#place.world.hosts[node])?.live?.ledger.submissions.get(submission)?.phase === "settled",
+        this.#stateAt(this.#stage.world.hosts[node])?.live?.ledger.submissions.get(submission)?.phase === "settled",
     );
   }
 
@@ -275,48 +287,54 @@ class Browser {
       addresses: [],
       token: null,
     });
-    const message = signMessage(this.#signer, this.#place.contest, "register", body);
-    this.#place.world.command(host.index, { type: "register-guest", message } as never, (answer) => {
+    const message = signMessage(this.#signer, this.#stage.contest, "register", body);
+    this.#stage.world.command(host.index, { type: "register-guest", message } as never, (answer) => {
       if ((answer as ParticipantReply).type === "guest-registered") this.#crowd.registered.add(this.#guest);
     });
   }
 
   /** Signs as soon as the contest accepts submissions. From then on the browser is responsible for it. */
   submit(index: number, planned: PlannedGuest["submissions"][number]): void {
-    const { world, scenario, plannedOf } = this.#place;
-    const host = world.hosts[this.#hosts[this.#host] ?? 0];
+    const { world, scenario, plannedOf } = this.#stage;
+    const host = world.hosts[this.#hosts[this.#hostIndex] ?? 0];
     const context = this.#signingContext(host);
     if (host === undefined || context === undefined) {
-      this.#place.retry(() => this.submit(index, planned));
+      this.#stage.retry(() => this.submit(index, planned));
       return;
     }
+
     const serial = GUEST_KEYS_FROM + this.#guest * 1000 + index;
     const program = { ...planned, signer: this.#signer, login: this.#login, at: context.at, serial };
-    const message = signProgram(this.#place, context.ledger, program);
+    const message = signProgram(this.#stage, context.ledger, program);
     const submission = submissionIdOf(message);
-    const made = { atMs: world.now / 1000, node: scenario.sages, problem: 0 };
-    plannedOf.set(submission, "node" in planned ? planned : { ...planned, ...made });
+    const defaults = { atMs: world.now / 1000, node: scenario.sages, problem: 0 };
+    plannedOf.set(submission, "node" in planned ? planned : { ...planned, ...defaults });
+
     this.#crowd.signed.push({ guest: this.#guest, submission });
     this.#unlogged.set(submission, message);
     this.#copies.set(submission, message);
     this.#unproven.add(submission);
-    if (this.#isByDefault) this.#deliver(message);
+    if (this.#usesCarriers) this.#deliver(message);
     else this.#present(host, message);
   }
 
   #signingContext(host: Host | undefined): { readonly ledger: Ledger; readonly at: number } | undefined {
-    const known = this.#known;
-    if (this.#isByDefault) return known && { ...known, at: Math.floor(this.#place.world.now / 1000 + known.offsetMs) };
+    const lastSeen = this.#lastSeen;
+    if (this.#usesCarriers)
+      return lastSeen && { ...lastSeen, at: Math.floor(this.#stage.world.now / 1000 + lastSeen.offsetMs) };
     const state = this.#stateAt(host);
     if (state?.live == null || state.now < state.live.basis.startsAt) return undefined;
     const { ledger } = state.live;
     return ledger.maps.guests.has(this.#signer.id) ? { ledger, at: state.now } : undefined;
   }
 
-  /** A sleeping host does not refuse, but only stays silent. It may also fall asleep with what it has just stored. */
+  /**
+   * Presents a submission to the host, and later to the carriers if it still has no receipt. A sleeping host does not
+   * refuse, but only stays silent. It may also fall asleep with what it has just stored.
+   */
   #deliver(message: SignedMessage): void {
-    const { world } = this.#place;
-    const host = world.hosts[this.#hosts[this.#host] ?? 0];
+    const { world } = this.#stage;
+    const host = world.hosts[this.#hosts[this.#hostIndex] ?? 0];
     if (host?.status === "up") this.#present(host, message);
     world.after(CONFIRMATION_MICROS, () => {
       if (!this.#unlogged.has(submissionIdOf(message))) return;
@@ -327,20 +345,21 @@ class Browser {
 
   /** Presses Start or asks a question, and tries the next host if this one refuses. */
   request(planned: Pick<PlannedRequest, "type">): void {
-    const { world, contest } = this.#place;
+    const { world, contest } = this.#stage;
     const again = (): void => {
-      this.#host = (this.#host + 1) % Math.max(1, this.#hosts.length);
-      this.#place.retry(() => this.request(planned));
+      this.#hostIndex = (this.#hostIndex + 1) % Math.max(1, this.#hosts.length);
+      this.#stage.retry(() => this.request(planned));
     };
-    const host = world.hosts[this.#hosts[this.#host] ?? 0];
-    const at = host?.status === "up" ? this.#place.stateOf(host)?.now : undefined;
+    const host = world.hosts[this.#hosts[this.#hostIndex] ?? 0];
+    const at = host?.status === "up" ? this.#stage.stateOf(host)?.now : undefined;
     if (host === undefined || at === undefined) return again();
+
     const content = { type: "open", text: "Is n > 0?" } as const;
-    const asked = { nonce: new Uint8Array(16), at, problem: null, content, again: null };
+    const query = { nonce: new Uint8Array(16), at, problem: null, content, again: null };
     const body =
       planned.type === "start"
         ? encodeBody("start", countersign(this.#login, contest, start, { at }))
-        : encodeBody("question", countersign(this.#login, contest, question, asked));
+        : encodeBody("question", countersign(this.#login, contest, question, query));
     const message = signMessage(this.#signer, contest, planned.type, body);
     world.command(host.index, { type: "present", message } as never, (answer) => {
       if ((answer as ParticipantReply).type === "failed") again();
@@ -348,7 +367,7 @@ class Browser {
   }
 
   get #hasGivenUp(): boolean {
-    const { scenario, world } = this.#place;
+    const { scenario, world } = this.#stage;
     return scenario.agenda !== undefined && world.now >= scenario.safetyMs * 1000;
   }
 
@@ -357,13 +376,13 @@ class Browser {
   }
 
   #present(host: Host, message: SignedMessage): void {
-    this.#place.world.command(host.index, { type: "present", message } as never, (answer) => {
+    this.#stage.world.command(host.index, { type: "present", message } as never, (answer) => {
       const reply = answer as ParticipantReply;
       if (reply.type !== "failed") return;
       this.#crowd.refusals.set(submissionIdOf(message), reply.code);
       // It was too early or rate-limited, and is retried at the next poll.
-      const endsSoon = (reply.code === "paused" || reply.code === "not-registered") && hasFacts(this.#place.scenario);
-      if (endsSoon || !this.#hasGivenUp) this.#entered = "";
+      const endsSoon = (reply.code === "paused" || reply.code === "not-registered") && hasFacts(this.#stage.scenario);
+      if (endsSoon || !this.#hasGivenUp) this.#servedBy = "";
     });
   }
 }

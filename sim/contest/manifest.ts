@@ -1,4 +1,10 @@
-/** The manifest of a simulated contest, and who is who in it. */
+/**
+ * Builds the signed manifest of a simulated contest from its scenario, and the member list if the scenario gives one.
+ *
+ * Nodes are numbered: first the sages (the organizer's machines), then the participants, then the jurors, who only
+ * judge. Each sage has a secret from which it makes a hash chain. It reveals one link per session, as randomness for
+ * the beacon that draws the clusters.
+ */
 import { tipOf } from "../../sage/index.ts";
 import {
   type Capabilities,
@@ -34,7 +40,7 @@ export function capabilitiesOf({ machines, judgeProfile }: Scenario, node: numbe
   return { ...usual, slots, languages: slots === 0 ? [] : usual.languages };
 }
 
-/** Sessions that a sage's hash chain serves. */
+/** The length of a sage's hash chain, which needs one link for each session. */
 export function beaconLinks(scenario: Scenario): number {
   return Math.min(10_000, Math.ceil(scenario.durationMs / scenario.sessionMs) + 1);
 }
@@ -51,7 +57,8 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
   const idOf = (node: number): NodeId => signerOf(node).id;
   // If a removed machine has replaced the tests, the first bundle comes back.
   const isSealed = scenario.lobby !== undefined || (scenario.removal !== undefined && hasFacts(scenario));
-  const value = plainManifest(idOf(0), {
+
+  const manifest = plainManifest(idOf(0), {
     name: `simulated ${scenario.seed}`,
     protocol: scenario.protocol ?? PROTOCOL,
     ...(scenario.fallback === false ? { fallback: false } : {}),
@@ -93,11 +100,12 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
     nonce: new Randomness(scenario.seed).stream(-1, "manifest").bytes(32),
     ...scenario.manifest,
   });
-  const { freezeMs = value.rules.freezeMs, feedback, limits } = scenario;
+
+  const { freezeMs = manifest.rules.freezeMs, feedback, limits } = scenario;
   return signManifest(signerOf(0), {
-    ...value,
+    ...manifest,
     rules: {
-      ...value.rules,
+      ...manifest.rules,
       freezeMs,
       ...(feedback && { feedback }),
       ...(limits && { submissionIntervalMs: limits.intervalMs }),

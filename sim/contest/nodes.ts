@@ -1,5 +1,9 @@
 /**
- * The production machines as nodes of the world: a participant or juror, or a sage with its session machine beside it.
+ * Boots the production state machines as nodes of the simulated world.
+ *
+ * Every node runs the participant's machine. A sage, which is one of the organizer's machines, runs the sage's machine
+ * beside it. Its seat is its right to sign for the contest, and another node becomes a sage when it receives a seat. A
+ * twin is a node that runs on two hosts at once, and an incarnation counts a host's restarts.
  */
 import { beaconChain, type SageConfig } from "../../sage/index.ts";
 import {
@@ -36,7 +40,7 @@ export interface NodeParts {
   readonly signer: Signer;
   readonly verifier: Verifier;
   readonly manifest: SignedMessage;
-  /** If undefined, nodes register with the sages. */
+  /** The member list that every node is given. If undefined, nodes register with the sages. */
   readonly roster: MemberListCertificate | undefined;
   /** Present at a standby or a successor. */
   readonly authorities?: readonly SignedMessage[] | undefined;
@@ -54,7 +58,7 @@ export interface ContestMachine extends Machine {
   readonly participant: ParticipantState;
 }
 
-/** From the member list to the start. */
+/** The time from signing the member list to the start. */
 const LEAD_MS = 1000;
 
 export function contestBlueprint(parts: NodeParts): Blueprint {
@@ -166,9 +170,11 @@ class SimulatedNode implements ContestMachine {
   }
 }
 
+/** A cheap test before {@link holdsSeat}, since a seat can only turn up at the start or with a transfer. */
 function mayHaveSeat({ type }: Event, { effects }: StepResult): boolean {
   return (
-    type === "started" || effects.some((each) => each.type === "notify" && each.notice.type === "authority-passed")
+    type === "started" ||
+    effects.some((effect) => effect.type === "notify" && effect.notice.type === "authority-passed")
   );
 }
 
@@ -177,6 +183,9 @@ function holdsSeat({ joining, self }: ParticipantState): boolean {
 }
 
 function sageConfig(parts: NodeParts, boot: Boot, chain: readonly Hash[]): SageConfig {
+  const { teamNodes, mishap, lobby } = parts.scenario;
+  // With any of these, the organizer or the schedule opens the contest.
+  const opensWhenFull = (teamNodes ?? mishap ?? lobby) === undefined;
   return {
     signer: parts.signer,
     verifier: parts.verifier,
@@ -185,10 +194,7 @@ function sageConfig(parts: NodeParts, boot: Boot, chain: readonly Hash[]): SageC
     addresses: [],
     chain,
     ...(parts.authorities === undefined ? {} : { authorities: parts.authorities, seat: parts.manifest.signer }),
-    openAtRegistered:
-      (parts.scenario.teamNodes ?? parts.scenario.mishap ?? parts.scenario.lobby) === undefined
-        ? parts.openAtRegistered
-        : null,
+    openAtRegistered: opensWhenFull ? parts.openAtRegistered : null,
     leadMs: LEAD_MS,
     problemKeys: rootKeysOf(parts.scenario),
     seatSecret: beaconSecret(parts.scenario, 0),

@@ -1,4 +1,12 @@
-/** Everything that decides one run, as plain data: printed, stored, shrunk and replayed. */
+/**
+ * A scenario: everything that decides one simulated run. It is plain data, so it can be printed, stored, shrunk and
+ * replayed. Times are virtual.
+ *
+ * Nodes are named by their index. The sages come first, which are the organizer's machines, each with a seat: its right
+ * to give commands. Then come the participants, and the jurors, who only judge. Guests take part from a browser. The
+ * members judge in clusters, and a few of them, the council, acknowledge the blocks of the log. A study is an
+ * experiment of `sim/laboratory/`.
+ */
 import type { Timing } from "../../sessions/index.ts";
 import type { PlacementRule } from "../../protocol/ledger/scheduling/scheduler.ts";
 import { type Action, type Manifest, PROTOCOL, supports, type Verdict } from "../../protocol/model/index.ts";
@@ -46,11 +54,13 @@ export interface PlannedSubmission {
   readonly extraBytes?: number;
 }
 
-/** For the first problem. A study plans a whole `PlannedSubmission`, whose `node` is the guest's key. */
+/**
+ * A guest's submission to the first problem. A study plans a whole `PlannedSubmission`, with the guest's key as `node`.
+ */
 export type GuestSubmission = Pick<PlannedSubmission, "atMs" | "verdict" | "costMs">;
 
 export interface PlannedGuest {
-  /** Virtual milliseconds. After the start, the node is a late joiner. */
+  /** When it opens the page. If that is after the start, it is a late joiner. */
   readonly comesMs: number;
   readonly submissions: readonly (GuestSubmission | PlannedSubmission)[];
   /** It is a team of the organizer's roster, and has a login instead of registering. */
@@ -112,10 +122,11 @@ export interface PlannedAdminCommand {
     | { readonly type: "judge"; readonly node: number; readonly trusted: boolean };
 }
 
-/** What a cartel does, from `atMs` on (byzantine/cartel.ts). */
-export type PlannedAttack = {
-  readonly atMs: number;
-} /** A member submits a solution, and the council says that it did so at `toMs`. */ & (
+/** What a cartel, a group of cheaters who control the log, does from `atMs` on (byzantine/cartel.ts). */
+export type PlannedAttack = { readonly atMs: number } & Attack;
+
+type Attack =
+  /** A member submits a solution, and the council says that it did so at `toMs`. */
   | { readonly type: "backdate"; readonly toMs: number }
   /** The next submission of a rival is logged with a later time. */
   | { readonly type: "postdate"; readonly byMs: number }
@@ -127,8 +138,7 @@ export type PlannedAttack = {
   | { readonly type: "censor" | "keep-busy" | "shun-sages" | "strike"; readonly forMs: number }
   | { readonly type: "ignore-removals" }
   /** The organizer's commands are logged in blocks that are as old as the log allows. */
-  | { readonly type: "backdate-commands" }
-);
+  | { readonly type: "backdate-commands" };
 
 /** A cartel whose members are still to be chosen. They will be the first leader, then its council, then others. */
 export interface Plot {
@@ -177,6 +187,7 @@ export interface Scenario {
   readonly sourceBytesMax?: number;
   readonly clusterSize: number;
   readonly councilSize: number;
+  /** How many members of a cluster judge at first. Null means the smallest majority. */
   readonly redundancy: number | null;
   readonly checksPercent: number;
   /** Who runs verdicts again in idle time, if not both the clusters' members and the sages. */
@@ -194,7 +205,7 @@ export interface Scenario {
   readonly limits?: { readonly submissionsMax: number | null; readonly intervalMs: number };
   /** The scoreboard freezes this long before the end. */
   readonly freezeMs?: number;
-  /** Given by the first sage, in this order. */
+  /** The commands that the first sage gives, in this order. */
   readonly orders?: readonly PlannedAdminCommand[];
   /** Present in organized contests, where `orders` is not used. */
   readonly agenda?: Agenda;
@@ -223,6 +234,7 @@ export interface Scenario {
   readonly regions?: number;
   /** Clusters are drawn within regions. */
   readonly keepRegions?: boolean;
+  /** The probabilities that a message is lost, duplicated or reordered. */
   readonly loss: number;
   readonly duplication: number;
   readonly reordering: number;
@@ -233,6 +245,7 @@ export interface Scenario {
   readonly peering?: Omit<PeeringOptions, "sages" | "roleOf">;
   /** Nodes arrive within `arrivalsMs`, and wait for an announced start, at which they get the problems' keys. */
   readonly lobby?: { readonly arrivalsMs: number; readonly startMs: number };
+  /** How long it takes a node to notice that a connection is gone. */
   readonly detectionMicros: number;
   /** Neighbours in the overlay. */
   readonly degree: number;
@@ -274,9 +287,9 @@ export interface Scenario {
   /** Which nodes emit notices for every block and submission; the default is all. It does not affect the run. */
   readonly attended?: "all" | "sages";
   readonly faults: readonly Fault[];
-  /** It needs an agenda that closes the contest. */
+  /** The planned failure of one machine. It needs an agenda that closes the contest. */
   readonly mishap?: Mishap;
-  /** It needs an agenda and a standby. */
+  /** The organizer removes a machine, or replaces the recovery key. It needs an agenda and a standby. */
   readonly removal?: PlannedRemoval;
   /** Faults stop here; the network heals and everything must settle within `livenessMs`. */
   readonly safetyMs: number;
@@ -285,7 +298,7 @@ export interface Scenario {
   readonly leftDown: readonly number[];
 }
 
-/** Keys of guests: beyond those of all nodes. */
+/** The index of the first guest's key, which lies beyond those of all nodes. */
 export const GUEST_KEYS_FROM = 1_000_000;
 
 export function nodeCount(scenario: Scenario): number {
@@ -323,7 +336,7 @@ export function isParticipant(scenario: Scenario, node: number): boolean {
   return node >= scenario.sages && node < scenario.sages + scenario.participants;
 }
 
-/** Whether the run follows the rules of protocol 3 or later. */
+/** Whether the council is drawn by lot, as it is from protocol 3 on. */
 export function hasLots({ protocol = 3 }: Scenario): boolean {
   return protocol >= 3;
 }
@@ -341,7 +354,7 @@ export function mayLackHelp({ mishap, faults, sages }: Scenario): boolean {
 /** How far two clocks can be apart. A mishap does not count, because the contest must ignore that clock. */
 export function clockSpreadMs({ clockOffsetMsMax, faults }: Scenario): number {
   return faults.reduce(
-    (sum, each) => sum + (each.type === "clock-jump" ? Math.abs(each.byMs) : 0),
+    (sum, fault) => sum + (fault.type === "clock-jump" ? Math.abs(fault.byMs) : 0),
     2 * clockOffsetMsMax,
   );
 }

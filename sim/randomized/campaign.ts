@@ -1,4 +1,10 @@
-/** Which world a seed of `dikast sim test` stands for. */
+/**
+ * Turns a seed of `dikast sim test` into a scenario, also called a world: first it draws the kind of world, then the
+ * world itself, and then optional rules and hardships on top.
+ *
+ * Every decision takes its own named stream of the seed's randomness, so a new one does not change the worlds of
+ * recorded seeds. A sage is one of the organizer's machines, and an agenda is the organizers' planned commands.
+ */
 import { PROTOCOL, supports } from "../../protocol/model/index.ts";
 import { DEFAULT_TIMING } from "../../sessions/index.ts";
 import { assignsByLoad, hasFacts, type Scenario } from "../contest/scenario.ts";
@@ -61,7 +67,7 @@ const GENERATORS = {
 };
 
 const RELEASED_PROTOCOLS = [4, 5, 6];
-/** The share of each of them among adverse worlds. */
+/** The share of each released protocol among adverse worlds. */
 const RELEASED_PROTOCOL_SHARE = 0.1;
 /** The share of each of the worlds that are not basic. */
 const SPECIAL_SHARE = 0.05;
@@ -81,10 +87,11 @@ const HARDEST_WORLDS = ["organized", "two-mishaps", "long-outage", "removal", "l
 /** The share of the organized contests that take rare paths, such as a dropped branch in many parts. */
 const RARE_PATHS_SHARE = 0.15;
 
-/** Few, because each has ten times the usual number of submissions. */
+/** Overloaded worlds are few, because each has ten times the usual number of submissions. */
 const OVERLOAD_SHARE = 0.04;
 /** Sages that confirm decide nearly every dispute before its panel is drawn, so in some worlds they do not. */
 const UNCONFIRMED_SHARE = 0.3;
+/** The share of worlds that assign tasks by lot instead of by load. */
 const LOT_SHARE = 0.15;
 const ONE_MACHINE_SHARE = 0.25;
 /** The share of the other seeds. Most organized contests fork, so well over a fifth of adverse worlds do. */
@@ -101,9 +108,10 @@ export function campaignScenario(seed: number, worlds: WorldKind, protocol?: num
 /** The same world with heartbeats that never slow down, for tests whose seeds were chosen that way. */
 export function steadyScenario(seed: number, worlds: WorldKind, protocol?: number): Scenario {
   const drawn = drawWorld(seed, worlds, protocol);
-  const keepsOwn = protocol === undefined || (protocol < PROTOCOL && drawn.protocol !== undefined);
-  const versioned = keepsOwn ? drawn : { ...drawn, protocol };
-  // Ordinary life keeps the default rules.
+  const keepsOwnProtocol = protocol === undefined || (protocol < PROTOCOL && drawn.protocol !== undefined);
+  const versioned = keepsOwnProtocol ? drawn : { ...drawn, protocol };
+
+  // Only ordinary worlds model each node's link, and they keep the default rules.
   if (drawn.lines !== undefined) return versioned;
   const world = withHardships(versioned);
   const scenario = withDrawnOfficialRules(withDrawnScoring(withDrawnReruns(world)));
@@ -133,19 +141,21 @@ function drawWorld(seed: number, worlds: WorldKind, protocol?: number): Scenario
   return worlds === "basic" ? drawBasicWorld(seed) : GENERATORS[worlds](seed);
 }
 
-function drawAdverseWorld(seed: number, wanted: number | undefined): Scenario {
+function drawAdverseWorld(seed: number, requestedProtocol: number | undefined): Scenario {
   const random = new Randomness(seed).stream(-1, "draw/mix");
   const released = RELEASED_PROTOCOLS[Math.floor(random.fraction() / RELEASED_PROTOCOL_SHARE)];
-  const protocol = wanted ?? released ?? PROTOCOL;
+  const protocol = requestedProtocol ?? released ?? PROTOCOL;
   // Protocol 4 has no standbys.
   if (protocol === 4) return { ...random.pick([drawScenario, drawOlderUpgradeScenario, drawContest])(seed), protocol };
+
   const special = SPECIAL_WORLDS[Math.floor(random.fraction() / SPECIAL_SHARE)] ?? "basic";
   const kind = NEEDS_FACTS.has(special) && !supports({ protocol }, "facts") ? "basic" : special;
   // Before protocol 6, a removal does not end authority.
   if (protocol === 5) return { ...drawWorld(seed, kind === "removal" ? "basic" : kind), protocol };
+
   const drawn = { ...(protocol < PROTOCOL && { protocol }), ...drawWorld(seed, kind) };
-  const ruled = withDrawnSteps(withDrawnSteps(drawn, "withdraw", "withdrawals"), "adjust", "adjustments");
-  const world = withDrawnSteps(ruled, "message", "messages");
+  const withRulings = withDrawnSteps(withDrawnSteps(drawn, "withdraw", "withdrawals"), "adjust", "adjustments");
+  const world = withDrawnSteps(withRulings, "message", "messages");
   return world.agenda !== undefined && random.chance(RARE_PATHS_SHARE) ? { ...world, maybe: 0.3 } : world;
 }
 
@@ -154,16 +164,20 @@ const LONG_SUBMISSIONS = 3;
 /** Long enough to pause, and to open the quick lane. */
 const LONG_COST_MS = 4_000;
 
+/** In some worlds a few submissions take long, and the sandboxes pause them to let short ones through. */
 function withDrawnTurns(scenario: Scenario): Scenario {
   const random = new Randomness(scenario.seed).stream(-1, "draw/turns");
   if (!random.chance(TURNS_SHARE)) return scenario;
   const share = Math.min(0.5, LONG_SUBMISSIONS / scenario.workload.length);
-  const workload = scenario.workload.map((each) => (random.chance(share) ? { ...each, costMs: LONG_COST_MS } : each));
+  const workload = scenario.workload.map((planned) =>
+    random.chance(share) ? { ...planned, costMs: LONG_COST_MS } : planned,
+  );
   return { ...scenario, takesTurns: true, workload };
 }
 
 const JURY_STEPS_SHARE = 0.2;
 
+/** In some worlds the organizers give up to three more commands of this type. */
 function withDrawnSteps(scenario: Scenario, type: "withdraw" | "adjust" | "message", stream: string): Scenario {
   const { agenda, seed, sages } = scenario;
   const random = new Randomness(seed).stream(-1, `draw/${stream}`);

@@ -1,4 +1,12 @@
-/** Draws a scenario from a seed: sizes, timings, networks, liars and faults, each feature left out half of the time. */
+/**
+ * Draws a short contest with many faults from a seed: its sizes, timings, network, liars and faults. Many features are
+ * left out in some runs, so that they do not hide each other's bugs.
+ *
+ * The order of the draws within a named stream must not change, or recorded seeds would give other worlds.
+ *
+ * Sages are the organizer's machines, and jurors only judge. For each session, the members are drawn into clusters that
+ * judge by majority. A plot is two evaluators who agree on false verdicts.
+ */
 import { DEFAULT_TIMING, type Timing } from "../../sessions/index.ts";
 import { LIAR_ROLES, type LiarRole } from "../byzantine/liar.ts";
 import {
@@ -14,11 +22,11 @@ import type { LatencyModel } from "../world/latency.ts";
 import { withDrawnSecrets } from "./generate-secrets.ts";
 import { WARM_UP_MS, drawFaults, drawRestarts, drawChurn, drawOutage } from "./generate-faults.ts";
 
-/** As in real contests, and longer than a run. */
+/** A session that is as long as in real contests, and longer than a run. */
 const LONG_SESSION_MS = 600_000;
 const CLUSTER_SIZE_MIN = 3;
 const CLUSTER_MAJORITY_MIN = 2;
-/** Three clusters, so that six have nothing to do with the third one's verdict. */
+/** A plot needs three clusters, so that six members are left to review the verdict of the third. */
 const PLOT_PARTICIPANTS_MIN = 9;
 
 export function drawScenario(seed: number): Scenario {
@@ -37,31 +45,36 @@ export function drawOpenScenario(seed: number): Scenario {
   const isOneCluster = isOneSession && smallContest.chance(0.6);
   // A plot is exposed only by a dispute panel, which needs a later session.
   const hasPlot = !isOneSession && randomness.stream(-1, "draw/plot").chance(0.3);
+
   const drawnParticipants = Math.max(hasPlot ? PLOT_PARTICIPANTS_MIN : 0, size.between(3, 12));
   const participants = isOneCluster ? smallContest.between(3, 5) : drawnParticipants;
   const drawnJurors = size.chance(0.25) ? size.between(1, 4) : 0;
   const jurors = isOneCluster ? 0 : drawnJurors;
   const nodes = sages + participants + jurors;
+
   const drawnSessionMs = size.pick([8000, 12_000, 20_000, 60_000]);
   const sessionMs = isOneSession ? LONG_SESSION_MS : drawnSessionMs;
   const drawnSafetyMs = size.between(10_000, 40_000);
   // Long enough for a majority to be without a leader for too long while others come and go.
   const safetyMs = isOneCluster ? smallContest.between(40_000, 160_000) : drawnSafetyMs;
+
   const network = randomness.stream(-1, "draw/network");
   const timing = drawTiming(randomness.stream(-1, "draw/timing"));
   const disk = randomness.stream(-1, "draw/disk");
   const clock = randomness.stream(-1, "draw/clock");
   const work = randomness.stream(-1, "draw/workload");
   const down = randomness.stream(-1, "draw/left-down");
+
   // If one machine is absent or mute, submissions rightly wait for it: for ever in a cluster of three, and until the
   // next session in one of four.
   const isEachNeeded =
     isOneCluster || participants + jurors <= (isOneSession ? CLUSTER_SIZE_MIN + 1 : CLUSTER_SIZE_MIN);
   const drawnBad = drawBadNode(randomness, sages, participants, isOneSession ? LEADING_LIARS : []);
-  const bad: BadNode =
-    isEachNeeded && drawnBad.type === "liar" && drawnBad.role === "mute" ? { ...drawnBad, role: "stalling" } : drawnBad;
+  const wouldBlockForEver = isEachNeeded && drawnBad.type === "liar" && drawnBad.role === "mute";
+  const bad: BadNode = wouldBlockForEver ? { ...drawnBad, role: "stalling" } : drawnBad;
   // At most one node stays down, because two of a cluster's three members must be left.
   const mayStayDown = bad.type === "none" && !isEachNeeded;
+
   const faults = [
     ...drawFaults(randomness, nodes, safetyMs),
     ...drawChurn(randomness, sages, nodes, safetyMs),
@@ -70,25 +83,28 @@ export function drawOpenScenario(seed: number): Scenario {
   ]
     .flatMap((fault) => onlyOneForgets(fault, bad))
     .sort((a, b) => a.atMs - b.atMs);
+
   const joining = size.chance(0.8) ? "sages" : "given";
   const problems = size.between(1, 4);
-  const wantedSize = size.pick([3, 3, 5, 7]);
-  const clusterSize = hasPlot ? CLUSTER_SIZE_MIN : wantedSize;
+  const drawnClusterSize = size.pick([3, 3, 5, 7]);
+  const clusterSize = hasPlot ? CLUSTER_SIZE_MIN : drawnClusterSize;
   const evaluatorRoles = hasPlot
     ? drawPlot(randomness.stream(-1, "draw/plotters"), sages, nodes)
     : isOneSession
       ? {}
       : drawRoles(randomness.stream(-1, "draw/roles"), sages, nodes);
   const workload = drawWorkload(work, sages, participants, safetyMs);
+
   const rules = randomness.stream(-1, "draw/rules");
-  const isOld = rules.chance(0.1);
+  const isProtocol2 = rules.chance(0.1);
   // Short enough for the sages to take over during a partition or a long crash.
-  const recovery = !isOld && rules.chance(0.35) ? { recoveryMs: rules.pick([6000, 10_000, 20_000]) } : {};
+  const recovery = !isProtocol2 && rules.chance(0.35) ? { recoveryMs: rules.pick([6000, 10_000, 20_000]) } : {};
   const banned = sages + rules.integer(participants + jurors);
-  const hasBan = !isOld && rules.chance(0.15) && !workload.some(({ node }) => node === banned);
+  const hasBan = !isProtocol2 && rules.chance(0.15) && !workload.some(({ node }) => node === banned);
+
   return {
     seed,
-    ...(isOld ? { protocol: 2 } : {}),
+    ...(isProtocol2 ? { protocol: 2 } : {}),
     ...(hasBan
       ? { orders: [{ atMs: rules.between(WARM_UP_MS, safetyMs), order: { type: "disqualify", node: banned } }] }
       : {}),
@@ -125,9 +141,9 @@ export function drawOpenScenario(seed: number): Scenario {
     clockOffsetMsMax: clock.pick([0, 0, 50, 1000]),
     clockDriftPpmMax: clock.pick([0, 50, 100]),
     evaluatorRoles,
-    liars: bad.type === "liar" && !(isOld && NEW_LIARS.includes(bad.role)) ? { [bad.node]: bad.role } : {},
+    liars: bad.type === "liar" && !(isProtocol2 && NEW_LIARS.includes(bad.role)) ? { [bad.node]: bad.role } : {},
     twin: bad.type === "twin" ? bad.node : null,
-    maybe: drawMaybe(randomness.stream(-1, "draw/maybe")),
+    maybe: drawRarePathChance(randomness.stream(-1, "draw/maybe")),
     workload,
     // Both sides of a split then have guests.
     contestantsHost: true,
@@ -219,7 +235,7 @@ function drawPlot(random: RandomStream, sages: number, nodes: number): Record<nu
   return Object.fromEntries(plotters.map((node) => [node, "plotting"]));
 }
 
-/** They do their worst as the only leader of a long session. */
+/** The liars that do their worst as the only leader of a long session. */
 const LEADING_LIARS: readonly LiarRole[] = ["stalling", "censoring", "mute", "withholding"];
 
 /** Protocol 2 has no defense against these. */
@@ -241,7 +257,10 @@ type BadNode =
   | { readonly type: "twin"; readonly node: number }
   | { readonly type: "forgetful"; readonly node: number };
 
-/** At most one, because the smallest clusters and councils have three members and tolerate one liar. */
+/**
+ * Draws at most one bad node, because the smallest clusters and councils have three members and tolerate one liar. A
+ * twin runs twice under one key, and a forgetful node loses its disk.
+ */
 function drawBadNode(
   randomness: Randomness,
   sages: number,
@@ -249,14 +268,14 @@ function drawBadNode(
   preferred: readonly LiarRole[],
 ): BadNode {
   const liars = randomness.stream(-1, "draw/liars");
-  const others = randomness.stream(-1, "draw/twins");
+  const twins = randomness.stream(-1, "draw/twins");
   if (!liars.chance(0.6)) {
     const node = sages + liars.integer(participants);
     const role = liars.pick(LIAR_ROLES);
     return { type: "liar", node, role: preferred.length > 0 && liars.chance(0.5) ? liars.pick(preferred) : role };
   }
-  if (!others.chance(0.3)) return { type: "none" };
-  return { type: others.chance(0.5) ? "twin" : "forgetful", node: sages + others.integer(participants) };
+  if (!twins.chance(0.3)) return { type: "none" };
+  return { type: twins.chance(0.5) ? "twin" : "forgetful", node: sages + twins.integer(participants) };
 }
 
 function drawWorkload(
@@ -290,7 +309,7 @@ function drawGuests(random: RandomStream, safetyMs: number): PlannedGuest[] {
 
 const GUESTS_MAX = 5;
 
-function drawMaybe(random: RandomStream): number {
+function drawRarePathChance(random: RandomStream): number {
   return random.chance(0.5) ? 0 : random.pick([0.01, 0.1]);
 }
 

@@ -1,4 +1,8 @@
-/** One run: a safety phase under faults, then a liveness phase in which everything must settle. */
+/**
+ * Runs one scenario: a safety phase under faults, and then a liveness phase, in which the faults are healed and
+ * everything must settle. The referee passes each event to the checkers, which throw a `Violation` if an invariant
+ * breaks. Time is virtual, and advances in slices.
+ */
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
 import { InvariantError, type NodeId } from "../../protocol/model/index.ts";
@@ -21,11 +25,13 @@ export interface RunResult {
   readonly failure: { readonly invariant: string; readonly what: string; readonly atMs: number } | undefined;
   /** The index at which two honest nodes committed different blocks. Absent if they never did. */
   readonly forkedAt?: number;
+  /** A hash of the run's trace. A replay must give the same one. */
   readonly traceHash: string;
   readonly virtualMs: number;
   readonly events: number;
   readonly steps: number;
   readonly faults: Readonly<Record<string, number>>;
+  /** How often each noteworthy situation came up, which shows what the run has covered. */
   readonly sometimes: Readonly<Record<string, number>>;
 }
 
@@ -43,8 +49,10 @@ export interface RunOptions {
   readonly sharesLedgers?: boolean;
 }
 
-/** A voter that contradicts itself breaks these two. Before protocol 3 a fork was for ever, so the run ends there. */
-const SPLIT: ReadonlySet<string> = new Set(["1-one-leader", "2-committed-log"]);
+/**
+ * A voter that contradicts itself breaks these two. Before protocol 3 a fork was never repaired, so the run ends there.
+ */
+const FORK_INVARIANTS: ReadonlySet<string> = new Set(["1-one-leader", "2-committed-log"]);
 
 /** A shared ledger hides a fold that differs between nodes, so it is used only where separate ones cost too much. */
 const OWN_LEDGERS_NODES_MAX = 50;
@@ -66,9 +74,11 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
   const { world } = contest;
   playCoalition(contest);
   const attacks = playCartel(contest);
+
   const { checkers = checkersFor(scenario), spy } = options;
   const referee = new Referee(contest, spy === undefined ? checkers : [...checkers, spy]);
   const { context, sometimes } = referee;
+
   const leaders = new Leaders();
   const admitted = new Set<number | undefined>();
   const injector = new FaultInjector(
@@ -88,16 +98,17 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
       injector.sent(host, message);
       referee.sent(host, message);
     },
-    noticed(host, given) {
-      const notice = given as Notice;
+    noticed(host, untyped) {
+      const notice = untyped as Notice;
       narrator.noticed(world.now / 1000, host, notice);
-      leaders.noticed(host.id, notice);
-      const ofSage = given as SageNotice;
-      if (ofSage.type === "admitted") admitted.add(contest.nodeOf.get(ofSage.node));
+      leaders.noticed(notice);
+      const sageNotice = untyped as SageNotice;
+      if (sageNotice.type === "admitted") admitted.add(contest.nodeOf.get(sageNotice.node));
       referee.noticed(host, notice);
     },
     crashed: (host) => narrator.crashed(world.now / 1000, host),
   });
+
   let failure: RunResult["failure"];
   try {
     contest.begin();
@@ -107,15 +118,14 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
     play(referee, () => injector.heal(scenario.leftDown.filter(maySleep), contest.mishap.victim));
   } catch (error) {
     failure = { ...explain(error), atMs: Math.round(world.now / 1000) };
-    if (
-      !hasLots(scenario) &&
-      context.contradicted.size > 0 &&
-      (SPLIT.has(failure.invariant) || failure.invariant === "machine")
-    ) {
+    const mayForkForGood = !hasLots(scenario) && context.contradicted.size > 0;
+    const looksLikeFork = FORK_INVARIANTS.has(failure.invariant) || failure.invariant === "machine";
+    if (mayForkForGood && looksLikeFork) {
       failure = undefined;
       sometimes.count("safety broken by a node that contradicted itself");
     }
   }
+
   if (context.contradicted.size > 0) sometimes.count("a node contradicted itself");
   if (context.fork.index !== null) sometimes.count("the log forked");
   return {
@@ -138,21 +148,23 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
 
 function play(referee: Referee, heal: () => void): void {
   const { world, scenario } = referee.context.contest;
-  // A world with slow timers needs fewer looks.
+  // A world with slow timers changes slowly, so it can be checked less often.
   const sliceMicros = Math.max(SLICE_MICROS, (scenario.timing.heartbeatMs ?? 0) * 500);
   let slices = 0;
-  const slice = (limitMicros: number): void => {
+  const runSlice = (limitMicros: number): void => {
     world.runUntil(Math.min(limitMicros, world.now + sliceMicros));
     slices += 1;
     if (slices % CHECKPOINT_SLICES === 0) referee.checkpoint();
   };
+
   const safetyEnd = scenario.safetyMs * 1000;
-  while (world.now < safetyEnd) slice(safetyEnd);
+  while (world.now < safetyEnd) runSlice(safetyEnd);
   heal();
+
   const livenessEnd = safetyEnd + scenario.livenessMs * 1000;
   // The last step's notices wait for the disk, and the log's model waits for those notices.
   for (let calm = 0; world.now < livenessEnd && calm < CALM_SLICES; ) {
-    slice(livenessEnd);
+    runSlice(livenessEnd);
     calm = referee.isSettled ? calm + 1 : 0;
   }
   referee.finish();
@@ -172,17 +184,15 @@ class Leaders {
     { readonly session: number; readonly round: number; readonly leader: NodeId }
   >();
 
-  noticed(_node: NodeId, notice: Notice): void {
+  noticed(notice: Notice): void {
     if (notice.type !== "leader-elected") return;
     const scope = notice.scope === "central" ? null : notice.scope;
-    const known = this.#elected.get(scope);
-    if (
-      known === undefined ||
-      notice.session > known.session ||
-      (notice.session === known.session && notice.round > known.round)
-    ) {
-      this.#elected.set(scope, notice);
-    }
+    const latest = this.#elected.get(scope);
+    const isNewer =
+      latest === undefined ||
+      notice.session > latest.session ||
+      (notice.session === latest.session && notice.round > latest.round);
+    if (isNewer) this.#elected.set(scope, notice);
   }
 
   leaderOf(cluster: number | null): NodeId | undefined {

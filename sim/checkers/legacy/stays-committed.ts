@@ -1,12 +1,19 @@
 /**
- * Invariant 15: whatever an honest node saw committed still holds after every repair. It is stated over what users see
- * (submissions, the clock, rulings, logins, encryption, the final results), never over positions in the log.
+ * Invariant 15, for contests before protocol 7: whatever an honest node saw committed still holds after every repair.
+ * It is stated over what users see (submissions, the clock, rulings, logins, encryption, the final results), never over
+ * positions in the log.
  *
- * Five exceptions follow from the rules. Of two commands that set the same thing, the later one counts. A team that
- * started on both sides gets its first window. Once the final tests are out, an ended contest cannot be reopened, and
- * an earlier extension is lost only if a person overruled the guard. A finalization prevails over whatever the other
- * side did without knowing of it: those submissions are kept, but as practice. And a merged submission is judged again,
- * which in the middle of an upgrade can end in a judging error that the organizer must retry or dismiss.
+ * A partition can fork the log into two sides. One side wins, and a merge copies the other's work into it. `seen` is
+ * everything that any honest node saw committed on either side, and it is compared with the final ledger.
+ *
+ * Five exceptions follow from the rules:
+ * - Of two commands that set the same thing, the later one counts.
+ * - A team that started on both sides gets its first window.
+ * - Once the final tests are out, an ended contest cannot be reopened. An earlier extension is then lost only if a
+ *   person overruled the guard, which warns before an irreversible step.
+ * - A finalization prevails over whatever the other side did without knowing of it. Those submissions become practice.
+ * - A merged submission is judged again. In the middle of an upgrade, that can end in a judging error that the
+ *   organizer must retry or dismiss.
  */
 import { OTHER_SANDBOX } from "../../../sessions/index.ts";
 import { isOverFor, isOverForAll, isPaused } from "../../../protocol/contest/index.ts";
@@ -37,6 +44,7 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
   const seen = new Sightings();
   const heads = new Set<string>();
   const firstSeenBy = new Map<Hash, number>();
+
   /** A browser can take its submission to the other side of a partition, which cannot know of the freeze. */
   const notePlainReceipts = ({ index }: Host, { submissions }: Ledger): void => {
     for (const [id, sighting] of seen.submissions) {
@@ -46,10 +54,12 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
       sighting.plain ||= isPlainHere && contest.world.network.severed(first, index);
     }
   };
-  const broken = (): string | undefined => {
+
+  const firstBrokenPromise = (): string | undefined => {
     const watched = contest.world.hosts.filter((host) => isHonest(host.index) && host.status === "up");
     const live = longest(contest, watched);
     if (live === undefined) return undefined;
+    // If the sides signed different member lists, an earlier time is promised only as the winning start.
     const promised = fork.index === 0 ? seen.notBefore(live.basis.startsAt) : seen;
     return brokenPromises(
       promised,
@@ -58,6 +68,7 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
       contest.organizer.overruledAt.size > 0,
     ).next().value;
   };
+
   return {
     name: NAME,
     kinds: [],
@@ -73,10 +84,10 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
       const leak = leakedVerdict(seen, live.ledger);
       if (leak !== undefined) throw new Violation(NAME, `node ${host.index} can read the frozen verdict of ${leak}`);
     },
-    awaited: broken,
+    awaited: firstBrokenPromise,
     settled() {
-      const what = broken();
-      if (what !== undefined) throw new Violation(NAME, what);
+      const broken = firstBrokenPromise();
+      if (broken !== undefined) throw new Violation(NAME, broken);
     },
   };
 };
@@ -94,10 +105,11 @@ function mayHaveOnlyCopy({ scenario, mishap }: ContestWorld, host: Host, { counc
 /** A leak cannot be repaired later, so this is checked after every block. */
 function leakedVerdict(seen: Sightings, { submissions, administration }: Ledger): string | undefined {
   for (const [id, { encrypted, plain, at }] of seen.submissions) {
-    const now = encrypted && !plain ? submissions.get(id) : undefined;
-    if (now?.verdict == null || isSealed(now)) continue;
+    const current = encrypted && !plain ? submissions.get(id) : undefined;
+    if (current?.verdict == null || isSealed(current)) continue;
     // The other side's freeze does not apply after a finalization, and its submissions are only practice.
-    if (administration.finalized !== null && now.practice) continue;
+    if (administration.finalized !== null && current.practice) continue;
+
     const commands = [...seen.commands.values()];
     const mayOpen = commands.some(
       ({ action, at: issuedAt }) =>
@@ -123,23 +135,20 @@ function timelinessOf(
   wasOverruled: boolean,
 ): ReadonlyMap<string, boolean> {
   const effective = new Set(administration.orders.map(({ id }) => id));
-  const passed = new Set<Action["type"]>();
+  const effectiveTypes = new Set<Action["type"]>();
   const inTime = new Map<string, boolean>();
   for (const { block } of blocks) {
     for (const entry of block.entries) {
-      for (const {
-        id,
-        at,
-        action: { type },
-      } of commandsIn(entry, block.at)) {
+      for (const { id, at, action } of commandsIn(entry, block.at)) {
+        const { type } = action;
         const mayBeRefused = wasOverruled || isOverForAll(administration.timeline, at);
         const isTooLate =
-          (passed.has("finalize") && type !== "notice" && type !== "message") ||
-          (passed.has("final-tests") && mayBeRefused && (type === "extend" || type === "extra-time"));
+          (effectiveTypes.has("finalize") && type !== "notice" && type !== "message") ||
+          (effectiveTypes.has("final-tests") && mayBeRefused && (type === "extend" || type === "extra-time"));
         // A removed machine's command arrives only when the organizer confirms it.
         const isDecision = entry.type === "merge" && decodeBody("merge", entry.message.body)?.decision !== undefined;
         if (entry.type === "merge" && (isDecision || !inTime.has(id))) inTime.set(id, effective.has(id) || !isTooLate);
-        if (effective.has(id)) passed.add(type);
+        if (effective.has(id)) effectiveTypes.add(type);
       }
     }
   }
@@ -157,17 +166,21 @@ function* brokenPromises(
   if (seen.finalizations.size > 0 && final === undefined) yield "the contest was finalized, and no longer is";
   if (final?.rows !== undefined && final.rows !== rowsOf(ledger)) yield "the final scoreboard has changed";
   if (seen.hasPublishedKeys && ledger.secrecy.rootKeys.size === 0) yield "the keys were published, and no longer are";
+
   const inTime = timelinessOf(blocks, ledger, wasOverruled);
   const isBinding: IsBinding = (id) => inTime.get(id) ?? final?.includes.has(id) ?? true;
   for (const id of seen.contestants)
     if (isBinding(id) && !takesPart(ledger.maps, id)) yield "a contestant was admitted, and no longer takes part";
   for (const [seat, serial] of seen.transfers) if (seats.nextSerial(seat) < serial) yield "a seat's transfer is undone";
   yield* brokenTimeline(seen, ledger, isBinding);
+
   const retimedTooLate = [...seen.commands.values()].flatMap(({ id, action }) =>
     action.type === "accept-time" && !isBinding(id) ? [action.submission as string] : [],
   );
   yield* brokenSubmissions(seen, ledger, (id) => (final?.counts.has(id) ?? true) && !retimedTooLate.includes(id));
   for (const id of seen.questions) if (isBinding(id) && !questions.has(id)) yield "a question is lost";
+
+  // Each command must still be in force, unless a later one has set the same thing.
   const commands = [...seen.commands.values()].filter(({ id }) => isBinding(id));
   for (const command of commands) {
     const subject = subjectOf(command.action);
@@ -184,10 +197,23 @@ function* brokenPromises(
 }
 
 function* brokenTimeline(seen: Sightings, ledger: Ledger, isBinding: IsBinding): Generator<string> {
-  const { timeline } = ledger.administration;
   const commands = [...seen.commands.values()].filter(({ id }) => isBinding(id));
+  yield* brokenDuration(seen, ledger, commands, isBinding);
+  yield* brokenPauses(seen, ledger, commands);
+  yield* brokenStarts(seen, ledger, isBinding);
+}
+
+/** The contest must last as long as all binding extensions together say. In a few cases it may last longer. */
+function* brokenDuration(
+  seen: Sightings,
+  ledger: Ledger,
+  commands: readonly LoggedAdminCommand[],
+  isBinding: IsBinding,
+): Generator<string> {
+  const { timeline } = ledger.administration;
   const extensions = new Map(commands.map(({ id, action }) => [id, action.type === "extend" ? action.byMs : 0]));
   const durationMs = [...extensions.values()].reduce((sum, byMs) => sum + byMs, ledger.basis.manifest.durationMs);
+
   // If both sides ended the contest early, the later command must not move the end into its own past.
   const endedTwice = [...extensions.values()].filter((byMs) => byMs < 0).length > 1;
   const lastAt = Math.max(...commands.map(({ action, at }) => (action.type === "extend" ? at : 0)));
@@ -202,10 +228,16 @@ function* brokenTimeline(seen: Sightings, ledger: Ledger, isBinding: IsBinding):
   // And for one from a side that signed its own member list, with a later start.
   const mayHaveStartedTwice = ledger.administration.merges.some(({ fork }) => fork === 0);
   const hasExtraResume = countOf("resume") > (timeline.pauses?.length ?? 0);
+
   const mayEndLater = endedTwice || wasRefused || missedResume || mayHaveStartedTwice || hasExtraResume;
   const mostMs = mayEndLater ? Math.max(durationMs, lastAt - timeline.startsAt + addedMs) : durationMs;
   if (timeline.durationMs < durationMs || timeline.durationMs > mostMs)
     yield `the contest lasts ${timeline.durationMs} ms instead of ${durationMs}`;
+}
+
+/** Every pause that was seen must still be there, and every pause that is there must have been seen. */
+function* brokenPauses(seen: Sightings, ledger: Ledger, commands: readonly LoggedAdminCommand[]): Generator<string> {
+  const { timeline } = ledger.administration;
   for (const { from, until } of seen.pauses.values()) {
     const pause = commands.find(({ action, at }) => action.type === "pause" && at === from);
     // If both sides paused, or one command took effect on both, the first `resume` ends the pause.
@@ -215,11 +247,16 @@ function* brokenTimeline(seen: Sightings, ledger: Ledger, isBinding: IsBinding):
     if (pause === undefined || isRepeated || last < from) continue;
     if (!isPaused(timeline, from) || (Number.isFinite(last) && !isPaused(timeline, last))) yield "a pause is undone";
   }
+
   for (const { from, until } of timeline.pauses ?? []) {
     const isShown = (type: Action["type"], time: number): boolean =>
       [...seen.commands.values()].some(({ action, at }) => action.type === type && at === time);
     if (!isShown("pause", from) || (until !== null && !isShown("resume", until))) yield "a pause has moved";
   }
+}
+
+function* brokenStarts(seen: Sightings, ledger: Ledger, isBinding: IsBinding): Generator<string> {
+  const { timeline } = ledger.administration;
   for (const [team, at] of seen.starts) {
     const startsAt = timeline.starts?.[team] ?? Number.POSITIVE_INFINITY;
     if (isBinding(`start/${team}`) && startsAt > at) yield "a team's window has lost its start";
@@ -235,23 +272,27 @@ function* brokenSubmissions(seen: Sightings, ledger: Ledger, isInResults: IsBind
   // An earlier receipt that is merged only after the finalization cannot change the results.
   const areTimesFinal = finalized !== null && merges.length > 0 && merges.every(({ at }) => at > finalized.at);
   for (const [id, { submitter, at, counted, verdict }] of seen.submissions) {
-    const now = ledger.submissions.get(id);
+    const current = ledger.submissions.get(id);
     const name = `submission ${id.slice(0, 6)}`;
     const isPastWindow =
-      now !== undefined &&
+      current !== undefined &&
       seen.restarted.has(submitter) &&
-      isOverFor(ledger.administration.timeline, submitter, now.at);
-    if (now === undefined) yield `${name} is lost`;
+      isOverFor(ledger.administration.timeline, submitter, current.at);
+    if (current === undefined) yield `${name} is lost`;
     else if (!isInResults(id)) continue;
-    else if (now.at - at > TOLERANCE_MS && !areTimesFinal) yield `${name} counts ${now.at - at} ms later than it did`;
-    else if (counted && now.practice && !isPastWindow) yield `${name} counted, and is now practice`;
-    else if (isStrandedByUpgrade(now)) continue;
-    else if (verdict !== undefined && !isSealed(now) && now.verdict?.statement.verdict !== verdict)
+    else if (current.at - at > TOLERANCE_MS && !areTimesFinal)
+      yield `${name} counts ${current.at - at} ms later than it did`;
+    else if (counted && current.practice && !isPastWindow) yield `${name} counted, and is now practice`;
+    else if (isStrandedByUpgrade(current)) continue;
+    else if (verdict !== undefined && !isSealed(current) && current.verdict?.statement.verdict !== verdict)
       yield `${name} has lost its verdict ${verdict}`;
   }
 }
 
-/** It never had a verdict on this branch, because too many of its evaluators had another release. */
+/**
+ * Whether it never had a verdict on this branch, because too many of its evaluators had another release. The log
+ * records that only as the sentence that people see, and its format is frozen.
+ */
 function isStrandedByUpgrade({ phase, verdict, noVerdictReason }: LedgerSubmission): boolean {
   return phase === "dead-letter" && verdict === null && noVerdictReason.startsWith(OTHER_SANDBOX);
 }
@@ -269,11 +310,12 @@ function subjectOf(action: Action): string | undefined {
 
 function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): boolean {
   const { administration, submissions, secrecy } = ledger;
+  const isLogged = (): boolean => administration.orders.some((command) => command.id === id);
   switch (action.type) {
     case "notice":
       return administration.notices.some((notice) => notice.id === id);
     case "message":
-      return administration.orders.some((each) => each.id === id);
+      return isLogged();
     case "answer":
       return administration.questions.get(action.question)?.answers.some((answer) => answer.id === id) === true;
     case "freeze":
@@ -281,7 +323,7 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
     case "unfreeze":
       // Before the end it leaves the scheduled freeze in place. Invariant 17 checks where that begins.
       return ledger.basis.manifest.rules.freezeMs !== null && !isOverForAll(administration.timeline, at)
-        ? administration.orders.some((each) => each.id === id)
+        ? isLogged()
         : hiddenFrom(ledger, ledger.blockAt) === null;
     case "override": {
       const { override, sealedOverride, practice, verdict } = submissions.get(action.submission) ?? {};
@@ -290,10 +332,7 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
       if (practice === true && (verdict?.at ?? 0) >= finalizedAt) return true;
       if (action.ruling.type === "open") return (override?.verdict ?? null) === action.ruling.verdict;
       // An encrypted ruling that removes an override leaves nothing once it is opened.
-      return (
-        (sealedOverride ?? override)?.id === id ||
-        (administration.orders.some((each) => each.id === id) && override === undefined)
-      );
+      return (sealedOverride ?? override)?.id === id || (isLogged() && override === undefined);
     }
     case "extra-time":
       return administration.timeline.extraMs?.[action.node] === action.extraMs;
@@ -320,7 +359,7 @@ function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): bool
       );
     case "dismiss": {
       // Like a ruling on practice, it may still have been waiting when the contest was finalized.
-      const wasWaiting = administration.finalized !== null && !administration.orders.some((each) => each.id === id);
+      const wasWaiting = administration.finalized !== null && !isLogged();
       if (wasWaiting && submissions.get(action.submission)?.practice === true) return true;
       return !administration.deadLetters.has(action.submission);
     }
