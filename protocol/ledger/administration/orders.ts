@@ -8,23 +8,13 @@
  *
  * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.
  */
-import {
-  elapsedMs,
-  isOverForAll,
-  isPaused,
-  newStandings,
-  signedBoardOf,
-  type Board,
-  type Team,
-} from "../../contest/index.ts";
+import { elapsedMs, isOverForAll, isPaused, type Team } from "../../contest/index.ts";
 import {
   type Action,
   type Block,
   codec,
   type EntryOf,
   type Hash,
-  hashOf,
-  hashOfText,
   type Instant,
   type Order,
   order as orderShape,
@@ -34,7 +24,6 @@ import {
   REVISIONS_MAX,
   rule,
   type SignedMessage,
-  toHex,
   unreachable,
   type Verifier,
   verifyMessage,
@@ -42,26 +31,29 @@ import {
 import { isDecision } from "../../result/reading.ts";
 import { validateTime } from "../attestation.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
-import { rescore } from "../submission.ts";
 import { takesPart } from "../clusters/history.ts";
 import { outagesOf } from "../facts/reports.ts";
-import { hasLateFacts, mayCount } from "../facts/finalizing.ts";
+import { hasLateFacts } from "../facts/finalizing.ts";
 import { mayOrder } from "./authority.ts";
 import { validateClockCorrection } from "./clock-corrections.ts";
+import { validateFinalize } from "./finalization.ts";
 import { answerable } from "./comments.ts";
 import { isFreezeScheduled, latestTimeline } from "./latest.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, revive, startRejudging } from "./rejudging.ts";
-import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX, unansweredOf } from "./state.ts";
+import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX } from "./state.ts";
 import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } from "../secrecy/orders.ts";
 import { rotateSourceKey } from "../secrecy/source-keys.ts";
 import { isFinalReset, describedTeamsOf, validateTeams } from "./teams.ts";
 import { validateOverride } from "./overrides.ts";
 import { validateExtraTime, validateRestart } from "./windows.ts";
 import { hiddenFrom } from "./hidden-from.ts";
-import { awaitedDisputes, closeDisputes, dismissible, mayApply, maySettle } from "./settling.ts";
+import { closeDisputes, dismissible, mayApply, maySettle } from "./settling.ts";
 import { profilesAt, UPGRADES_MAX } from "../profiles.ts";
 import { validateAdjustment } from "./adjustments.ts";
 import { validateWithdrawal } from "./withdrawals.ts";
+
+export { boardHashOf, hasEncryptedVerdicts, unfinished, type Unfinished, verdictsHashOf } from "./finalization.ts";
+export { hiddenFrom };
 
 /** Decodes an admin command. Neither its signature nor its signer's authority is checked here. */
 export function openOrder(message: SignedMessage): Order | undefined {
@@ -261,74 +253,6 @@ export const validateRejudging = rule(
     return type === "rejudge-apply" && !mayApply(ledger, rejudging) ? "still-judging" : undefined;
   },
 );
-
-/** The work that prevents finalizing the contest. */
-export interface Unfinished {
-  readonly isRunning: boolean;
-  readonly unjudged: number;
-  readonly deadLetters: number;
-  readonly unanswered: number;
-  readonly rejudgings: number;
-  /** The number of verdicts with an open dispute. */
-  readonly disputes: number;
-}
-
-export function unfinished(ledger: Ledger, at: number): Unfinished {
-  const { administration, pending } = ledger;
-  return {
-    isRunning: !isOverForAll(latestTimeline(ledger), at),
-    unjudged: [...pending.values()].filter(mayCount).length,
-    deadLetters: [...administration.deadLetters.values()].filter(mayCount).length,
-    unanswered: unansweredOf(administration).length,
-    rejudgings: [...administration.rejudgings.values()].filter(
-      ({ status }) => status === "judging" || status === "judged",
-    ).length,
-    disputes: awaitedDisputes(ledger).length,
-  };
-}
-
-/**
- * Only open work prevents finalizing. The command names the facts that count, so its scoreboard needs no check against
- * what the log has when it arrives.
- */
-function validateFinalize(ledger: Ledger, at: number): AdminCommandError | undefined {
-  const work = unfinished(ledger, at);
-  if (work.isRunning) return "not-over";
-  if (work.unjudged + work.deadLetters + work.rejudgings + work.disputes > 0) return "unjudged";
-  return work.unanswered > 0 ? "unanswered" : undefined;
-}
-
-export function hasEncryptedVerdicts({ secrecy, submissions }: Ledger): boolean {
-  return [...secrecy.sealed].some((id) => submissions.get(id)?.practice === false);
-}
-
-/**
- * Covers everything that decides the scoreboard, so that a leader cannot hold `finalize` back and log something else
- * first. Opening an encrypted verdict does not change it, because a sage may be doing that at the same time.
- */
-export function verdictsHashOf({ submissions, standings: { rules, teams } }: Ledger): Hash {
-  const plainStandings = { ...newStandings(rules, []), teams };
-  const encrypted: string[] = [];
-  for (const submission of submissions.values()) {
-    const { id, at, practice, verdict, override, sealedOverride } = submission;
-    if (practice || verdict === null) continue;
-    const { sealed } = verdict.statement;
-    if (sealed === undefined) rescore(plainStandings, submission);
-    else encrypted.push(`${id}/${at}/${toHex(sealed)}/${(sealedOverride ?? override)?.id ?? ""}`);
-  }
-  // A merge logs the same submissions in another order.
-  return hashOfText([boardHashOf(signedBoardOf(plainStandings)), ...encrypted.sort()].join());
-}
-
-/**
- * The hash that the organizer signs at finalization, of a scoreboard from `signedBoardOf`. Scoreboards are plain data
- * in a fixed order.
- */
-export function boardHashOf(board: Board): Hash {
-  return hashOf(new TextEncoder().encode(JSON.stringify(board)));
-}
-
-export { hiddenFrom };
 
 /** Applies a valid command to the ledger. */
 export const carryOut = rule((ledger: Ledger, command: LoggedAdminCommand): void => {
