@@ -2,6 +2,9 @@
  * Mutants: the protocol with one duty left out. Simulation testing must catch each of them, because a checker that
  * catches nothing is broken. A mutant is a replacement in source files, made while they are loaded, so the production
  * code has no hooks for it. A mutant that no longer fits its file is an error.
+ *
+ * This file is their table, and the files beside it hold the rows of single features. In the descriptions, a sage is an
+ * organizer's machine, the council acknowledges the log's blocks, and a cluster is a group of evaluators.
  */
 
 import { CONFIRMATION_MUTANTS } from "./confirmation.ts";
@@ -32,7 +35,8 @@ export interface Mutant {
   readonly edits: readonly Edit[];
 }
 
-function one(name: string, what: string, file: string, find: string, replace: string): Mutant {
+/** A mutant that replaces one text in one file. */
+function singleEdit(name: string, what: string, file: string, find: string, replace: string): Mutant {
   return { name, what, edits: [{ file, find, replace }] };
 }
 
@@ -43,33 +47,33 @@ const CENTRAL_SCOPE = "sessions/election/central-scope.ts";
 const PROMISE = "sessions/election/promise.ts";
 
 /** Also turns off the assertion that would stop the node first, so that it is still the checkers that must notice. */
-function unasserted(condition: string, mutant: Mutant): Mutant {
+function withoutAssertion(condition: string, mutant: Mutant): Mutant {
   const edit = { file: PROMISE, find: `invariant(${condition}`, replace: `invariant(true || ${condition}` };
   return { ...mutant, edits: [...mutant.edits, edit] };
 }
 
 export const MUTANTS: readonly Mutant[] = [
-  ...CONFIRMATION_MUTANTS.map((mutant) => one(...mutant)),
-  ...RESULT_MUTANTS.map((mutant) => one(...mutant)),
-  one(
+  ...CONFIRMATION_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...RESULT_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  singleEdit(
     "late-work-unexplained",
     "the organizer is accused of leaving out work that arrived after the finalization",
     "protocol/ledger/comparison/context.ts",
     'wasUnseen ? "unseen" : "none"',
     '"none"',
   ),
-  ...ONE_MACHINE_MUTANTS.map((mutant) => one(...mutant)),
-  ...GUARD_MUTANTS.map((mutant) => one(...mutant)),
-  ...NOTICE_MUTANTS.map((mutant) => one(...mutant)),
-  ...STOPPING_MUTANTS.map((mutant) => one(...mutant)),
-  one(
+  ...ONE_MACHINE_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...GUARD_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...NOTICE_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...STOPPING_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  singleEdit(
     "outbox-unordered",
     "a submission can overtake an older one",
     "sessions/submissions/outbox.ts",
     " || heldBack.has(item)",
     "",
   ),
-  ...UNLOGGED_MUTANTS.map((mutant) => one(...mutant)),
+  ...UNLOGGED_MUTANTS.map((mutant) => singleEdit(...mutant)),
   {
     name: "late-freeze-readable",
     what: "a merged freeze does not void the readable verdicts that are on their way",
@@ -83,189 +87,189 @@ export const MUTANTS: readonly Mutant[] = [
       { file: BUILD_BLOCK, find: " && isSealedAsRequired(submission, statement)", replace: "" },
     ],
   },
-  one(
+  singleEdit(
     "frozen-verdict-logged",
     "a leader logs a readable verdict that was queued when a freeze was merged",
     BUILD_BLOCK,
     " && isSealedAsRequired(submission, statement)",
     "",
   ),
-  one(
+  singleEdit(
     "verdict-beside-merge",
     "a readable verdict follows a merged freeze in the same block",
     BUILD_BLOCK,
     'if (proposal.type === "verdict" && draft.mayFreeze) break;',
     "",
   ),
-  ...ORGANIZED_MUTANTS.map((mutant) => one(...mutant)),
-  one(
+  ...ORGANIZED_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  singleEdit(
     "council-not-drawn",
     "any council that a leader names is accepted",
     "protocol/ledger/linked-block.ts",
     'if (!isDrawn(entry.council)) return "council-not-drawn";',
     "",
   ),
-  one(
+  singleEdit(
     "absence-of-one",
     "one council member's word makes a member absent",
     "protocol/ledger/clusters/attendance.ts",
     "const needed = majorityOf(ledger.council.length);",
     "const needed = 1;",
   ),
-  one(
+  singleEdit(
     "presence-unsaid",
     "a member that is recorded as absent never objects",
     "sessions/liveness/attendance.ts",
     "if (since === undefined) return;",
     "if (since === undefined || m.now > 0) return;",
   ),
-  one(
+  singleEdit(
     "nonce-picks-cluster",
     "the submission's hash chooses its cluster",
     "protocol/ledger/scheduling/placement.ts",
     "homeOf(map, shares, task.submitter)",
     "Number.parseInt((task.id ?? task.submission).slice(0, 8), 16)",
   ),
-  one(
+  singleEdit(
     "loads-ignored",
     "a task goes to its home cluster while another is idle",
     "protocol/ledger/scheduling/placement.ts",
     "|| !placesByLoad(ledger) ||",
     "|| true ||",
   ),
-  one(
+  singleEdit(
     "leader-moves-task",
     "a leader may move a task to the next cluster at any time",
     "protocol/ledger/scheduling/placement.ts",
     "declined || at - since >= MOVE_AFTER_MS",
     "true",
   ),
-  one(
+  singleEdit(
     "held-up-unchecked",
     "no panel checks the verdict of a task that was held up",
     "protocol/ledger/disputes/spot-checks.ts",
     "isHeldUp ? 100 :",
     "false ? 100 :",
   ),
-  one(
+  singleEdit(
     "reveal-unwatched",
     "the council lets a leader leave a reveal out",
     "sessions/joining/routes.ts",
     "watchRequest(m, m.live, message);",
     "",
   ),
-  one(
+  singleEdit(
     "late-return-drawn",
     "attendance counts for a draw even after its beacon is known",
     "protocol/ledger/clusters/next-draw.ts",
     "closingLeadMs(basis.manifest)) as Instant) ?? 0;",
     "3000) as Instant) ?? 0;",
   ),
-  one(
+  singleEdit(
     "verdicts-unwatched",
     "the council keeps a leader that logs no verdicts",
     "sessions/council/distrust.ts",
     "  watchVerdicts(m, live, tenure);",
     "",
   ),
-  one(
+  singleEdit(
     "tenure-forgotten",
     "a leader's deadlines start over whenever it is elected again",
     CENTRAL_ELECTION,
     "if (!continuesTenure(live, certificate))",
     "if (true)",
   ),
-  one(
+  singleEdit(
     "receipt-unchecked",
     "the council does not check that the submitter signed what a receipt names",
     "sessions/council/validate-block.ts",
     "verifyMessage(cachingVerifierOf(m), m.contest, message)",
     "true",
   ),
-  one(
+  singleEdit(
     "ban-ignored",
     "a banned node continues judging and leading",
     "protocol/ledger/administration/disqualification.ts",
     "setBarred(ledger, node, reason !== null);",
     "{}",
   ),
-  one(
+  singleEdit(
     "fork-kept",
     "every node stays on its own branch",
     "sessions/log/forks.ts",
     'if (switches) emit(m, { type: "branch-lost", rival });',
     "if (switches) return;",
   ),
-  one(
+  singleEdit(
     "dropped-uncounted",
     "members that acknowledged a losing block cannot elect the next leader",
     "sessions/evidence/justification.ts",
     "return justification !== undefined && justification.accused !== voter;",
     "return false;",
   ),
-  one(
+  singleEdit(
     "timeout-restarted",
     "each election in a cluster postpones the timeouts of its tasks",
     "sessions/evaluation/dispatch.ts",
     "last !== undefined) sendToClusterLeader(live, submission, last);",
     "last !== undefined) sendAssignment(m, live, submission);",
   ),
-  one(
+  singleEdit(
     "fork-loses-times",
     "the receipts of a dropped branch are not attested",
     "sessions/log/legacy/salvage.ts",
     'if (isBelieved && isAttestor(live, m.self)) hold(m, live, submission, [signed(m, "attestation", { submission, at })]);',
     "",
   ),
-  one(
+  singleEdit(
     "attestation-ignored",
     "an attested submission counts at the time of its receipt",
     "protocol/ledger/legacy/times.ts",
     "submission.at = at;",
     "",
   ),
-  ...SECRECY_MUTANTS.map((mutant) => one(...mutant)),
-  ...PROOF_MUTANTS.map((mutant) => one(...mutant)),
-  ...FEEDBACK_MUTANTS.map((mutant) => one(...mutant)),
-  ...SCORE_MUTANTS.map((mutant) => one(...mutant)),
-  one(
+  ...SECRECY_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...PROOF_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...FEEDBACK_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...SCORE_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  singleEdit(
     "reserve-never-stands",
     "where none of the clusters that stand first has a leader, no one stands",
     "sessions/election/intervals.ts",
     "return m.timing.centralOpenMs + randomWait(",
     "return 1e12 + randomWait(",
   ),
-  one(
+  singleEdit(
     "leader-untold",
     "a cluster's leader does not tell the central one that it was elected",
     CLUSTER_ELECTION,
     'if (central.leader !== m.self) send(m, central.leader, "leader-known", certificate);',
     "",
   ),
-  one(
+  singleEdit(
     "guest-among-members",
     "a member list lists guests as if they were nodes",
     "sage/member-list-agreement.ts",
     'if (role === "guest") guests.push({ id, displayName });',
     'if (role === "guest") members.push({ id, displayName, role: "participant", capabilities, region });',
   ),
-  one(
+  singleEdit(
     "quorum-off-by-one",
     "half is called a majority",
     "protocol/ledger/certificates/quorum.ts",
     "return Math.floor(size / 2) + 1;",
     "return Math.max(1, Math.floor(size / 2));",
   ),
-  one(
+  singleEdit(
     "cluster-vote-not-stored",
     "a vote is forgotten in a crash",
     PROMISE,
     "store(m, { key: STORED.clusterVote, value: codec.encode(vote, ballot) });",
     "",
   ),
-  unasserted(
+  withoutAssertion(
     "termOf(",
-    one(
+    singleEdit(
       "cluster-votes-twice",
       "every candidate that asks gets a vote, though it was given away",
       "sessions/election/cluster-voter.ts",
@@ -273,16 +277,16 @@ export const MUTANTS: readonly Mutant[] = [
       "",
     ),
   ),
-  one(
+  singleEdit(
     "promise-not-stored",
     "a central vote is forgotten in a crash",
     PROMISE,
     "store(m, { key: STORED.promise, value: codec.encode(vote, ballot) });",
     "",
   ),
-  unasserted(
+  withoutAssertion(
     "term > live.promised",
-    one(
+    singleEdit(
       "central-votes-twice",
       "two candidates of one term get the same vote",
       "sessions/election/central-voter.ts",
@@ -290,9 +294,9 @@ export const MUTANTS: readonly Mutant[] = [
       "if (term < live.promised) return voteAgain(m, live, term, signer);",
     ),
   ),
-  unasserted(
+  withoutAssertion(
     "term >= live.promised",
-    one(
+    singleEdit(
       "promise-not-kept",
       "blocks of a lower term than promised are acknowledged",
       "sessions/council/member.ts",
@@ -300,14 +304,14 @@ export const MUTANTS: readonly Mutant[] = [
       "if (body.term < 0) {",
     ),
   ),
-  one(
+  singleEdit(
     "tail-not-stored",
     "a block is acknowledged, but gone after a crash",
     "sessions/log/following.ts",
     "live.chain.tail = tail;\n  if (writes.length > 0) store(m, ...writes);",
     "live.chain.tail = tail;",
   ),
-  one(
+  singleEdit(
     "log-not-stored",
     "committed blocks are gone after a crash",
     "sessions/log/following.ts",
@@ -357,14 +361,14 @@ export const MUTANTS: readonly Mutant[] = [
       },
     ],
   },
-  one(
+  singleEdit(
     "outbox-not-stored",
     "a submission is forgotten in a crash of its own node",
     "sessions/submissions/outbox.ts",
     "store(m, { key: OUTBOX_KEY_PREFIX + id, value: encodeMessage(message) }, ...fingerprintWrites);",
     "",
   ),
-  one(
+  singleEdit(
     "submission-not-retried",
     "a submission is sent once, whatever becomes of it",
     "sessions/submissions/outbox.ts",
@@ -441,105 +445,105 @@ export const MUTANTS: readonly Mutant[] = [
       },
     ],
   },
-  one(
+  singleEdit(
     "certificate-not-checked",
     "a node that says it leads a cluster is believed",
     "protocol/ledger/certificates/leader.ts",
     'voters.length)) return "no-majority";\n  return votesHold(check, certificate) ?',
     'voters.length)) return "no-majority";\n  return true ?',
   ),
-  one(
+  singleEdit(
     "assignment-not-moved",
     "a task stays with a cluster that is gone",
     "sessions/evaluation/dispatch.ts",
     'enqueue(m, live, { type: "assign", id, after: submission.assignments.length });',
     "",
   ),
-  one(
+  singleEdit(
     "election-not-repeated",
     "a candidate that lost its round, or its requests, waits for ever",
     CLUSTER_ELECTION,
     "setTimer(m, CLUSTER_ELECTION_TIMER, Math.min(role.until - m.now, requestRetry(m, view.members, role.asks)));",
     "",
   ),
-  one(
+  singleEdit(
     "right-unused",
     "a voter whose candidate is gone stands no more, even if its cluster elects it",
     CENTRAL_ELECTION,
     'if (role.type !== "settled") election.role = { type: "idle" };',
     "",
   ),
-  one(
+  singleEdit(
     "right-unwatched",
     "who comes back as its cluster's leader does not watch the central one",
     CENTRAL_ELECTION,
     "if (isFollowed(m, live, election.role.certificate)) watchLeader(m, live);",
     "if (isFollowed(m, live, election.role.certificate)) return;",
   ),
-  one(
+  singleEdit(
     "leader-for-ever",
     "voters keep to a leader that they heard once",
     CENTRAL_SCOPE,
     "hearsLeader(m, live, live.centralElection, m.timing);",
     "hearsLeader !== undefined;",
   ),
-  one(
+  singleEdit(
     "distrust-unsaid",
     "the council gives a leader up, and does not tell the nodes that could stand",
     "sessions/council/distrust.ts",
     'sendAll(m, receivers, "distrust", { term });',
     "",
   ),
-  one(
+  singleEdit(
     "leader-favours",
     "a leader gives the second cluster's tasks to the first",
     "sessions/council/build-block.ts",
     "    cluster,\n  });",
     "    cluster: cluster === 1 ? 0 : cluster,\n  });",
   ),
-  one(
+  singleEdit(
     "jury-of-its-own-case",
     "evaluators that made a verdict sit on its dispute panel",
     "protocol/ledger/disputes/panel.ts",
     "[submission.submitter, ...voters, ...judged, ...dissents.keys()]",
     "[submission.submitter]",
   ),
-  one(
+  singleEdit(
     "jury-of-few",
     "two jurors decide, however many there are",
     "protocol/ledger/disputes/panel.ts",
     "return Math.max(PANEL_SIZE_MIN, Math.ceil((2 * size) / 3), votes + 1);",
     "return 2;",
   ),
-  one(
+  singleEdit(
     "overturned-stands",
     "a verdict stays in force though a dispute panel found another one",
     "protocol/ledger/disputes/fold.ts",
     "submission.verdict = after;",
     "",
   ),
-  one(
+  singleEdit(
     "liar-stays",
     "an evaluator that signed a wrong verdict keeps judging",
     "protocol/ledger/disputes/convictions.ts",
     "ledger.excluded.add(node);",
     "",
   ),
-  one(
+  singleEdit(
     "barred-counts",
     "results of quarantined and excluded evaluators count",
     "protocol/ledger/disputes/quarantine.ts",
     "if (free.length >= majorityOf(members.length)) return free;",
     "return others;",
   ),
-  one(
+  singleEdit(
     "outvoted-unheard",
     "an outvoted evaluator is not heard",
     "sessions/disputes/challenge.ts",
     "submitRequest(m, result.message);",
     "{}",
   ),
-  one(
+  singleEdit(
     "refusals-obeyed",
     "one member's word that it promised a higher term stops a leader",
     "sessions/council/leading.ts",
