@@ -13,7 +13,7 @@ import type { Contest } from "../../problems/packages/index.ts";
 import { CommandError } from "../support/output.ts";
 import { Child } from "./child.ts";
 import { Crowd, type CrowdRequest, type KilledLeader } from "./crowd-members.ts";
-import { type AnyNotice, KILLED, NodeProcess } from "./node-process.ts";
+import { type AnyNotice, NodeProcess } from "./node-process.ts";
 
 export interface DemoNetworkOptions {
   readonly directory: string;
@@ -275,8 +275,8 @@ export class DemoNetwork {
         options.onNotice(node, notice);
         for (const listener of this.#listeners) listener(node, notice);
       },
-      onDied: (node, reason, startsAgain) => {
-        if (reason !== KILLED) options.onDied(node, reason, startsAgain);
+      onDied: (node, reason, startsAgain, isDeliberate) => {
+        if (!isDeliberate) options.onDied(node, reason, startsAgain);
       },
     });
   }

@@ -20,11 +20,12 @@ export interface NodeProcessOptions {
   /** If omitted, the node is not subscribed to, which saves it some work. */
   readonly onNotice?: (node: NodeProcess, notice: AnyNotice) => void;
   /** A node that never came up is not restarted, because it would fail in the same way. */
-  readonly onDied: (node: NodeProcess, reason: string, startsAgain: boolean) => void;
+  readonly onDied: (node: NodeProcess, reason: string, startsAgain: boolean, isDeliberate: boolean) => void;
 }
 
 /** The reason that `exited` gives when the demo has killed a node on purpose, which it may do any number of times. */
 export const KILLED = "killed by the demo";
+const isKilledByDemo = (exitReason: string): boolean => exitReason === KILLED;
 const RESTARTS_MAX = 10;
 
 export class NodeProcess {
@@ -98,9 +99,10 @@ export class NodeProcess {
     void child.exited.then((reason) => {
       if (this.#stopping) return;
       const startsAgain = this.id !== undefined && this.#restarts < RESTARTS_MAX;
-      this.#options.onDied(this, reason, startsAgain);
+      const isDeliberate = isKilledByDemo(reason);
+      this.#options.onDied(this, reason, startsAgain, isDeliberate);
       if (!startsAgain) return;
-      if (reason !== KILLED) this.#restarts += 1;
+      if (!isDeliberate) this.#restarts += 1;
       this.#child = this.#options.spawn(true);
       this.#api = this.#follow(this.#child);
     });

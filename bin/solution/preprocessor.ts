@@ -27,7 +27,7 @@ const UNDEFINED: Macro = { isDefined: 0, value: 0 };
 const UNKNOWN: Macro = { isDefined: undefined, value: undefined };
 const DIRECTIVE = /^[ \t]*#[ \t]*(\w+)(.*)/gm;
 /** These look reserved, but only a contestant's own computer defines them. */
-const HOME_MACRO = /^_+(?:(?:MY_?|GLIBCXX_)?(?:LOCAL|DEBUG|DBG)|WIN32|WIN64|MSC_VER|APPLE|MINGW32)_*$/i;
+const LOCAL_ONLY_MACRO = /^_+(?:(?:MY_?|GLIBCXX_)?(?:LOCAL|DEBUG|DBG)|WIN32|WIN64|MSC_VER|APPLE|MINGW32)_*$/i;
 /** The compiler, a standard header or a contest's library may define these. */
 const SYSTEM_MACRO =
   /^(?:_|M_|PRI[a-z]|SCN[a-z]|L?DBL_|FLT_|EXIT_|CLOCK|SIG)|_(?:MAX|MIN|BIT|H|HPP|INCLUDED)$|^(?:NULL|EOF|NAN|INFINITY|BUFSIZ|assert|errno|bool|std(?:in|out|err)|linux|unix)$/;
@@ -101,11 +101,11 @@ class TranslationUnit {
         isRead = and(conditional.isOuterRead, and(not(conditional.wasTaken), holds));
         conditional.wasTaken = or(conditional.wasTaken, holds);
       } else if (directive.name === "endif") isRead = open.pop()?.isOuterRead;
-      else if (isRead !== 0) this.#obey(directive, file, isRead, depth);
+      else if (isRead !== 0) this.#applyDirective(directive, file, isRead, depth);
     }
   }
 
-  #obey({ name, argument, file }: Directive, within: string, isRead: Value, depth: number): void {
+  #applyDirective({ name, argument, file }: Directive, within: string, isRead: Value, depth: number): void {
     if (file !== undefined) this.read(file, isRead, depth + 1);
     else if (name === "include") this.#hasUnseenHeader ||= /^"(?!bits\/|std).*\.h/.test(argument);
     else if (name === "define") this.#define(argument, isRead);
@@ -144,7 +144,7 @@ class TranslationUnit {
   #macro(name: string): Macro {
     const known = this.#macros.get(name);
     if (known !== undefined) return known;
-    if (HOME_MACRO.test(name) || HOME_MACRO.test(`_${name}`)) return UNDEFINED;
+    if (LOCAL_ONLY_MACRO.test(name) || LOCAL_ONLY_MACRO.test(`_${name}`)) return UNDEFINED;
     return this.#hasUnseenHeader || SYSTEM_MACRO.test(name) ? UNKNOWN : UNDEFINED;
   }
 }

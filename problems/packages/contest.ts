@@ -1,4 +1,8 @@
-/** Reads a contest folder: see `readContest`. */
+/**
+ * Reads a contest folder: its contest.yaml and its problem packages. An *entry* is a problem as contest.yaml or
+ * problems.yaml lists it, with the contest's own settings for it. A *label* is a problem's letter. A *time factor*
+ * multiplies the time limit for one language.
+ */
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, join, relative, sep } from "node:path";
 import { exists, ifMissing, isFile } from "../../system/files/index.ts";
@@ -52,33 +56,35 @@ export async function readContest(directory: string, factors: FactorOptions = {}
   });
   if (!(await stat(root)).isDirectory())
     throw new ContestError("DIKAST_CONTEST_MISSING", "is not a folder", { file: directory });
+
   const warnings: Warning[] = [];
   const warn = (warning: Warning): void => void warnings.push(warning);
-  const settings = await readContestFile(root, "contest", warn);
-  const yaml = settings === undefined ? NO_SETTINGS : readContestYaml(settings.text, settings.file, badValue, warn);
+  const settingsFile = await readContestFile(root, "contest", warn);
+  const yaml =
+    settingsFile === undefined ? NO_SETTINGS : readContestYaml(settingsFile.text, settingsFile.file, badValue, warn);
+
   const entries = await readEntries(root, yaml.problems, warn);
-  const read = entries === undefined ? await allPackages(root, warnings) : await namedPackages(root, entries, warn);
+  const listedProblems =
+    entries === undefined ? await readAllPackages(root, warnings) : await readListedPackages(root, entries, warn);
   const problems = yaml.settings.pointsPerTest
-    ? read.map((problem) => ({ ...problem, package: withPointsPerTest(problem.package) }))
-    : read;
+    ? listedProblems.map((problem) => ({ ...problem, package: withPointsPerTest(problem.package) }))
+    : listedProblems;
   if (problems.length === 0) {
     const [unconverted] = await unconvertedProblems(root);
     const reason = unconverted?.message ?? "contains no problem package (a folder with problem.yaml)";
     throw new ContestError("DIKAST_CONTEST_NO_PROBLEMS", reason, { file: join(directory, unconverted?.file ?? "") });
   }
+
   const withJudgingSettings = await judgingSettingsOf(root, yaml, factors);
-  const scoring = problems.filter((problem) => problem.package.problem.type === "scoring");
-  const isImplied = yaml.stated.rules === undefined && scoring.length > 0 && scoring.length < problems.length;
-  const id =
-    yaml.id ??
-    (basename(root)
-      .toLowerCase()
-      .replaceAll(/[^a-z0-9_.-]/g, "-")
-      .replace(/^[^a-z0-9]+/, "")
-      .slice(0, 64) ||
-      "contest");
-  const stated = { ...yaml.stated, rules: yaml.stated.rules ?? (scoring.length > 0 ? "score" : "pass-fail") };
-  const ownSettings = problems.flatMap((problem, index) =>
+
+  // Unless contest.yaml chooses the rules, one problem with points makes it a contest for points.
+  const scoringProblems = problems.filter((problem) => problem.package.problem.type === "scoring");
+  const arePointsImplied =
+    yaml.stated.rules === undefined && scoringProblems.length > 0 && scoringProblems.length < problems.length;
+  const id = yaml.id ?? idFromFolder(root);
+  const stated = { ...yaml.stated, rules: yaml.stated.rules ?? (scoringProblems.length > 0 ? "score" : "pass-fail") };
+
+  const settingsByProblem = problems.flatMap((problem, index) =>
     Object.entries(entries?.[index]?.texts ?? {}).map(([key, text]) => [`${problem.id}: ${key}`, text] as const),
   );
   return contestWithReleasedFields({
@@ -94,8 +100,8 @@ export async function readContest(directory: string, factors: FactorOptions = {}
     groups: yaml.groups,
     settings: withDefaults(stated),
     stated,
-    ...(isImplied && { pointsImpliedBy: scoring.map((problem) => problem.id) }),
-    problemSettings: { ...yaml.problemSettings, ...Object.fromEntries(ownSettings) },
+    ...(arePointsImplied && { pointsImpliedBy: scoringProblems.map((problem) => problem.id) }),
+    problemSettings: { ...yaml.problemSettings, ...Object.fromEntries(settingsByProblem) },
     problems: withFinalTests(problems, yaml.finalTests, (index) => entries?.[index]?.finalTests).map((problem) => ({
       ...withFeedback(problem, yaml.settings.feedback),
       submissionsMax: problem.submissionsMax ?? yaml.settings.submissionsMax,
@@ -113,9 +119,22 @@ export async function readContest(directory: string, factors: FactorOptions = {}
   });
 }
 
-/** A package as the contest in `root` would judge it, although it is not one of its problems. @throws ContestError */
-export async function asJudgedIn(root: string, read: ProblemPackage, factors: FactorOptions): Promise<ProblemPackage> {
-  return (await judgingSettingsOf(root, await readContestSettings(root), factors))(read);
+function idFromFolder(root: string): string {
+  const id = basename(root)
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9_.-]/g, "-")
+    .replace(/^[^a-z0-9]+/, "")
+    .slice(0, 64);
+  return id || "contest";
+}
+
+/** A package as the contest in `root` would judge it, even if it is not listed there. @throws ContestError */
+export async function asJudgedIn(
+  root: string,
+  problemPackage: ProblemPackage,
+  factors: FactorOptions,
+): Promise<ProblemPackage> {
+  return (await judgingSettingsOf(root, await readContestSettings(root), factors))(problemPackage);
 }
 
 /** Returns a function that gives a package the contest's time factors, libraries and treatment of prompts. */
@@ -123,14 +142,14 @@ async function judgingSettingsOf(
   root: string,
   yaml: ContestYaml,
   { defaultFactors = true, javascriptFactor }: FactorOptions,
-): Promise<(read: ProblemPackage) => ProblemPackage> {
+): Promise<(problemPackage: ProblemPackage) => ProblemPackage> {
   const libraries = yaml.libraries === undefined ? {} : { libraries: await readLibraries(root, yaml.libraries) };
   const defaults = defaultFactors ? defaultTimeFactors(yaml.timeFactors, yaml.languages, javascriptFactor) : {};
-  return (read) => ({
-    ...read,
+  return (problemPackage) => ({
+    ...problemPackage,
     problem: {
-      ...read.problem,
-      ...mergeJudgingSettings(defaults, { timeFactors: yaml.timeFactors ?? {} }, read.problem),
+      ...problemPackage.problem,
+      ...mergeJudgingSettings(defaults, { timeFactors: yaml.timeFactors ?? {} }, problemPackage.problem),
       ...libraries,
       ...(yaml.settings.ignorePrompts && { ignoresPrompts: true as const, endsWithInput: true as const }),
     },
@@ -143,23 +162,23 @@ export async function readContestSettings(root: string): Promise<ReturnType<type
   return settings === undefined ? NO_SETTINGS : readContestYaml(settings.text, settings.file, badValue, ignore);
 }
 
-/** Problems of contest.yaml, else of the first file beside it that names any. */
+/** The entries of contest.yaml, or else of the first file beside it that lists any. */
 export async function readEntries(
   root: string,
-  named: readonly ProblemEntry[] | undefined,
+  fromContestYaml: readonly ProblemEntry[] | undefined,
   warn: (warning: Warning) => void,
 ): Promise<readonly ProblemEntry[] | undefined> {
-  let found = named;
+  let firstList = fromContestYaml;
   for (const name of ["problems", "problemset"] as const) {
     const list = await readContestFile(root, name, warn);
     if (list === undefined) continue;
     const entries = readProblemset(list.text, list.file, badValue, warn);
     if (entries === undefined) continue;
-    if (found !== undefined && idsOf(found) !== idsOf(entries))
+    if (firstList !== undefined && idsOf(firstList) !== idsOf(entries))
       warn({ file: list.file, message: "is not read: another file already lists the problems, and the lists differ" });
-    found ??= entries;
+    firstList ??= entries;
   }
-  return found && (await withoutDeletedImports(root, found));
+  return firstList && (await withoutDeletedImports(root, firstList));
 }
 
 /** Deleting its folder is enough to take an imported problem out again. */
@@ -174,31 +193,32 @@ async function withoutDeletedImports(root: string, entries: readonly ProblemEntr
 
 /** The folder itself or those of its subfolders that are problems in another format, each with what to do about it. */
 export async function unconvertedProblems(root: string): Promise<Warning[]> {
-  const own = await importAdvice(root);
-  if (own !== undefined) return [{ file: "", message: own }];
-  const found: Warning[] = [];
+  const advice = await importAdvice(root);
+  if (advice !== undefined) return [{ file: "", message: advice }];
+  const problems: Warning[] = [];
   for (const entry of (await readdir(root, { withFileTypes: true })).slice(0, 10 * CONTEST_PROBLEMS_MAX)) {
     const isCandidate =
       entry.isDirectory() && !entry.name.startsWith(".") && !(await isPackage(join(root, entry.name)));
     const message = isCandidate ? await importAdvice(join(root, entry.name)) : undefined;
-    if (message !== undefined) found.push({ file: entry.name, message });
+    if (message !== undefined) problems.push({ file: entry.name, message });
   }
-  return found;
+  return problems;
 }
 
 function idsOf(entries: readonly ProblemEntry[]): string {
   return entries.map(({ id }) => id.toLowerCase()).join();
 }
 
+/** Pads numbers with zeros, so that comparing names as text sorts them by value. */
 function withPaddedNumbers(name: string): string {
   return name.replaceAll(/\d+/g, (digits) => digits.padStart(20, "0"));
 }
 
-async function allPackages(root: string, warnings: Warning[]): Promise<ContestProblem[]> {
-  if (await isPackage(root)) return [labelled(await readPackage(root), "A", undefined)];
+async function readAllPackages(root: string, warnings: Warning[]): Promise<ContestProblem[]> {
+  if (await isPackage(root)) return [contestProblemOf(await readPackage(root), "A", undefined)];
   const problems: ContestProblem[] = [];
   for (const { directory, label } of await packagesIn(root, (warning) => warnings.push(warning)))
-    problems.push(labelled(await packageIn(root, directory), label, undefined));
+    problems.push(contestProblemOf(await readPackageIn(root, directory), label, undefined));
   if (problems.length === 0) warnings.push({ file: ".", message: "no problem packages found" });
   return problems;
 }
@@ -227,64 +247,77 @@ export async function packagesIn(root: string, warn: Warn, skipped: readonly str
         file: parent,
       });
     }
+
     const byName = packages.map((name) => ({ name, directory: join(folder, name) }));
-    const own = await letteringOf(folder, byName, warn);
-    return withLabels(byName, own ?? (parent === "" ? undefined : await letteringOf(root, byName, warn)), warn);
+    const lettering = await letteringOf(folder, byName, warn);
+    return withLabels(byName, lettering ?? (parent === "" ? undefined : await letteringOf(root, byName, warn)), warn);
   }
   return [];
 }
 
-function withLabels(byName: readonly ProblemFolder[], stated: Lettering | undefined, warn: Warn): LabelledFolder[] {
-  const labels = new Map(stated?.labels);
+/** Labels the folders as `lettering` says, and gives the others free letters. It warns if that changes their order. */
+function withLabels(byName: readonly ProblemFolder[], lettering: Lettering | undefined, warn: Warn): LabelledFolder[] {
+  const labels = new Map(lettering?.labels);
   for (const { name } of byName) if (!labels.has(name)) labels.set(name, freeLabel([...labels.values()]));
+
   const changes = byName.flatMap(({ name }, index) =>
     labels.get(name) === labelAt(index) ? [] : `${name} is ${labels.get(name)}, not ${labelAt(index)}`,
   );
   if (changes.length > 0)
     warn({
       file: ".",
-      message: `the letters follow ${stated?.file}, not the folders' names (${changes.join("; ")}); a contest that is already hosted keeps its letters, and "problems" in contest.yaml sets others`,
+      message: `the letters follow ${lettering?.file}, not the folders' names (${changes.join("; ")}); a contest that is already hosted keeps its letters, and "problems" in contest.yaml sets others`,
     });
+
   return [...labels].flatMap(([name, label]) =>
-    byName.filter((each) => each.name === name).map((each) => ({ ...each, label, isStated: stated !== undefined })),
+    byName
+      .filter((folder) => folder.name === name)
+      .map((folder) => ({ ...folder, label, isStated: lettering !== undefined })),
   );
 }
 
-/**
- * Also true if its `problem.yaml` is misnamed, so that reading it reports the mistake instead of skipping it silently.
- */
+/** A folder whose `problem.yaml` is misnamed counts too, so that it is reported instead of being skipped silently. */
 async function isPackage(folder: string): Promise<boolean> {
   if ((await isFile(join(folder, "problem.yaml"))) || (await isPackageWithoutYaml(folder))) return true;
   return misnamedSettings(await readdir(folder).catch(ifMissing([]))) !== undefined;
 }
 
-async function namedPackages(root: string, entries: readonly ProblemEntry[], warn: Warn): Promise<ContestProblem[]> {
+async function readListedPackages(
+  root: string,
+  entries: readonly ProblemEntry[],
+  warn: Warn,
+): Promise<ContestProblem[]> {
   if (entries.length > CONTEST_PROBLEMS_MAX) {
     throw new ContestError("DIKAST_CONTEST_TOO_LARGE", `more than ${CONTEST_PROBLEMS_MAX} problems`, {
       file: "contest.yaml",
     });
   }
+
   const problems: ContestProblem[] = [];
   for (const entry of entries) {
     const folder = await findPackage(root, entry);
     const label = entry.label ?? labelAt(problems.length);
     if (problems.some((problem) => problem.label === label))
       badValue(`two problems have the label "${label}"`, entry.position);
-    const read = await packageIn(root, folder);
-    if (problems.some((problem) => problem.id === read.problem.id))
-      badValue(`"${read.problem.id}" is named twice`, entry.position);
+    const problemPackage = await readPackageIn(root, folder);
+    if (problems.some((problem) => problem.id === problemPackage.problem.id))
+      badValue(`"${problemPackage.problem.id}" is named twice`, entry.position);
+
     // contest.yaml is where an organizer overrides a limit. Other tools only copy the limits into their list.
     if (!/^contest\./i.test(entry.position.file)) {
-      const { timeMs, memoryMiB } = read.problem.limits;
-      limitConflicts(entry, { timeMs: read.timeLimitSource === "package" ? timeMs : null, memoryMiB }).forEach(warn);
+      const { timeMs, memoryMiB } = problemPackage.problem.limits;
+      limitConflicts(entry, {
+        timeMs: problemPackage.timeLimitSource === "package" ? timeMs : null,
+        memoryMiB,
+      }).forEach(warn);
     }
-    problems.push(labelled(read, label, entry));
+    problems.push(contestProblemOf(problemPackage, label, entry));
   }
   return problems;
 }
 
-/** Its errors name the package too. */
-async function packageIn(root: string, folder: string): Promise<ProblemPackage> {
+/** Reads a package, and puts its folder into the paths of its errors. */
+async function readPackageIn(root: string, folder: string): Promise<ProblemPackage> {
   try {
     return await readPackage(folder);
   } catch (error) {
@@ -299,12 +332,14 @@ async function findPackage(root: string, entry: ProblemEntry): Promise<string> {
     const names = await readdir(parent).catch(ifMissing([]));
     ids.push(...names.filter((name) => name !== entry.id && name.toLowerCase() === entry.id.toLowerCase()));
   }
+
   for (const folder of ids.flatMap((id) => [join(root, id), join(root, "problems", id)])) {
     if (!(await isPackage(folder))) continue;
     if (!(await realpath(folder)).startsWith(root + sep))
       badValue(`"${entry.id}" leads out of the contest's folder`, entry.position);
     return folder;
   }
+
   const advice = await importAdvice(join(root, entry.id));
   throw new ContestError(
     "DIKAST_CONTEST_PROBLEM_MISSING",
@@ -315,13 +350,18 @@ async function findPackage(root: string, entry: ProblemEntry): Promise<string> {
   );
 }
 
-function labelled(read: ProblemPackage, label: string, entry: ProblemEntry | undefined): ContestProblem {
-  const { problem } = read;
-  const limited = withLimits(read, entry);
+function contestProblemOf(
+  problemPackage: ProblemPackage,
+  label: string,
+  entry: ProblemEntry | undefined,
+): ContestProblem {
+  const { problem } = problemPackage;
+  const limited = withLimits(problemPackage, entry);
   // DOMjudge files often repeat the short name as "name".
   const name = entry?.name === undefined || entry.name === entry.id ? problem.name : entry.name;
-  const scorePrecision = entry?.scorePrecision ?? read.scorePrecision;
-  const isUnbounded = problem.type === "scoring" && read.scoreRangeMicros.max === undefined;
+  const scorePrecision = entry?.scorePrecision ?? problemPackage.scorePrecision;
+
+  const isUnbounded = problem.type === "scoring" && problemPackage.scoreRangeMicros.max === undefined;
   if (entry?.pointsMicros !== undefined && isUnbounded && problem.optimization === undefined)
     badValue(`"points" cannot scale "${problem.id}": its package gives points without a maximum`, entry.position);
   return {
@@ -338,14 +378,16 @@ function labelled(read: ProblemPackage, label: string, entry: ProblemEntry | und
 }
 
 /** The contest's limits override the package's. */
-function withLimits(read: ProblemPackage, entry: ProblemEntry | undefined): ProblemPackage {
-  if (entry === undefined) return read;
+function withLimits(problemPackage: ProblemPackage, entry: ProblemEntry | undefined): ProblemPackage {
+  if (entry === undefined) return problemPackage;
   const { timeLimitMs: timeMs, memoryMiB, outputMiB, codeKiB } = entry;
-  const given = Object.entries({ timeMs, memoryMiB, outputMiB, codeKiB }).filter(([, value]) => value !== undefined);
-  const limits = { ...read.problem.limits, ...Object.fromEntries(given) };
+  const overrides = Object.entries({ timeMs, memoryMiB, outputMiB, codeKiB }).filter(
+    ([, value]) => value !== undefined,
+  );
+  const limits = { ...problemPackage.problem.limits, ...Object.fromEntries(overrides) };
   return {
-    ...read,
-    timeLimitSource: timeMs === undefined ? read.timeLimitSource : "package",
-    problem: { ...read.problem, limits, ...mergeJudgingSettings(read.problem, entry.judging) },
+    ...problemPackage,
+    timeLimitSource: timeMs === undefined ? problemPackage.timeLimitSource : "package",
+    problem: { ...problemPackage.problem, limits, ...mergeJudgingSettings(problemPackage.problem, entry.judging) },
   };
 }

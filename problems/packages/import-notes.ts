@@ -8,7 +8,7 @@ import type { ProblemPackage } from "./model.ts";
 import type { PackageTree } from "./tree.ts";
 
 export const IMPORT_NOTES = "import-warnings.txt";
-/** A warning that says this is settled as soon as the problem has a checker or an interactor. */
+/** Part of the warning about a program that looks like a checker or an interactor. */
 export const MAY_BE_CHECKER = "may be the problem's checker or interactor, but is not used";
 
 const HEADER = "# The check repeats these warnings of the import. Delete each line once you have dealt with it.";
@@ -22,12 +22,18 @@ export async function importNoteLines(tree: PackageTree): Promise<string[]> {
   return (await tree.readTextHead(IMPORT_NOTES, YAML_BYTES_MAX)).split("\n").map((line) => line.trim());
 }
 
+/** The notes that the organizer has neither deleted nor dealt with. */
 export async function openImportNotes(tree: PackageTree, { problem }: ProblemPackage): Promise<Warning[]> {
   const hasChecker = problem.validator.type !== "default";
   return (await importNoteLines(tree)).flatMap((message, index) => {
-    const isSettled = hasChecker && (message.includes(MAY_BE_CHECKER) || message.endsWith("it has no interactor"));
+    const isSettled = hasChecker && isSettledByChecker(message);
     return message === "" || message.startsWith("#") || isSettled
       ? []
       : { file: IMPORT_NOTES, line: index + 1, message };
   });
+}
+
+/** Whether adding a checker or an interactor deals with a note. The file stores sentences, not codes. */
+function isSettledByChecker(note: string): boolean {
+  return note.includes(MAY_BE_CHECKER) || note.endsWith("it has no interactor");
 }

@@ -1,4 +1,8 @@
-/** Reads one problem package: see `readPackage`. */
+/**
+ * Reads one problem package from a folder. Its `tree` is the list of the folder's files, and `yaml` is its
+ * problem.yaml. A *validator* is the format's word for a checker or an interactor. *Includes* are the package's files
+ * that are compiled together with a submission. `INI` is DOMjudge's own file of settings.
+ */
 import { basename } from "node:path";
 import { isLanguage, type Language, languageNamed } from "../../protocol/model/language.ts";
 import { PASS_FAIL_SCORING, type Problem, type TestGroup } from "../../protocol/model/problem.ts";
@@ -42,71 +46,61 @@ const badValue: Fail = (message, position) => {
  */
 export async function readPackage(directory: string, { withoutTests = false } = {}): Promise<ProblemPackage> {
   const tree = await scanPackage(directory);
-  const misnamed = misnamedSettings(tree.list("").map(({ name }) => name));
-  if (misnamed !== undefined) badValue('is not read under this name: rename it to "problem.yaml"', { file: misnamed });
-  const advice = tree.hasDirectory("data") && tree.has("problem.yaml") ? undefined : await importAdvice(tree.directory);
-  if (advice !== undefined)
-    throw new PackageError(
-      tree.has("problem.yaml") ? "DIKAST_PACKAGE_NO_TESTS" : "DIKAST_PACKAGE_NO_PROBLEM_YAML",
-      `"${basename(tree.directory)}" ${advice}`,
-      { file: "problem.yaml" },
-    );
-  if (!tree.has("problem.yaml") && !tree.has(INI) && !(await hasPackageFolders(tree.directory))) {
-    throw new PackageError(
-      "DIKAST_PACKAGE_NO_PROBLEM_YAML",
-      `"${basename(directory)}" is not a problem package: it has no problem.yaml`,
-      {
-        file: "problem.yaml",
-      },
-    );
-  }
+  await requirePackage(tree, directory);
   await tree.findPlaceholders("data");
+
   const warnings: Warning[] = [...tree.ignored];
   const warn = (warning: Warning): void => void warnings.push(warning);
   checkNames(tree, badValue, warn);
   const yaml = readProblemYaml(await problemYamlOf(tree), badValue, warn);
   const id = basename(tree.directory);
+
   const statementFolders =
     yaml.format === "legacy" ? ["problem_statement", "statement"] : ["statement", "problem_statement"];
   const ini = await readIni(tree);
   const statements = await readStatements(tree, statementFolders, yaml.names, yaml.legacyName ?? ini.get("name") ?? id);
   if (statements.length === 0)
     warn({ file: statementFolders[0] ?? "", message: "the package has no problem statement" });
+
   const data = withoutTests ? NO_TESTS : await readTestData(tree, yaml, warn);
   await warnOfLineEnds(tree, warn);
-  const stated = await readTimeLimit(tree, yaml.read.timeMs, ini, warn);
+
+  const timeLimitMs = await readTimeLimit(tree, yaml.read.timeMs, ini, warn);
   const { resolutionMs } = yaml.read.multipliers;
   if (yaml.format === "2025-09" && yaml.read.timeMs !== undefined && yaml.read.timeMs % resolutionMs !== 0)
     warn({
       file: "problem.yaml",
       message: `the time limit of ${yaml.read.timeMs / 1000} s is not a multiple of the time_resolution, ${resolutionMs / 1000} s`,
     });
+
   const { validator, communication } = withManager(
     tree,
     yaml.communication,
     await findValidator(tree, yaml, warn, ini.get("special_compare")),
     warn,
   );
-  for (const key of SPECIAL_KEYS.filter((each) => ini.has(each) && validator.type === "default"))
+  for (const key of SPECIAL_KEYS.filter((name) => ini.has(name) && validator.type === "default"))
     warn({
       file: INI,
       message: `"${key}" names a program on the DOMjudge server; here, outputs are compared word by word`,
     });
+
   const includes = readIncludes(tree, yaml.submissionNames, communication !== undefined, warn);
   const submissions = await readSubmissions(tree, yaml.format === "legacy", badValue, warn, {
     outputOnly: yaml.outputOnly,
-    hasTimeLimit: stated !== undefined,
+    hasTimeLimit: timeLimitMs !== undefined,
   });
   const root = yaml.scoring && yaml.format === "legacy" ? rootWithPoints(data.root, submissions, warn) : data.root;
   const grader = hasCustomGrading(data.root) ? await findGrader(tree, warn) : undefined;
-  const possible = yaml.function && FUNCTION_LANGUAGES.filter((language) => yaml.function?.code[language]);
-  const languages = yaml.outputOnly ? undefined : allowedLanguages(yaml, possible);
+  const functionLanguages = yaml.function && FUNCTION_LANGUAGES.filter((language) => yaml.function?.code[language]);
+  const languages = yaml.outputOnly ? undefined : allowedLanguages(yaml, functionLanguages);
+
   const problem: Problem = {
     id,
     name: yaml.legacyName ?? mainName(statements, yaml.names) ?? ini.get("name") ?? id,
     type: yaml.scoring ? "scoring" : "pass-fail",
     ...kindOf(yaml, { root, validator }, badValue),
-    limits: { timeMs: stated ?? TIME_LIMIT_DEFAULT_MS, ...yaml.read.limits },
+    limits: { timeMs: timeLimitMs ?? TIME_LIMIT_DEFAULT_MS, ...yaml.read.limits },
     validator,
     ...(communication && { communication }),
     ...(yaml.multiPass ? { passesMax: yaml.read.passesMax } : {}),
@@ -140,9 +134,32 @@ export async function readPackage(directory: string, { withoutTests = false } = 
     submissions,
     inputValidators: programsIn(tree, "input_validators").map((program) => program.path),
     timeMultipliers: yaml.read.multipliers,
-    timeLimitSource: stated === undefined && !yaml.outputOnly ? "default" : "package",
+    timeLimitSource: timeLimitMs === undefined && !yaml.outputOnly ? "default" : "package",
     warnings,
   };
+}
+
+/** @throws PackageError that says what to do, if the folder is in another format or is not a problem at all. */
+async function requirePackage(tree: PackageTree, directory: string): Promise<void> {
+  const misnamed = misnamedSettings(tree.list("").map(({ name }) => name));
+  if (misnamed !== undefined) badValue('is not read under this name: rename it to "problem.yaml"', { file: misnamed });
+
+  const hasYaml = tree.has("problem.yaml");
+  const advice = hasYaml && tree.hasDirectory("data") ? undefined : await importAdvice(tree.directory);
+  if (advice !== undefined)
+    throw new PackageError(
+      hasYaml ? "DIKAST_PACKAGE_NO_TESTS" : "DIKAST_PACKAGE_NO_PROBLEM_YAML",
+      `"${basename(tree.directory)}" ${advice}`,
+      { file: "problem.yaml" },
+    );
+
+  const isPackage = hasYaml || tree.has(INI) || (await hasPackageFolders(tree.directory));
+  if (!isPackage)
+    throw new PackageError(
+      "DIKAST_PACKAGE_NO_PROBLEM_YAML",
+      `"${basename(directory)}" is not a problem package: it has no problem.yaml`,
+      { file: "problem.yaml" },
+    );
 }
 
 /** Git on Windows converts all tests at once, so checking the first sample is enough. */
@@ -162,21 +179,24 @@ async function readTestData(
   warn: (warning: Warning) => void,
 ): Promise<Awaited<ReturnType<typeof readModernTestData>>> {
   const context = { tree, scoring: yaml.scoring, constants: yaml.constants, fail: badValue, warn };
-  const legacy = yaml.format === "legacy" || (yaml.format === "2023-07-draft" && hasLegacyGrading(tree));
-  return legacy
+  const isLegacy = yaml.format === "legacy" || (yaml.format === "2023-07-draft" && hasLegacyGrading(tree));
+  return isLegacy
     ? await readLegacyTestData(context, yaml.validatorFlags, yaml.oldGrading)
     : await readModernTestData(context, yaml.validatorFlags);
 }
 
-/** Codes of the format's languages table, without those of languages that dikast has nowhere. */
+/**
+ * The supported languages among those that problem.yaml lists, or undefined for all. A problem that asks for a function
+ * is limited to the `possible` ones, for which it has code.
+ */
 function allowedLanguages({ languages }: ProblemYaml, possible?: readonly Language[]): readonly Language[] | undefined {
   if (languages === "all") return possible;
-  const known = new Set(
-    languages.flatMap((code) => languageNamed(code) ?? []).filter((each) => possible?.includes(each) !== false),
+  const allowed = new Set(
+    languages.flatMap((code) => languageNamed(code) ?? []).filter((language) => possible?.includes(language) !== false),
   );
-  if (known.size === 0)
+  if (allowed.size === 0)
     badValue(`"languages" lists no language that dikast supports (${languages.join(", ")})`, { file: "problem.yaml" });
-  return [...known];
+  return [...allowed];
 }
 
 function hasCustomGrading({ scoring, children }: TestGroup): boolean {
@@ -200,19 +220,28 @@ async function readTimeLimit(
     });
     return undefined;
   };
-  const stated = ini.get("timelimit");
-  const kept = tree.has(".timelimit") ? await tree.readText(".timelimit", YAML_BYTES_MAX) : undefined;
-  const [used, ...others] = [
+
+  const iniText = ini.get("timelimit");
+  const fileText = tree.has(".timelimit") ? await tree.readText(".timelimit", YAML_BYTES_MAX) : undefined;
+  const [winner, ...overridden] = [
     { file: "problem.yaml", ms: yamlMs },
-    { file: INI, ms: stated === undefined ? undefined : parse(INI, stated) },
-    { file: ".timelimit", ms: kept === undefined ? undefined : parse(".timelimit", kept) },
+    { file: INI, ms: iniText === undefined ? undefined : parse(INI, iniText) },
+    { file: ".timelimit", ms: fileText === undefined ? undefined : parse(".timelimit", fileText) },
   ].flatMap(({ file, ms }) => (ms === undefined ? [] : [{ file, ms }]));
-  if (used === undefined) return undefined;
-  for (const { file, ms } of others.filter((other) => other.ms !== used.ms))
-    warn({ file, message: `has a time limit of ${ms / 1000} s, but the ${used.ms / 1000} s of ${used.file} apply` });
-  return used.ms;
+
+  if (winner === undefined) return undefined;
+  for (const { file, ms } of overridden.filter((limit) => limit.ms !== winner.ms))
+    warn({
+      file,
+      message: `has a time limit of ${ms / 1000} s, but the ${winner.ms / 1000} s of ${winner.file} apply`,
+    });
+  return winner.ms;
 }
 
+/**
+ * Lists include/LANGUAGE/. `submissionNames` are the file names under which those files expect the submission, and a
+ * *manager* is the jury's program in a communication task.
+ */
 function readIncludes(
   tree: PackageTree,
   submissionNames: ReadonlyMap<string, string>,
@@ -226,6 +255,7 @@ function readIncludes(
       warn({ file: entry.path, message: "is for a language that dikast does not know; it is ignored" });
       return [];
     }
+
     const files = tree.list(entry.path).filter((file) => file.type === "file");
     if (files.length === 0) return [];
     const submissionName = submissionNames.get(language);

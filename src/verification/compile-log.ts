@@ -12,8 +12,8 @@ const EXCEPTION = /^[A-Z]\w*(?:Error|Exception)\b/;
 
 /** The first error with its file and line if there is one, and otherwise the whole log on one line. */
 export function firstError(log: string): string {
-  const said = JUDGE.exec(log)?.[0] ?? "";
-  if (said !== "") return `${said}${firstError(log.slice(said.length))}`;
+  const judgePrefix = JUDGE.exec(log)?.[0] ?? "";
+  if (judgePrefix !== "") return `${judgePrefix}${firstError(log.slice(judgePrefix.length))}`;
   const lines = log
     .split("\n")
     .map((line) => line.trimEnd())

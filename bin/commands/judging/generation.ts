@@ -26,22 +26,26 @@ export async function withGeneration<T>(
   }
 }
 
-/** Brings the generated tests of a package, or of a contest's packages, up to date. Returns the folder.
- * It warns about tests that may differ, and leaves other warnings to `contest check`. */
+/**
+ * Brings the generated tests of a package, or of a contest's packages, up to date. Returns the folder. It warns about
+ * tests that may differ, and leaves other warnings to `contest check`.
+ */
 export async function generateAll(
   folder: string,
   options: { readonly jobs?: number },
   signal: AbortSignal,
 ): Promise<string> {
-  const [{ packageFolders }, { generateTests, MAY_DIFFER }] = await Promise.all([
+  const [{ packageFolders }, { generateTests, warnsOfOtherTests }] = await Promise.all([
     import("../../../problems/packages/check/index.ts"),
     import("../../../problems/packages/generate/index.ts"),
   ]);
   await withGeneration(options, async (generation) => {
-    for (const each of await packageFolders(folder))
-      await generateTests(each, { ...generation, signal }, ({ file, message }) => {
-        if (message.startsWith(MAY_DIFFER))
-          process.stderr.write(`warning: ${printable(`${path.join(each, file)}: ${message}`)}\n`);
+    for (const packageFolder of await packageFolders(folder))
+      await generateTests(packageFolder, { ...generation, signal }, (warning) => {
+        if (warnsOfOtherTests(warning))
+          process.stderr.write(
+            `warning: ${printable(`${path.join(packageFolder, warning.file)}: ${warning.message}`)}\n`,
+          );
       });
   });
   return folder;

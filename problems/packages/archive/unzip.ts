@@ -94,9 +94,14 @@ export async function filesInZip(file: string): Promise<string[]> {
   return entries.map(({ path }) => path);
 }
 
+/** Whether a message lacks its subject, as in "is not a zip file". */
+function beginsWithVerb(message: string): boolean {
+  return /^(?:is|holds|would) /.test(message);
+}
+
 /** Adds the file's name and a remedy to the error. */
 function naming(file: string, { code, message, cause }: ZipError): ZipError {
-  const named = /^(?:is|holds|would) /.test(message) ? `${file} ${message}` : `${file}: ${message}`;
+  const named = beginsWithVerb(message) ? `${file} ${message}` : `${file}: ${message}`;
   const isBroken = code === "DIKAST_ZIP_NO_ARCHIVE" || code === "DIKAST_ZIP_DAMAGED";
   return new ZipError(code, isBroken ? `${named}; download or create the file again` : named, { cause });
 }

@@ -1,4 +1,7 @@
-/** Runs the rules over a contest folder or one package. */
+/**
+ * Checks a contest folder or one problem package, as `dikast contest check` does. Each *rule* looks for one kind of
+ * mistake, and reports it as a *finding*: an error or a warning, with a file and a line.
+ */
 import { readdir, readFile, realpath } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { isError } from "../../../system/errors/index.ts";
@@ -12,7 +15,7 @@ import { generateTests, type GenerationOptions } from "../generate/index.ts";
 import { readPackage } from "../package.ts";
 import { isUntouchedSample } from "../template/untouched.ts";
 import { compareNames, scanPackage } from "../tree.ts";
-import { type Finding, Findings, isHarmless, type Report, sortedFindings } from "./finding.ts";
+import { type Finding, Findings, isHarmless, type Report, ruleOfWarning, sortedFindings } from "./finding.ts";
 import { openImportNotes } from "../import-notes.ts";
 import { isPackageWithoutYaml } from "../without-yaml.ts";
 import { checkCompiling } from "./rules/compiling.ts";
@@ -60,9 +63,6 @@ export interface CheckedPackage {
   readonly package: ProblemPackage | undefined;
 }
 
-/** Reader warnings that our own rules report in more detail. */
-const DUPLICATE_WARNINGS = /^(?:the package has no problem statement$|has Windows line ends)/;
-
 /**
  * Checks a contest folder or a single package. Problems are returned as findings, and an unreadable package does not
  * hide the others. @throws only disk errors.
@@ -73,85 +73,108 @@ export async function checkContest(
     checkPackage: check = checkPackage,
     generation,
     keepsTests = false,
-    solutions: trial,
+    solutions: solutionTests,
     ...options
   }: ContestCheckOptions = {},
 ): Promise<CheckedContest> {
-  const whole = new Findings();
-  const root = await realpath(directory).catch(ifMissing(directory));
+  const contestFindings = new Findings();
   const findings: Finding[] = [];
-  for (const folder of generation === undefined || keepsTests ? [] : await packageFolders(directory)) {
-    const found = new Findings(folder === root ? "" : basename(folder));
-    await attempt(
-      async () =>
-        generation && (await generateTests(folder, generation, (warning) => reportWarnings([warning], found.report))),
-      found.report,
-    );
-    findings.push(...found.list());
-  }
+  const root = await realpath(directory).catch(ifMissing(directory));
+  const prefixOf = (folder: string): string => (folder === root ? "" : basename(folder));
+
+  if (generation !== undefined && !keepsTests)
+    for (const folder of await packageFolders(directory))
+      findings.push(...(await updateGeneratedTests(folder, generation, prefixOf(folder))));
+
   const defaultFactors = options.sandbox !== "docker";
-  const read = await attempt(async () => await readContest(directory, { defaultFactors }), whole.report);
-  const folders =
-    read === undefined ? await packageFolders(directory) : read.problems.map((problem) => problem.package.directory);
+  const contest = await attempt(async () => await readContest(directory, { defaultFactors }), contestFindings.report);
+  const folders = contest?.problems.map((problem) => problem.package.directory) ?? (await packageFolders(directory));
+
   const packages: ProblemPackage[] = [];
   const solutions = new Map<string, SolutionResult>();
   for (const folder of folders) {
-    const checked = await check(folder, options, folder === root ? "" : basename(folder));
-    // A limit in contest.yaml wins over the package's.
-    const named = read?.problems.find((problem) => problem.package.directory === folder)?.package ?? checked.package;
-    const isLimited = named?.timeLimitSource === "package";
-    findings.push(...checked.findings.filter(({ rule }) => !(isLimited && rule === "time-limit-missing")));
-    if (named !== undefined) packages.push(named);
-    if (named === undefined || generation === undefined) continue;
-    const compiled = await checkCompiling(named, generation, options, folder === root ? "" : basename(folder));
-    const printed = new Findings(folder === root ? "" : basename(folder));
-    await checkPrintedPromises(named, generation.memory, printed.report);
-    findings.push(...compiled, ...printed.list());
+    const prefix = prefixOf(folder);
+    const checked = await check(folder, options, prefix);
+    // The contest's version of the package has the limits of contest.yaml, which win over the package's own.
+    const problem = contest?.problems.find((candidate) => candidate.package.directory === folder);
+    const problemPackage = problem?.package ?? checked.package;
+    const hasTimeLimit = problemPackage?.timeLimitSource === "package";
+    findings.push(...checked.findings.filter(({ rule }) => !(hasTimeLimit && rule === "time-limit-missing")));
+    if (problemPackage === undefined) continue;
+    packages.push(problemPackage);
+
+    // The remaining rules need a sandbox.
+    if (generation === undefined) continue;
+    const compileFindings = await checkCompiling(problemPackage, generation, options, prefix);
+    const promiseFindings = new Findings(prefix);
+    await checkPrintedPromises(problemPackage, generation.memory, promiseFindings.report);
+    findings.push(...compileFindings, ...promiseFindings.list());
+
     // Generation has only the embedded sandbox, whose verdicts say little about another one's.
-    if (trial === undefined || (options.sandbox ?? "wasm") !== "wasm") continue;
-    if (compiled.some(({ severity }) => severity === "error")) continue;
-    const languages = options.embeddedLanguages ?? [];
-    const result = await checkSolution(named, {
+    if (solutionTests === undefined || (options.sandbox ?? "wasm") !== "wasm") continue;
+    if (compileFindings.some(({ severity }) => severity === "error")) continue;
+    const result = await checkSolution(problemPackage, {
       ...generation,
-      languages,
-      tests: trial === "all" ? "all" : "samples",
-      onlyRecalls: trial === "recall",
+      languages: options.embeddedLanguages ?? [],
+      tests: solutionTests === "all" ? "all" : "samples",
+      onlyRecalls: solutionTests === "recall",
     });
-    if (result !== undefined) solutions.set(folder, result);
-    if (result?.type !== "failed") continue;
-    const label = read?.problems.find((problem) => problem.package === named)?.label ?? named.problem.id;
-    for (const { path, text } of distinctFailures(result.failures)) {
-      // A list of its own keeps each failure from being counted among "more of the same".
-      const found = new Findings(folder === root ? "" : basename(folder));
-      found.report(
-        "warning",
-        "solution-fails",
-        { file: `submissions/${path}` },
-        `${label}: the jury's solution ${text}`,
-      );
-      findings.push(...found.list());
-    }
+    if (result === undefined) continue;
+    solutions.set(folder, result);
+    findings.push(...failedSolutionFindings(result, problem?.label ?? problemPackage.problem.id, prefix));
   }
-  if (read !== undefined) {
-    const lines = keyLines(await readFile(join(read.directory, "contest.yaml"), "utf8").catch(ifMissing("")));
-    const lineOf = (...keys: readonly string[]): number | undefined => keys.map((key) => lines.get(key)).find(Boolean);
-    checkContestRules(read, lineOf, options, whole.report);
-    checkForDocker(read, lineOf, options, whole.report);
-    const ofPackages = new Set(read.problems.map((problem) => problem.id));
-    const own = read.warnings.filter((warning) => !ofPackages.has(warning.file.split("/")[0] ?? ""));
-    if (folders[0] !== root) reportWarnings(own, whole.report);
-    await checkPrompts(read, whole.report);
-    await checkForgotten(read, whole.report);
-  }
-  if (folders[0] !== root && (await isFolder(root)))
-    await checkContestFolder(root, await packageFolders(root), whole.report);
-  findings.push(...((await options.checkRoster?.(directory, read)) ?? []));
+
+  const isSinglePackage = folders[0] === root;
+  if (contest !== undefined) await checkSettings(contest, options, isSinglePackage, contestFindings.report);
+  if (!isSinglePackage && (await isFolder(root)))
+    await checkContestFolder(root, await packageFolders(root), contestFindings.report);
+  findings.push(...((await options.checkRoster?.(directory, contest)) ?? []));
+
   return {
-    findings: sortedFindings([...withoutEchoes(whole.list(), findings), ...findings]),
-    contest: read,
+    findings: sortedFindings([...withoutEchoes(contestFindings.list(), findings), ...findings]),
+    contest,
     packages,
     solutions,
   };
+}
+
+async function updateGeneratedTests(folder: string, generation: GenerationOptions, prefix: string): Promise<Finding[]> {
+  const findings = new Findings(prefix);
+  const warn = (warning: Warning): void => reportWarnings([warning], findings.report);
+  await attempt(async () => await generateTests(folder, generation, warn), findings.report);
+  return findings.list();
+}
+
+function failedSolutionFindings(result: SolutionResult, label: string, prefix: string): Finding[] {
+  if (result.type !== "failed") return [];
+  return distinctFailures(result.failures).flatMap(({ path, text }) => {
+    // A list of its own keeps each failure from being counted among "more of the same".
+    const findings = new Findings(prefix);
+    const message = `${label}: the jury's solution ${text}`;
+    findings.report("warning", "solution-fails", { file: `submissions/${path}` }, message);
+    return findings.list();
+  });
+}
+
+/** The rules for contest.yaml, and for the problems as a set. */
+async function checkSettings(
+  contest: Contest,
+  options: CheckOptions,
+  isSinglePackage: boolean,
+  report: Report,
+): Promise<void> {
+  const lines = keyLines(await readFile(join(contest.directory, "contest.yaml"), "utf8").catch(ifMissing("")));
+  const lineOf = (...keys: readonly string[]): number | undefined => keys.map((key) => lines.get(key)).find(Boolean);
+  checkContestRules(contest, lineOf, options, report);
+  checkForDocker(contest, lineOf, options, report);
+
+  // The reader's warnings include those of the packages, which have been reported already.
+  const problemIds = new Set(contest.problems.map((problem) => problem.id));
+  const contestWarnings = contest.warnings.filter((warning) => !problemIds.has(warning.file.split("/")[0] ?? ""));
+  if (!isSinglePackage) reportWarnings(contestWarnings, report);
+
+  await checkPrompts(contest, report);
+  await checkForgotten(contest, report);
 }
 
 /** Generates the tests and compiles the checkers too. A read-only folder is checked as it is, with a warning. */
@@ -165,10 +188,10 @@ export async function checkGenerated(
   } catch (error) {
     if (!isError(error, "EROFS", "EACCES")) throw error;
     const checked = await checkContest(directory, options);
-    const found = new Findings();
+    const findings = new Findings();
     const message = "the generated tests are out of date, and the folder cannot be written to";
-    found.report("warning", "package", { file: "." }, message);
-    return { ...checked, findings: [...found.list(), ...checked.findings] };
+    findings.report("warning", "package", { file: "." }, message);
+    return { ...checked, findings: [...findings.list(), ...checked.findings] };
   }
 }
 
@@ -178,38 +201,44 @@ export async function checkPackage(
   options: CheckOptions = {},
   prefix = "",
 ): Promise<CheckedPackage> {
-  const found = new Findings(prefix);
-  const { report } = found;
-  const read = await attempt(async () => await readPackage(directory), report);
-  if (read !== undefined) {
+  const findings = new Findings(prefix);
+  const { report } = findings;
+  const problemPackage = await attempt(async () => await readPackage(directory), report);
+  if (problemPackage !== undefined) {
     reportWarnings(
-      read.warnings.filter(({ message }) => !DUPLICATE_WARNINGS.test(message) && message !== reasonOf(read)),
+      problemPackage.warnings.filter(({ message }) => !isCoveredByRule(message, problemPackage)),
       report,
     );
-    const subject = await subjectOf(await scanPackage(directory), read, options);
+
+    const subject = await subjectOf(await scanPackage(directory), problemPackage, options);
     checkLayout(subject, report);
     await checkUnused(subject, report);
-    for (const { message, ...position } of await openImportNotes(subject.tree, read))
+    for (const { message, ...position } of await openImportNotes(subject.tree, problemPackage))
       report("warning", "import-warning", position, `${message}; then delete this line`);
+
     checkMetadata(subject, report);
     await checkStatements(subject, report);
     checkLimits(subject, report);
     checkValidators(subject, report);
     await checkTests(subject, report);
-    if (read.problem.function === undefined) {
+
+    if (problemPackage.problem.function === undefined) {
       await checkDecimals(subject, report);
       await checkWeakTests(subject, report);
     } else await checkFunctionTests(subject, report);
     checkSubmissions(subject, report);
-  } else if (found.list().some(({ rule }) => rule === "no-tests"))
+  } else if (findings.list().some(({ rule }) => rule === "no-tests"))
     explainMissingTests(await scanPackage(directory), report);
-  return { findings: sortedFindings(found.list()), package: read };
+  return { findings: sortedFindings(findings.list()), package: problemPackage };
 }
 
-function reasonOf({ problem: { validator } }: ProblemPackage): string | undefined {
-  return validator.type === "missing" ? validator.reason : undefined;
+/** Whether one of the rules reports the same mistake as this warning of the reader, in more detail. */
+function isCoveredByRule(message: string, { problem: { validator } }: ProblemPackage): boolean {
+  if (validator.type === "missing" && message === validator.reason) return true;
+  return /^(?:the package has no problem statement$|has Windows line ends)/.test(message);
 }
 
+/** Runs `read`. If the package or the contest is invalid, it reports that as an error and returns undefined. */
 async function attempt<T>(read: () => Promise<T>, report: Report): Promise<T | undefined> {
   try {
     return await read();
@@ -235,19 +264,20 @@ function withoutPosition(message: string, position: Position): string {
 
 function reportWarnings(warnings: readonly Warning[], report: Report): void {
   for (const { message, ...position } of warnings) {
-    const unknown = message.startsWith("unknown key");
     const severity = isHarmless(message, position.file) ? "advice" : "warning";
-    report(severity, unknown ? "unknown-key" : "package", position, message);
+    report(severity, ruleOfWarning(message), position, message);
   }
 }
 
 /** Drops errors that the contest reader met inside a package, because the package's own check reports them. */
-function withoutEchoes(whole: readonly Finding[], ofPackages: readonly Finding[]): readonly Finding[] {
-  return whole.filter(
+function withoutEchoes(ofContest: readonly Finding[], ofPackages: readonly Finding[]): readonly Finding[] {
+  return ofContest.filter(
     (finding) =>
       !ofPackages.some(
-        (other) =>
-          other.message === finding.message && other.line === finding.line && other.file.endsWith(finding.file),
+        (original) =>
+          original.message === finding.message &&
+          original.line === finding.line &&
+          original.file.endsWith(finding.file),
       ),
   );
 }
@@ -257,6 +287,7 @@ async function checkForgotten(contest: Contest, report: Report): Promise<void> {
   if (!(await isPackage(contest.directory)))
     for (const { file, message } of await unconvertedProblems(contest.directory))
       report("warning", "package-unconverted", { file }, message);
+
   const used = new Set(contest.problems.map((problem) => problem.package.directory));
   for (const folder of await packageFolders(contest.directory)) {
     if (used.has(folder) || (await isUntouchedSample(folder))) continue;
@@ -274,15 +305,16 @@ export async function packageFolders(directory: string): Promise<string[]> {
   const root = await realpath(directory).catch(ifMissing(undefined));
   if (root === undefined) return [];
   if (await isPackage(root)) return [root];
-  const found: string[] = [];
+
+  const folders: string[] = [];
   for (const parent of ["", "problems"]) {
     const folder = join(root, parent);
     const names = (await readdir(folder).catch(ifMissing([])))
       .filter((name) => !name.startsWith("."))
       .sort(compareNames);
-    for (const name of names) if (await isPackage(join(folder, name))) found.push(await realpath(join(folder, name)));
+    for (const name of names) if (await isPackage(join(folder, name))) folders.push(await realpath(join(folder, name)));
   }
-  return found;
+  return folders;
 }
 
 async function isPackage(folder: string): Promise<boolean> {

@@ -49,6 +49,11 @@ export function isHarmless(message: string, file = ""): boolean {
   return HARMLESS.some((pattern) => pattern.test(message));
 }
 
+/** The rule under which a warning of a package's reader or generator is reported. */
+export function ruleOfWarning(message: string): "unknown-key" | "package" {
+  return message.startsWith("unknown key") ? "unknown-key" : "package";
+}
+
 /** `hello/problem.yaml:3: error: … [license-unknown]` */
 export function formatFinding(finding: Finding): string {
   return `${formatPosition(finding)}: ${finding.severity}: ${finding.message} [${finding.rule}]`;

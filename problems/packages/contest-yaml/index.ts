@@ -1,4 +1,9 @@
-/** Parses contest.yaml and the lists of problems beside it. The settings are defined in protocol/contest/settings. */
+/**
+ * Parses contest.yaml and the lists of problems beside it. The settings are defined in protocol/contest/settings. Other
+ * tools (DOMjudge, BAPCtools, and the ICPC's standard CLICS) use the same files, so their keys are tolerated.
+ *
+ * Every reader here throws through `fail` for an invalid value, and calls `warn` for one that it can ignore.
+ */
 import { withReleasedFields } from "../../../compat/contest-fields.ts";
 import { substitutionNote } from "../../../protocol/model/language-table.ts";
 import type { MedalCounts, Medals, Organization, TeamGroup } from "../../../protocol/contest/index.ts";
@@ -23,7 +28,7 @@ export type { ProblemEntry } from "./problem-entries.ts";
 export const CONTEST_DURATION_DEFAULT_MS: number = CONTEST_SETTINGS.duration.default;
 export const PENALTY_DEFAULT_MS: number = CONTEST_SETTINGS.penalty.default;
 
-/** An omitted setting is undefined. */
+/** An omitted setting is undefined, except in `settings`, which has the defaults filled in. */
 export interface ContestYaml extends Omit<ContestPlan, "name"> {
   readonly id: string | undefined;
   readonly name: string | undefined;
@@ -43,20 +48,24 @@ export function readContestYaml(text: string, file: string, fail: Fail, warn: Wa
   const map = parseYaml(text, file, fail, warn);
   if (text.trim() === "") warn({ file, message: "is empty, so every setting has its default; was it saved?" });
   checkKeys(map, fail, warn);
+
   const written = readSettings(map, warn);
   const get = (name: keyof typeof CONTEST_KEYS): YamlValue | undefined => map.get(...CONTEST_KEYS[name]);
   const start = readStart(get("start"));
   // The form writes 0 when its fields are cleared.
   const window = written.window === 0 ? undefined : written.window;
+  // Where contestants start at different times, or sit an exam, their machines do not judge by default.
+  const isJudgedByOrganizers = window !== undefined || written.exam === true;
   const stated = {
     ...written,
     duration: written.duration ?? readEnd(get("end"), start, warn),
     window,
-    evaluators: written.evaluators ?? (window === undefined && written.exam !== true ? undefined : "organizers"),
+    evaluators: written.evaluators ?? (isJudgedByOrganizers ? "organizers" : undefined),
   };
   const settings = withDefaults(stated);
+
   const inProblems = Object.values<Setting>(CONTEST_SETTINGS).filter(({ storedIn }) => storedIn === "problems");
-  const read = {
+  const contest = {
     id: readId(get("id")),
     name: stated.name ?? stated.formalName,
     start,
@@ -74,35 +83,38 @@ export function readContestYaml(text: string, file: string, fail: Fail, warn: Wa
     problemSettings: textsOf(map, inProblems),
     problems: readEntries(get("problems"), warn),
   };
-  return withReleasedFields(read, stated);
+  return withReleasedFields(contest, stated);
 }
 
 /** A key that looks like a typo (`durration`) is an error. Other unknown keys may belong to another tool. */
 function checkKeys(map: YamlMap, fail: Fail, warn: Warn): void {
-  const known = Object.values(CONTEST_KEYS).flat();
-  for (const { name, position, message } of map.unknown([...known, ...FOREIGN])) {
-    if (nearestOf(name, known) !== undefined) fail(message, position);
+  const ourKeys = Object.values(CONTEST_KEYS).flat();
+  for (const { name, position, message } of map.unknown([...ourKeys, ...FOREIGN])) {
+    if (nearestOf(name, ourKeys) !== undefined) fail(message, position);
     warn({ ...position, message: `${message}; it is ignored` });
   }
+
+  // These keys of other tools would change the contest there, so each gets advice, unless it is turned off.
   for (const [key, advice] of Object.entries(DROPPED)) {
     const value = map.get(key);
     if (value === undefined || value.isMap || value.isList || /^(?:false|0)$/i.test(value.string())) continue;
     warn({ ...value.position, message: `"${key}" is ignored; ${advice}` });
   }
-  const others = FOREIGN.filter((key) => !Object.hasOwn(DROPPED, key));
-  nameIgnoredKeys([map], others, "these keys of other tools are ignored", warn);
+
+  const foreignKeys = FOREIGN.filter((key) => !Object.hasOwn(DROPPED, key));
+  warnOfIgnoredKeys([map], foreignKeys, "these keys of other tools are ignored", warn);
 }
 
 /** Gives one warning for all of `keys` that have a value in any of the maps. */
-function nameIgnoredKeys(maps: readonly YamlMap[], keys: readonly string[], preface: string, warn: Warn): void {
-  const found = keys.flatMap((key) => {
+function warnOfIgnoredKeys(maps: readonly YamlMap[], keys: readonly string[], preface: string, warn: Warn): void {
+  const present = keys.flatMap((key) => {
     const value = maps.find((map) => map.get(key) !== undefined)?.get(key);
     return value === undefined ? [] : [{ key, position: value.position }];
   });
-  const named = found.sort((a, b) => (a.position.line ?? 0) - (b.position.line ?? 0));
-  const [first] = named;
+  const inFileOrder = present.sort((a, b) => (a.position.line ?? 0) - (b.position.line ?? 0));
+  const [first] = inFileOrder;
   if (first !== undefined)
-    warn({ ...first.position, message: `${preface}: ${named.map(({ key }) => `"${key}"`).join(", ")}` });
+    warn({ ...first.position, message: `${preface}: ${inFileOrder.map(({ key }) => `"${key}"`).join(", ")}` });
 }
 
 /**
@@ -126,7 +138,8 @@ function readEntries(value: YamlValue | undefined, warn: Warn): readonly Problem
   const items = value?.list() ?? [];
   const entries = readProblemEntries(items, warn);
   const maps = items.filter((item) => item.isMap).map((item) => item.map());
-  nameIgnoredKeys(maps, FOREIGN_KEYS, "these keys of other tools are ignored in the problems", warn);
+  warnOfIgnoredKeys(maps, FOREIGN_KEYS, "these keys of other tools are ignored in the problems", warn);
+
   if (entries.length === 0) return undefined;
   if (entries.some(({ ordinal }) => ordinal === undefined)) return entries;
   return entries.toSorted((a, b) => (a.ordinal ?? 0) - (b.ordinal ?? 0));
@@ -148,18 +161,20 @@ function readMedals(value: YamlValue | undefined, warn: Warn): Medals | undefine
   if (map.get("enabled")?.string().trim().toLowerCase() === "false") return undefined;
   for (const { position, message } of map.unknown(MEDAL_KEYS))
     warn({ ...position, message: `${message}; it is ignored` });
+
   const categories = map.get("categories");
   if (categories !== undefined)
     warn({
       ...categories.position,
       message: '"medals.categories" is ignored; put the teams that cannot win a medal into a division',
     });
+
   const counts = medalCountsOf(map);
   const divisions = map.get("divisions")?.map().entries() ?? [];
   if (divisions.length === 0) return counts.gold + counts.silver + counts.bronze === 0 ? undefined : counts;
   return {
     ...counts,
-    divisions: Object.fromEntries(divisions.map((each) => [each.name, medalCountsOf(each.value.map())])),
+    divisions: Object.fromEntries(divisions.map((division) => [division.name, medalCountsOf(division.value.map())])),
   };
 }
 
@@ -172,21 +187,21 @@ function medalCountsOf(map: YamlMap): MedalCounts {
   return { gold: countOf("gold"), silver: countOf("silver"), bronze: countOf("bronze") };
 }
 
-/** A list of names, or of maps with `id` or `name` as in DOMjudge. */
+/** A list of names, or of maps with `id` or `name` as in DOMjudge. Undefined stands for all languages. */
 function readLanguages(value: YamlValue | undefined, warn: Warn): readonly Language[] | undefined {
   if (value === undefined || (!value.isList && !value.isMap && /^all$/i.test(value.string()))) return undefined;
   const languages = (value.isList ? value.list() : [value]).flatMap((item) => {
     const map = item.isMap ? item.map() : undefined;
-    const named = map === undefined ? item : (map.get("id", "name") ?? item.fail('a language needs an "id"'));
-    // People also write the list without its brackets.
-    return named
+    const names = map === undefined ? item : (map.get("id", "name") ?? item.fail('a language needs an "id"'));
+    // People also write the list without its brackets. A comma inside parentheses is part of a name.
+    return names
       .string()
       .split(/,(?![^(]{0,40}\))/)
       .flatMap((name) => {
         const language = languageNamed(name);
-        if (language === undefined) warn({ ...named.position, message: unknownLanguage(name.trim()) });
+        if (language === undefined) warn({ ...names.position, message: unknownLanguage(name.trim()) });
         const note = substitutionNote(name);
-        if (note !== undefined) warn({ ...named.position, message: note });
+        if (note !== undefined) warn({ ...names.position, message: note });
         return language ?? [];
       });
   });

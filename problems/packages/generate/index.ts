@@ -10,5 +10,5 @@ export { type GenerationPlan, GENERATORS_YAML, type PlannedTest, TEST_FILES } fr
 export { GENERATION_RECORD, generateTests, readPlan, recordTests } from "./package-tests.ts";
 export { shellWords } from "../scoring.ts";
 export { compileJudgingPrograms } from "./judging-programs.ts";
-export { Generation, type GenerationOptions, MAY_DIFFER } from "./runs.ts";
+export { Generation, type GenerationOptions, MAY_DIFFER, warnsOfOtherTests } from "./runs.ts";
 export { CheckMemory } from "./memory.ts";

@@ -23,7 +23,7 @@ import {
 } from "./generators-yaml.ts";
 import { isFileOfAny, readExcluded, withoutExcluded } from "./excluded.ts";
 import { cannotGenerate, filesNamedBy, folderOf, type GeneratorProgram, readGenerator } from "./programs.ts";
-import { Generation, type GenerationOptions, type ModelSolution } from "./runs.ts";
+import { Generation, type GenerationOptions, isCrash, type ModelSolution } from "./runs.ts";
 import { packageIgnoresPrompts } from "../ignored-prompts.ts";
 import { expectError } from "../../../system/errors/index.ts";
 
@@ -254,8 +254,7 @@ class TestWriter {
         word.replaceAll("{name}", "testcase").replace(SEED, String((seed + attempt) % 2 ** 31)),
       );
       const run = await this.#generation.generate({ program, args, files }).catch((error: unknown) => {
-        if (attempt + 1 === retries || !(error instanceof PackageError) || !error.message.includes(": failed"))
-          throw error;
+        if (attempt + 1 === retries || !isCrash(error)) throw error;
       });
       if (run === undefined) continue;
       const made: Files = run.stdout.length > 0 ? { in: run.stdout } : {};

@@ -8,7 +8,7 @@ import { type Problem, timeLimitMsFor } from "../../../protocol/model/problem.ts
 import { markedToUtf8 } from "../../../protocol/model/text.ts";
 import type { Verdict } from "../../../protocol/model/verdict.ts";
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
-import type { Warn } from "../errors.ts";
+import { PackageError, type Warn, type Warning } from "../errors.ts";
 import { defaultTimeFactors, mergeJudgingSettings } from "../judging-settings.ts";
 import type { PackageSubmission } from "../model.ts";
 import { readPackage } from "../package.ts";
@@ -357,6 +357,16 @@ function failed({ verdict, compileLog }: Ended, where: string, log: string, file
     failure === undefined ? (verdict === "CE" ? "does not compile" : `could not be run${where}`) : failure + where;
   const details = (failure === undefined ? compileLog.slice(0, LOG_CHARACTERS_MAX) : log).trim().toWellFormed();
   return cannotGenerate(details === "" ? what : `${what}: ${details}`, { file });
+}
+
+/** Whether an error of `Generation` says that a program crashed, rather than that it exceeded a limit. */
+export function isCrash(error: unknown): boolean {
+  return error instanceof PackageError && error.message.includes(`: ${FAILURES["RE"]}`);
+}
+
+/** Whether a warning of `Generation` says that the tests may differ from those of the package's own tools. */
+export function warnsOfOtherTests({ message }: Warning): boolean {
+  return message.startsWith(MAY_DIFFER);
 }
 
 function decodeLogTail(stderr: Uint8Array): string {

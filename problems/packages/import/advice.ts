@@ -34,16 +34,19 @@ const OF_THE_JURY =
   /(?:^|\/)(?:gen|sol|valid)[^/]*$|\.(?:h|hpp|sh|bat|ipynb|md|docx?|odt|tex|sty|cls|typ|html?|css|pdf|png|jpe?g|gif|svg)$/i;
 const MAY_HAVE_POINTS = /(?:^|\/)(?:subtasks?|scores?|scoring|points|groups)\.py$/i;
 
-export function adviceOf({ warnings, files, summary, statementSources = [] }: ImportSummary): readonly string[] {
-  return warnings.filter((warning) => {
-    if (warning.startsWith(FILES_LEFT_OUT)) return files?.leftOut.every(isOfTheJury) === true;
-    // A PDF prints its own samples.
-    if (warning === NO_SAMPLE) return statementSources.some((path) => /\.pdf$/i.test(path));
-    if (SHOWN_BY_SOLUTION.test(warning)) return summary?.solutions.some(({ folder }) => folder === "accepted") === true;
+export function adviceOf(problem: ImportSummary): readonly string[] {
+  return problem.warnings.filter((warning) => isAdvice(warning, problem));
+}
 
-    const [, file, message = warning] = /^([^:]*)(?::\d+)?: (.*)$/s.exec(warning) ?? [];
-    return ADVICE.some((pattern) => pattern.test(warning)) || isHarmless(message, file);
-  });
+/** An import's warnings are released as plain sentences, without codes, so their wording has to decide. */
+function isAdvice(warning: string, { files, summary, statementSources = [] }: ImportSummary): boolean {
+  if (warning.startsWith(FILES_LEFT_OUT)) return files?.leftOut.every(isOfTheJury) === true;
+  // A PDF prints its own samples.
+  if (warning === NO_SAMPLE) return statementSources.some((path) => /\.pdf$/i.test(path));
+  if (SHOWN_BY_SOLUTION.test(warning)) return summary?.solutions.some(({ folder }) => folder === "accepted") === true;
+
+  const [, file, message = warning] = /^([^:]*)(?::\d+)?: (.*)$/s.exec(warning) ?? [];
+  return ADVICE.some((pattern) => pattern.test(warning)) || isHarmless(message, file);
 }
 
 function isOfTheJury(path: string): boolean {

@@ -46,9 +46,15 @@ export async function unusedPrograms(read: ProblemPackage, leftOut: readonly str
   return warnings;
 }
 
+/** The warnings that are kept in the package, because the check could not find their causes again. */
 export function lastingWarnings(problem: ImportSummary): string[] {
   const advice = adviceOf(problem);
-  return problem.warnings.filter((each) => !advice.includes(each) && LASTING.some((part) => each.includes(part)));
+  return problem.warnings.filter((warning) => !advice.includes(warning) && isLasting(warning));
+}
+
+/** An import's warnings are released as plain sentences, without codes, so their wording has to decide. */
+function isLasting(warning: string): boolean {
+  return LASTING.some((part) => warning.includes(part));
 }
 
 /** `directory` is the import's own copy of the package. It keeps the lines of an earlier import. */

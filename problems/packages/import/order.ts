@@ -24,7 +24,9 @@ import { limitsInBooklet, printedLimitConflicts } from "./printed-limits.ts";
 
 /** `C`, `pC`, `problem_c` and `C-graphs`, but not `a-plus-b`. */
 const LETTERED_FOLDER = /^(?:[Pp]roblem[-_ ]?([A-Za-z])|p?([A-Z])(?:[-_. ].*)?|([a-z]))$/;
-const LETTER_WARNING = /: "(?:probid|short-name)" is not carried over$/;
+/** Whether a warning says that a problem's own letter is not imported. It is moot once the contest gives it one. */
+const isAboutUnusedLetter = (warning: string): boolean =>
+  /: "(?:probid|short-name)" is not carried over$/.test(warning);
 
 type Problem = ImportSummary & Pick<AddedProblem, "fields">;
 
@@ -91,7 +93,7 @@ function placed<Found extends Problem>(problem: Found, { file, labels, entries }
   const label = [...labels.values()][at];
   if (label === undefined)
     return { ...problem, warnings: [...problem.warnings, `it has no letter in ${file}, so it comes after the others`] };
-  const warnings = problem.warnings.filter((warning) => !LETTER_WARNING.test(warning));
+  const warnings = problem.warnings.filter((warning) => !isAboutUnusedLetter(warning));
   const [entry, { summary }] = [entries?.[at], problem];
   if (entry === undefined) return { ...problem, label, warnings };
   const fields = listedFields(entry);

@@ -1,73 +1,34 @@
-/** Finds the problems in a folder, zip or FPS file, in any mixture, and converts those that are in another format. */
-import { cp, mkdtemp, readdir, readFile, realpath, writeFile } from "node:fs/promises";
-import { basename, dirname, join, parse, resolve, sep } from "node:path";
-import { exists, ifMissing, statOf } from "../../../system/files/index.ts";
-import type { FileAccount, ImportSummary } from "../../../protocol/model/problem-summary.ts";
-import { statementFiles } from "../../../protocol/model/statement-files.ts";
-import { ifError } from "../../../system/errors/index.ts";
+/**
+ * Finds the problems in the *source* of an import: a folder, a zip or a file of FPS (Free Problem Set, an XML format),
+ * in any mixture. It walks the source, hands each problem to a `Converter`, and keeps account of the files that belong
+ * to no problem.
+ */
+import { readdir, readFile, realpath } from "node:fs/promises";
+import { basename, dirname, join, parse } from "node:path";
+import { statOf } from "../../../system/files/index.ts";
 import { isZipFile, unpackPackageZip, ZipError } from "../archive/index.ts";
-import { formatWarning, PackageError } from "../errors.ts";
-import { INI, problemYamlOf, readIni, SPECIAL_KEYS, unusedKeysIn } from "../domjudge-ini.ts";
-import { compileJudgingPrograms, generateTests, Generation, type GenerationOptions } from "../generate/index.ts";
+import { PackageError } from "../errors.ts";
+import type { GenerationOptions } from "../generate/index.ts";
 import { MAY_BE_CHECKER } from "../import-notes.ts";
-import type { AddedProblem } from "../listing.ts";
-import type { ProblemPackage } from "../model.ts";
-import { readPackage } from "../package.ts";
-import { importPolygon, PolygonError } from "../polygon/index.ts";
-import { type PackageTree, scanPackage } from "../tree.ts";
-import { accountForFiles, HOUSEKEEPING, isIrrelevant, listed } from "../leftovers.ts";
-import { isSourceFile } from "../imported-statements.ts";
-import { usedBy } from "./accounting.ts";
-import { attachExecutable } from "./attach-executable.ts";
-import { addBookletStatement, isPlaceholder, notTaken } from "./booklet.ts";
-import { CMS_FILES, readCms } from "./cms.ts";
-import { DMOJ_FILES, readDmoj } from "./dmoj.ts";
-import { Draft, pathOf, testsBelow } from "./draft.ts";
-import { type Assigned, Executables } from "./executables.ts";
+import { PolygonError } from "../polygon/index.ts";
+import { HOUSEKEEPING, isIrrelevant, listed } from "../leftovers.ts";
+import { notTaken } from "./booklet.ts";
+import { Converter, type FoundProblem } from "./conversion.ts";
 import { type Format, formatOf, isFolderOfSamples, isFps, unsupportedFormat } from "./formats.ts";
 import { readFps } from "./fps.ts";
-import { PlannedTests } from "./generated.ts";
-import { HYDRO_FILES, readHydro } from "./hydro.ts";
-import { keepWarnings, lastingWarnings, unusedPrograms } from "./left-out.ts";
-import { LIBRARY_CHECKER_FILES, readLibraryChecker } from "./library-checker.ts";
 import { asContest } from "./order.ts";
-import { Booklets } from "./pdf/booklets.ts";
-import { ATTACHMENTS, PLAIN_FILES, readPlain } from "./plain.ts";
-import { checkPlausibility } from "./plausibility.ts";
-import { readRime, RIME_FILES } from "./rime.ts";
-import { promoteExamples } from "./samples.ts";
-import { selfContained } from "./self-contained.ts";
+import { ATTACHMENTS } from "./plain.ts";
 import { shortName } from "./short-name.ts";
-import { addStatements, doubtsAbout } from "./statements.ts";
-import { summaryOf } from "./summary.ts";
-import { readTcframe, TCFRAME_FILES } from "./tcframe.ts";
-import { readTps, TPS_FILES } from "./tps.ts";
 import { whyUnsupported } from "./unsupported.ts";
-import { writeDraft } from "./write.ts";
 import { withTestsUnpacked } from "./zipped-tests.ts";
+
+export type { FoundProblem };
 
 /** Deep enough for an archive of years, rounds and days that each have zips of problems. */
 const DEPTH_MAX = 6;
 /** The largest public problem sets have a few thousand problems. */
 const PROBLEMS_MAX = 5_000;
 const REASONS_MAX = 100;
-const NO_HIDDEN_TESTS = "there are no hidden tests; add some to data/secret";
-const READERS = {
-  cms: { read: readCms, files: CMS_FILES },
-  tps: { read: readTps, files: TPS_FILES },
-  dmoj: { read: readDmoj, files: DMOJ_FILES },
-  hydro: { read: readHydro, files: HYDRO_FILES },
-  tcframe: { read: readTcframe, files: TCFRAME_FILES },
-  rime: { read: readRime, files: RIME_FILES },
-  "library-checker": { read: readLibraryChecker, files: LIBRARY_CHECKER_FILES },
-  plain: { read: readPlain, files: PLAIN_FILES },
-};
-
-export interface FoundProblem extends ImportSummary, Pick<AddedProblem, "fields"> {
-  readonly directory: string;
-  /** The warnings that must be fixed before the problem can be judged. */
-  readonly errors: readonly string[];
-}
 
 export interface Found {
   /** In their contest's order. A package that needs no change is still where it was found; the others are in `work`. */
@@ -95,12 +56,6 @@ interface Place {
   readonly depth: number;
 }
 
-/** What a package gets from the files in and around its folder. */
-interface Additions {
-  readonly title: string | undefined;
-  readonly assigned: Assigned | undefined;
-}
-
 export class ImportError extends Error {
   override readonly name = "ImportError";
   readonly code: `DIKAST_${string}`;
@@ -123,20 +78,22 @@ export async function findProblems(
 ): Promise<Found> {
   const info = await statOf(source);
   if (info === undefined) throw new ImportError("DIKAST_PACKAGE_MISSING", `${source} does not exist`);
-  const search = new Search(await realpath(work), ignore, generation);
+
+  const search = new Search(new Converter(await realpath(work), ignore, generation));
   const place = { path: source, shown: info.isDirectory() ? "" : basename(source), depth: 0 };
   try {
-    await search.executables.lookBeside(source);
-    await (info.isDirectory() ? search.folder(place, name) : search.file(place));
+    await search.converter.executables.lookBeside(source);
+    await (info.isDirectory() ? search.visitFolder(place, name) : search.visitFile(place));
   } finally {
-    await search.booklets.close();
+    await search.converter.booklets.close();
   }
   if (search.problems.length > 0) return search;
+
   const formats = "Kattis, ICPC, DOMjudge, Polygon, CMS, TPS, DMOJ, Hydro or FPS";
-  const seen = search.unused.length === 0 ? "" : `. It has ${listed(search.unused)}`;
+  const contents = search.unused.length === 0 ? "" : `. It has ${listed(search.unused)}`;
   const layout =
     "A folder that works has, for each problem, NAME/statement.md, NAME/sample.in, NAME/sample.out, NAME/1.in, NAME/1.out and so on";
-  const expected = `expected tests such as 1.in and 1.out, or a package from ${formats}${seen}. ${layout}`;
+  const expected = `expected tests such as 1.in and 1.out, or a package from ${formats}${contents}. ${layout}`;
   throw (
     nothingImported(search.leftOut) ??
     new ImportError(info.isDirectory() ? "DIKAST_NO_PACKAGE" : "DIKAST_NO_FOLDER", `no problem was found: ${expected}`)
@@ -152,61 +109,50 @@ export function nothingImported(leftOut: readonly ImportError[]): ImportError | 
   return new ImportError(first.code, reasons.join("\n"), { cause: first });
 }
 
-/** A folder that has only a package's tests and solutions keeps its statement where a plain folder does. */
-async function completeFromOwnFiles(draft: Draft, tree: PackageTree, paths: readonly string[]): Promise<void> {
-  draft.samples.push(...testsBelow(tree, "data/sample"));
-  if (statementFiles(paths).length === 0) await addStatements(draft, tree);
-}
-
 class Search implements Found {
   readonly problems: FoundProblem[] = [];
   readonly leftOut: ImportError[] = [];
   readonly unused: string[] = [];
-  readonly booklets = new Booklets();
-  readonly executables = new Executables();
+  readonly converter: Converter;
   contest: string | undefined;
   /** The original folder of each problem, by its `source`. */
   readonly #homes = new Map<string, string>();
-  /** The files outside the problems' folders that statements were made from. */
-  readonly #taken = new Set<string>();
-  readonly #work: string;
-  readonly #ignored: readonly string[];
-  readonly #generation: GenerationOptions | undefined;
 
-  constructor(work: string, ignored: readonly string[], generation: GenerationOptions | undefined) {
-    this.#generation = generation;
-    this.#work = work;
-    this.#ignored = ignored;
+  constructor(converter: Converter) {
+    this.converter = converter;
   }
 
-  async folder(place: Place, name = basename(place.path)): Promise<void> {
+  async visitFolder(place: Place, name = basename(place.path)): Promise<void> {
     await this.#attempt(place.depth === 0 ? name : place.shown, async () => {
-      const own = await formatOf(place.path);
+      const formatAsFound = await formatOf(place.path);
       // A zip that is uploaded alone has no folder to belong to.
       const isAlone =
-        place.depth === 0 && (await readdir(place.path)).filter((each) => !each.startsWith(".")).length === 1;
+        place.depth === 0 && (await readdir(place.path)).filter((entry) => !entry.startsWith(".")).length === 1;
       const unpacked = isAlone
         ? undefined
-        : await withTestsUnpacked(place.path, own, async () => await this.#newFolder());
-      const format = unpacked === undefined ? own : await formatOf(unpacked);
-      await (format === undefined ? this.#children(place) : this.#problem(place, name, format, unpacked));
+        : await withTestsUnpacked(place.path, formatAsFound, async () => await this.converter.newFolder());
+      const format = unpacked === undefined ? formatAsFound : await formatOf(unpacked);
+      await (format === undefined ? this.#visitChildren(place) : this.#visitProblem(place, name, format, unpacked));
     });
   }
 
-  async #children({ path, shown, depth }: Place): Promise<void> {
+  /** Searches a folder that is not a problem itself. */
+  async #visitChildren({ path, shown, depth }: Place): Promise<void> {
     const entries = await readdir(path, { withFileTypes: true });
     const isContest =
       entries.some((entry) => entry.isFile() && entry.name === "contest.yaml") && (await this.#noteContest(path));
-    const [found, unused] = [this.problems.length + this.leftOut.length, this.unused.length];
+    const problemsBefore = this.problems.length + this.leftOut.length;
+    const unusedBefore = this.unused.length;
     const first = this.problems.length;
     const prefix = shown === "" ? "" : `${shown}/`;
-    await this.executables.enter(path, prefix);
+    await this.converter.executables.enter(path, prefix);
+
     entries.sort((a, b) => a.name.localeCompare(b.name, "en", { numeric: true }));
     for (const entry of entries) {
       const { name } = entry;
       if (HOUSEKEEPING.test(name) || (isContest && name === "contest.yaml")) continue;
       const place = { path: join(path, name), shown: shown === "" ? name : `${shown}/${name}`, depth: depth + 1 };
-      if (this.executables.has(place.path)) continue;
+      if (this.converter.executables.has(place.path)) continue;
       if (name.startsWith(".")) {
         this.unused.push(place.shown);
         continue;
@@ -216,27 +162,36 @@ class Search implements Found {
         continue;
       }
       // A folder of attachments has samples, but is not a problem.
-      if (depth < DEPTH_MAX && entry.isDirectory() && !ATTACHMENTS.includes(name)) await this.folder(place);
-      else if (depth < DEPTH_MAX && entry.isFile()) await this.file(place);
+      if (depth < DEPTH_MAX && entry.isDirectory() && !ATTACHMENTS.includes(name)) await this.visitFolder(place);
+      else if (depth < DEPTH_MAX && entry.isFile()) await this.visitFile(place);
       else this.unused.push(place.shown);
     }
-    await this.#reportUnclaimed(this.executables.leave(), first);
+
+    await this.#reportUnclaimed(this.converter.executables.leave(), first);
     await this.#arrange({ path, shown, depth }, first);
-    for (const each of this.#taken.size === 0 ? [] : this.unused.splice(unused))
-      for (const rest of await notTaken(path, each.slice(prefix.length), this.#taken)) this.unused.push(prefix + rest);
+
+    // A file that a problem's statement was made from has been used after all.
+    const { sharedStatementFiles } = this.converter;
+    for (const entry of sharedStatementFiles.size === 0 ? [] : this.unused.splice(unusedBefore))
+      for (const rest of await notTaken(path, entry.slice(prefix.length), sharedStatementFiles))
+        this.unused.push(prefix + rest);
+
     // A folder without any problem is named instead of its files.
-    if (shown !== "" && found === this.problems.length + this.leftOut.length && this.unused.splice(unused).length > 0)
-      this.unused.push(`${shown}/`);
+    const isWithoutProblems = shown !== "" && problemsBefore === this.problems.length + this.leftOut.length;
+    if (isWithoutProblems && this.unused.splice(unusedBefore).length > 0) this.unused.push(`${shown}/`);
   }
 
-  /** Any problem of the folder that has no checker could be the one that such a program is for. */
+  /**
+   * Warns of DOMjudge checkers and interactors whose names match no problem. Any of the folder's problems, which begin
+   * at index `first`, could need one, unless it has a checker already.
+   */
   async #reportUnclaimed(executables: readonly string[], first: number): Promise<void> {
     if (executables.length === 0) return;
     this.unused.push(...executables);
     const warning = `${listed(executables)} ${MAY_BE_CHECKER}, because no problem has that name; call it PROBLEM_compare.zip or PROBLEM_run.zip, and import again`;
     for (const [at, problem] of this.problems.entries()) {
       if (at < first || problem.summary?.checker.type !== "words") continue;
-      const directory = await this.#withLastingWarnings(problem, [warning]);
+      const directory = await this.converter.withLastingWarnings(problem, [warning]);
       this.problems[at] = { ...problem, directory, warnings: [...problem.warnings, warning] };
     }
   }
@@ -250,21 +205,24 @@ class Search implements Found {
       return name === undefined || directory === undefined ? [] : [{ name, directory, problem }];
     });
     if (members.length === 0) return;
+
     const { problems, file } = await asContest(path, members);
     const arranged = new Set(members.map(({ problem }) => problem));
     const deeper = this.problems.splice(first).filter((problem) => !arranged.has(problem));
     this.problems.push(...problems, ...deeper);
+
     // contest.yaml also has settings, which are not used.
     const at = file === "contest.yaml" ? -1 : this.unused.indexOf(`${prefix}${file}`);
     if (at >= 0) this.unused.splice(at, 1);
   }
 
-  async file(place: Place): Promise<void> {
+  async visitFile(place: Place): Promise<void> {
     const { path, shown, depth } = place;
     await this.#attempt(undefined, async () => {
-      if (await isFps(path)) return await this.#fps(place);
+      if (await isFps(path)) return await this.#visitFps(place);
       // Office documents are zip archives too.
-      if (!/\.(?:docx|xlsx|pptx|od[tsp]|jar)$/i.test(path) && (await isZipFile(path))) return await this.#zip(place);
+      if (!/\.(?:docx|xlsx|pptx|od[tsp]|jar)$/i.test(path) && (await isZipFile(path)))
+        return await this.#visitZip(place);
       const reason = await whyUnsupported(path);
       if (reason !== undefined)
         this.leftOut.push(new ImportError(depth === 0 ? "DIKAST_NO_FOLDER" : "DIKAST_NO_PACKAGE", reason));
@@ -279,205 +237,45 @@ class Search implements Found {
     return this.contest === folder;
   }
 
-  async #zip(place: Place): Promise<void> {
+  async #visitZip(place: Place): Promise<void> {
     const file = place.path;
-    const parent = await this.#newFolder();
+    const parent = await this.converter.newFolder();
     const folder = await unpackPackageZip(file, parent).catch((error: unknown) => {
       // People know their file by its name, not by the folder that it was uploaded to.
       throw error instanceof ZipError
         ? new ZipError(error.code, error.message.replaceAll(file, basename(file)))
         : error;
     });
+
     // Browsers add a number to a file that is downloaded twice.
     const stem = parse(file).name.replace(/ ?\(\d+\)$/, "");
     const isUnnamed = dirname(folder) === parent || /^(?:tests?|data|testdata)$/i.test(basename(folder));
-    await this.folder({ ...place, path: folder }, isUnnamed ? shortName(stem) : basename(folder));
+    await this.visitFolder({ ...place, path: folder }, isUnnamed ? shortName(stem) : basename(folder));
   }
 
-  async #fps({ path, shown }: Place): Promise<void> {
+  async #visitFps({ path, shown }: Place): Promise<void> {
     for (const item of await readFps(path))
       await this.#attempt(undefined, async () => {
         const source = shown.slice(0, -basename(path).length) + item.position;
-        await this.#write(item.read(), await this.#newFolder(), { format: "fps", source }, item.position);
+        const origin = { format: "fps", source } as const;
+        this.#add(await this.converter.write(item.read(), await this.converter.newFolder(), origin, item.position));
       });
   }
 
   /** `path` is a copy of the problem's folder if that has a zip of tests. */
-  async #problem({ path: home, shown, depth }: Place, name: string, format: Format, path = home): Promise<void> {
+  async #visitProblem({ path: home, shown, depth }: Place, name: string, format: Format, path = home): Promise<void> {
     if (format.type === "unsupported")
       return void this.leftOut.push(
         new ImportError("DIKAST_IMPORT_UNSUPPORTED", `"${name}" ${unsupportedFormat(format.name)}`),
       );
-    const id = shortName(name);
-    const origin = { format: format.type, source: shown || name };
-    this.#homes.set(origin.source, home);
-    const mayBeDomjudge = format.type === "package" || format.type === "plain";
-    const claim = mayBeDomjudge ? await this.executables.claim(path, name) : undefined;
-    const assigned = claim?.assigned;
-    const draft = new Draft(id, [...this.#ignored, ...(assigned === undefined ? [] : SPECIAL_KEYS)]);
-    for (const warning of claim?.warnings ?? []) draft.warn(warning);
-    draft.home = resolve(home);
-    const completeStatement = async (paths: readonly string[], unconverted?: PackageTree): Promise<void> => {
-      // The folder around the source is no part of it.
-      if (depth === 0) return;
-      const own = statementFiles(paths).map((each) => each.path);
-      const before = draft.read.length;
-      if (own.length === 0) await addBookletStatement(draft, home);
-      for (const file of draft.read.slice(before).filter(isSourceFile))
-        this.#taken.add(join(file.tree.directory, file.path));
-      if (draft.read.length > before) return;
-      if (unconverted !== undefined) await this.booklets.completePackage(draft, home, unconverted, own.length > 0);
-      else if (own.every((each) => isPlaceholder(draft.files.get(each))))
-        await this.booklets.completeDraft(draft, home, own);
-      for (const file of this.booklets.used) this.#taken.add(file);
-    };
-    if (format.type === "package") {
-      // Reading the package reports this error.
-      const own = await scanPackage(path).catch(ifError(["PackageError"]));
-      if (own !== undefined) {
-        const paths = own.below("").map((entry) => entry.path);
-        if (!own.has("problem.yaml") && !own.has(INI)) await completeFromOwnFiles(draft, own, paths);
-        if (draft.statementSources.length === 0) await completeStatement(paths, own);
-      }
-      const directory = own === undefined ? path : await selfContained(own, draft, async () => await this.#newFolder());
-      const { warnings, statementSources } = draft;
-      return await this.#package(
-        { ...origin, directory, id, warnings, ...(statementSources.length > 0 && { statementSources }) },
-        name,
-        { title: draft.name, assigned },
-      );
-    }
-    const parent = await this.#newFolder();
-    const differences: string[] = [];
-    const generation =
-      this.#generation && new Generation(this.#generation, (warning) => differences.push(formatWarning(warning)));
-    if (format.type === "polygon") {
-      const { checker, ...converted } = await importPolygon(path, parent, generation);
-      const warnings = [...converted.warnings, ...differences];
-      return await this.#finish(
-        { ...converted, ...origin, warnings, errors: [] },
-        await readPackage(converted.directory),
-        checker,
-      );
-    }
-    const { read, files: rules } = READERS[format.type];
-    const tree = await scanPackage(path);
-    for (const file of claim?.files ?? []) draft.read.push({ tree, path: file });
-    const planned = new PlannedTests(tree, parent, generation);
-    await read(draft, tree, parent, planned);
-    await completeStatement([...draft.files.keys()]);
-    if (id !== name) draft.name ??= name.normalize("NFC");
-    // Names in other scripts leave nothing for a short name.
-    if (draft.id === "problem" && id !== name) draft.id = `problem-${this.problems.length + 1}`;
-    const danger = (file: string): string | undefined =>
-      this.#ignored.includes(basename(file)) ? undefined : rules.danger?.(file);
-    const files = accountForFiles(tree, usedBy(draft, tree), { ...rules, danger }, (message) => draft.warn(message));
-    await planned.generate(draft);
-    for (const message of differences) draft.warn(message);
-    await this.#write(draft, parent, { ...origin, files }, name, assigned);
+
+    const source = shown || name;
+    this.#homes.set(source, home);
+    const problem = { name, format: format.type, source, home, path, isWholeSource: depth === 0 };
+    this.#add(await this.converter.convert({ ...problem, number: this.problems.length + 1 }));
   }
 
-  /** A package is copied whole, even if it cannot be read, because it can be repaired where it is. */
-  async #package(
-    found: Omit<FoundProblem, "errors" | "summary">,
-    name: string,
-    { title, assigned }: Additions,
-  ): Promise<void> {
-    let problem = found;
-    const errors: string[] = [];
-    const warnings =
-      problem.id === name ? [] : [`"${name}" was renamed, because short names contain only letters, digits, - _ and .`];
-    warnings.push(...found.warnings);
-    const generates = await exists(join(found.directory, "generators", "generators.yaml"));
-    const generation = generates ? this.#generation : undefined;
-    const lacksYaml = !(await exists(join(found.directory, "problem.yaml")));
-    if (generation !== undefined || lacksYaml || assigned !== undefined)
-      problem = { ...found, directory: await this.#copyOf(found) };
-    if (lacksYaml || (await exists(join(found.directory, INI)))) {
-      const tree = await scanPackage(found.directory);
-      warnings.push(...unusedKeysIn(await readIni(tree)).map((key) => `${INI}: "${key}" is not carried over`));
-      // The problem editor keeps its settings there.
-      const yaml = (await problemYamlOf(tree)) + (title === undefined ? "" : `name: ${JSON.stringify(title)}\n`);
-      if (lacksYaml) await writeFile(join(problem.directory, "problem.yaml"), yaml, { flag: "wx" });
-    }
-    if (assigned !== undefined) await attachExecutable(problem.directory, assigned, await this.#newFolder());
-    if (generation !== undefined) {
-      await generateTests(problem.directory, generation, (warning) => warnings.push(formatWarning(warning))).catch(
-        (error: unknown) => {
-          if (!(error instanceof PackageError)) throw error;
-          errors.push(`the tests could not be generated: ${error.message}`);
-        },
-      );
-    }
-    const read = await readPackage(problem.directory).catch((error: unknown) => {
-      if (!(error instanceof PackageError)) throw error;
-      warnings.push(`the package cannot be used yet: ${error.message}`);
-    });
-    warnings.push(...(read?.warnings.map(formatWarning) ?? []));
-    const hidden = read ? [] : await readdir(join(problem.directory, "data", "secret")).catch(ifMissing([]));
-    if ((lacksYaml || assigned !== undefined) && read?.problem.validator.type === "missing")
-      errors.push("its checker is missing");
-    if (!read && hidden.length === 0) errors.push(NO_HIDDEN_TESTS);
-    await this.#finish({ ...problem, warnings, errors }, read ?? undefined, assigned?.executable.shown);
-  }
-
-  async #write(
-    draft: Draft,
-    parent: string,
-    origin: Pick<FoundProblem, "format" | "source"> & { readonly files?: FileAccount },
-    position: string,
-    assigned?: Assigned,
-  ): Promise<void> {
-    await checkPlausibility(draft, position);
-    await promoteExamples(draft);
-    const written = await writeDraft(draft, parent);
-    const attached = draft.checker === undefined ? assigned : undefined;
-    if (attached !== undefined) await attachExecutable(written.directory, attached, await this.#newFolder());
-    const checker =
-      attached?.executable.shown ??
-      draft.communication?.source ??
-      (draft.checker && (draft.checker.description ?? pathOf(draft.checker.source)));
-    const hasOnlySamples = draft.allTests.every((test) => draft.samples.includes(test));
-    const errors = hasOnlySamples ? ["there are no hidden tests, so only the samples would be judged"] : [];
-    await this.#finish({ ...written, ...origin, errors }, await readPackage(written.directory), checker);
-  }
-
-  /** Adds the problem, with whatever keeps it from being judged. */
-  async #finish(
-    problem: Omit<FoundProblem, "summary">,
-    read: ProblemPackage | undefined,
-    checker: string | undefined,
-  ): Promise<void> {
-    const summary = read === undefined ? null : summaryOf(read, checker);
-    const [warnings, errors] = [[...problem.warnings], [...problem.errors]];
-    if (read !== undefined) warnings.push(...(await doubtsAbout(read, this.#generation)));
-    if (read !== undefined) warnings.push(...(await unusedPrograms(read, problem.files?.leftOut ?? [])));
-    const statementSources = problem.statementSources ?? read?.statements.map(({ file }) => file) ?? [];
-    if (summary?.tests === 0) errors.push(NO_HIDDEN_TESTS);
-    for (const finding of read && this.#generation ? await compileJudgingPrograms(read, this.#generation) : [])
-      (finding.severity === "error" ? errors : warnings).push(formatWarning(finding));
-
-    const found = { ...problem, warnings: [...warnings, ...errors], errors, summary, statementSources };
-    const lasting = read === undefined ? [] : lastingWarnings(found);
-    this.#add({ ...found, directory: await this.#withLastingWarnings(found, lasting) });
-  }
-
-  /** Keeps the warnings in the package, for the check. Returns the package's folder, which may be a new one. */
-  async #withLastingWarnings(problem: FoundProblem, warnings: readonly string[]): Promise<string> {
-    if (warnings.length === 0) return problem.directory;
-    const isInSource = !problem.directory.startsWith(this.#work + sep);
-    const directory = isInSource ? await this.#copyOf(problem) : problem.directory;
-    await keepWarnings(directory, warnings);
-    return directory;
-  }
-
-  /** The source is not changed, so files are added to a copy. */
-  async #copyOf({ directory, id }: Pick<FoundProblem, "directory" | "id">): Promise<string> {
-    const copy = join(await this.#newFolder(), id);
-    await cp(directory, copy, { recursive: true, verbatimSymlinks: true });
-    return copy;
-  }
-
+  /** Of two problems with the same short name, only one is kept. */
   #add(problem: FoundProblem): void {
     const at = this.problems.findIndex(({ id }) => id.toLowerCase() === problem.id.toLowerCase());
     const earlier = this.problems[at];
@@ -500,18 +298,14 @@ class Search implements Found {
     try {
       await read();
     } catch (error) {
-      const isKnown = error instanceof PackageError || error instanceof PolygonError || error instanceof ZipError;
-      if (!isKnown && !(error instanceof Error && "syscall" in error)) throw error;
+      const isImportFault = error instanceof PackageError || error instanceof PolygonError || error instanceof ZipError;
+      if (!isImportFault && !(error instanceof Error && "syscall" in error)) throw error;
       // An error about the problem as a whole begins with the name of its folder.
-      const own = error.message.replace(`${basename(name ?? "")}: `, (start, offset) => (offset === 0 ? "" : start));
-      const code = isKnown ? (error.code as `DIKAST_${string}`) : "DIKAST_IMPORT_UNREADABLE";
+      const reason = error.message.replace(`${basename(name ?? "")}: `, (start, offset) => (offset === 0 ? "" : start));
+      const code = isImportFault ? (error.code as `DIKAST_${string}`) : "DIKAST_IMPORT_UNREADABLE";
       this.leftOut.push(
-        new ImportError(code, name === undefined ? error.message : `${name}: ${own}`, { cause: error }),
+        new ImportError(code, name === undefined ? error.message : `${name}: ${reason}`, { cause: error }),
       );
     }
-  }
-
-  async #newFolder(): Promise<string> {
-    return await mkdtemp(join(this.#work, ".import-"));
   }
 }

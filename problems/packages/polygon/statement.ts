@@ -29,22 +29,26 @@ const SECTIONS: readonly (readonly [string, string])[] = [
 
 export async function addDocuments(target: DocumentTarget, tree: PackageTree, problem: PolygonProblem): Promise<void> {
   const { names, statements, tutorials } = problem;
-  for (const named of new Set([...names.keys(), ...[...statements, ...tutorials].map((each) => each.language)])) {
-    const language = languageCode(named);
+  for (const polygonLanguage of new Set([
+    ...names.keys(),
+    ...[...statements, ...tutorials].map((file) => file.language),
+  ])) {
+    const language = languageCode(polygonLanguage);
     if (language === undefined) {
-      target.warn(`statements in "${named}" are left out: the language is not known`);
+      target.warn(`statements in "${polygonLanguage}" are left out: the language is not known`);
       continue;
     }
-    const name = names.get(named) ?? problem.shortName;
-    const text = (await fromSections(tree, named, name)) ?? (await fromTex(tree, problem, named, name));
+    const name = names.get(polygonLanguage) ?? problem.shortName;
+    const text =
+      (await fromSections(tree, polygonLanguage, name)) ?? (await fromTex(tree, problem, polygonLanguage, name));
     if (text !== undefined) await addStatement(target, { language, type: "tex", ...text });
-    const tutorial = await tutorialOf(tree, problem, named);
+    const tutorial = await tutorialOf(tree, problem, polygonLanguage);
     if (tutorial !== undefined) await addEditorial(target, { language, type: "tex", ...tutorial });
     for (const [listed, add] of [
       [statements, addStatement],
       [tutorials, addEditorial],
     ] as const) {
-      const path = listed.find((each) => each.language === named && each.path.endsWith(".pdf"))?.path;
+      const path = listed.find((file) => file.language === polygonLanguage && file.path.endsWith(".pdf"))?.path;
       if (path === undefined) continue;
       // Polygon keeps its PDFs in a hidden folder, which the tree does not list.
       if (await isFile(join(tree.directory, path)))
@@ -52,8 +56,8 @@ export async function addDocuments(target: DocumentTarget, tree: PackageTree, pr
       else target.warn(`${path} is named in problem.xml, but is not in the package`);
     }
     // Polygon copies the figures of the sections here, but older packages have them only here.
-    for (const { name: file, path } of tree.list(`statements/${named}`)) {
-      if (tree.has(`statement-sections/${named}/${file}`)) target.read.push({ tree, path });
+    for (const { name: file, path } of tree.list(`statements/${polygonLanguage}`)) {
+      if (tree.has(`statement-sections/${polygonLanguage}/${file}`)) target.read.push({ tree, path });
       else if (IMAGE.test(file) && !target.files.has(`statement/${file}`))
         target.files.set(`statement/${file}`, { tree, path });
     }
@@ -65,9 +69,9 @@ async function tutorialOf(
   { tutorials }: PolygonProblem,
   language: string,
 ): Promise<Text | undefined> {
-  const stated = tutorials.filter((each) => each.language === language && each.path.endsWith(".tex"));
-  const path = [`statement-sections/${language}/tutorial.tex`, ...stated.map((each) => each.path)].find((each) =>
-    tree.has(each),
+  const texFiles = tutorials.filter((file) => file.language === language && file.path.endsWith(".tex"));
+  const path = [`statement-sections/${language}/tutorial.tex`, ...texFiles.map((file) => file.path)].find((file) =>
+    tree.has(file),
   );
   if (path === undefined) return undefined;
   const text = await tree.readHead(path, SECTION_BYTES_MAX);
@@ -98,9 +102,9 @@ async function fromTex(
   language: string,
   name: string,
 ): Promise<Text | undefined> {
-  const stated = problem.statements.find((each) => each.language === language && each.path.endsWith(".tex"));
-  const file = [stated?.path, `statements/${language}/problem.tex`].find(
-    (each) => each !== undefined && tree.has(each),
+  const texFile = problem.statements.find((file) => file.language === language && file.path.endsWith(".tex"));
+  const file = [texFile?.path, `statements/${language}/problem.tex`].find(
+    (path) => path !== undefined && tree.has(path),
   );
   if (file === undefined) return undefined;
   const text = (await tree.readText(file, SECTION_BYTES_MAX)).replaceAll("\r\n", "\n");

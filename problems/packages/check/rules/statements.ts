@@ -79,6 +79,11 @@ function reportMissing({ package: read, tree }: Subject, report: Report): void {
     );
 }
 
+/** The renderer's warnings are plain sentences, without codes, so their wording has to decide. */
+function ruleOfRenderWarning(warning: string): string {
+  return warning.startsWith("the image") ? "image-missing" : "statement-incomplete";
+}
+
 function checkText(
   file: string,
   bytes: Uint8Array,
@@ -98,7 +103,7 @@ function checkText(
     const line = at < 0 ? undefined : text.slice(0, at).split("\n").length;
     report(
       pdf === undefined ? "warning" : "advice",
-      warning.startsWith("the image") ? "image-missing" : "statement-incomplete",
+      ruleOfRenderWarning(warning),
       { file, line },
       pdf === undefined ? warning : `${warning} (contestants see ${pdf} first)`,
     );
