@@ -1,4 +1,11 @@
-/** Judges one submission: compile, run the tests that the rules need, grade, digest. */
+/**
+ * Judges one submission: compiles it, runs the tests that the scoring rules need, and grades them. The result ends with
+ * a *digest*, the hash by which judges compare their results.
+ *
+ * The *engine* is the sandbox's compiler and runner. The *validator* is the problem's checker or interactor. *Cost* is
+ * the count that stands for running time. Scores are in *micros*, millionths of a point. The verdicts are AC
+ * (accepted), WA (wrong answer), CE (compilation error), JE (judge error) and those for limits and crashes.
+ */
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import { earlierPricesIn } from "../../protocol/model/earlier-prices.ts";
 import type { Explanation } from "../../protocol/model/explanation.ts";
@@ -27,7 +34,7 @@ import { interrupting } from "./interruption.ts";
 import { withLibrary } from "./libraries.ts";
 import { compileOptionsOf } from "./limits.ts";
 import { TestRecorder, type TestOutcome } from "./report.ts";
-import { prepareValidator, runTest } from "./validation.ts";
+import { type PreparedValidator, prepareValidator, runTest } from "./validation.ts";
 import { hiddenTestsOf } from "../../protocol/model/answers.ts";
 import { answerPoints, answerReport, checkAnswer, readAnswers, SKIPPED_SAMPLE } from "./answers.ts";
 import { gradeValues } from "./optimization.ts";
@@ -60,7 +67,7 @@ export async function judge(
   } catch (error) {
     options.signal?.throwIfAborted();
     const reason = error instanceof Error ? error.message : String(error);
-    return finished(engine, { verdict: "JE", scoreMicros: 0 }, [], `judge error: ${reason}`);
+    return resultOf(engine, { verdict: "JE", scoreMicros: 0 }, [], `judge error: ${reason}`);
   }
 }
 
@@ -86,11 +93,13 @@ export async function prepare(
 async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: ScheduledOptions): Promise<JudgeResult> {
   const { problem } = task;
   if (task.language === "text") return await judgeAnswers(task, engine, options);
+
   const compiled = await compileSubmission(task, engine, options.signal);
   options.signal?.throwIfAborted();
   if (compiled.type === "rejected")
-    return finished(engine, { verdict: "CE", scoreMicros: 0 }, [], explainMissingLibrary(compiled.log));
+    return resultOf(engine, { verdict: "CE", scoreMicros: 0 }, [], explainMissingLibrary(compiled.log));
   let { log } = compiled;
+
   const validator = await prepareValidator(problem, task.packageDirectory, engine, options.signal);
   const root = rootOf(task);
   const tests = testsOf(root);
@@ -98,13 +107,17 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Sched
   // The waiting user sees that compilation has finished.
   if (options.onTest !== undefined) options.onProgress?.({ done: 0, total });
   const results: TestResult[] = [];
+
   const limits = runLimits(task, engine);
   const explain = (outcome: RunOutcome): Explanation | undefined =>
     explainOutcome(outcome, { ...task, lineMaps: compiled.lineMaps }, engine.costMaxFor(task.language, 1));
   const numbers = new Map(tests.map((test, number) => [test, number]));
+
+  // In a quick turn (a submission's short first turn), a test is interrupted after this long.
   const quickMs = options.schedule && task.turn?.quickTestMs;
   const costMax = quickMs === undefined ? limits.costMax : engine.costMaxFor(task.language, quickMs);
   const testEngine = costMax < limits.costMax ? interrupting(engine, compiled.program, costMax) : engine;
+
   const run = (test: TestCase, recorder?: TestRecorder): Promise<TestOutcome> =>
     runTest(
       {
@@ -126,41 +139,24 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Sched
       validator,
       testEngine,
     );
-  const runOne = async (test: TestCase): Promise<TestOutcome> => {
+
+  const judgeTest = async (test: TestCase): Promise<TestOutcome> => {
     options.signal?.throwIfAborted();
-    if (
+    const mayStopEarly =
       task.earlyStop !== undefined &&
       problem.optimization === undefined &&
-      isCertain(task.earlyStop, results, walk.points)
-    )
-      throw new StoppedEarly();
-    const recorder =
-      options.onTest === undefined || (isJudged(task) && task.verifies !== true)
-        ? undefined
-        : new TestRecorder(explain);
+      isCertain(task.earlyStop, results, walk.points);
+    if (mayStopEarly) throw new StoppedEarly();
+
+    // A report would reveal a secret test, so a contest submission gets none.
+    const isReported = options.onTest !== undefined && (!isJudged(task) || task.verifies === true);
+    const recorder = isReported ? new TestRecorder(explain) : undefined;
     const outcome =
       options.schedule === undefined
         ? await run(test, recorder)
         : await options.schedule(numbers.get(test) as number, (number) => run(tests[number] as TestCase));
-    // Only the first test counts, so that the hint reveals as little as possible about the secret ones.
-    if (outcome.missedFile === true && results.length === 0) log = `${missedFileHint(problem.fileIo)}\n${log}`;
-    if (outcome.missingModule !== undefined && results.length === 0) {
-      const isPublic =
-        test.id.startsWith("sample/") && validator.type !== "interactive" && problem.communication === undefined;
-      log = `${missingModuleHint(isPublic ? outcome.missingModule : undefined)}\n${log}`;
-    }
-    // A checker may be secret, so what it says stays out of the log.
-    const isWrongCall =
-      outcome.call !== undefined &&
-      outcome.call.advice?.code !== "rejected" &&
-      outcome.verdict === "WA" &&
-      test.id.startsWith("sample/");
-    if (
-      (isWrongCall || outcome.mismatch?.code === "prompt") &&
-      isJudged(task) &&
-      results.every(({ verdict }) => verdict === "AC")
-    )
-      log = `hint: on a sample, ${outcome.remark}\n${log}`;
+
+    for (const hint of hintsFor(task, validator, test, outcome, results)) log = `${hint}\n${log}`;
     if (recorder !== undefined) {
       const report = recorder.reportOf(test, outcome, validator.type === "interactive");
       options.onTest?.(task.verifies === true ? { ...report, judgeMessage: outcome.message } : report);
@@ -169,23 +165,54 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Sched
     options.onProgress?.({ done: results.length, total });
     return outcome;
   };
+
   const grader = customGrader(problem, task.packageDirectory, engine, options.signal);
-  const walk: GroupWalk = new GroupWalk(problem, runOne, grader, task.verifies === true);
+  const walk: GroupWalk = new GroupWalk(problem, judgeTest, grader, task.verifies === true);
   if (problem.optimization !== undefined && isJudged(task))
-    return finished(engine, await gradeValues(problem.optimization, tests, runOne), results, log);
+    return resultOf(engine, await gradeValues(problem.optimization, tests, judgeTest), results, log);
   const graded = await walk.grade(root).catch((error: unknown) => {
     if (!(error instanceof StoppedEarly)) throw error;
   });
   options.signal?.throwIfAborted();
+
   if (graded === undefined) {
     const verdict = firstError(results.map((test) => test.verdict));
-    return { ...finished(engine, { verdict, scoreMicros: earnedMicros(walk.points) }, results, log), isStopped: true };
+    return { ...resultOf(engine, { verdict, scoreMicros: earnedMicros(walk.points) }, results, log), isStopped: true };
   }
-  return finished(engine, scoreOf(problem.type === "scoring" && isJudged(task), root, walk, graded), results, log);
+  return resultOf(engine, scoreOf(problem.type === "scoring" && isJudged(task), root, walk, graded), results, log);
+}
+
+/** The hints that one test adds to the compile log, which the contestant sees. `earlier` are the tests before it. */
+function hintsFor(
+  task: JudgeTask,
+  validator: PreparedValidator,
+  test: TestCase,
+  outcome: TestOutcome,
+  earlier: readonly TestResult[],
+): string[] {
+  const { problem } = task;
+  const isSample = test.id.startsWith("sample/");
+  const hints: string[] = [];
+
+  // Only the first test counts, so that the hint reveals as little as possible about the secret ones.
+  if (outcome.missedFile === true && earlier.length === 0) hints.push(missedFileHint(problem.fileIo));
+  if (outcome.missingModule !== undefined && earlier.length === 0) {
+    const isPublic = isSample && validator.type !== "interactive" && problem.communication === undefined;
+    hints.push(missingModuleHint(isPublic ? outcome.missingModule : undefined));
+  }
+
+  // A checker may be secret, so what it says stays out of the log.
+  const isWrongCall =
+    outcome.call !== undefined && outcome.call.advice?.code !== "rejected" && outcome.verdict === "WA" && isSample;
+  const hasRemark = isWrongCall || outcome.mismatch?.code === "prompt";
+  if (hasRemark && isJudged(task) && earlier.every(({ verdict }) => verdict === "AC"))
+    hints.push(`hint: on a sample, ${outcome.remark}`);
+  return hints;
 }
 
 type Graded = Pick<JudgeResult, "verdict" | "scoreMicros" | "groupScoresMicros" | "testValues">;
 
+/** Without `isScored`, an accepted submission gets one point, and any other gets none. */
 function scoreOf(isScored: boolean, root: TestGroup, walk: GroupWalk, graded: GradedNode): Graded {
   const { verdict } = graded;
   if (!isScored) return { verdict, scoreMicros: verdict === "AC" ? 1_000_000 : 0 };
@@ -193,11 +220,15 @@ function scoreOf(isScored: boolean, root: TestGroup, walk: GroupWalk, graded: Gr
   return { verdict, scoreMicros, groupScoresMicros: addedGroups(root, walk.points, scoreMicros) };
 }
 
-/** Every answer is checked, whatever the others are worth, because it may count together with later ones. */
+/**
+ * Judges the answer files of an output-only problem. All are checked, because each may count together with later
+ * submissions.
+ */
 async function judgeAnswers(task: JudgeTask, engine: JudgeEngine, options: JudgeOptions): Promise<JudgeResult> {
   const { problem, packageDirectory } = task;
   const answers = isJudged(task) ? readAnswers(task) : "answer files cannot be run";
-  if (typeof answers === "string") return finished(engine, { verdict: "CE", scoreMicros: 0 }, [], answers);
+  if (typeof answers === "string") return resultOf(engine, { verdict: "CE", scoreMicros: 0 }, [], answers);
+
   const validator = await prepareValidator(problem, packageDirectory, engine, options.signal);
   const tests = hiddenTestsOf(problem.root);
   const outcomes = new Map<string, TestOutcome>();
@@ -210,13 +241,15 @@ async function judgeAnswers(task: JudgeTask, engine: JudgeEngine, options: Judge
     if (task.verifies === true) options.onTest?.(answerReport(answers, test, outcome));
     options.onProgress?.({ done: results.length, total: tests.length });
   }
-  const known = (test: TestCase): Promise<TestOutcome> => Promise.resolve(outcomes.get(test.id) ?? SKIPPED_SAMPLE);
+
+  // Grading walks through the groups as for a program, with the outcomes from above.
+  const outcomeOf = (test: TestCase): Promise<TestOutcome> => Promise.resolve(outcomes.get(test.id) ?? SKIPPED_SAMPLE);
   if (problem.optimization !== undefined)
-    return finished(engine, await gradeValues(problem.optimization, tests, known), results, answers.log);
-  const walk = new GroupWalk(problem, known, customGrader(problem, packageDirectory, engine, options.signal), true);
+    return resultOf(engine, await gradeValues(problem.optimization, tests, outcomeOf), results, answers.log);
+  const walk = new GroupWalk(problem, outcomeOf, customGrader(problem, packageDirectory, engine, options.signal), true);
   const graded = scoreOf(problem.type === "scoring", problem.root, walk, await walk.grade(problem.root));
   const testValues = answerPoints(problem, outcomes);
-  return finished(engine, { ...graded, ...(testValues && { testValues }) }, results, answers.log);
+  return resultOf(engine, { ...graded, ...(testValues && { testValues }) }, results, answers.log);
 }
 
 export function runLimits(task: JudgeTask, engine: JudgeEngine): RunLimits {
@@ -243,6 +276,7 @@ export async function compileSubmission(
   if (sizeBytes > problem.limits.codeKiB * 1024) {
     return { type: "rejected", log: `the source is longer than ${problem.limits.codeKiB} KiB` };
   }
+
   const files = withLibrary(language, await withIncludes(task), problem.libraries);
   // In an interactive problem, `input(question)` is a way to ask the judge.
   const isQuiet = problem.ignoresPrompts === true && problem.validator.type !== "interactive";
@@ -258,21 +292,22 @@ export function isJudged({ tests, ownInput }: JudgeTask): boolean {
   return tests === "all" && ownInput === undefined;
 }
 
+/** The tests to run: all of the problem's, only its samples, or the user's custom input. */
 function rootOf(task: JudgeTask): TestGroup {
   if (isJudged(task)) return task.problem.root;
   const group = groupOf(task.problem.root, "sample");
   const samples = group === undefined ? [] : testsOf(group);
-  if (task.ownInput === undefined) return allRun(samples);
+  if (task.ownInput === undefined) return groupRunningAll(samples);
   // Arguments of the program and of its interactor are as in the samples.
   const { validatorArgs = [], args = [] } = samples[0] ?? {};
-  return allRun([{ id: OWN_TEST, inputFile: "", answerFile: "", validatorArgs, args }]);
+  return groupRunningAll([{ id: OWN_TEST, inputFile: "", answerFile: "", validatorArgs, args }]);
 }
 
 /** The one test of a task with `ownInput`. */
 const OWN_TEST = "own";
 
 /** A group that runs all these tests, whatever their results. */
-function allRun(tests: readonly TestCase[]): TestGroup {
+function groupRunningAll(tests: readonly TestCase[]): TestGroup {
   return {
     id: "sample",
     scoring: { ...PASS_FAIL_SCORING, stopOnReject: false },
@@ -282,11 +317,11 @@ function allRun(tests: readonly TestCase[]): TestGroup {
 
 function testResult(test: TestCase, outcome: TestOutcome, problem: Problem): TestResult {
   const { verdict, cost, memoryBytes, score } = outcome;
-  const given = problem.type === "scoring" && problem.validatorScore !== "never" && score.type === "score";
-  return { id: test.id, verdict, cost, memoryBytes, ...(given ? { scoreMicros: score.micros } : {}) };
+  const hasOwnScore = problem.type === "scoring" && problem.validatorScore !== "never" && score.type === "score";
+  return { id: test.id, verdict, cost, memoryBytes, ...(hasOwnScore ? { scoreMicros: score.micros } : {}) };
 }
 
-function finished(engine: JudgeEngine, graded: Graded, tests: readonly TestResult[], compileLog: string): JudgeResult {
+function resultOf(engine: JudgeEngine, graded: Graded, tests: readonly TestResult[], compileLog: string): JudgeResult {
   const { verdict, scoreMicros, groupScoresMicros = [], testValues } = graded;
   const result = {
     verdict,

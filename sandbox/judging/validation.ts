@@ -1,4 +1,11 @@
-/** Runs a submission on one test, and judges its output. */
+/**
+ * Runs a submission on one test, and judges its output.
+ *
+ * *Validator* is the problem package format's word for the program that judges: a checker, or an interactor. Without
+ * one, outputs are compared word by word. It leaves its messages as files in a *feedback* directory. In a communication
+ * task, a *manager* talks to the submission instead. `ownInput` is a custom input that replaces the test's. Files pass
+ * through `markedToUtf8`, which decodes those that have a byte order mark.
+ */
 import type { Problem, TestCase } from "../../protocol/model/problem.ts";
 import { markedToUtf8 } from "../../protocol/model/text.ts";
 import { VALUE_MICROS_MAX } from "../../protocol/model/verdict.ts";
@@ -29,7 +36,8 @@ export { statusVerdict, type TestRun } from "./test-run.ts";
 export { calledWith, type PreparedValidator } from "./validator-protocol.ts";
 
 /**
- * Where a submission runs, by how it was built. A container keeps its files from one test to the next, so it gets none.
+ * A program's working directory, by how it was built. A native program gets none, because its container would keep the
+ * files from one test to the next.
  */
 export const WORKING_DIRECTORIES: Readonly<Record<Program["type"], string | undefined>> = {
   wasi: "/",
@@ -49,10 +57,11 @@ export async function prepareValidator(
   const { validator } = problem;
   if (validator.type === "default") return { type: "default", program: undefined, limits: undefined };
   if (validator.type === "missing") throw new JudgeError(validator.reason);
+
   if (problem.communication !== undefined) {
     const { communication: rules, ...rest } = problem;
-    const checked = rules.checker && { ...rest, validator: { type: "custom", program: rules.checker } as const };
-    const checker = checked && (await prepareValidator(checked, packageDirectory, engine, signal));
+    const checkerProblem = rules.checker && { ...rest, validator: { type: "custom", program: rules.checker } as const };
+    const checker = checkerProblem && (await prepareValidator(checkerProblem, packageDirectory, engine, signal));
     return {
       type: validator.type,
       program: await compilePackageProgram("manager", validator.program, problem, packageDirectory, engine, signal),
@@ -69,8 +78,9 @@ export async function prepareValidator(
   };
 }
 
-/** What the validator left behind: its feedback directory, by path. */
+/** A *pass* is one run of the submission. A test has several only in a multi-pass problem. */
 interface PassOutcome extends TestOutcome {
+  /** The files that the validator has left in its feedback directory, by path. */
   readonly feedback: Readonly<Record<string, Uint8Array>>;
 }
 
@@ -87,17 +97,19 @@ export async function runTest(run: TestRun, validator: PreparedValidator, engine
   let feedbackBefore: PassOutcome["feedback"] = {};
   let [cost, memoryBytes] = [0, 0];
   for (let pass = 1; ; pass++) {
-    const { feedback: left, ...outcome } = await runPass(run, input, feedbackBefore, validator, engine);
+    const { feedback, ...outcome } = await runPass(run, input, feedbackBefore, validator, engine);
     cost = Math.max(cost, outcome.cost);
     memoryBytes = Math.max(memoryBytes, outcome.memoryBytes);
-    const { [NEXT_PASS]: next, ...rest } = left;
-    if (run.passesMax > 1 && next !== undefined && outcome.verdict !== "AC")
+
+    const { [NEXT_PASS]: nextInput, ...otherFeedback } = feedback;
+    if (run.passesMax > 1 && nextInput !== undefined && outcome.verdict !== "AC")
       throw new JudgeError("the validator rejected and asked for another pass (nextpass.in)");
-    if (run.passesMax === 1 || outcome.verdict !== "AC" || next === undefined)
-      return { ...outcome, ...shownFigures(outcome.verdict, { cost, memoryBytes }, run.limits) };
+    const isLastPass = run.passesMax === 1 || outcome.verdict !== "AC" || nextInput === undefined;
+    if (isLastPass) return { ...outcome, ...shownFigures(outcome.verdict, { cost, memoryBytes }, run.limits) };
+
     if (pass === run.passesMax) throw new JudgeError(`the validator asked for more than ${run.passesMax} passes`);
-    input = next;
-    feedbackBefore = rest;
+    input = nextInput;
+    feedbackBefore = otherFeedback;
   }
 }
 
@@ -108,40 +120,21 @@ async function runPass(
   validator: PreparedValidator,
   engine: JudgeEngine,
 ): Promise<PassOutcome> {
-  const { test, packageDirectory } = run;
-  const submissionInput = { args: test.args ?? [], stdin: input, ...(await submissionFiles(run, engine)) };
+  const submissionInput = { args: run.test.args ?? [], stdin: input, ...(await submissionFiles(run, engine)) };
   if (run.callee !== undefined)
     return { ...(await runCall(run, run.callee, submissionInput, validator, engine)), feedback: {} };
   if (validator.communication !== undefined)
     return { ...(await runManaged(run, submissionInput, validator, validator.communication, engine)), feedback: {} };
-  if (validator.type === "interactive" && !(PLAIN_PASS in feedbackBefore)) {
-    const answer =
-      run.ownInput === undefined
-        ? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile, engine.checksums))
-        : NOTHING;
-    const { program, limits } = required(validator);
-    const callInput = {
-      ...validatorInput(run, validator, input, answer, new Uint8Array()),
-      writtenFiles: feedbackBefore,
-    };
-    const { recorder } = run;
-    const outcome = await engine.runner.interact(
-      run.submission,
-      run.limits,
-      program,
-      callInput,
-      limits,
-      recorder?.said,
-      { ...submissionInput, stdin: NOTHING },
-    );
-    recorder?.ran(outcome.submission);
-    const { writtenFiles } = outcome.interactor;
-    const made = run.makesAnswer === true ? { answer: writtenFiles[ANSWER_MADE] ?? NOTHING } : {};
-    return { ...judgeInteraction(outcome, validator.scoreMax), ...made, feedback: writtenFiles };
-  }
+  // An interactor can ask for a pass in which the submission only reads its input.
+  if (validator.type === "interactive" && !(PLAIN_PASS in feedbackBefore))
+    return await runInteraction(run, submissionInput, feedbackBefore, validator, engine);
+
   const files = run.fileIo === undefined ? {} : { fileIo: run.fileIo };
-  const ran = await engine.runner.run(run.submission, { ...submissionInput, ...files }, run.limits);
-  const { outcome, ifRight }: Ending = run.endsWithInput === true ? endingOf(ran) : { outcome: ran };
+  const rawOutcome = await engine.runner.run(run.submission, { ...submissionInput, ...files }, run.limits);
+
+  // A program that asks for input after its end has failed, unless its output is right so far. `ifRight` is the outcome
+  // that then counts instead.
+  const { outcome, ifRight }: Ending = run.endsWithInput === true ? endingOf(rawOutcome) : { outcome: rawOutcome };
   const hasAnswer = run.ownInput === undefined || run.ownAnswer !== undefined;
   if (ifRight !== undefined && hasAnswer) {
     const judged = await judgeOutput(run, ifRight, input, feedbackBefore, validator, engine);
@@ -154,6 +147,41 @@ async function runPass(
   return await judgeOutput(run, outcome, input, feedbackBefore, validator, engine);
 }
 
+/** `input.stdin` is the test's input, which only the interactor sees. */
+async function runInteraction(
+  run: TestRun,
+  input: RunInput,
+  feedbackBefore: PassOutcome["feedback"],
+  validator: PreparedValidator,
+  engine: JudgeEngine,
+): Promise<PassOutcome> {
+  const { test, packageDirectory, recorder } = run;
+  const answer =
+    run.ownInput === undefined
+      ? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile, engine.checksums))
+      : NOTHING;
+  const { program, limits } = required(validator);
+  const interactorInput = {
+    ...validatorInput(run, validator, input.stdin, answer, new Uint8Array()),
+    writtenFiles: feedbackBefore,
+  };
+
+  const outcome = await engine.runner.interact(
+    run.submission,
+    run.limits,
+    program,
+    interactorInput,
+    limits,
+    recorder?.said,
+    { ...input, stdin: NOTHING },
+  );
+  recorder?.ran(outcome.submission);
+
+  const { writtenFiles } = outcome.interactor;
+  const newAnswer = run.makesAnswer === true ? { answer: writtenFiles[ANSWER_MADE] ?? NOTHING } : {};
+  return { ...judgeInteraction(outcome, validator.scoreMax), ...newAnswer, feedback: writtenFiles };
+}
+
 async function judgeOutput(
   run: TestRun,
   outcome: RunOutcome,
@@ -163,14 +191,17 @@ async function judgeOutput(
   engine: JudgeEngine,
 ): Promise<PassOutcome> {
   const { test, packageDirectory } = run;
-  const failed = statusVerdict(outcome.status);
-  if (failed !== undefined) return { ...stopped(outcome, failed), feedback: {} };
-  const made = run.makesAnswer === true ? { answer: outcome.stdout } : {};
+  const failure = statusVerdict(outcome.status);
+  if (failure !== undefined) return { ...stopped(outcome, failure), feedback: {} };
+
+  const newAnswer = run.makesAnswer === true ? { answer: outcome.stdout } : {};
   // The answer to a multi-pass test is the output of its last pass, to which only the validator leads.
-  const given = run.makesAnswer === true && run.passesMax > 1 ? outcome.stdout : run.ownAnswer;
-  if (run.ownInput !== undefined && given === undefined)
-    return { ...measured(outcome, ENDED_WELL), ...made, feedback: {} };
-  const answer = given ?? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile, engine.checksums));
+  const suppliedAnswer = run.makesAnswer === true && run.passesMax > 1 ? outcome.stdout : run.ownAnswer;
+  if (run.ownInput !== undefined && suppliedAnswer === undefined)
+    return { ...measured(outcome, ENDED_WELL), ...newAnswer, feedback: {} };
+  const answer =
+    suppliedAnswer ?? markedToUtf8(await readPackageFile(packageDirectory, test.answerFile, engine.checksums));
+
   const validate = async (stdout: Uint8Array): Promise<PassOutcome> => {
     if (validator.type === "default")
       return { ...judgeByComparison({ ...outcome, stdout }, answer, test), feedback: {} };
@@ -178,10 +209,12 @@ async function judgeOutput(
     const callInput = { ...validatorInput(run, validator, input, answer, stdout), writtenFiles: feedbackBefore };
     const validated = await engine.runner.run(program, callInput, limits);
     const judged = judgeValidator(validated, validator.scoreMax);
-    return { ...measured(outcome, judged), ...made, feedback: validated.writtenFiles };
+    return { ...measured(outcome, judged), ...newAnswer, feedback: validated.writtenFiles };
   };
   const judged = await validate(outcome.stdout);
   if (judged.verdict !== "WA" || !test.id.startsWith("sample/") || run.code === undefined) return judged;
+
+  // A beginner's prompt, such as "Enter a number:", is a common cause of a wrong answer on a sample.
   return { ...judged, ...(await blamePrompt(run.code, outcome.stdout, answer, validate)) };
 }
 
@@ -194,14 +227,19 @@ async function runManaged(
   engine: JudgeEngine,
 ): Promise<TestOutcome> {
   const { test, recorder } = run;
-  const managing = required(validator);
-  const manager = { ...managing, input: managerInput(input.stdin, WORKING_DIRECTORIES[managing.program.type]) };
+  const managerProgram = required(validator);
+  const manager = {
+    ...managerProgram,
+    input: managerInput(input.stdin, WORKING_DIRECTORIES[managerProgram.program.type]),
+  };
   const submission = { program: run.submission, input: { ...input, stdin: NOTHING }, limits: run.limits };
   const { outcome, judged, output } = await runCommunication({ ...task, manager, submission, test, recorder }, engine);
-  const failed = statusVerdict(outcome.status);
-  if (failed !== undefined) return stopped(outcome, failed);
+
+  const failure = statusVerdict(outcome.status);
+  if (failure !== undefined) return stopped(outcome, failure);
   if (checker === undefined || run.ownInput !== undefined)
     return { ...measured(outcome, judged ?? ENDED_WELL), ...(run.makesAnswer === true ? { answer: output } : {}) };
+
   const answer = markedToUtf8(await readPackageFile(run.packageDirectory, test.answerFile, engine.checksums));
   const { program, limits } = required(checker);
   const checked = await engine.runner.run(program, validatorInput(run, checker, input.stdin, answer, output), limits);
@@ -236,6 +274,7 @@ async function submissionFiles(
   const writing = run.fileWriting && directory !== undefined ? { writableDirectory: directory } : {};
   if (test.extraFiles === undefined) return writing;
   if (directory === undefined) throw new JudgeError("this sandbox gives submissions no files");
+
   const folder = `data/${test.id}.files/`;
   const files: Record<string, Uint8Array> = {};
   for (const file of test.extraFiles) {

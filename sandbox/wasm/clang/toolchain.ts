@@ -1,4 +1,11 @@
-/** The C and C++ toolchains over one compiler. */
+/**
+ * The C and C++ toolchains, which share one clang that is itself compiled to WebAssembly.
+ *
+ * Three things make it fast: a *precompiled header* of the C++ library, a *snapshot* of clang's memory after it has
+ * read that header, and *warming*, which compiles samples so that V8 optimizes the compiler. The *sysroot* is the tree
+ * of headers and libraries that clang sees. A toolchain's `parts` are the hashes and versions of everything that can
+ * change a verdict. They enter the judge profile, which judges must share to compare their results.
+ */
 import type { CompileLimits, CompileOutcome, Toolchain } from "../../engine.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { DiskCache } from "../interpreter/disk-cache.ts";
@@ -42,17 +49,15 @@ export interface ClangToolchain {
   readonly c: Toolchain;
   readonly cpp: Toolchain;
   /**
-   * To hand to the worker that replaces this one (`postMessage` shares it, machine code included). Loads it if needed.
+   * The compiled module, for the worker that replaces this one: `postMessage` shares its machine code. It is loaded if
+   * necessary.
    */
   compilerModule(): WebAssembly.Module;
   /** Reads or builds the precompiled header, which otherwise waits for the first program in C++. */
   loadHeader(): void;
 }
 
-/**
- * Hashes the installation if its hash is not known yet (0.3 s); nothing is compiled before `warm()` or the first
- * compile.
- */
+/** Hashes the installation, unless its hash is cached (0.3 s). Nothing is compiled until `warm` or `compile`. */
 export function createClangToolchain(options: ClangOptions): ClangToolchain {
   const cache = new DiskCache(options.cacheDirectory);
   const installation = openInstallation(cache);
@@ -60,25 +65,27 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
   let llvm: Llvm | undefined;
   let prepared: (Prepared & LazySysroot) | undefined;
 
-  const loaded = (): Llvm => (llvm ??= new Llvm(installation, cache, { module: options.module }));
+  const loadLlvm = (): Llvm => (llvm ??= new Llvm(installation, cache, { module: options.module }));
 
   const prepare = (): Prepared & LazySysroot => {
     const profile = madeUnder(installation);
     const { usr, runtime } = installation;
-    const root = lazySysroot({
+    const sysroot = lazySysroot({
       runtime,
       usr,
-      llvm: loaded,
+      llvm: loadLlvm,
       cache,
       profile,
       prebuilt: prebuiltParts(installation, cache),
     });
-    let paused: CompilerSnapshot | undefined;
-    const snapshot = (): CompilerSnapshot => (paused ??= snapshotOf(loaded(), { usr, kit: root.kit }, cache, profile));
-    return { ...root, llvm: loaded(), usr, snapshot, onlyChecks: options.onlyChecks === true };
+
+    let cachedSnapshot: CompilerSnapshot | undefined;
+    const snapshot = (): CompilerSnapshot =>
+      (cachedSnapshot ??= snapshotOf(loadLlvm(), { usr, kit: sysroot.kit }, cache, profile));
+    return { ...sysroot, llvm: loadLlvm(), usr, snapshot, onlyChecks: options.onlyChecks === true };
   };
 
-  const ready = (language: "c" | "cpp"): Prepared & LazySysroot => {
+  const compilerFor = (language: "c" | "cpp"): Prepared & LazySysroot => {
     prepared ??= prepare();
     if (language === "cpp") prepared.buildHeader();
     return prepared;
@@ -86,14 +93,14 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
 
   /** Compiles one sample, and returns whether more warming is useful. */
   const warmPart = (language: "c" | "cpp", step: number): boolean => {
-    const compiler = ready(language);
-    const all = SAMPLES[language];
-    const knowsThem = step === 0 && compiler.llvm.compiles >= all.length;
-    const source = all[step];
+    const compiler = compilerFor(language);
+    const samples = SAMPLES[language];
+    const isWarmAlready = step === 0 && compiler.llvm.compiles >= samples.length;
+    const source = samples[step];
     if (source === undefined) return false;
     compile(compiler, language, [source], { timeMs: 60_000, memoryMiB: 1024 });
     compiler.llvm.tidy();
-    return !knowsThem && step + 1 < all.length;
+    return !isWarmAlready && step + 1 < samples.length;
   };
 
   const toolchain = (language: "c" | "cpp"): Toolchain => ({
@@ -105,15 +112,16 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
       signal?: AbortSignal,
     ): Promise<CompileOutcome> {
       signal?.throwIfAborted();
-      const compiler = ready(language);
+      const compiler = compilerFor(language);
       let outcome = compile(compiler, language, sources, limits);
-      // A source in C can name the header's file, for example in `#embed`.
+      // The header is built only for C++, but a source in C can name its file, for example in `#embed`.
       if (compiler.wasHeaderMissed()) {
         compiler.buildHeader();
         outcome = compile(compiler, language, sources, limits);
       }
-      // No job waits for it.
-      later(() => loaded().tidy());
+
+      // The compiler cleans up after the outcome is returned, so that no job waits for that.
+      later(() => loadLlvm().tidy());
       return outcome;
     },
     async warm(): Promise<void> {
@@ -124,11 +132,12 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
   return {
     c: toolchain("c"),
     cpp: toolchain("cpp"),
-    compilerModule: () => loaded().module,
-    loadHeader: () => void ready("cpp"),
+    compilerModule: () => loadLlvm().module,
+    loadHeader: () => void compilerFor("cpp"),
   };
 }
 
+/** The runtime's objects and the precompiled header, as far as the installation ships them in the right version. */
 function prebuiltParts(installation: Installation, cache: DiskCache): ReadonlyMap<string, Uint8Array> {
   const header = packaged(HEADER_FILE, madeUnder(installation), cache);
   const objects = prebuiltRuntime(runtimeVersion(installation));
@@ -158,8 +167,8 @@ function partsOf(installation: Installation): Readonly<Record<string, string>> {
 }
 
 /**
- * The precompiled header and the runtime's objects depend on what the compiler puts out, not on how its time is
- * counted.
+ * The version of the precompiled header and of the runtime's objects. It covers what decides the compiler's output, but
+ * not how its time is counted.
  */
 export function madeUnder(installation: Installation): string {
   return JSON.stringify(outputParts(installation));
@@ -171,6 +180,7 @@ export function runtimeVersion(installation: Installation): string {
 
 const sha256 = (value: unknown): string => createSha256().update(JSON.stringify(value)).digest("hex");
 
+/** The parts that decide what the compiler puts out. The flags are hashed for made-up files, with every option. */
 function outputParts(installation: Installation): Readonly<Record<string, string>> {
   const flags = [
     compileC("unit.c", "unit.o", { jumps: true, vectors: true }),

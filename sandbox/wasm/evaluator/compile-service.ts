@@ -1,6 +1,10 @@
 /**
- * Compiles in processes of their own, so that a compilation never holds up a run; equal requests share one compilation.
- * While every compiler is in a slow compilation, one more serves the others.
+ * Compiles in processes of their own, so that a compilation never holds up a run. Equal requests share one compilation,
+ * and its outcome is cached.
+ *
+ * Slow compilations must not block the ordinary ones. While every compiler is busy with a slow one, an *extra compiler*
+ * serves the others. If a compilation is too slow for that too, it is *deferred*: stopped, and started again when a
+ * regular compiler is free. The *quick lane* is where the evaluator gives each submission a short first turn.
  */
 import { createHash } from "node:crypto";
 import { logFailure } from "../../../system/errors/index.ts";
@@ -11,12 +15,12 @@ import { Child } from "./child.ts";
 import { filesOf } from "./confined.ts";
 import type { CompileReply, CompileRequest, FromCompileProcess, ToCompileProcess } from "./messages.ts";
 
-/** Compiled programs that are kept; a C++ program with all of iostream is 0.6 MB. */
+/** The size of the cache of compiled programs. A C++ program with all of iostream takes 0.6 MB. */
 const CACHE_BYTES_MAX = 64 * 1024 * 1024;
 const CACHE_ENTRIES_MAX = 1024;
 /**
- * A compiler counts its own time, so this only catches a hang. Waiting for a busy processor extends it. A process's
- * first compilation also loads the compiler.
+ * A compilation may take this many times its limit in real time, plus `WALL_EXTRA_MS` for loading the compiler. A
+ * compiler counts its own time, so this only catches a hang. Waiting for a busy processor extends it.
  */
 const WALL_FACTOR = 5;
 const WALL_EXTRA_MS = 120_000;
@@ -25,10 +29,10 @@ const LOAD_ONLY = Number.MAX_SAFE_INTEGER;
 
 /** After this much processor time, a compilation is slow. An ordinary one takes about a second. */
 const SLOW_MS = 3_000;
-/** The extra compiler gives a compilation this long, with its own start. Then that must wait for another. */
+/** The extra compiler gives a compilation this long, including its own start. Then the compilation is deferred. */
 const EXTRA_MS_MAX = 12_000;
 
-interface Waiting {
+interface QueuedRequest {
   readonly message: ToCompileProcess;
   readonly wallMs: number;
   readonly resolve: (message: FromCompileProcess) => void;
@@ -61,14 +65,14 @@ export interface CompileServiceOptions {
 export class CompileService {
   #options: CompileServiceOptions;
   readonly #idle: Child<ToCompileProcess, FromCompileProcess>[] = [];
-  readonly #all = new Set<Child<ToCompileProcess, FromCompileProcess>>();
-  readonly #waiting: Waiting[] = [];
+  readonly #children = new Set<Child<ToCompileProcess, FromCompileProcess>>();
+  readonly #waiting: QueuedRequest[] = [];
   readonly #inFlight = new Map<string, InFlight>();
   /** The slow compilations that are running, the oldest first. */
-  readonly #slow = new Set<Waiting>();
-  /** An LRU cache. */
+  readonly #slow = new Set<QueuedRequest>();
+  /** The least recently used entry comes first. */
   readonly #cache = new Map<string, { readonly reply: CompileReply; readonly sizeBytes: number }>();
-  /** Processes with a former priority, which take no further request. */
+  /** The processes that started before the priority was raised. Each ends after its current request. */
   #outdated = new WeakSet<object>();
   #cacheBytes = 0;
   #processes: number;
@@ -82,16 +86,16 @@ export class CompileService {
   /** Further compilers start when compilations overlap. */
   resize(processes: number): void {
     this.#processes = processes;
-    if (this.#all.size > processes) void this.release();
+    if (this.#children.size > processes) void this.release();
   }
 
   raisePriority(): void {
     this.#options = { ...this.#options, lowPriority: false };
-    this.#outdated = new WeakSet(this.#all);
+    this.#outdated = new WeakSet(this.#children);
     void this.release();
   }
 
-  /** @param isQuick fails instead of waiting behind slow compilations, so that the quick lane is free again. */
+  /** With `isQuick` it fails as soon as the compilation is deferred, so that the quick lane is free again. */
   async compile(request: CompileRequest, isQuick = false): Promise<CompileReply> {
     const key = keyOf(request);
     const cached = this.#cache.get(key);
@@ -100,11 +104,12 @@ export class CompileService {
       this.#cache.set(key, cached);
       return cached.reply;
     }
-    const { reply, deferred } = this.#inFlight.get(key) ?? this.#begin(key, request);
+
+    const { reply, deferred } = this.#inFlight.get(key) ?? this.#startCompilation(key, request);
     return await (isQuick ? Promise.race([reply, deferred]) : reply);
   }
 
-  #begin(key: string, request: CompileRequest): InFlight {
+  #startCompilation(key: string, request: CompileRequest): InFlight {
     const { promise: deferred, resolve } = Promise.withResolvers<CompileReply>();
     const onDeferred = (): void =>
       resolve({ type: "failed", reason: "the compilation is too long for the quick lane" });
@@ -118,7 +123,7 @@ export class CompileService {
     if (languages.length === 0) return;
     const warm = async (): Promise<void> => {
       for (let step = 0, more = true; more && !this.#closed; step += 1) {
-        const answer = await this.#ask({ type: "warm", languages, packs, step }, WALL_EXTRA_MS);
+        const answer = await this.#enqueue({ type: "warm", languages, packs, step }, WALL_EXTRA_MS);
         more = answer.type === "warmed" && answer.more && !(this.#options.warmsBriefly ?? this.#options.shortLived);
       }
     };
@@ -129,56 +134,58 @@ export class CompileService {
 
   /** Starts a compiler if there is none, so that it loads while a run process starts. */
   preload(language: Language, packs: readonly PackReference[] = []): void {
-    if (this.#all.size === 0)
-      void this.#ask({ type: "warm", languages: [language], packs, step: LOAD_ONLY }, WALL_EXTRA_MS);
+    if (this.#children.size === 0)
+      void this.#enqueue({ type: "warm", languages: [language], packs, step: LOAD_ONLY }, WALL_EXTRA_MS);
   }
 
   /** Ends the idle compilers. The next compilation starts a new one. */
   async release(): Promise<void> {
     const idle = this.#idle.splice(0);
-    for (const child of idle) this.#all.delete(child);
+    for (const child of idle) this.#children.delete(child);
     await Promise.all(idle.map((child) => child.kill()));
   }
 
   async close(): Promise<void> {
     this.#closed = true;
     for (const { resolve } of this.#waiting.splice(0)) resolve(failure("the sandbox is closed"));
-    await Promise.all([...this.#all].map((child) => child.kill()));
-    this.#all.clear();
+    await Promise.all([...this.#children].map((child) => child.kill()));
+    this.#children.clear();
   }
 
   async #compileUncached(key: string, request: CompileRequest, onDeferred: () => void): Promise<CompileReply> {
     const wallMs = request.limits.timeMs * WALL_FACTOR + WALL_EXTRA_MS;
-    let message = await this.#ask({ type: "compile", request }, wallMs, onDeferred);
+    let message = await this.#enqueue({ type: "compile", request }, wallMs, onDeferred);
     const hasFailed = message.type === "compiled" && message.reply.type === "failed";
     if (hasFailed && this.#options.stackMibMax !== undefined && !this.#closed)
       message = (await this.#compileWithFullStack(request, wallMs)) ?? message;
+
     const reply: CompileReply =
       message.type === "compiled" ? message.reply : { type: "failed", reason: "the compiler gave no answer" };
     // A failure of this machine may be temporary, so only outcomes are cached.
-    if (reply.type === "outcome") this.#keep(key, reply);
+    if (reply.type === "outcome") this.#addToCache(key, reply);
     return reply;
   }
 
   async #compileWithFullStack(request: CompileRequest, wallMs: number): Promise<FromCompileProcess | undefined> {
-    const child = await this.#start({ stackMibMax: undefined }).catch(
+    const child = await this.#startChild({ stackMibMax: undefined }).catch(
       logFailure("start a compiler with a larger stack"),
     );
     if (child === undefined) return undefined;
     try {
       return await exchange(child, { type: "compile", request }, wallMs, this.#options.onWorking);
     } finally {
-      this.#all.delete(child);
+      this.#children.delete(child);
       void child.kill();
-      void this.#next();
+      void this.#serveNext();
     }
   }
 
-  #keep(key: string, reply: CompileReply & { readonly type: "outcome" }): void {
+  #addToCache(key: string, reply: CompileReply & { readonly type: "outcome" }): void {
     const { outcome } = reply;
     const sizeBytes = (outcome.type === "compiled" ? sizeOf(outcome.program) : 0) + outcome.log.length;
     this.#cache.set(key, { reply, sizeBytes });
     this.#cacheBytes += sizeBytes;
+
     for (const [oldest, entry] of this.#cache) {
       if (this.#cacheBytes <= CACHE_BYTES_MAX && this.#cache.size <= CACHE_ENTRIES_MAX) return;
       this.#cache.delete(oldest);
@@ -186,11 +193,11 @@ export class CompileService {
     }
   }
 
-  #ask(message: ToCompileProcess, wallMs: number, onDeferred?: () => void): Promise<FromCompileProcess> {
+  #enqueue(message: ToCompileProcess, wallMs: number, onDeferred?: () => void): Promise<FromCompileProcess> {
     if (this.#closed) return Promise.resolve(failure("the sandbox is closed"));
     return new Promise((resolve) => {
       this.#waiting.push({ message, wallMs, resolve, onDeferred, isDeferred: false });
-      void this.#next();
+      void this.#serveNext();
     });
   }
 
@@ -202,59 +209,64 @@ export class CompileService {
     return this.#processes + Number(this.#isAllSlow);
   }
 
-  #takeWaiting(): Waiting | undefined {
+  #takeWaiting(): QueuedRequest | undefined {
     // A user is waiting for a compilation, so it goes before warming up.
-    const urgent = this.#waiting.findIndex(
+    const compilationIndex = this.#waiting.findIndex(
       ({ message, isDeferred }) => message.type === "compile" && !(isDeferred && this.#isAllSlow),
     );
-    if (urgent < 0 && this.#isAllSlow) return undefined;
-    return this.#waiting.splice(Math.max(0, urgent), 1)[0];
+    if (compilationIndex < 0 && this.#isAllSlow) return undefined;
+    return this.#waiting.splice(Math.max(0, compilationIndex), 1)[0];
   }
 
   /** Notes how long a compilation has worked, and returns whether it may continue. */
-  #mayContinue(waiting: Waiting, workedMs: number): boolean {
-    if (waiting.message.type !== "compile" || this.#options.shortLived === true || workedMs < SLOW_MS) return true;
-    this.#slow.add(waiting);
-    void this.#next();
-    return workedMs < EXTRA_MS_MAX || [...this.#slow].indexOf(waiting) < this.#processes;
+  #mayContinue(queued: QueuedRequest, workedMs: number): boolean {
+    if (queued.message.type !== "compile" || this.#options.shortLived === true || workedMs < SLOW_MS) return true;
+    this.#slow.add(queued);
+    void this.#serveNext();
+    return workedMs < EXTRA_MS_MAX || [...this.#slow].indexOf(queued) < this.#processes;
   }
 
-  async #next(): Promise<void> {
-    if (this.#idle.length === 0 && this.#all.size >= this.#capacity) return;
-    const waiting = this.#takeWaiting();
-    if (waiting === undefined) return;
+  /** Serves one waiting request, if a compiler is idle or another may start. */
+  async #serveNext(): Promise<void> {
+    if (this.#idle.length === 0 && this.#children.size >= this.#capacity) return;
+    const queued = this.#takeWaiting();
+    if (queued === undefined) return;
+
     let child = this.#idle.pop();
     while (child?.isAlive === false) {
-      this.#all.delete(child);
+      this.#children.delete(child);
       child = this.#idle.pop();
     }
     try {
-      child ??= await this.#start();
+      child ??= await this.#startChild();
     } catch (error) {
-      waiting.resolve(failure(error instanceof Error ? error.message : "the compiler does not start"));
+      queued.resolve(failure(error instanceof Error ? error.message : "the compiler does not start"));
       // Other requests must not wait for a compiler that failed to start.
-      void this.#next();
+      void this.#serveNext();
       return;
     }
-    if (waiting.isDeferred) this.#slow.add(waiting);
-    const mayContinue = (workedMs: number): boolean => this.#mayContinue(waiting, workedMs);
-    const answer = await exchange(child, waiting.message, waiting.wallMs, this.#options.onWorking, mayContinue);
-    this.#slow.delete(waiting);
+
+    if (queued.isDeferred) this.#slow.add(queued);
+    const mayContinue = (workedMs: number): boolean => this.#mayContinue(queued, workedMs);
+    const answer = await exchange(child, queued.message, queued.wallMs, this.#options.onWorking, mayContinue);
+    this.#slow.delete(queued);
+
     const isStopped = answer?.type === "working";
-    const isNeeded = this.#all.size <= this.#capacity && !this.#outdated.has(child);
+    const isNeeded = this.#children.size <= this.#capacity && !this.#outdated.has(child);
     if (answer === undefined || isStopped || !isNeeded) {
-      this.#all.delete(child);
+      this.#children.delete(child);
       await child.kill();
     } else this.#idle.push(child);
+
     if (isStopped && !this.#closed) {
-      waiting.isDeferred = true;
-      this.#waiting.push(waiting);
-      waiting.onDeferred?.();
-    } else waiting.resolve(answer ?? failure("the compiler died or did not answer in time"));
-    void this.#next();
+      queued.isDeferred = true;
+      this.#waiting.push(queued);
+      queued.onDeferred?.();
+    } else queued.resolve(answer ?? failure("the compiler died or did not answer in time"));
+    void this.#serveNext();
   }
 
-  async #start(
+  async #startChild(
     { stackMibMax }: Pick<CompileServiceOptions, "stackMibMax"> = this.#options,
   ): Promise<Child<ToCompileProcess, FromCompileProcess>> {
     const { cacheDirectory, lowPriority, shortLived } = this.#options;
@@ -265,13 +277,14 @@ export class CompileService {
       cacheDirectory,
       stackMibMax,
     });
-    this.#all.add(child);
+
+    this.#children.add(child);
     child.hold(true);
     try {
       await child.started();
       return child;
     } catch (error) {
-      this.#all.delete(child);
+      this.#children.delete(child);
       await child.kill();
       throw error;
     } finally {
@@ -290,8 +303,8 @@ function failure(reason: string): FromCompileProcess {
 }
 
 /**
- * The child's answer, or its last report if it may not continue. Undefined when it died or did not answer in time, and
- * must be replaced.
+ * Sends a request and returns the child's answer, or its last progress report if it may not continue. Returns undefined
+ * if the child died or did not answer within `wallMs`, and must be replaced.
  */
 async function exchange(
   child: Child<ToCompileProcess, FromCompileProcess>,
@@ -302,9 +315,11 @@ async function exchange(
 ): Promise<FromCompileProcess | undefined> {
   child.hold(true);
   child.mayRead = filesOf(undefined, message.type === "warm" ? message.packs : [message.request.pack ?? []].flat());
+
   let timer: NodeJS.Timeout | undefined;
   let isOver = false;
   const answer = await new Promise<FromCompileProcess | undefined>((resolve) => {
+    // The child reports how long it has waited for a processor, and the timeout is extended by that.
     let delayedMs = 0;
     const wait = (ms: number): void => {
       delayedMs = 0;
@@ -322,6 +337,7 @@ async function exchange(
     wait(wallMs);
     child.send(message);
   });
+
   clearTimeout(timer);
   // A report that was already on its way must not make the compilation count as running again.
   isOver = true;

@@ -3,7 +3,9 @@
  *
  * There are three queues. *Evaluations* of submissions share the workers. A *quick turn* is a submission's short first
  * turn, of which one runs beside the workers. A *test run* is a contestant's own Run, which yields to evaluations.
- * Workers that have no job are lent as *helpers*, which run some of another job's tests.
+ * A *worker* is a share of the machine for one running job, not a particular process. Workers that have no job are lent
+ * as *helpers*, which run some of another job's tests. A *client* is whoever sends jobs, and clients are served in turn.
+ * A result is *undecided* if it is a judge error, which is also how a paused or dismissed job ends.
  */
 import { availableParallelism } from "node:os";
 import { FILE_ERRORS, logRoutine } from "../../../system/errors/index.ts";
@@ -60,19 +62,19 @@ export class Evaluator {
   readonly #compiler: CompileService;
   /** The jobs that wait for a compiler. A node would take their silence for a hang, and start them over. */
   readonly #compiling = new Set<{ readonly progress: JobProgress }>();
-  readonly #queue = new FairQueue<QueuedJob>(QUEUE_MAX);
+  readonly #evaluations = new FairQueue<QueuedJob>(QUEUE_MAX);
   readonly #testRuns = new FairQueue<QueuedJob>(TEST_RUNS_WAITING_MAX);
   readonly #quickTurns = new FairQueue<QueuedJob>(QUEUE_MAX);
-  readonly #queues = [this.#queue, this.#quickTurns, this.#testRuns];
+  readonly #queues = [this.#evaluations, this.#quickTurns, this.#testRuns];
   #isQuickLaneBusy = false;
   #hasUsedQuickLane = false;
   readonly #helpers = new Helpers({
-    idleCount: () => (this.#isClosed || !this.#queue.isEmpty ? 0 : this.#lendableWorkers),
-    isJobBlocked: () => !this.#queue.isEmpty && this.#runningJobs + this.#helpers.count > this.#workers,
+    idleCount: () => (this.#isClosed || !this.#evaluations.isEmpty ? 0 : this.#lendableWorkers),
+    isJobBlocked: () => !this.#evaluations.isEmpty && this.#runningEvaluations + this.#helpers.count > this.#workers,
     onHelperEnded: () => this.#afterJob(),
   });
   readonly #services: JobServices = {
-    mustHelpersLeave: () => this.#freeWorkers < 0 || !this.#queue.isEmpty,
+    mustHelpersLeave: () => this.#freeWorkers < 0 || !this.#evaluations.isEmpty,
     onTestRequest: () => this.#helpers.review(),
     compile: (child, message, queued) => void this.#compile(child, message, queued),
   };
@@ -82,7 +84,7 @@ export class Evaluator {
   /** Since when a test run has been waiting without any being started. */
   #testRunWaitsFromMs: number | undefined;
   #testRunTimer: NodeJS.Timeout | undefined;
-  #runningJobs = 0;
+  #runningEvaluations = 0;
   #compilersWarming = 0;
   #isClosed = false;
   #releaseTimer: NodeJS.Timeout | undefined;
@@ -118,7 +120,7 @@ export class Evaluator {
 
   /** Negative if helpers have to make room. */
   get #freeWorkers(): number {
-    return this.#workers - this.#runningJobs - this.#runningTestRuns - this.#helpers.count;
+    return this.#workers - this.#runningEvaluations - this.#runningTestRuns - this.#helpers.count;
   }
 
   /** If helpers took every warm process, the next test run would wait seconds for a new one. */
@@ -150,11 +152,13 @@ export class Evaluator {
     this.#isWorkExpected = isExpected;
   }
 
+  /** Ends the idle processes, unless work is expected. */
   async unload(): Promise<void> {
     if (this.#isWorkExpected) return;
     await Promise.all([this.#compiler.release(), this.#pool.keepIdle(0)]);
   }
 
+  /** Starts loading the language's compiler, if it has one. */
   preload(language: Language, packs?: readonly PackReference[]): void {
     if (sampleOf(language) !== undefined) this.#compiler.preload(language, packs);
   }
@@ -165,8 +169,8 @@ export class Evaluator {
   }
 
   /**
-   * Carries out a job when it is the client's turn.
-   * @throws the signal's reason; JobLost; SandboxError when closed or when the client has too much waiting.
+   * Runs a job when it is the client's turn. With `child`, the job waits for that process.
+   * @throws the signal's reason; JobLost; SandboxError if it is closed, or if the client has too many jobs waiting.
    */
   async carryOut(client: string, job: Job, options: JobOptions = {}, child?: RunChild): Promise<JobResult> {
     options.signal?.throwIfAborted();
@@ -174,7 +178,7 @@ export class Evaluator {
 
     const isTestRun = (options.isTestRun ?? options.isTrial) === true;
     const tests = isTestRun ? undefined : this.#sharedTestsOf(job, options);
-    const queue = isTestRun ? this.#testRuns : tests?.isQuick ? this.#quickTurns : this.#queue;
+    const queue = isTestRun ? this.#testRuns : tests?.isQuick ? this.#quickTurns : this.#evaluations;
 
     let onAbort: (() => void) | undefined;
     try {
@@ -187,7 +191,8 @@ export class Evaluator {
           throw new SandboxError("DIKAST_SANDBOX_BUSY", message);
         }
 
-        if (tests !== undefined && this.#mayShare) this.#helpers.offer(tests, (signal) => this.#help(queued, signal));
+        if (tests !== undefined && this.#mayShare)
+          this.#helpers.offer(tests, (signal) => this.#runHelper(queued, signal));
         onAbort = () => this.#cancel(queued, options.signal?.reason);
         options.signal?.addEventListener("abort", onAbort, { once: true });
         this.#dispatch();
@@ -204,6 +209,7 @@ export class Evaluator {
     return this.#workers > 1 && this.#options.shortLived !== true;
   }
 
+  /** The record of a job's tests that lets it pause, and lets helpers take some. Undefined if it needs neither. */
   #sharedTestsOf(job: Job, { workersMax }: JobOptions): SharedTests | undefined {
     if (job.type !== "judge" || job.reports || !isJudged(job.task)) return undefined;
     const { problem, turn } = job.task;
@@ -212,7 +218,7 @@ export class Evaluator {
   }
 
   /** Runs some of the owner's tests in a further process. Returns false if that fails; the owner then continues. */
-  async #help(owner: QueuedJob, signal: AbortSignal): Promise<boolean> {
+  async #runHelper(owner: QueuedJob, signal: AbortSignal): Promise<boolean> {
     const { promise, resolve, reject } = Promise.withResolvers<JobResult>();
     const options = { packs: owner.options.packs, signal };
     const helper: QueuedJob = { ...owner, options, resolve, reject, stop: undefined, isHelper: true };
@@ -235,8 +241,9 @@ export class Evaluator {
     return true;
   }
 
+  /** Loads and optimizes the compilers and interpreters of these languages, so that the first submission is fast. */
   async warm(client: string, languages: readonly Language[], options: JobOptions = {}): Promise<void> {
-    const run = async (batch: readonly Language[]): Promise<void> => {
+    const warmRunProcesses = async (batch: readonly Language[]): Promise<void> => {
       if (batch.length === 0) return;
       const job: Job = { type: "warm", languages: batch, prices: options.prices };
       // One process builds the machine's cached files, and the others then find them.
@@ -249,11 +256,14 @@ export class Evaluator {
 
     const isAvailable = (language: Language): boolean =>
       !isPackLanguage(language) || options.packs?.some((pack) => pack.language === language) === true;
-    const compiled = languages.filter((language) => sampleOf(language) !== undefined && isAvailable(language));
-    const interpreted = languages.filter((language) => sampleOf(language) === undefined);
-    const samples = this.#options.shortLived ? [] : compiled;
+    const compiledLanguages = languages.filter((language) => sampleOf(language) !== undefined && isAvailable(language));
+    const interpretedLanguages = languages.filter((language) => sampleOf(language) === undefined);
+    const sampledLanguages = this.#options.shortLived ? [] : compiledLanguages;
     // Run processes are free for others while a compiler gets ready.
-    await Promise.all([run(interpreted), this.#warmCompiler(compiled, options).then(() => run(samples))]);
+    await Promise.all([
+      warmRunProcesses(interpretedLanguages),
+      this.#warmCompiler(compiledLanguages, options).then(() => warmRunProcesses(sampledLanguages)),
+    ]);
   }
 
   async #warmCompiler(languages: readonly Language[], { packs }: JobOptions): Promise<void> {
@@ -266,11 +276,13 @@ export class Evaluator {
     }
   }
 
-  /** A short-lived evaluator can spend most of its time precompiling clang's header, so it keeps a core for that. */
-  get #runningJobsMax(): number {
-    // One job starts at once beside the helpers, and one of them leaves after its test.
-    const lent = Math.max(0, this.#helpers.count - 1) + Math.max(0, this.#runningTestRuns - this.#testRunsMax);
-    const workers = this.#workers - lent;
+  /** How many evaluations may run now. Helpers take workers, and so do test runs beyond their own allowance. */
+  get #runningEvaluationsMax(): number {
+    // One helper is not counted: a new job starts beside it at once, and it leaves after its current test.
+    const lentWorkers = Math.max(0, this.#helpers.count - 1) + Math.max(0, this.#runningTestRuns - this.#testRunsMax);
+    const workers = this.#workers - lentWorkers;
+
+    // A short-lived evaluator can spend most of its time precompiling clang's header, so it keeps a core for that.
     if (!this.#options.shortLived || this.#compilersWarming === 0) return workers;
     return Math.max(1, Math.min(workers, availableParallelism() - 1));
   }
@@ -307,14 +319,14 @@ export class Evaluator {
   }
 
   #startJobs(): void {
-    while (this.#runningJobs < this.#runningJobsMax) {
+    while (this.#runningEvaluations < this.#runningEvaluationsMax) {
       // A process is already starting, and a job would otherwise start another.
       if (!this.#pool.hasIdle && this.#pool.isStarting) return;
-      const queued = this.#queue.shift(({ child }) => child === undefined || !this.#pool.isBusy(child));
+      const queued = this.#evaluations.shift(({ child }) => child === undefined || !this.#pool.isBusy(child));
       if (queued === undefined) break;
-      this.#runningJobs++;
+      this.#runningEvaluations++;
       void this.#execute(queued).finally(() => {
-        this.#runningJobs--;
+        this.#runningEvaluations--;
         this.#afterJob();
       });
     }
@@ -348,7 +360,7 @@ export class Evaluator {
   /** Ends the extra processes, and as many of the others as memory and the expected work call for. */
   #release(): void {
     // The end of the job schedules the next check.
-    if (this.#runningJobs + this.#runningTestRuns > 0 || this.#isQuickLaneBusy) return;
+    if (this.#runningEvaluations + this.#runningTestRuns > 0 || this.#isQuickLaneBusy) return;
     const kept =
       this.#options.releaseAfterMs === undefined
         ? keptWhileIdle(performance.now() - this.#idleFromMs, this.#isWorkExpected, readMemory())
@@ -362,9 +374,9 @@ export class Evaluator {
   /** True if a worker or a core is free, or if a test run has waited long enough to share one with the evaluations. */
   #mayStartTestRun(): boolean {
     if (this.#testRuns.isEmpty) return false;
-    if (this.#queue.isEmpty && this.#runningJobs + this.#runningTestRuns < this.#workers) return true;
+    if (this.#evaluations.isEmpty && this.#runningEvaluations + this.#runningTestRuns < this.#workers) return true;
     if (this.#runningTestRuns >= this.#testRunsMax) return false;
-    if (this.#runningJobs + this.#runningTestRuns < Math.max(this.#workers, availableParallelism())) return true;
+    if (this.#runningEvaluations + this.#runningTestRuns < Math.max(this.#workers, availableParallelism())) return true;
 
     const nowMs = performance.now();
     this.#testRunWaitsFromMs ??= nowMs;
@@ -405,6 +417,7 @@ export class Evaluator {
       else this.#pool.giveBack(child);
       child = undefined;
 
+      // A helper has ended the job, and delivers its result.
       const isLeftToHelper = !isHelper && isUndecided(result) && tests?.hasEnded === true;
       if (isLeftToHelper) return;
 

@@ -9,7 +9,7 @@ import { malformed, unsupported } from "../binary/errors.ts";
 import { readBlockType, refuse, skipImmediate, skipInstruction, skipNumericImmediate } from "./immediates.ts";
 import type { ModuleShape } from "./module-shape.ts";
 import { IMM, NUMERIC_TABLE, OP, PLAIN, VECTOR, VECTOR_TABLE } from "./opcodes.ts";
-import { combined, converted, fetched, MADE, smallConstant } from "./provenance.ts";
+import { combined, converted, fetched, Origin, smallConstant } from "./provenance.ts";
 import { Reader } from "../binary/reader.ts";
 
 /** How a load finds its address. */
@@ -105,8 +105,8 @@ export class LocalityAnalyzer {
       this.#rootOf = new Uint32Array(localCount);
       this.#topLevel = new Uint8Array(localCount);
     }
-    this.#topLevel.fill(MADE.handed, 0, this.#paramCount);
-    this.#topLevel.fill(MADE.constant, this.#paramCount, localCount);
+    this.#topLevel.fill(Origin.fromCall, 0, this.#paramCount);
+    this.#topLevel.fill(Origin.constant, this.#paramCount, localCount);
     for (let local = 0; local < localCount; local++) this.#rootOf[local] = local + 1;
     this.#lastRoot = localCount;
     this.#seen = new Map();
@@ -118,10 +118,10 @@ export class LocalityAnalyzer {
 
   #frame(opcode: number, resultCount: number, loop: Loop | undefined): Frame {
     const { offset: start } = this.#reader;
-    return { opcode, height: this.#height, resultCount, serial: this.#serial++, start, result: MADE.constant, loop };
+    return { opcode, height: this.#height, resultCount, serial: this.#serial++, start, result: Origin.constant, loop };
   }
 
-  #pushValue(made: number, root = NO_ROOT): void {
+  #pushValue(origin: number, root = NO_ROOT): void {
     const at = this.#height++;
     if (at === this.#stack.length) {
       const [stack, roots] = [new Uint8Array(at * 2), new Uint32Array(at * 2)];
@@ -129,7 +129,7 @@ export class LocalityAnalyzer {
       roots.set(this.#roots);
       [this.#stack, this.#roots] = [stack, roots];
     }
-    this.#stack[at] = made;
+    this.#stack[at] = origin;
     this.#roots[at] = root;
   }
 
@@ -138,7 +138,7 @@ export class LocalityAnalyzer {
   }
 
   #pop(): number {
-    return this.#height === 0 ? MADE.constant : this.#stack[--this.#height]!;
+    return this.#height === 0 ? Origin.constant : this.#stack[--this.#height]!;
   }
 
   #drop(count: number): void {
@@ -165,26 +165,26 @@ export class LocalityAnalyzer {
       case OP.localTee: {
         const local = reader.u32();
         const root = this.#topRoot;
-        const made = this.#pop();
-        this.#assign(local, root, made);
-        return this.#pushValue(made, this.#rootOf[local]);
+        const origin = this.#pop();
+        this.#assign(local, root, origin);
+        return this.#pushValue(origin, this.#rootOf[local]);
       }
       case OP.i32Const:
       case OP.i64Const:
         this.#constant = smallConstant(reader);
-        return this.#pushValue(MADE.constant);
+        return this.#pushValue(Origin.constant);
       case OP.select:
       case OP.selectTyped: {
         skipImmediate(reader, shape);
         this.#pop();
-        const made = Math.max(this.#pop(), this.#pop());
-        return this.#pushValue(made >= MADE.counted ? Math.max(made, MADE.mixed) : made);
+        const origin = Math.max(this.#pop(), this.#pop());
+        return this.#pushValue(origin >= Origin.counted ? Math.max(origin, Origin.mixed) : origin);
       }
       default:
     }
     skipImmediate(reader, shape);
     const effect = PLAIN.stack[opcode]!;
-    if (effect === 1) return this.#pushValue(MADE.invariant);
+    if (effect === 1) return this.#pushValue(Origin.invariant);
     if (effect === -1 && opcode !== OP.drop) {
       const rightRoot = this.#topRoot;
       const right = this.#pop();
@@ -208,19 +208,19 @@ export class LocalityAnalyzer {
     if (stores) this.#pop();
     const root = this.#topRoot;
     const address = this.#pop();
-    this.#look(address, root, offset);
+    this.#recordAccess(address, root, offset);
     if (!stores) this.#pushValue(fetched(opcode, address));
   }
 
-  #look(address: number, root: number, offset: number): void {
-    if (address < MADE.mixed) return;
+  #recordAccess(address: number, root: number, offset: number): void {
+    if (address < Origin.mixed) return;
     if (root !== NO_ROOT) {
       // Several accesses that derive from one value overlap, if they wait at all.
       const frame = this.#seen.get(root);
       if (frame !== undefined && this.#frames.includes(frame)) return;
       this.#seen.set(root, this.#certainFrame());
     }
-    this.#found.push(offset, address >= MADE.handed ? ACCESS.chained : ACCESS.scattered);
+    this.#found.push(offset, address >= Origin.fromCall ? ACCESS.chained : ACCESS.scattered);
   }
 
   /** The outermost frame whose every entry is certain to reach this point. */
@@ -244,55 +244,55 @@ export class LocalityAnalyzer {
       skipImmediate(reader, immediate);
       const root = this.#topRoot;
       const address = this.#pop();
-      this.#look(address, root, offset);
-      return this.#pushValue(MADE.loaded);
+      this.#recordAccess(address, root, offset);
+      return this.#pushValue(Origin.loaded);
     }
     if (numeric) skipNumericImmediate(reader, number);
     else skipImmediate(reader, immediate);
     const effect = table.stack[number]!;
-    if (effect > 0) return this.#pushValue(MADE.invariant);
+    if (effect > 0) return this.#pushValue(Origin.invariant);
     this.#drop(-effect);
     if (effect >= -2 && this.#height > 0 && immediate !== IMM.special && immediate !== IMM.memarg) {
       this.#pop();
-      this.#pushValue(MADE.mixed);
+      this.#pushValue(Origin.mixed);
     }
   }
 
   #get(local: number): void {
     const root = this.#rootOf[local] ?? NO_ROOT;
     const loop = this.#loops.at(-1);
-    if (loop === undefined) return this.#pushValue(this.#topLevel[local] ?? MADE.constant, root);
+    if (loop === undefined) return this.#pushValue(this.#topLevel[local] ?? Origin.constant, root);
     const current = loop.current.get(local);
     if (current !== undefined) return this.#pushValue(current, root);
     // It comes from before the loop or from the previous iteration, so it differs each time.
     let carried = loop.carried.get(local);
     if (carried === undefined) loop.carried.set(local, (carried = ++this.#lastRoot));
     const before = loop.assigned.get(local);
-    if (before === undefined) return this.#pushValue(MADE.invariant, root);
-    if (before >= MADE.loaded) return this.#pushValue(MADE.chained, carried);
-    this.#pushValue(before >= MADE.divided ? MADE.mixed : Math.max(before, MADE.counted), carried);
+    if (before === undefined) return this.#pushValue(Origin.invariant, root);
+    if (before >= Origin.loaded) return this.#pushValue(Origin.chained, carried);
+    this.#pushValue(before >= Origin.divided ? Origin.mixed : Math.max(before, Origin.counted), carried);
   }
 
-  #assign(local: number, root: number, made: number): void {
+  #assign(local: number, root: number, origin: number): void {
     if (local < this.#rootOf.length) this.#rootOf[local] = root === NO_ROOT ? ++this.#lastRoot : root;
     const loop = this.#loops.at(-1);
     if (loop === undefined) {
-      this.#topLevel[local] = made;
+      this.#topLevel[local] = origin;
       return;
     }
     // Inside a branch, an earlier assignment may still be live.
     const certain = this.#frames.at(-1)!.loop === loop;
     const before = loop.current.get(local);
-    loop.current.set(local, certain || before === undefined ? made : Math.max(before, made));
-    this.#join(loop, local, made);
+    loop.current.set(local, certain || before === undefined ? origin : Math.max(before, origin));
+    this.#join(loop, local, origin);
   }
 
-  #join(loop: Loop, local: number, made: number): void {
+  #join(loop: Loop, local: number, origin: number): void {
     const before = loop.assigned.get(local);
-    if (before !== undefined && before >= made) return;
-    loop.assigned.set(local, made);
+    if (before !== undefined && before >= origin) return;
+    loop.assigned.set(local, origin);
     // Another pass is needed if a value that was read before its assignment is now classified differently.
-    if (loop.carried.has(local) && (before === undefined || made >= MADE.divided)) this.#changed = true;
+    if (loop.carried.has(local) && (before === undefined || origin >= Origin.divided)) this.#changed = true;
   }
 
   #openLoop(resultCount: number): void {
@@ -312,13 +312,13 @@ export class LocalityAnalyzer {
   #closeLoop(loop: Loop): void {
     this.#loops.pop();
     const outer = this.#loops.at(-1);
-    for (const [local, made] of loop.assigned) {
+    for (const [local, origin] of loop.assigned) {
       if (outer === undefined) {
-        this.#topLevel[local] = made;
+        this.#topLevel[local] = origin;
         continue;
       }
-      outer.current.set(local, made);
-      this.#join(outer, local, made);
+      outer.current.set(local, origin);
+      this.#join(outer, local, origin);
     }
   }
 
@@ -340,7 +340,7 @@ export class LocalityAnalyzer {
         this.#drop(paramCount);
         if (opcode === OP.loop) this.#openLoop(resultCount);
         else this.#frames.push(this.#frame(opcode, resultCount, undefined));
-        for (let i = 0; i < paramCount; i++) this.#pushValue(MADE.mixed);
+        for (let i = 0; i < paramCount; i++) this.#pushValue(Origin.mixed);
         return;
       }
       case OP.else:
@@ -390,7 +390,7 @@ export class LocalityAnalyzer {
       }
       case OP.globalGet:
         reader.u32();
-        return this.#pushValue(MADE.invariant);
+        return this.#pushValue(Origin.invariant);
       case OP.globalSet:
         reader.u32();
         this.#pop();
@@ -400,7 +400,7 @@ export class LocalityAnalyzer {
         return;
       case OP.refFunc:
         reader.u32();
-        return this.#pushValue(MADE.invariant);
+        return this.#pushValue(Origin.invariant);
       default:
         skipInstruction(reader, opcode, this.#shape);
     }
@@ -410,7 +410,7 @@ export class LocalityAnalyzer {
     const type = typeIndex === undefined ? undefined : this.#shape.types[typeIndex];
     if (type === undefined) malformed("function index");
     this.#drop(type.params.length);
-    for (let i = 0; i < type.results.length; i++) this.#pushValue(MADE.handed);
+    for (let i = 0; i < type.results.length; i++) this.#pushValue(Origin.fromCall);
   }
 
   /** The end of an arm: what it leaves joins what others do. */

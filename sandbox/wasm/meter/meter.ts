@@ -1,10 +1,14 @@
-/** Assembles the metered module: every section of the original, with the meter's items appended. */
+/**
+ * Rewrites a WebAssembly module so that it counts its own work, alike on every machine. That count replaces running
+ * time.
+ *
+ * Each instruction has a *cost*, and *fuel* is the cost that a run may still spend. The *host* is the code that runs
+ * the module. *Managed* code comes from our own translator of garbage-collected languages. A *profile* splits the cost
+ * among *accounts*, for showing where a program spends it. The module's `shape` is its parsed types, imports and
+ * sections.
+ */
 import { FunctionAnalyzer } from "./analysis.ts";
-import { stackNeeds } from "./call-graph.ts";
-import { type CacheCosts, COST_TABLE, type CostTable, FREE_COST_TABLE } from "./cost-table.ts";
-import { canonicalFunction, growFunction, importWrapper } from "./added-functions.ts";
-import { probeFunction } from "./cache-model.ts";
-import { type Convention, conventionOf } from "./conventions.ts";
+import { COST_TABLE, type CostTable, FREE_COST_TABLE } from "./cost-table.ts";
 import { FunctionEmitter } from "./emission.ts";
 import type { EmissionContext } from "./emission-context.ts";
 import { beyondBound, malformed, unsupported } from "../binary/errors.ts";
@@ -14,7 +18,7 @@ import { type Hints, importsWithModel, importsWithState, type ManagedOptions } f
 import { type ModuleShape, readModuleShape } from "./module-shape.ts";
 import { Origins } from "./origins.ts";
 import { type FunctionPlan, PlanBuffer } from "./plan.ts";
-import { type ProfileOptions, profilePages, ProfileWriter, RegionAccounts } from "./profile.ts";
+import { type ProfileOptions, profilePages, RegionAccounts } from "./profile.ts";
 import { EXTERNAL, SECTION, SECTION_ORDER } from "../binary/module.ts";
 import { Reader } from "../binary/reader.ts";
 import {
@@ -29,6 +33,9 @@ import {
 } from "./sections.ts";
 import { Writer } from "../binary/writer.ts";
 import { createSha256 } from "../host/index.ts";
+import { emissionContext, profileMemory, writeCode } from "./code-section.ts";
+
+export { BRANCH_HINTS } from "./code-section.ts";
 
 /** What the host finds in a metered module's exports, beside the module's own. */
 export const METER_EXPORT = {
@@ -53,19 +60,18 @@ export const METER_EXPORT = {
 /** Part of the judge profile. Raise it whenever the same module would be counted differently. */
 export const METER_VERSION = 11;
 
-/** The custom section that tells the engine which of the meter's branches are hardly ever taken. */
-export const BRANCH_HINTS = "metadata.code.branch_hint";
-
+/** The magic number and the version, with which every module begins. */
+const HEADER_BYTES = 8;
 const RESERVED_PREFIX = "dikast.";
 /** Room for sixteen times Pyodide's module. It bounds the memory and time of metering. */
 export const MODULE_BYTES_MAX = 192 * 1024 * 1024;
 
 /**
  * V8 discards optimized code when a collection finds no instance of a class that it was specialized for. Between two
- * modules that would be the whole meter, making it four times slower. So the last module's workers are kept alive,
- * unless they are large.
+ * modules that would be the whole meter, making it four times slower. So the last module's analyzer and emitter are
+ * kept alive, unless the module is large.
  */
-const lastAtWork: object[] = [];
+const keptAlive: object[] = [];
 const KEPT_MODULE_BYTES_MAX = 1024 * 1024;
 
 /** A trusted function whose every call costs the same, whatever it executes. It must call nothing and always return. */
@@ -92,7 +98,7 @@ export interface MeterOptions {
    * instances are reused.
    */
   readonly caches?: boolean;
-  /** Copy small functions that call themselves into themselves (default). */
+  /** Inlines small recursive functions into themselves (default). */
   readonly copies?: boolean;
   /** Custom sections to keep, by name; the others (names, debug data) are dropped. */
   readonly keepCustomSections?: readonly string[];
@@ -105,13 +111,13 @@ export interface MeterOptions {
   readonly safeAccesses?: (shape: ModuleShape, nullBytes: number) => Uint8Array;
   /** The address of a map of filled pages (`fill-map.ts`), below `nullBytes`. */
   readonly fillMap?: number;
-  /** Such an access sets `STOP.nullAccess`, which takes more real time. */
+  /** An access below `nullBytes` also sets `STOP.nullAccess`, which takes more real time. */
   readonly testsNull?: boolean;
   /** Charge counted loops in advance (default). A run that completes costs the same either way. */
   readonly prepays?: boolean;
   /** End a run as soon as it repeats an idle loop (`idle-loop.ts`), unless it has a profile. It costs the same. */
   readonly idleLoops?: IdleLoopOptions;
-  /** Return `origins`. */
+  /** Adds `origins` to the result, for stack traces. */
   readonly traces?: boolean;
   readonly profile?: ProfileOptions;
 }
@@ -136,9 +142,10 @@ export interface MeteredModule {
 export function meterModule(original: Uint8Array, options: MeterOptions = {}): MeteredModule {
   const { costs = COST_TABLE, discount, managed, profile, testsNull = false, traces = false } = options;
   if (original.length > MODULE_BYTES_MAX) beyondBound("module size");
-  const valid = WebAssembly.validate(original as Uint8Array<ArrayBuffer>);
+  const isValid = WebAssembly.validate(original as Uint8Array<ArrayBuffer>);
+
   const inlined = new Origins();
-  const bytes = valid && (options.copies ?? true) ? inlineRecursion(original, inlined) : original;
+  const bytes = isValid && (options.copies ?? true) ? inlineRecursion(original, inlined) : original;
   const originalOffset = (offset: number): number => inlined.sourceOf(offset) ?? offset;
   const shape = readModuleShape(bytes);
   if (shape.exportNames.some((name) => name.startsWith(RESERVED_PREFIX))) unsupported("an export with a reserved name");
@@ -148,9 +155,11 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   const addressTaken = findAddressTaken(shape, sections);
   const exported = managed && findAddressTaken(shape, new Map([...sections].filter(([id]) => id === SECTION.export)));
   const plans = new PlanBuffer();
-  const nullBytes = (shape.memory?.minimum ?? 0) * 65_536 > (options.nullBytes ?? Infinity) ? options.nullBytes! : 0;
+  const guardsNull = (shape.memory?.minimum ?? 0) * 65_536 > (options.nullBytes ?? Infinity);
+  const nullBytes = guardsNull ? options.nullBytes! : 0;
   const safe = nullBytes > 0 ? options.safeAccesses?.(shape, nullBytes) : undefined;
   const accounts = profile && new RegionAccounts((offset) => profile.accountAt(originalOffset(offset)));
+
   const common = {
     shape,
     plans,
@@ -170,8 +179,10 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     hints: options.hints,
     idleLoops: profile === undefined ? options.idleLoops : undefined,
   };
+
+  // The first pass plans each function's charges and edits.
   const analyzer = new FunctionAnalyzer(analysis);
-  let free: FunctionAnalyzer | undefined;
+  let freeAnalyzer: FunctionAnalyzer | undefined;
   const functions = analyzeFunctions(shape, (index, start, end) => {
     const price = priceOf(shape.bytes, start, end, options.fixedPrices ?? []);
     if (discount !== undefined && end - start >= discount.bodyBytesMin) {
@@ -179,20 +190,24 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
       return new FunctionAnalyzer({ ...analysis, costs: discounted }).analyze(index, start, end);
     }
     if (price === undefined) return analyzer.analyze(index, start, end);
-    free ??= new FunctionAnalyzer({ ...common, costs: FREE_COST_TABLE, addressTaken, caches: false });
-    const plan = free.analyze(index, start, end);
+    freeAnalyzer ??= new FunctionAnalyzer({ ...common, costs: FREE_COST_TABLE, addressTaken, caches: false });
+    const plan = freeAnalyzer.analyze(index, start, end);
     plans.regionCosts[plan.entryRegion] = price;
     return plan;
   });
-  // Checked after our own parsing, whose messages are clearer than the engine's.
-  if (!valid) malformed("it does not validate");
 
+  // This comes after our own parsing, whose messages are clearer than the engine's.
+  if (!isValid) malformed("it does not validate");
+
+  // The second pass writes the code.
   const types = new TypeAdditions(shape);
   const marksLoads = managed !== undefined && managed.findsLoads !== true;
   const context = emissionContext({ ...common, costs, functions, types, addressTaken, exported, marksLoads, traces });
   const emitter = new FunctionEmitter(context);
   const code = writeCode(functions, types, context, emitter);
-  if (bytes.length <= KEPT_MODULE_BYTES_MAX) lastAtWork.splice(0, 2, analyzer, emitter);
+  if (bytes.length <= KEPT_MODULE_BYTES_MAX) keptAlive.splice(0, 2, analyzer, emitter);
+
+  // The other sections get the meter's items. References to an import lead to its wrapper.
   const redirect = (index: number): number =>
     index < shape.importedFunctionCount ? context.indices.firstWrapper + index : index;
   const tables = sections.get(SECTION.table);
@@ -207,10 +222,13 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   if (profile !== undefined)
     sections.set(SECTION.memory, memorySection(sections.get(SECTION.memory), profilePages(profile)));
   sections.set(SECTION.function, code.functionSection);
-  const state = [METER_EXPORT.fuel, METER_EXPORT.stack, METER_EXPORT.pagesMax, METER_EXPORT.stop];
+
+  const stateNames = [METER_EXPORT.fuel, METER_EXPORT.stack, METER_EXPORT.pagesMax, METER_EXPORT.stop];
   if (managed?.stateFrom === undefined)
     sections.set(SECTION.global, globalSection(sections.get(SECTION.global), redirect));
-  else sections.set(SECTION.import, importsWithState(sections.get(SECTION.import), shape, managed.stateFrom, state));
+  else
+    sections.set(SECTION.import, importsWithState(sections.get(SECTION.import), shape, managed.stateFrom, stateNames));
+
   sections.set(SECTION.export, exportSection(sections.get(SECTION.export), addedExports(context, redirect), redirect));
   const elements = sections.get(SECTION.element);
   if (elements !== undefined) sections.set(SECTION.element, elementSection(elements, redirect));
@@ -219,15 +237,8 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   sections.delete(SECTION.start);
 
   const out = new Writer(bytes.length * 2);
-  out.raw(bytes.subarray(0, 8));
-  const kept = new Set(options.keepCustomSections ?? []);
-  for (const custom of shape.customSections) {
-    if (!kept.has(custom.name)) continue;
-    const content = new Writer(custom.content.length + 64);
-    content.name(custom.name);
-    content.raw(custom.content);
-    out.section(SECTION.custom, content.view());
-  }
+  out.raw(bytes.subarray(0, HEADER_BYTES));
+  copyCustomSections(out, shape, options.keepCustomSections ?? []);
   const origins = new Origins();
   for (const id of SECTION_ORDER) {
     const content = sections.get(id);
@@ -235,6 +246,7 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     if (content !== undefined) out.section(id, content);
     if (id === SECTION.code) origins.append(code.origins, out.length - code.codeSection.length);
   }
+
   const sourceOf = (offset: number): number | undefined => {
     const source = origins.sourceOf(offset);
     return source === undefined ? undefined : originalOffset(source);
@@ -247,7 +259,17 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   };
 }
 
-/** Functions that may be called otherwise than by `call`; those that `return_call` names join them during analysis. */
+function copyCustomSections(out: Writer, shape: ModuleShape, names: readonly string[]): void {
+  for (const custom of shape.customSections) {
+    if (!names.includes(custom.name)) continue;
+    const content = new Writer(custom.content.length + 64);
+    content.name(custom.name);
+    content.raw(custom.content);
+    out.section(SECTION.custom, content.view());
+  }
+}
+
+/** Marks with 1 the functions that are exported, referenced or started. Analysis adds the targets of tail calls. */
 function findAddressTaken(shape: ModuleShape, sections: ReadonlyMap<number, Uint8Array>): Uint8Array {
   const taken = new Uint8Array(shape.functionTypes.length);
   const mark = (index: number): number => {
@@ -263,10 +285,11 @@ function findAddressTaken(shape: ModuleShape, sections: ReadonlyMap<number, Uint
   return taken;
 }
 
+/** The fixed price of the function body at `[start, end)`, if it has one. Only a body of the right length is hashed. */
 function priceOf(module: Uint8Array, start: number, end: number, prices: readonly FixedPrice[]): number | undefined {
   if (!prices.some(({ bytes }) => bytes === end - start)) return undefined;
-  const found = createSha256().update(module.subarray(start, end)).digest("hex");
-  return prices.find(({ hash }) => hash === found)?.cost;
+  const bodyHash = createSha256().update(module.subarray(start, end)).digest("hex");
+  return prices.find(({ hash }) => hash === bodyHash)?.cost;
 }
 
 function analyzeFunctions(
@@ -279,6 +302,7 @@ function analyzeFunctions(
     if (defined !== 0) malformed("functions without code");
     return [];
   }
+
   const reader = new Reader(shape.bytes, section.start, section.end);
   if (reader.count() !== defined) malformed("functions and bodies differ in number");
   const functions: FunctionPlan[] = [];
@@ -289,151 +313,6 @@ function analyzeFunctions(
     functions.push(analyze(shape.importedFunctionCount + i, start, reader.offset));
   }
   return functions;
-}
-
-interface Analyzed extends Pick<EmissionContext, "nullBytes" | "fillMap" | "testsNull" | "traces"> {
-  readonly accounts: RegionAccounts | undefined;
-  readonly shape: ModuleShape;
-  readonly plans: PlanBuffer;
-  readonly costs: CostTable;
-  readonly functions: readonly FunctionPlan[];
-  readonly types: TypeAdditions;
-  readonly addressTaken: Uint8Array;
-  /** For managed code: the functions that the host calls. */
-  readonly exported: Uint8Array | undefined;
-  readonly marksLoads: boolean;
-}
-
-/** The prices of the probe functions, in the order of `ACCESS`. */
-function probeCosts({ scattered, chained }: CostTable, marksLoads: boolean): readonly CacheCosts[] {
-  return marksLoads ? [scattered, chained, { beyondNear: 0, beyondFar: 0 }] : [scattered, chained];
-}
-
-function emissionContext(analyzed: Analyzed): EmissionContext {
-  const { shape, plans, costs, functions, types, addressTaken, exported, marksLoads, accounts } = analyzed;
-  const imported = shape.importedFunctionCount;
-  const needs = stackNeeds(functions, imported);
-  const tracked = (index: number): boolean => index < imported || needs[index - imported] === Infinity;
-  const conventions = functions.map((plan, i): Convention => {
-    if (exported === undefined)
-      return conventionOf(plan, shape.types[plan.typeIndex]!, addressTaken[imported + i] === 1);
-    if (plan.tailCalls) unsupported("tail calls in managed code");
-    return exported[imported + i] === 1 ? "memory" : "register";
-  });
-  // In a profile, each function pays for its own entry.
-  const entryCosts = functions.map((plan, i) =>
-    conventions[i] === "register" && addressTaken[imported + i] === 0 && accounts === undefined
-      ? plans.regionCosts[plan.entryRegion]!
-      : 0,
-  );
-  plans.chargeCallers((index) => entryCosts[index - imported]!);
-  const firstAdded = shape.functionTypes.length;
-  const firstLook = firstAdded + (shape.memory === undefined ? 0 : 1);
-  const firstCanonical = firstLook + (plans.looks ? probeCosts(costs, marksLoads).length : 0);
-  const firstWrapper = firstCanonical + plans.canonicalHelpers.length;
-  return {
-    shape,
-    plans,
-    costs,
-    nullBytes: analyzed.nullBytes,
-    fillMap: analyzed.fillMap,
-    testsNull: analyzed.testsNull,
-    traces: analyzed.traces,
-    anchorsCalls: analyzed.traces && (shape.memory?.minimum ?? 0) > 0 && functions.some((plan) => plan.hasHandler),
-    profile: accounts && new ProfileWriter(accounts, profileMemory(plans), firstWrapper + imported),
-    managed: exported !== undefined,
-    marksLoads,
-    tableTypeOf: (typeIndex) => types.register(typeIndex, true),
-    indices: {
-      fuelGlobal: shape.globalCount,
-      stackGlobal: shape.globalCount + 1,
-      pagesMaxGlobal: shape.globalCount + 2,
-      stopGlobal: shape.globalCount + 3,
-      growFunction: firstAdded,
-      firstLook,
-      firstCanonical,
-      firstWrapper,
-    },
-    blockTypeOf: (typeIndex) => types.resultsOnly(typeIndex),
-    tracked,
-    takesStack: (index) => tracked(index) || (exported !== undefined && addressTaken[index] === 1),
-    chargedByCallers: (index) => entryCosts[index - imported]!,
-    convention: (index): Convention => conventions[index - imported] ?? "memory",
-  };
-}
-
-/** It follows the module's own memory and that of the cache model. */
-const profileMemory = ({ looks }: PlanBuffer): number => (looks ? 2 : 1);
-
-interface WrittenCode {
-  /** By offsets in the code section. */
-  readonly origins: Origins;
-  readonly functionSection: Uint8Array;
-  readonly codeSection: Uint8Array;
-  /** The unlikely branches, in the format of the branch hinting proposal. */
-  readonly hintSection: Uint8Array;
-}
-
-function writeCode(
-  functions: readonly FunctionPlan[],
-  types: TypeAdditions,
-  context: EmissionContext,
-  emitter: FunctionEmitter,
-): WrittenCode {
-  const { shape } = context;
-  const typeIndices = new Writer(functions.length * 2 + 256);
-  const code = new Writer(shape.bytes.length * 2);
-  const hints = new Writer();
-  const added: { readonly typeIndex: number; readonly body: Uint8Array }[] = [];
-  if (shape.memory !== undefined) added.push({ typeIndex: types.grow(), body: growFunction(context) });
-  if (context.plans.looks)
-    for (const costs of probeCosts(context.costs, context.marksLoads))
-      added.push({ typeIndex: types.look(), body: probeFunction(costs) });
-  for (const helper of context.plans.canonicalHelpers)
-    added.push({ typeIndex: types.canonical(helper.stores + helper.others), body: canonicalFunction(helper) });
-  for (let i = 0; i < shape.importedFunctionCount; i++) {
-    const typeIndex = shape.functionTypes[i]!;
-    added.push({ typeIndex, body: importWrapper(shape.types[typeIndex]!, i, context) });
-  }
-  if (context.profile !== undefined)
-    added.push({ typeIndex: types.accountSwitch(), body: context.profile.switchFunction() });
-  const origins = new Origins();
-  typeIndices.u32(functions.length + added.length);
-  code.u32(functions.length + added.length);
-  let hinted = 0;
-  functions.forEach((plan, i) => {
-    const index = shape.importedFunctionCount + i;
-    const inRegisters = context.convention(index) === "register";
-    typeIndices.u32(inRegisters ? types.register(plan.typeIndex, context.takesStack(index)) : plan.typeIndex);
-    const body = emitter.emit(index, plan);
-    code.block(body);
-    if (emitter.origins !== undefined) origins.append(emitter.origins, code.length - body.length);
-    const { unlikelyBranches } = emitter;
-    if (unlikelyBranches.length === 0) return;
-    hinted++;
-    hints.u32(index);
-    hints.u32(unlikelyBranches.length);
-    // Each hint is one byte long: 0, unlikely.
-    for (const offset of unlikelyBranches) {
-      hints.u32(offset);
-      hints.ops(1, 0);
-    }
-  });
-  origins.add(code.length, -1, false);
-  for (const { typeIndex, body } of added) {
-    typeIndices.u32(typeIndex);
-    code.block(body);
-  }
-  const hintSection = new Writer(hints.length + 64);
-  hintSection.name(BRANCH_HINTS);
-  hintSection.u32(hinted);
-  hintSection.raw(hints.view());
-  return {
-    origins,
-    functionSection: typeIndices.finish(),
-    codeSection: code.view(),
-    hintSection: hintSection.finish(),
-  };
 }
 
 function addedExports(context: EmissionContext, redirect: Redirect): readonly AddedExport[] {

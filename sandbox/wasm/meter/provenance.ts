@@ -3,7 +3,7 @@ import { OP } from "./opcodes.ts";
 import type { Reader } from "../binary/reader.ts";
 
 /** A value's origin, from the most to the least regular. */
-export const MADE = {
+export const Origin = {
   constant: 0,
   /** Does not change in the innermost loop. */
   invariant: 1,
@@ -16,10 +16,13 @@ export const MADE = {
   /** Loaded in this iteration of the loop. */
   loaded: 5,
   /** Passed by a caller or returned by a callee. */
-  handed: 6,
+  fromCall: 6,
   /** Loaded through what was loaded before. */
   chained: 7,
 } as const;
+
+/** @deprecated The released spelling of {@link Origin}. */
+export const MADE = { ...Origin, handed: Origin.fromCall } as const;
 
 /** An index that takes no more values than this stays in the nearest cache. */
 const FEW_BITS = 12;
@@ -30,9 +33,9 @@ const LOAD8_U = 0x2d;
 /** The provenance of a loaded value. A value at a fixed address is a variable, not data. */
 export function fetched(opcode: number, address: number): number {
   // A byte is an index of few values.
-  if (opcode === LOAD8_S || opcode === LOAD8_U) return MADE.counted;
-  if (address <= MADE.invariant) return MADE.invariant;
-  return address >= MADE.handed ? MADE.chained : MADE.loaded;
+  if (opcode === LOAD8_S || opcode === LOAD8_U) return Origin.counted;
+  if (address <= Origin.invariant) return Origin.invariant;
+  return address >= Origin.fromCall ? Origin.chained : Origin.loaded;
 }
 
 /** Reads an integer constant: its value when it is between 0 and 8191, else infinity. */
@@ -65,11 +68,11 @@ const FIRST_FLOAT = 0x8b;
 /** @param constant the right operand, if it is one. */
 export function combined(opcode: number, left: number, right: number, constant: number | undefined): number {
   const most = Math.max(left, right);
-  if ((opcode >= OP.i32Eq && opcode <= OP.f64Ge) || most <= MADE.invariant) return Math.min(most, MADE.counted);
-  if (opcode >= FIRST_FLOAT) return MADE.mixed;
+  if ((opcode >= OP.i32Eq && opcode <= OP.f64Ge) || most <= Origin.invariant) return Math.min(most, Origin.counted);
+  if (opcode >= FIRST_FLOAT) return Origin.mixed;
   const wide = opcode >= OP.i64Add;
   const operation = opcode - (wide ? OP.i64Add : I32_ADD);
-  const fixed = Math.min(left, right) <= MADE.invariant;
+  const fixed = Math.min(left, right) <= Origin.invariant;
   switch (operation) {
     case ADD:
     case SUB:
@@ -77,32 +80,32 @@ export function combined(opcode: number, left: number, right: number, constant: 
       return most;
     case MUL:
     case SHL:
-      return fixed ? most : Math.max(most, MADE.mixed);
+      return fixed ? most : Math.max(most, Origin.mixed);
     case AND:
     case REM_S:
     case REM_U:
-      if (constant !== undefined && constant <= 2 ** FEW_BITS) return MADE.counted;
+      if (constant !== undefined && constant <= 2 ** FEW_BITS) return Origin.counted;
       // This is most likely the result of a comparison.
-      if (operation === AND && Math.min(left, right) === MADE.counted) return MADE.counted;
-      return fixed && operation === AND ? most : Math.max(most, MADE.mixed);
+      if (operation === AND && Math.min(left, right) === Origin.counted) return Origin.counted;
+      return fixed && operation === AND ? most : Math.max(most, Origin.mixed);
     case SHR_U:
-      if (constant !== undefined && constant < 64 && constant >= (wide ? 64 : 32) - FEW_BITS) return MADE.counted;
-      return right <= MADE.invariant ? Math.max(most, MADE.divided) : Math.max(most, MADE.mixed);
+      if (constant !== undefined && constant < 64 && constant >= (wide ? 64 : 32) - FEW_BITS) return Origin.counted;
+      return right <= Origin.invariant ? Math.max(most, Origin.divided) : Math.max(most, Origin.mixed);
     case SHR_S:
     case DIV_S:
     case DIV_U:
-      return right <= MADE.invariant ? Math.max(most, MADE.divided) : Math.max(most, MADE.mixed);
+      return right <= Origin.invariant ? Math.max(most, Origin.divided) : Math.max(most, Origin.mixed);
     default:
-      return Math.max(most, MADE.mixed);
+      return Math.max(most, Origin.mixed);
   }
 }
 
 export function converted(opcode: number, made: number): number {
-  if (made <= MADE.invariant) return made;
+  if (made <= Origin.invariant) return made;
   // Comparison with 0; wrapping, extending.
-  if (opcode === 0x45 || opcode === 0x50) return MADE.counted;
+  if (opcode === 0x45 || opcode === 0x50) return Origin.counted;
   // Instructions that count zeros or ones.
-  if ((opcode >= 0x67 && opcode <= 0x69) || (opcode >= 0x79 && opcode <= 0x7b)) return MADE.counted;
+  if ((opcode >= 0x67 && opcode <= 0x69) || (opcode >= 0x79 && opcode <= 0x7b)) return Origin.counted;
   if (opcode === 0xa7 || opcode === 0xac || opcode === 0xad || opcode >= 0xc0) return made;
-  return Math.max(made, MADE.mixed);
+  return Math.max(made, Origin.mixed);
 }

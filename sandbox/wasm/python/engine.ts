@@ -1,4 +1,10 @@
-/** Runs Python programs: each finds the CPython of a snapshot, in a new instance or in one that was used and reset. */
+/**
+ * Runs Python programs in CPython, which is compiled to WebAssembly and counts its work as *fuel*. Every program starts
+ * from a *snapshot* of the interpreter's memory after startup, in a new instance or in a used one that was reset.
+ *
+ * There are two builds. The usual one has a `machine` that compiles hot Python code to WebAssembly, and the *plain* one
+ * only interprets. The *host* is our code outside the instance, and the *guest* is the instance's memory.
+ */
 import type { Program, RunInput, RunLimits, RunOutcome, RunStatus, ValidatorOutcome } from "../../engine.ts";
 import { isLibraryFile } from "../../judging/libraries.ts";
 import { later } from "../host/index.ts";
@@ -36,7 +42,7 @@ export interface PythonOptions extends InterpreterOptions {
 }
 
 export interface PythonEngine {
-  /** @param io where the program talks to another one; stdin of `input` is then not used. */
+  /** With `io` the program talks to another one, and the stdin of `input` is not used. */
   run(program: PythonProgram, input: RunInput, limits: RunLimits, io?: ProgramIo): ValidatorOutcome;
   /** Runs a varied sample, so that the interpreter is compiled to machine code before the first program. */
   warm(): void;
@@ -44,7 +50,7 @@ export interface PythonEngine {
   loadPlain(): void;
   /** As `warm`, for that interpreter. */
   warmPlain(): void;
-  /** Compiles every source without running it. @returns the messages of the compiler; empty when all is well. */
+  /** Compiles every source without running it. The outcome has the compiler's messages. */
   checkSyntax(program: PythonProgram, limits: RunLimits): { readonly outcome: RunOutcome; readonly valid: boolean };
 }
 
@@ -55,7 +61,7 @@ const HOST_FUEL = 5;
 /** The same price per page as for a program that grows its own memory. */
 const FUEL_PER_PAGE = COST_TABLE.growPage * HOST_FUEL;
 
-/** Until a program has this share of its memory, the collector leaves its old objects alone. */
+/** Until a program uses this share of its memory limit, the garbage collector leaves its old objects alone. */
 const PLENTIFUL_SHARE = 1 / 4;
 
 type Command = "run" | "check";
@@ -114,6 +120,7 @@ function engineOf(build: PythonBuild, options: PythonOptions): Engine {
   const learning = { cache, kind: `${build.name}-code`, wireHash: prepared.key, ...CODE_KEPT };
   const code = new LearningModule(prepared.module, learning);
   const instances = new Instances(prepared, code, settings);
+
   const execute = (
     command: Command,
     program: PythonProgram,
@@ -154,7 +161,7 @@ class Instances {
   readonly #code: LearningModule;
   readonly #settings: InterpreterSettings;
   #spare: Instance | undefined;
-  /** It still has the state of its last program. */
+  /** An instance that still has the state of its last program, and awaits its reset. */
   #used: Instance | undefined;
 
   constructor(prepared: PreparedPython, code: LearningModule, settings: InterpreterSettings) {
@@ -167,7 +174,7 @@ class Instances {
     this.#resetUsed();
     const spare = this.#spare;
     this.#spare = undefined;
-    return spare ?? this.#make();
+    return spare ?? this.#create();
   }
 
   /** Returns an instance after its program has ended. */
@@ -191,7 +198,7 @@ class Instances {
     else dropMemory(interpreter.guest.size);
   }
 
-  #make(): Instance {
+  #create(): Instance {
     const { snapshot } = this.#prepared;
     const interpreter = new Interpreter(this.#code.module, this.#settings.meter.imports, this.#prepared.build);
     if (!interpreter.growTo(snapshot.memoryBytes)) throw new RangeError("the host has no memory left");
@@ -200,16 +207,17 @@ class Instances {
   }
 }
 
-interface Manner {
+interface AttemptOptions {
   readonly compiling: Compiling | "never";
+  /** Compiled code keeps every object and local as the interpreter would. That is slower, but never needs a restart. */
   readonly isExact: boolean;
-  /** What the attempt before this one has spent. */
+  /** The fuel that the abandoned attempt before this one has spent. It is charged again. */
   readonly fuelLost: number | undefined;
 }
 
 interface Attempt {
   readonly outcome: ValidatorOutcome;
-  /** If the program has to start again (`compiler/introspection.ts`): what it has spent. */
+  /** The fuel spent, if the program was about to notice that it is compiled, and must start again with `isExact`. */
   readonly fuelLost: number | undefined;
 }
 
@@ -231,7 +239,7 @@ class Execution {
     program: PythonProgram,
     input: RunInput,
     io: ProgramIo | undefined,
-    { compiling, isExact, fuelLost = 0 }: Manner,
+    { compiling, isExact, fuelLost = 0 }: AttemptOptions,
   ): Attempt {
     const { meter, rate, costPerVirtualMs } = this.#settings;
     const { snapshot, library } = this.#prepared;
@@ -245,11 +253,13 @@ class Execution {
     for (const [path, pipe] of io?.pipes ?? []) files.addPipe(path, pipe);
 
     const random = xorshift();
-    const account: { current: RunAccount | undefined } = { current: undefined };
-    const ledger = (): RunAccount => {
-      if (account.current === undefined) throw new TypeError("the program runs before its account is open");
-      return account.current;
+    // The account counts the run's fuel and output. The system calls need it, but are bound before it is opened.
+    const opened: { account: RunAccount | undefined } = { account: undefined };
+    const account = (): RunAccount => {
+      if (opened.account === undefined) throw new TypeError("the program runs before its account is open");
+      return opened.account;
     };
+
     const instance = this.#instances.take();
     const { interpreter } = instance;
     interpreter.bind({
@@ -257,58 +267,63 @@ class Execution {
       files,
       io: {
         read: (max) => io?.read(max) ?? new Uint8Array(0),
-        write: (fd, bytes) => ledger().write(fd, bytes, io),
+        write: (fd, bytes) => account().write(fd, bytes, io),
         close: () => io?.close?.(),
       },
       environment: ENVIRONMENT,
-      charge: (fuel) => ledger().charge(fuel * HOST_FUEL),
-      elapsedNs: () => BigInt(Math.floor((ledger().cost / costPerVirtualMs) * 1e6)),
+      charge: (fuel) => account().charge(fuel * HOST_FUEL),
+      elapsedNs: () => BigInt(Math.floor((account().cost / costPerVirtualMs) * 1e6)),
       fillRandom: random,
       grow: (bytes) => {
-        const wanted = Math.ceil(bytes / GROWTH_STEP_BYTES) * GROWTH_STEP_BYTES;
-        if (bytes > limits.memoryBytesMax) ledger().end({ type: "memory-exceeded" });
-        const target = Math.min(wanted, limits.memoryBytesMax - (limits.memoryBytesMax % PAGE_BYTES));
-        ledger().charge(Math.ceil(Math.max(0, target - interpreter.guest.size) / PAGE_BYTES) * FUEL_PER_PAGE);
+        const roundedBytes = Math.ceil(bytes / GROWTH_STEP_BYTES) * GROWTH_STEP_BYTES;
+        if (bytes > limits.memoryBytesMax) account().end({ type: "memory-exceeded" });
+        const target = Math.min(roundedBytes, limits.memoryBytesMax - (limits.memoryBytesMax % PAGE_BYTES));
+        account().charge(Math.ceil(Math.max(0, target - interpreter.guest.size) / PAGE_BYTES) * FUEL_PER_PAGE);
         if (interpreter.growTo(Math.max(bytes, target))) return true;
-        return ledger().end({ type: "abstained", reason: "the host has no memory left" });
+        return account().end({ type: "abstained", reason: "the host has no memory left" });
       },
-      exit: (code) => ledger().end(statusOfExit(code)),
+      exit: (code) => account().end(statusOfExit(code)),
     });
+
     const { stackBase = 0, stackEnd = 0, stackPointer = 0, command: entry = 0 } = snapshot.state;
-    account.current = new RunAccount(meter.gauge(interpreter.instance), rate, limits);
+    opened.account = new RunAccount(meter.gauge(interpreter.instance), rate, limits);
     interpreter.useStack(stackBase, stackEnd, stackPointer);
-    const profile = command === "run" && program.profiles ? new LineProfile(program.sources, ledger()) : undefined;
+
+    const profile = command === "run" && program.profiles ? new LineProfile(program.sources, account()) : undefined;
     const { machine } = interpreter;
     if (machine !== undefined)
       interpreter.guest.setU32(STATE.plentifulPages, (limits.memoryBytesMax * PLENTIFUL_SHARE) / PAGE_BYTES);
     // A profile needs to hear of every line, so its run is only interpreted.
     if (machine !== undefined && profile === undefined && compiling !== "never") {
       const options = { mode: compiling, isExact, cStack: stackPointer };
-      machine.session = new Session(machine, interpreter.guest, snapshot.state, ledger(), options);
+      machine.session = new Session(machine, interpreter.guest, snapshot.state, account(), options);
     }
-    const status = ledger().settle((): RunStatus => {
-      ledger().charge(fuelLost);
+
+    const status = account().settle((): RunStatus => {
+      account().charge(fuelLost);
       if (profile !== undefined) {
         interpreter.interceptSeeks((descriptor, offset) => profile.onSeek(descriptor, offset));
         interpreter.call("PyRun_SimpleString", interpreter.allocateText(profile.setup));
-        ledger().unwind();
+        account().unwind();
       }
       interpreter.call("PyRun_SimpleString", entry);
       return { type: "trapped", reason: "the interpreter ended without an exit code" };
     });
+
     const outcome = {
-      ...ledger().outcome(status, interpreter.guest.size),
+      ...account().outcome(status, interpreter.guest.size),
       ...(profile && { observed: profile.end() }),
     };
-    const spent = ledger().fuelSpent;
+    const fuelSpent = account().fuelSpent;
     this.#instances.giveBack(instance);
     return {
       outcome: { ...outcome, ...files.missed.report, writtenFiles: files.filesBelow(input.writableDirectory) },
-      fuelLost: status === START_AGAIN ? spent : undefined,
+      fuelLost: status === START_AGAIN ? fuelSpent : undefined,
     };
   }
 }
 
+/** Writes the sources and the test's files, and the file that tells Python's startup code what to run. */
 function placeInput(files: FileSystem, command: Command, program: PythonProgram, input: RunInput): void {
   const main = program.sources[0]?.name ?? "main.py";
   // A submission that may write files does so beside its sources.
@@ -316,6 +331,7 @@ function placeInput(files: FileSystem, command: Command, program: PythonProgram,
   files.addDirectory(PROGRAM_DIRECTORY, { writable: writesBeside });
   for (const source of program.sources)
     files.addFile(`${isLibraryFile(source) ? "" : PROGRAM_DIRECTORY}/${source.name}`, source.bytes);
+
   for (const [path, bytes] of Object.entries(input.files ?? {})) files.addFile(path, bytes);
   if (input.writableDirectory !== undefined && !writesBeside)
     files.addDirectory(input.writableDirectory, { writable: true });

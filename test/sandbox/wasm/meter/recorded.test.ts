@@ -12,7 +12,7 @@ import {
   meterModule,
   PYTHON_COST_TABLE,
 } from "../../../../sandbox/wasm/meter/index.ts";
-import { combined, converted, fetched, MADE } from "../../../../sandbox/wasm/meter/provenance.ts";
+import { combined, converted, fetched, Origin } from "../../../../sandbox/wasm/meter/provenance.ts";
 import { safeAccesses } from "../../../../sandbox/wasm/runner/safe-accesses.ts";
 import { craft, fromSections, I32, text, unsigned, vector } from "../support/assembler.ts";
 import {
@@ -658,7 +658,7 @@ const opcodesOf = (operands) =>
   ARITHMETIC.filter(({ takes, code }) => takes.length === operands && code.length === 1).map(({ code }) => code[0]);
 
 test("meter: recorded output: how regular the result of each instruction is, for all origins of its operands", () => {
-  const origins = Object.values(MADE);
+  const origins = Object.values(Origin);
   const constants = [undefined, 19, 20, 51, 52, 63, 64, 4096, 4097];
   const digest = (opcodes, result) =>
     hash("sha256", opcodes.map((opcode) => origins.map((made) => result(opcode, made))).join()).slice(0, 10);
