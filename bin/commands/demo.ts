@@ -1,4 +1,7 @@
-/** `dikast demo` (`npm start`): a whole contest network on this machine. */
+/**
+ * `dikast demo` (`npm start`): runs a whole contest on this machine, with a node for the organizer and one for each
+ * participant. The participants judge each other's submissions in small groups, the *clusters*.
+ */
 import { existsSync } from "node:fs";
 import process from "node:process";
 import { type Command, InvalidArgumentError, Option } from "commander";
@@ -21,7 +24,7 @@ export function registerDemo(program: Command): void {
     .option(
       "--nodes <n>",
       `number of participants, not counting the organizer (${PARTICIPANTS_MIN} to ${PARTICIPANTS_MAX})`,
-      number(1, 10_000),
+      integerBetween(1, 10_000),
       9,
     )
     .option("--contest <directory>", "a contest folder, or a folder of problem packages (default: the demo contest)")
@@ -29,10 +32,10 @@ export function registerDemo(program: Command): void {
     .option("--all", "with --once: submit every jury solution, as --contest and --archive also do")
     .option("--no-kill", "with --once: do not kill the leader")
     .option("--archive <file>", "with --once: save the contest's archive, with its reference solutions")
-    .option("--concurrency <k>", "with --once: how many submissions to judge at a time", number(1, 1_000), 1)
-    .option("--session-length <seconds>", "time between leader elections", number(10, 86_400), 60)
-    .option("--cluster-size <n>", "judges per cluster (default: the contest's setting, or 3)", number(1, 99))
-    .option("--port <port>", "the organizer's port on 127.0.0.1; 0 picks a free port", number(0, 65_535), 0)
+    .option("--concurrency <k>", "with --once: how many submissions to judge at a time", integerBetween(1, 1_000), 1)
+    .option("--session-length <seconds>", "time between leader elections", integerBetween(10, 86_400), 60)
+    .option("--cluster-size <n>", "judges per cluster (default: the contest's setting, or 3)", integerBetween(1, 99))
+    .option("--port <port>", "the organizer's port on 127.0.0.1; 0 picks a free port", integerBetween(0, 65_535), 0)
     .option("--web <port>", "the page's port on 127.0.0.1; 0 picks a free port, off disables the page", readWebPort, 0)
     .option("--no-open", "do not open the page in the browser")
     .option("--verbose", "also print every registration, election, assignment and evaluation")
@@ -67,27 +70,20 @@ Examples:
   dikast demo --once --contest packages/ --json
 `,
     )
-    .action(begin);
+    .action(startDemo);
 }
 
 /** Starts the page first, so that it can show how the network starts. The browser opens on the first verdicts. */
-async function begin(options: DemoOptions): Promise<void> {
-  if (options.nodes < PARTICIPANTS_MIN || options.nodes > PARTICIPANTS_MAX) {
-    const range = `${PARTICIPANTS_MIN} to ${PARTICIPANTS_MAX}`;
-    const message = `--nodes is ${options.nodes}; a contest needs ${range} participants to judge each other's submissions`;
-    throw new CommandError("DIKAST_TOO_FEW_NODES", message, EXIT_USAGE);
-  }
-  if (options.archive !== undefined && options.once !== true) throw usageError("--archive needs --once");
-  if (options.all === true && options.once !== true) throw usageError("--all needs --once");
-  if (options.kill === false && options.once !== true) throw usageError("--no-kill needs --once");
-  if (options.clusterSize !== undefined) checkClusterSize(options.clusterSize, options.nodes);
+async function startDemo(options: DemoOptions): Promise<void> {
+  checkOptions(options);
+
   const interrupted = Promise.withResolvers<NodeJS.Signals>();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, interrupted.resolve);
   const directory = makeDirectory();
   const page = await startDemoPage(directory, options, () => interrupted.resolve("SIGTERM"));
   try {
     const { runDemo } = await import("../demo/run.ts");
-    // Otherwise every node would crash with this error.
+    // If the database's native code cannot be loaded, that is reported once here, instead of crashing every node.
     await (await import("../../src/node/store/index.ts")).loadDatabase();
     await runDemo({ directory, page, interrupted }, options);
   } catch (error) {
@@ -98,16 +94,29 @@ async function begin(options: DemoOptions): Promise<void> {
   }
 }
 
+function checkOptions(options: DemoOptions): void {
+  if (options.nodes < PARTICIPANTS_MIN || options.nodes > PARTICIPANTS_MAX) {
+    const range = `${PARTICIPANTS_MIN} to ${PARTICIPANTS_MAX}`;
+    const message = `--nodes is ${options.nodes}; a contest needs ${range} participants to judge each other's submissions`;
+    throw new CommandError("DIKAST_TOO_FEW_NODES", message, EXIT_USAGE);
+  }
+  if (options.archive !== undefined && options.once !== true) throw usageError("--archive needs --once");
+  if (options.all === true && options.once !== true) throw usageError("--all needs --once");
+  if (options.kill === false && options.once !== true) throw usageError("--no-kill needs --once");
+  if (options.clusterSize !== undefined) checkClusterSize(options.clusterSize, options.nodes);
+}
+
 /** `--once` runs without a page. */
 async function startDemoPage(
   directory: string,
   options: DemoOptions,
   onQuit: () => void,
 ): Promise<DemoPage | undefined> {
-  const { web, once: isCampaign, json, nodes } = options;
+  const { web, once, json, nodes } = options;
   // If the contest is missing, the demo is about to fail with a message.
   const isMissing = options.contest !== undefined && !existsSync(options.contest);
-  if (web === "off" || isCampaign === true || isMissing) return undefined;
+  if (web === "off" || once === true || isMissing) return undefined;
+
   const { DemoPage } = await import("../demo/page.ts");
   const page = await DemoPage.start({ directory, port: web, participants: nodes, onQuit });
   const address = page.server.addressWithToken;
@@ -116,7 +125,7 @@ async function startDemoPage(
   return page;
 }
 
-function number(min: number, max: number): (text: string) => number {
+function integerBetween(min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text);
     if (!Number.isSafeInteger(value) || value < min || value > max) {

@@ -1,4 +1,7 @@
-/** `dikast join`: takes part in a contest. */
+/**
+ * `dikast join`: takes part in a contest. It turns the argument into an *invite*, the text that names the contest and
+ * the addresses of its organizer's nodes (the *sages*). Then it runs this machine's node until it is stopped.
+ */
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { type Command, Option } from "commander";
@@ -63,20 +66,23 @@ Examples:
         const { enroll } = await import("./join/enroll.ts");
         return await hostContest(await enroll(options, settings));
       }
+
       const role = roleOf(options.role);
-      if (text !== undefined && /^https?:\/\//i.test(text) && !/dikast:\/\//i.test(text) && !isLink(text))
+      if (text !== undefined && isForumAddress(text))
         text = await (await import("./join/forum.ts")).inviteFromForum(text, options);
       if (text !== undefined && isLink(text)) ({ text, options } = await inviteOrStored(text, options));
-      const line = text === "-" ? firstLine().then(resolveLink) : undefined;
-      line?.catch(handledElsewhere);
+      const inviteFromInput = text === "-" ? firstLine().then(resolveLink) : undefined;
+      inviteFromInput?.catch(handledElsewhere);
+
       // In a data directory that hosts nothing, the node can start while its invite is still to come.
-      const isHost = contestsIn(rootDirectory(options)).some((known) => known.role === "sage");
-      const invite = line ?? (await inviteText(text));
+      const isHost = contestsIn(rootDirectory(options)).some((contest) => contest.role === "sage");
+      const invite = inviteFromInput ?? (await inviteText(text));
       const dataDir = isHost ? ownDirectoryFor(await invite, options) : undefined;
       if (dataDir !== undefined)
         printNote(
           "you host this contest, so you join as a separate contestant, for whom `dikast submit` and `dikast tui` now act\n",
         );
+
       await hostContest({
         name: "join",
         invite,
@@ -84,6 +90,11 @@ Examples:
         settings: dataDir === undefined ? settings : await settingsOf({ ...options, dataDir }),
       });
     });
+}
+
+/** Any web address that is not a contest's link, and has no invite in it, is taken for a forum's. */
+function isForumAddress(text: string): boolean {
+  return /^https?:\/\//i.test(text) && !/dikast:\/\//i.test(text) && !isLink(text);
 }
 
 /** A node that is restarted with its link must be able to resume while the link's host is off. */
@@ -94,9 +105,9 @@ async function inviteOrStored<Options extends JoinOptions>(
   try {
     return { text: await resolveLink(link), options };
   } catch (error) {
-    const named = parseLink(link)?.contest ?? undefined;
+    const idPrefix = parseLink(link)?.contest ?? undefined;
     const stored = contestsIn(rootDirectory(options)).find(
-      ({ contest, role }) => named !== undefined && String(contest).startsWith(named) && role !== "sage",
+      ({ contest, role }) => idPrefix !== undefined && String(contest).startsWith(idPrefix) && role !== "sage",
     );
     if (stored === undefined || !(error instanceof CommandError)) throw error;
     printNote(`${error.message}\nresuming the stored contest\n`);
@@ -104,6 +115,7 @@ async function inviteOrStored<Options extends JoinOptions>(
   }
 }
 
+/** An organizer who joins their own contest needs a second data directory, except with a standby's invite. */
 function ownDirectoryFor(text: string | undefined, options: JoinOptions): string | undefined {
   if (text === undefined) return undefined;
   const { contest, token } = openInvite(text);

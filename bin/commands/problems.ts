@@ -1,4 +1,7 @@
-/** `dikast problems` and `dikast statement`: list and show the problems. */
+/**
+ * `dikast problems` and `dikast statement`: list, download and show the problems. Both ask this machine's running node.
+ * A problem is *open* once the node can decrypt it, and its *label* is its letter.
+ */
 import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
@@ -73,6 +76,7 @@ Examples:
         return await keepingReplaced(rootDirectory(options), directory, () => download(directory, options));
       if ((template ?? wait ?? allTests) !== undefined)
         throw usageError("--template, --wait and --all-tests need --download DIR");
+
       const { problems } = await ask(options, { type: "problems" });
       if (options.json === true) return printJson({ type: "problems", problems });
       const limits = await limitsOf(problems, options);
@@ -112,13 +116,14 @@ async function download(directory: string, options: ProblemsOptions): Promise<vo
     if (options.allTests === true && !(await api.call("practice", {})).testsReleased)
       throw new CommandError("DIKAST_TESTS_HIDDEN", "the tests are hidden until the organizer releases them");
     for (const { label } of problems) assertFolderIsFor(folderOf(directory, label), contest, options);
+
     const target = { directory, dataDir: rootDirectory(options), contest, template };
     let needsStarter = false;
     for (const problem of problems) {
-      const done = problem.state === "open" ? await downloadProblem(api, problem, target) : undefined;
-      const tests = done && options.allTests && (await downloadTests(api, problem, directory));
-      reportDownload(problem, done && { ...done, tests }, directory, options);
-      needsStarter ||= done?.hasStarters === true && template === undefined;
+      const downloaded = problem.state === "open" ? await downloadProblem(api, problem, target) : undefined;
+      const tests = downloaded && options.allTests && (await downloadTests(api, problem, directory));
+      reportDownload(problem, downloaded && { ...downloaded, tests }, directory, options);
+      needsStarter ||= downloaded?.hasStarters === true && template === undefined;
     }
     if (needsStarter && options.json !== true)
       print("Starter code is in a problem's attachments/ folder. Copy it into the problem's folder to work on it.");
@@ -132,17 +137,18 @@ async function downloadTests(api: ApiClient, { id, label }: ProblemView, directo
 
 function reportDownload(
   problem: ProblemView,
-  done: (Downloaded & { readonly tests: number | undefined }) | undefined,
+  downloaded: (Downloaded & { readonly tests: number | undefined }) | undefined,
   directory: string,
   { json }: SharedOptions,
 ): void {
   const { id, label } = problem;
-  const { samples, solution, tests, notes = [] } = done ?? {};
+  const { samples, solution, tests, notes = [] } = downloaded ?? {};
   for (const note of notes) printNote(`note: ${printable(note)}\n`);
-  const skipped = done === undefined ? stateText(problem) : samples === null ? "interactive" : null;
+  const skipped = downloaded === undefined ? stateText(problem) : samples === null ? "interactive" : null;
   const written = { problem: id, label, directory, samples: samples ?? 0, skipped, solution, tests };
   if (json === true) return printJson({ type: "samples-written", ...written });
-  if (done === undefined) return print(`${printable(label)}  skipped: ${skipped}`);
+  if (downloaded === undefined) return print(`${printable(label)}  skipped: ${skipped}`);
+
   const parts = [
     samples == null ? "statement only: the problem is interactive" : `statement and ${counted(samples, "sample")}`,
     ...(solution === undefined ? [] : [`created ${solution}`]),
@@ -157,10 +163,11 @@ async function waitForProblems(api: ApiClient): Promise<void> {
   let firstOpenedAtMs: number | undefined;
   for (; ; await delay(WAIT_POLL_MS)) {
     const { problems } = checked(await api.request({ type: "problems" }));
-    const open = problems.filter(({ state }) => state === "open").length;
-    if (open > 0) firstOpenedAtMs ??= monotonicTime();
+    const openCount = problems.filter(({ state }) => state === "open").length;
+    if (openCount > 0) firstOpenedAtMs ??= monotonicTime();
     const isOverdue = monotonicTime() - (firstOpenedAtMs ?? Infinity) > OTHER_PROBLEMS_MS;
-    if ((open > 0 && open === problems.length) || isOverdue) return progress.clear();
+    if ((openCount > 0 && openCount === problems.length) || isOverdue) return progress.clear();
+
     const { startsAt, clock, window } = (await api.call("status", {})).status;
     const leftMs = (startsAt ?? 0) - currentTime() - clock.offsetMs;
     if (window?.mayStart === true) progress.show("waiting until you start your time with `dikast begin` …");
@@ -190,26 +197,30 @@ Examples:
   dikast statement A --out A          # also saves PDFs, images and attachments
 `,
     )
-    .action(async (named: string | undefined, given: StatementOptions) => {
-      const options = named === undefined ? withFolderOptions(given, "statement") : { ...given, problem: named };
+    .action(async (problemArgument: string | undefined, flags: StatementOptions) => {
+      const options =
+        problemArgument === undefined ? withFolderOptions(flags, "statement") : { ...flags, problem: problemArgument };
       const { problem } = options;
       if (problem === undefined) throw usageError("name the problem, as in `dikast statement A`");
+
       if (options.out === undefined && options.json !== true) {
         const { page } = await withApi(options, (api) => api.call("problem-page", { problem }));
-        const here = named === undefined && { pathOf: pathHere };
-        return print(problemText(page, { columns: columns() || 80, language: options.language, ...here }));
+        const localPaths = problemArgument === undefined && { pathOf: pathHere };
+        return print(problemText(page, { columns: columns() || 80, language: options.language, ...localPaths }));
       }
+
       const { statement } = await ask(options, { type: "statement", problem });
       if (options.out === undefined) printJson({ type: "statement", ...statement });
-      else await writeOut(statement, options.out, options.json === true);
+      else await saveStatement(statement, options.out, options.json === true);
     });
 }
 
+/** The path of a statement's file in the current folder, if it was downloaded there. */
 function pathHere(file: string): string | undefined {
   return existsSync(downloadedPath(file)) ? downloadedPath(file) : undefined;
 }
 
-async function writeOut({ label, files }: SerializedStatement, out: string, json: boolean): Promise<void> {
+async function saveStatement({ label, files }: SerializedStatement, out: string, json: boolean): Promise<void> {
   if (await exists(out)) throw new CommandError("DIKAST_FILE_EXISTS", `"${out}" already exists; choose a new folder`);
   for (const file of files) {
     // The paths were checked when the package was unpacked. They are filtered again because this is the user's own
@@ -218,6 +229,7 @@ async function writeOut({ label, files }: SerializedStatement, out: string, json
     await mkdir(path.dirname(target), { recursive: true });
     await writeFile(target, Buffer.from(file.bytes, "base64"), { flag: "wx" });
   }
+
   if (json)
     printJson({
       type: "statement-written",

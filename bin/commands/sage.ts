@@ -1,4 +1,7 @@
-/** `dikast sage`: serves a contest. */
+/**
+ * `dikast sage`, also called `dikast host`: hosts a contest. A *sage* is an organizer's node, which holds the problems'
+ * keys, registers the participants and starts the contest. This file only reads the options.
+ */
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
@@ -69,16 +72,19 @@ Examples:
     .action(async (folder: string | undefined, options: SageOptions) => {
       if (folder !== undefined && options.contest !== undefined) throw usageError("give either a folder or --contest");
       const settings = await settingsOf(options);
+
       // The process that runs the contest may have another working directory.
       const { contest = folder, keys, join } = options;
-      const resolved = {
+      const resolvedOptions = {
         ...(contest === undefined ? {} : { contest: existsSync(contest) ? path.resolve(contest) : contest }),
         ...(keys === undefined ? {} : { keys: path.resolve(keys) }),
         ...(join === undefined ? {} : { join: (await inviteText(join)) ?? "" }),
       };
-      const command = { options: { ...options, ...resolved }, settings };
-      await hostContest({ name: "sage", ...(options.replace === true ? await asReplacement(command) : command) });
+
+      const launch = { options: { ...options, ...resolvedOptions }, settings };
+      await hostContest({ name: "sage", ...(options.replace === true ? await asReplacement(launch) : launch) });
     });
+
   registerCard(sage);
   registerTransfer(sage);
 }

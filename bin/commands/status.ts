@@ -1,4 +1,7 @@
-/** `dikast status`: each contest's stage, what is open, and the next command. */
+/**
+ * `dikast status`: shows each contest's stage, what is open, and the next command. The contest that the options select
+ * is shown in full, and the other contests of this machine get a few rows each.
+ */
 import type { Command } from "commander";
 import { currentTime } from "../../system/clock/index.ts";
 import {
@@ -29,18 +32,20 @@ export function registerStatus(program: Command): void {
     .action(async (options: StatusOptions) => {
       if (options.json === true)
         return printJson(jsonOf(await withApi(options, async (api) => await overviewAt(api, true))));
-      let shown: string | undefined;
+
+      let shownContest: string | undefined;
       try {
         const overview = await withApi(options, overviewAt);
-        shown = overview.node.contest;
+        shownContest = overview.node.contest;
         printOverview(overview, options.verbose === true);
       } finally {
         // The list helps most if none of the contests is running, or if several could be meant.
-        await printOthers(unnamedContests(options).filter(({ contest }) => contest !== shown));
+        await printOtherContests(unnamedContests(options).filter(({ contest }) => contest !== shownContest));
       }
     });
 }
 
+/** Asks the node for its overview. If it does not offer that operation, the parts are collected one by one. */
 async function overviewAt(api: ApiClient, isBrief = false): Promise<Overview> {
   const overview =
     (await api.request({ type: "overview", isBrief }).catch(ifUnavailable(undefined))) ??
@@ -68,28 +73,32 @@ function jsonOf(overview: Overview) {
   };
 }
 
-async function printOthers(others: readonly KnownContest[]): Promise<void> {
-  const done = others.filter((known) => !known.isRunning && isFinished(known.directory) && savedItemCount(known) === 0);
-  for (const known of others.filter((each) => !done.includes(each))) {
-    const rows = known.isRunning ? await runningRows(known) : closedRows(known);
+async function printOtherContests(contests: readonly KnownContest[]): Promise<void> {
+  const finished = contests.filter(
+    (contest) => !contest.isRunning && isFinished(contest.directory) && savedItemCount(contest) === 0,
+  );
+  for (const contest of contests.filter((contest) => !finished.includes(contest))) {
+    const rows = contest.isRunning ? await runningRows(contest) : closedRows(contest);
     if (rows !== undefined) print(`\n${table(rows)}`);
   }
-  if (done.length > 0)
-    print(`\n${counted(done.length, "finished contest is", "finished contests are")} closed: dikast contest list`);
+  if (finished.length > 0)
+    print(`\n${counted(finished.length, "finished contest is", "finished contests are")} closed: dikast contest list`);
 }
 
-async function runningRows(known: KnownContest): Promise<string[][] | undefined> {
-  const overview = await withApiAt(known.directory, overviewAt).catch(warnUnknown(`the state of ${titleOf(known)}`));
-  return overview && [...stageRows(overview), ...workRows(overview, labelOf(known.directory))];
+async function runningRows(contest: KnownContest): Promise<string[][] | undefined> {
+  const overview = await withApiAt(contest.directory, overviewAt).catch(
+    warnUnknown(`the state of ${titleOf(contest)}`),
+  );
+  return overview && [...stageRows(overview), ...workRows(overview, labelOf(contest.directory))];
 }
 
-function closedRows(known: KnownContest): string[][] {
-  const schedule = scheduleIn(known.directory);
-  const next = isFinished(known.directory)
-    ? `answer ${decideHint(known, savedItemCount(known))}`
-    : `resume it: ${resumeCommand(known)}${dataDirSuffix(known.directory)}`;
+function closedRows(contest: KnownContest): string[][] {
+  const schedule = scheduleIn(contest.directory);
+  const next = isFinished(contest.directory)
+    ? `answer ${decideHint(contest, savedItemCount(contest))}`
+    : `resume it: ${resumeCommand(contest)}${dataDirSuffix(contest.directory)}`;
   return [
-    ["contest", printable(known.name ?? "not known yet")],
+    ["contest", printable(contest.name ?? "not known yet")],
     ["phase", `${schedule === undefined ? "not known" : phaseOf(schedule, currentTime())}, closed on this machine`],
     ["next", next],
   ];

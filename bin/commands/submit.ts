@@ -1,4 +1,4 @@
-/** `dikast submit`: submits a solution. */
+/** `dikast submit`: reads a solution's files and hands them to this machine's node, which signs and delivers them. */
 import process from "node:process";
 import type { Command } from "commander";
 import { setInterval } from "../../system/clock/index.ts";
@@ -69,49 +69,55 @@ Examples:
   dikast submit 01.out 02.out --problem C
 `,
     )
-    .action(async (named: readonly string[], flags: SubmitOptions, command: Command) => {
-      const files = named.length > 0 ? named : [await solutionToSubmit()];
-      const options = withFolderOptions(flags, files[0] ?? "");
-      const problem =
-        options.problem ?? command.error("error: required option '-p, --problem <problem>' not specified");
-      const sourceLimit = async (): Promise<number | undefined> => {
-        await awaitStartingNode(options);
-        const { problems, sourceLimits } = await withApi(options, async (api) => await api.call("outline", {}));
-        return sourceLimits?.[problemNamed(problems, problem)?.id ?? ""];
-      };
-      const read = async (): Promise<Submitted> => {
-        const solution = await readProgramFiles(files, options.language, SOURCE_BYTES_MAX, DISK, { sourceLimit }).catch(
-          asUsage,
-        );
-        const { paths } = solution;
-        if (paths.length > named.length && options.json !== true)
-          printNote(`submitting ${printable(paths.join(", "))}\n`);
-        await noteNewerSolution("submit", paths);
-        return solution;
-      };
-      const early = options.language === "text" || mayBeAnswers(files) ? undefined : await read();
-      await awaitStartingNode(options);
-      await withApi(options, async (api) => {
-        const { problems, contest, name: contestName } = await api.call("outline", {});
-        const to = problemNamed(problems, problem);
-        const { language, files: given } =
-          early ?? (await (to?.isOutputOnly ? readAnswers(api, to.id, files) : read()));
-        const submit = { type: "submit", problem, language, ...encodedFiles(given) } as const;
-        const note = "no answer yet; still trying, so do not submit it again";
-        const { submission } = checked(await noteIfSlow(note, api.request(submit)));
-        // A node of an earlier release does not know this operation.
-        const waiting = await api.request({ type: "undelivered" }).catch(warnUnknown("whether it was delivered"));
-        const delivered = waiting?.count === 0;
-        if (options.json === true)
-          printJson({ type: "submitted", submission, contest, contestName, problem: to?.id, delivered });
-        else
-          print(
-            `submitted ${submission}\nto ${printable(`${contestName}`)}, problem ${titleAmong(problems, to?.id ?? problem)}`,
-          );
-        if (options.watch === true) await watch(api, submission, options.json === true);
-        else if (!delivered && options.json !== true) printNote(undeliveredNote(waiting?.reason ?? null));
-      });
-    });
+    .action(submit);
+}
+
+async function submit(fileArguments: readonly string[], flags: SubmitOptions, command: Command): Promise<void> {
+  const files = fileArguments.length > 0 ? fileArguments : [await solutionToSubmit()];
+  const options = withFolderOptions(flags, files[0] ?? "");
+  const problem = options.problem ?? command.error("error: required option '-p, --problem <problem>' not specified");
+  const json = options.json === true;
+
+  const sourceLimit = async (): Promise<number | undefined> => {
+    await awaitStartingNode(options);
+    const { problems, sourceLimits } = await withApi(options, async (api) => await api.call("outline", {}));
+    return sourceLimits?.[problemNamed(problems, problem)?.id ?? ""];
+  };
+  const readSolution = async (): Promise<Submitted> => {
+    const solution = await readProgramFiles(files, options.language, SOURCE_BYTES_MAX, DISK, { sourceLimit }).catch(
+      asUsage,
+    );
+    const { paths } = solution;
+    if (paths.length > fileArguments.length && !json) printNote(`submitting ${printable(paths.join(", "))}\n`);
+    await noteNewerSolution("submit", paths);
+    return solution;
+  };
+
+  // Sources are read first, so that a mistyped name is reported even without a node. Only the node knows whether the
+  // problem takes answer files instead.
+  const sources = options.language === "text" || mayBeAnswers(files) ? undefined : await readSolution();
+  await awaitStartingNode(options);
+  await withApi(options, async (api) => {
+    const { problems, contest, name: contestName } = await api.call("outline", {});
+    const target = problemNamed(problems, problem);
+    const content = sources ?? (await (target?.isOutputOnly ? readAnswers(api, target.id, files) : readSolution()));
+
+    const request = { type: "submit", problem, language: content.language, ...encodedFiles(content.files) } as const;
+    const note = "no answer yet; still trying, so do not submit it again";
+    const { submission } = checked(await noteIfSlow(note, api.request(request)));
+
+    // A node of an earlier release does not know this operation.
+    const undelivered = await api.request({ type: "undelivered" }).catch(warnUnknown("whether it was delivered"));
+    const delivered = undelivered?.count === 0;
+    if (json) printJson({ type: "submitted", submission, contest, contestName, problem: target?.id, delivered });
+    else
+      print(
+        `submitted ${submission}\nto ${printable(`${contestName}`)}, problem ${titleAmong(problems, target?.id ?? problem)}`,
+      );
+
+    if (options.watch === true) await watch(api, submission, json);
+    else if (!delivered && !json) printNote(undeliveredNote(undelivered?.reason ?? null));
+  });
 }
 
 async function solutionToSubmit(): Promise<string> {
@@ -132,6 +138,7 @@ interface Submitted {
   readonly files: readonly GivenFile[];
 }
 
+/** Packs the answer files for an output-only problem into one file. */
 async function readAnswers(api: ApiClient, problem: string, files: readonly string[]): Promise<Submitted> {
   const { answers: tests = [], limits } = (await api.call("problem-page", { problem })).page;
   const packedBytes = (await api.call("rules", {})).problems.find(({ id }) => id === problem)?.sourceBytesMax ?? 0;
@@ -160,40 +167,44 @@ function asUsage(error: unknown): never {
   }
 }
 
+/** Prints the submission's progress until it has a verdict, and sets the exit code. */
 async function watch(api: ApiClient, submission: Hash, json: boolean): Promise<void> {
   const progress = new Progress();
-  let last: SubmissionView | undefined;
+  let latest: SubmissionView | undefined;
   const onInterrupt = (): void => {
     progress.clear();
-    const isDelivered = last !== undefined && last.phase !== "queued";
+    const isDelivered = latest !== undefined && latest.phase !== "queued";
     const state = isDelivered ? "still being judged" : "not delivered yet, so keep dikast running";
     process.stderr.write(`dikast: stopped watching; the submission is ${state}\n`);
     process.exit(EXIT_INTERRUPTED);
   };
   process.once("SIGINT", onInterrupt);
-  let shown = "";
+
+  let shownText = "";
   const show = (view: SubmissionView): void => {
-    last = view;
-    if (json) return printJson({ type: "submission", submission: last });
+    latest = view;
+    if (json) return printJson({ type: "submission", submission: latest });
     // The text also changes within a phase, when the submission has to wait for machines.
-    if (phaseText(last) !== shown) {
+    if (phaseText(latest) !== shownText) {
       progress.clear();
-      shown = phaseText(last);
-      if (last.phase !== "settled") print(shown);
+      shownText = phaseText(latest);
+      if (latest.phase !== "settled") print(shownText);
     }
-    if (last.progress !== null) progress.show(`test ${last.progress.done} of ${last.progress.total}`);
+    if (latest.progress !== null) progress.show(`test ${latest.progress.done} of ${latest.progress.total}`);
   };
+
   // A lost connection causes no event, so the stream does not say that the submission has begun to wait.
   const checkWait = async (): Promise<void> => {
-    const before = last;
-    if (before?.phase !== "queued") return;
+    const previous = latest;
+    if (previous?.phase !== "queued") return;
     const view = checked(await api.request({ type: "submission", submission })).submission;
-    if (last === before && view.phase === "queued" && view.waits !== before.waits) show(view);
+    if (latest === previous && view.phase === "queued" && view.waits !== previous.waits) show(view);
   };
   const timer = setInterval(
     () => void checkWait().catch(warnUnknown("why it is waiting", "DIKAST_API_CLOSED")),
     SLOW_MS,
   );
+
   try {
     for await (const body of api.stream({ type: "watch", submission })) show(checked(body).submission);
   } finally {
@@ -201,9 +212,10 @@ async function watch(api: ApiClient, submission: Hash, json: boolean): Promise<v
     process.removeListener("SIGINT", onInterrupt);
   }
   progress.clear();
-  if (last === undefined) throw new CommandError("DIKAST_API_CLOSED", "the node stopped before the verdict arrived");
-  const view = await withDetail(api, last);
+  if (latest === undefined) throw new CommandError("DIKAST_API_CLOSED", "the node stopped before the verdict arrived");
+
+  const view = await withDetail(api, latest);
   if (!json) print(verdictLines(view, await api.call("node", {}), (await api.call("status", {})).status).join("\n"));
-  else if (view !== last) printJson({ type: "submission", submission: view });
-  if (last.verdict !== "AC") process.exitCode = EXIT_NOT_ACCEPTED;
+  else if (view !== latest) printJson({ type: "submission", submission: view });
+  if (latest.verdict !== "AC") process.exitCode = EXIT_NOT_ACCEPTED;
 }

@@ -51,6 +51,7 @@ import { hinted } from "../support/command-scope.ts";
 interface TestOptions extends SharedOptions, MacroOptions {
   readonly full?: true;
   readonly problem?: string;
+  /** The file with the interactor's lines, or true if the user types them. */
   readonly jury?: string | true;
   readonly input?: string;
   readonly watch?: true;
@@ -103,15 +104,16 @@ Examples:
   dikast test guess.py --jury talk.txt
 `,
     )
-    .action(async (named: string | undefined, more: string[], given: TestOptions, command: Command) => {
-      const files = [named ?? (await mainFileHere("test")), ...more] as const;
-      const options = given.jury === undefined ? withFolderOptions(given, files[0]) : given;
+    .action(async (mainFile: string | undefined, otherFiles: string[], flags: TestOptions, command: Command) => {
+      const files = [mainFile ?? (await mainFileHere("test")), ...otherFiles] as const;
+      const options = flags.jury === undefined ? withFolderOptions(flags, files[0]) : flags;
       const folder = ownFolderOf(files[0], options.problem);
       const { problem, jury, watch } = options;
       if (problem === undefined && jury === undefined)
         throw usageError("name the problem with --problem A or --problem DIR");
       if (watch === true && jury === true)
         throw usageError("--watch needs the interactor's lines in a file: --jury FILE");
+
       const mayUseNode = command.getOptionValueSource("sandbox") === "default";
       const run = async (signal: AbortSignal): Promise<void> => {
         const program = await readProgramOf(files, options.language, { macros: options });
@@ -120,10 +122,11 @@ Examples:
         if (jury !== undefined) await playInteractor(withMacros(program, options), options, signal);
         else await testSamples(program, { ...options, problem: problem ?? "", mayUseNode, folder }, signal);
       };
+
       await withInterrupt(async (signal) => {
         if (watch !== true) return await run(signal);
         // A mistyped file name is reported at once instead of being watched.
-        for (const each of expandPatterns(files)) await readInput(each, Infinity);
+        for (const file of expandPatterns(files)) await readInput(file, Infinity);
         const tests = folder === undefined ? [] : [path.join(folder, TEST_FOLDER)];
         const watched = [...expandPatterns(files), ...(typeof jury === "string" ? [jury] : [])];
         await runOnEverySave(watched, { json: options.json === true, signal, folders: tests }, async (cancelled) => {
@@ -136,6 +139,7 @@ Examples:
 
 interface SampleOptions extends TestOptions {
   readonly problem: string;
+  /** False if the user has chosen a sandbox, which the running node might not have. */
   readonly mayUseNode: boolean;
   /** The problem's folder, which may have the contestant's own tests. */
   readonly folder: string | undefined;
@@ -145,19 +149,22 @@ async function testSamples(program: Program, options: SampleOptions, signal: Abo
   const { problem, folder, json } = options;
   const progress = new Progress();
   const input = inputOf(options);
-  const own = folder === undefined || input !== null ? NO_OWN_TESTS : await ownTestsIn(folder);
+  const ownTests = folder === undefined || input !== null ? NO_OWN_TESTS : await ownTestsIn(folder);
+
   const test = async (tester: Tester): Promise<void> => {
     const onProgress = (text: string): void => progress.show(text);
-    const result = await runSamples(tester, { problem, input, own: own.tests, signal, onProgress });
+    const result = await runSamples(tester, { problem, input, own: ownTests.tests, signal, onProgress });
     const { verdict, compileLog, skipped = [] } = result;
     progress.clear();
-    for (const note of own.notes) printNote(`note: ${printable(note)}\n`);
+
+    for (const note of ownTests.notes) printNote(`note: ${printable(note)}\n`);
     if (json === true) printTestRunJson(result, await tester.costPerVirtualMs());
     else {
       if (compileLog !== "") printVerbatimNote(`${printable(compileLog).trimEnd()}\n`);
       print(tableText(result));
     }
     if (verdict !== "AC") process.exitCode = EXIT_NOT_ACCEPTED;
+
     const failed = firstFailure(result);
     if (failed !== undefined) await reportFailure(tester, failed, program, options);
     else if (json !== true) printParagraph(passedText(result, options.full ? FULL : SHORT));
@@ -174,6 +181,7 @@ function printParagraph(text: string): void {
   if (text !== "") print(`\n${text}`);
 }
 
+/** Prints the failed test, and runs it again with checks to find the cause. */
 async function reportFailure(
   tester: Tester,
   failed: ShownRun,
@@ -186,25 +194,32 @@ async function reportFailure(
     if (explanation?.cause != null) printJson({ type: "explanation", id: name, ...explanation });
     return;
   }
+
   const context = { name, sources, room: options.full ? FULL : SHORT };
   // The checker has named the cause of a wrong answer. A checked run takes seconds, and rarely adds to it.
   const isExplained = failed.verdict === "WA";
   if (isExplained) printParagraph(runText(failed, context));
+
   const progress = new Progress();
   progress.show("looking for the cause …");
-  const found = await explainFailure(tester, failed, inputOf(options)).finally(() => progress.clear());
-  const cause = causeText(failed, { ...context, found });
-  if (!isExplained) printParagraph(runText(failed, { ...context, found }));
+  const diagnosis = await explainFailure(tester, failed, inputOf(options)).finally(() => progress.clear());
+  const cause = causeText(failed, { ...context, found: diagnosis });
+  if (!isExplained) printParagraph(runText(failed, { ...context, found: diagnosis }));
   else if (cause !== causeText(failed, context)) printParagraph(cause);
-  if (failed.turns?.every(({ instance }) => instance === undefined) === true)
+
+  // In a communication task the turns belong to several instances of the program, which cannot be played by hand.
+  const hadInteractor = failed.turns?.every(({ instance }) => instance === undefined) === true;
+  if (hadInteractor)
     printParagraph(hinted("To try other replies, play the interactor yourself: dikast test FILE --jury"));
 }
 
-/** The folder of the file, if it is that of the problem being tested. */
+/** The file's folder, if `problems --download` made it for the problem that is being tested. */
 function ownFolderOf(file: string, problem: string | undefined): string | undefined {
   const folder = problemFolderOf(file);
-  const names = [markerIn(folder)?.problem, path.basename(folder)].map((name) => name?.toLowerCase());
-  return names[0] !== undefined && names.includes(problem?.toLowerCase() ?? "") ? folder : undefined;
+  const markedProblem = markerIn(folder)?.problem;
+  if (markedProblem === undefined) return undefined;
+  const names = [markedProblem, path.basename(folder)].map((name) => name.toLowerCase());
+  return names.includes(problem?.toLowerCase() ?? "") ? folder : undefined;
 }
 
 async function playInteractor(

@@ -1,4 +1,10 @@
-/** Prints what happens in the network: each event once, however many nodes report it. */
+/**
+ * Prints what happens in the demo's network. Every node reports its events as *notices*, and each event is printed
+ * once, however many nodes report it.
+ *
+ * The *sage* is the organizer's node. Time is divided into *sessions*. In each, the participants are drawn into
+ * *clusters* that judge together, and elect a leader for each cluster and a central one.
+ */
 import process from "node:process";
 import { currentTime } from "../../system/clock/index.ts";
 import { DISPUTE_PANEL, type NodeId } from "../../protocol/model/index.ts";
@@ -9,11 +15,22 @@ import type { AnyNotice, NodeProcess } from "./node-process.ts";
 import { type Activity, StatusLine } from "./status-line.ts";
 
 /** Events that are printed with the name of the reporting node. */
-const LOCAL: ReadonlySet<string> = new Set(["evaluation-finished", "escalated", "caught-up", "submission-refused"]);
+const LOCAL_EVENTS: ReadonlySet<string> = new Set([
+  "evaluation-finished",
+  "escalated",
+  "caught-up",
+  "submission-refused",
+]);
 /** The sage already reports registrations, so each node's own report would only repeat them. */
-const SILENT: ReadonlySet<string> = new Set(["contest-known", "registered", "vote-cast", "keys-released", "roster"]);
+const SILENT_EVENTS: ReadonlySet<string> = new Set([
+  "contest-known",
+  "registered",
+  "vote-cast",
+  "keys-released",
+  "roster",
+]);
 /** The protocol's ordinary work, which only `--verbose` prints. */
-const ROUTINE: ReadonlySet<string> = new Set([
+const ROUTINE_EVENTS: ReadonlySet<string> = new Set([
   "admitted",
   "registration-closed",
   "session-started",
@@ -27,9 +44,11 @@ const ROUTINE: ReadonlySet<string> = new Set([
   "returned",
 ]);
 /** `--once` prints one line of its own for each submission instead. */
-const OF_SUBMISSIONS: ReadonlySet<string> = new Set(["submission-accepted", "verdict-settled", "disputed"]);
+const SUBMISSION_EVENTS: ReadonlySet<string> = new Set(["submission-accepted", "verdict-settled", "disputed"]);
 /** How many events are remembered for deduplication. Old ones do not recur. */
 const SEEN_MAX = 20_000;
+/** Catching up on this many blocks of the log is not worth a line. */
+const ROUTINE_LAG_BLOCKS = 3;
 const COLUMNS_DEFAULT = 80;
 /** As wide as the time that begins a line. */
 const INDENT = " ".repeat(8);
@@ -53,11 +72,11 @@ export class Narrator {
   readonly #options: NarratorOptions;
   readonly #status = new StatusLine(() => this.#time());
   readonly #startedMs = currentTime();
-  readonly #seen = new Set<string>();
+  readonly #seenKeys = new Set<string>();
   readonly #sessions = new Set<number>();
   readonly #elections = new Set<string>();
   #clusters = 0;
-  #quiet = false;
+  #isSilenced = false;
 
   constructor(json: boolean, names: NoticeNames, options: NarratorOptions = {}) {
     this.#json = json;
@@ -72,17 +91,18 @@ export class Narrator {
   /** Suppresses the disconnects that are reported during shutdown. */
   silence(): void {
     this.waitFor(undefined);
-    this.#quiet = true;
+    this.#isSilenced = true;
   }
 
   /** Names the activity to show as progress, until the next call. */
   waitFor(activity: Activity | undefined): void {
-    if (!this.#json && !this.#quiet) this.#status.set(activity);
+    if (!this.#json && !this.#isSilenced) this.#status.set(activity);
   }
 
+  /** Prints wrapped text with a timestamp. */
   say(line: string): void {
-    const lines = wrapped(line, (process.stdout.columns || COLUMNS_DEFAULT) - INDENT.length);
-    this.row(lines.replaceAll("\n", `\n${INDENT}`));
+    const text = wrapped(line, (process.stdout.columns || COLUMNS_DEFAULT) - INDENT.length);
+    this.row(text.replaceAll("\n", `\n${INDENT}`));
   }
 
   /** Says something only with `--verbose`. */
@@ -106,33 +126,37 @@ export class Narrator {
 
   /** Prints a line without a timestamp. */
   plain(line: string): void {
-    if (this.#json || this.#quiet) return;
+    if (this.#json || this.#isSilenced) return;
     this.#status.makeRoom();
     print(line);
   }
 
+  /** Prints one of the demo's own events, only with `--json`. */
   event(type: string, fields: Readonly<Record<string, unknown>>): void {
     if (this.#json) printJson({ type, at: currentTime(), ...fields });
   }
 
   onNotice(node: NodeProcess, notice: AnyNotice): void {
     this.#count(notice);
+
     const key = keyOf(node, notice);
-    if (this.#quiet || key === undefined || this.#seen.has(key)) return;
-    if (this.#seen.size >= SEEN_MAX) this.#seen.clear();
-    this.#seen.add(key);
+    if (this.#isSilenced || key === undefined || this.#seenKeys.has(key)) return;
+    if (this.#seenKeys.size >= SEEN_MAX) this.#seenKeys.clear();
+    this.#seenKeys.add(key);
+
     if (this.#json) {
       printJson({ at: currentTime(), reporter: node.name, ...notice });
       return;
     }
+
     const { verbose = false, once = false } = this.#options;
-    const isWanted = once
-      ? !ROUTINE.has(notice.type) && !OF_SUBMISSIONS.has(notice.type)
-      : !ROUTINE.has(notice.type) || isInTimeline(notice);
-    if (!verbose && !isWanted) return;
-    const line = SILENT.has(notice.type) ? undefined : this.#lineOf(notice);
+    const isShownByDefault = once
+      ? !ROUTINE_EVENTS.has(notice.type) && !SUBMISSION_EVENTS.has(notice.type)
+      : !ROUTINE_EVENTS.has(notice.type) || isInTimeline(notice);
+    if (!verbose && !isShownByDefault) return;
+    const line = SILENT_EVENTS.has(notice.type) ? undefined : this.#lineOf(notice);
     if (line === undefined) return;
-    this.say(`${LOCAL.has(notice.type) ? `${node.name}: ` : ""}${line}`);
+    this.say(`${LOCAL_EVENTS.has(notice.type) ? `${node.name}: ` : ""}${line}`);
   }
 
   #lineOf(notice: AnyNotice): string | undefined {
@@ -217,7 +241,7 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
       return `${notice.type} ${node.name} ${notice.submission} ${notice.attempt}`;
     case "quarantined":
     case "released":
-      return `${notice.type} ${notice.node} ${minute()}`;
+      return `${notice.type} ${notice.node} ${timeSlot()}`;
     case "disputed":
     case "dispute-heard":
       return `${notice.type} ${notice.submission}`;
@@ -226,7 +250,7 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "guest-removed":
       return `removed ${notice.guest}`;
     case "died":
-      return `died ${notice.peer} ${minute()}`;
+      return `died ${notice.peer} ${timeSlot()}`;
     case "notice-posted":
       return `notice ${notice.id}`;
     case "question-asked":
@@ -239,16 +263,16 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
     case "order-void":
       return `void ${notice.order}`;
     case "rejudged":
-      return `rejudged ${notice.submission} ${minute()}`;
+      return `rejudged ${notice.submission} ${timeSlot()}`;
     case "recovery":
     case "council-recovered":
       return `${notice.type} ${notice.council.join()}`;
     case "excluded":
       return `excluded ${notice.node} ${notice.offence}`;
     case "returned":
-      return `returned ${notice.peer} ${minute()}`;
+      return `returned ${notice.peer} ${timeSlot()}`;
     case "caught-up":
-      return notice.to - notice.from > 3 ? `caught-up ${node.name} ${notice.to}` : undefined;
+      return notice.to - notice.from > ROUTINE_LAG_BLOCKS ? `caught-up ${node.name} ${notice.to}` : undefined;
     case "fork":
       return `fork ${notice.index}`;
     case "fork-merged":
@@ -287,8 +311,8 @@ function keyOf(node: NodeProcess, notice: AnyNotice): string | undefined {
   }
 }
 
-/** Several nodes notice the same death within a moment. */
-function minute(): number {
+/** Numbers the half minutes. Reports of an event that can recur, such as a node's death, count as one within a slot. */
+function timeSlot(): number {
   return Math.floor(currentTime() / 30_000);
 }
 

@@ -1,4 +1,9 @@
-/** Turns the state machines' notices into lines of text. */
+/**
+ * Turns *notices*, the events that a node reports, into lines for the terminal. The sentences use these terms: a *sage*
+ * is an organizer's node, and a *standby* can take over from it. The *council* is the few nodes that sign the blocks of
+ * the contest's log, and a *fork* is two versions of that log. In each *session*, the nodes are drawn into *clusters*
+ * that judge together.
+ */
 import { DISPUTE_PANEL, type NodeId, PANEL, TRUSTED } from "../../protocol/model/index.ts";
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
@@ -18,7 +23,8 @@ const REVIEW_TEXTS = {
   ignored: "a removed machine has made decisions, which are ignored\n  review them with `dikast decide`",
 } as const;
 
-const CHANGES: Readonly<Record<string, string>> = {
+/** What an organizer has done, by the type of the command. */
+const COMMAND_TEXTS: Readonly<Record<string, string>> = {
   "accept-time": "accepted a submission's time",
   adjust: "adjusted a team's score",
   "close-disputes": "closed the disputes",
@@ -74,11 +80,13 @@ export function noticeLine(
   names: NoticeNames,
 ): string | undefined {
   const name = (id: NodeId): string => printable(names.node(id));
-  const list = (ids: readonly NodeId[]): string => ids.map(name).join(", ");
+  const nameList = (ids: readonly NodeId[]): string => ids.map(name).join(", ");
   // This node's own name is "you", which takes another form of the verb.
-  const does = (id: NodeId, verb: string, afterYou: string): string =>
-    `${name(id)} ${name(id) === "you" ? afterYou : verb}`;
+  const withVerb = (id: NodeId, thirdPerson: string, secondPerson: string): string =>
+    `${name(id)} ${name(id) === "you" ? secondPerson : thirdPerson}`;
+
   switch (notice.type) {
+    // Registration and the start.
     case "admitted":
       return `${printable(notice.displayName)} registered (${notice.registered} in total)`;
     case "registered":
@@ -99,17 +107,21 @@ export function noticeLine(
     case "keys-released":
       // A sage's own machine reports this too.
       return "keys" in notice ? "keys released; the problems are open" : undefined;
+
+    // Elections.
     case "session-started":
-      return `session ${notice.session}: ${notice.clusters.map((members, index) => `cluster ${index} = ${list(members)}`).join(" · ")}`;
+      return `session ${notice.session}: ${notice.clusters.map((members, index) => `cluster ${index} = ${nameList(members)}`).join(" · ")}`;
     case "vote-cast":
       return styled(
         "dim",
         `you vote for ${name(notice.candidate).replace(/^you$/, "yourself")} in ${scopeText(notice.scope)}, round ${notice.round}`,
       );
     case "leader-elected":
-      return `${styled("cyan", does(notice.leader, "leads", "lead"))} ${scopeText(notice.scope)} (elected by ${list(notice.voters)})`;
+      return `${styled("cyan", withVerb(notice.leader, "leads", "lead"))} ${scopeText(notice.scope)} (elected by ${nameList(notice.voters)})`;
     case "re-election":
       return styled("yellow", `new election in ${scopeText(notice.scope)}: ${notice.reason}`);
+
+    // Judging.
     case "submission-accepted":
       return `${name(notice.submitter)} submitted ${names.problem(notice.problem)} (${notice.submission.slice(0, 8)})`;
     case "submission-refused":
@@ -133,26 +145,31 @@ export function noticeLine(
         `${notice.submission.slice(0, 8)}: results differ or are late, asking ${notice.asked} more`,
       );
     case "verdict-settled":
-      return `${verdictText(notice.verdict)} for ${name(notice.submitter)} on ${names.problem(notice.problem)} (${notice.submission.slice(0, 8)}): ${judgesText(notice.cluster)}, signed by ${list(notice.voters)}, ${(notice.tookMs / 1000).toFixed(1)} s`;
+      return `${verdictText(notice.verdict)} for ${name(notice.submitter)} on ${names.problem(notice.problem)} (${notice.submission.slice(0, 8)}): ${judgesText(notice.cluster)}, signed by ${nameList(notice.voters)}, ${(notice.tookMs / 1000).toFixed(1)} s`;
     case "dead-letter":
       return styled("magenta", `${notice.submission.slice(0, 8)} could not be judged (JE)`);
+
+    // Nodes that fail or lie.
     case "suspected":
     case "died":
       return styled("yellow", `${name(notice.peer)} ${notice.type === "died" ? "is offline" : "is not responding"}`);
     case "guest-removed":
       return styled("yellow", `the guest ${name(notice.guest)} was removed: ${printable(notice.reason)}`);
     case "excluded":
-      return styled("red", `${does(notice.node, "is", "are")} excluded for ${notice.offence}: the proof is in the log`);
+      return styled(
+        "red",
+        `${withVerb(notice.node, "is", "are")} excluded for ${notice.offence}: the proof is in the log`,
+      );
     case "disputed":
-      return `the verdict of ${notice.submission.slice(0, 8)} is disputed by ${notice.by === null ? list(notice.dissenters) || "a random audit" : name(notice.by)}; it will be reviewed in session ${notice.session}`;
+      return `the verdict of ${notice.submission.slice(0, 8)} is disputed by ${notice.by === null ? nameList(notice.dissenters) || "a random audit" : name(notice.by)}; it will be reviewed in session ${notice.session}`;
     case "jury-drawn":
-      return `${notice.members.length} judges run ${notice.submission.slice(0, 8)} again, and ${notice.quorum} must agree: ${list(notice.members)}`;
+      return `${notice.members.length} judges run ${notice.submission.slice(0, 8)} again, and ${notice.quorum} must agree: ${nameList(notice.members)}`;
     case "verdicts-confirmed":
       return undefined;
     case "dispute-heard":
       if (notice.confirmedBy !== undefined && notice.outcome === "overturned") {
         const change = `${verdictText(notice.before)} → ${verdictText(notice.after)}`;
-        const signers = notice.liars.length === 0 ? "" : `; the false verdict was signed by ${list(notice.liars)}`;
+        const signers = notice.liars.length === 0 ? "" : `; the false verdict was signed by ${nameList(notice.liars)}`;
         return `an organizer's machine corrected the verdict of ${notice.submission.slice(0, 8)}: ${change}${signers}`;
       }
       return styled(
@@ -162,19 +179,24 @@ export function noticeLine(
     case "quarantined":
       return styled(
         "yellow",
-        `${does(notice.node, "is", "are")} on probation after repeatedly disagreeing with verdicts`,
+        `${withVerb(notice.node, "is", "are")} on probation after repeatedly disagreeing with verdicts`,
       );
     case "released":
       if (notice.acquitted === true)
-        return `${does(notice.node, "is", "are")} no longer excluded: an organizer's machine found no lie`;
+        return `${withVerb(notice.node, "is", "are")} no longer excluded: an organizer's machine found no lie`;
       return `${name(notice.node)} passed probation; the results count again`;
+
+    // Outages, and the repair of the log.
     case "false-recovery":
-      return styled("red", `${list(notice.voters)} replaced a council that was working; this machine overrules them`);
+      return styled(
+        "red",
+        `${nameList(notice.voters)} replaced a council that was working; this machine overrules them`,
+      );
     case "recovery":
       if (notice.isClosing === true) return "contestants have left, so the organizer's machine finishes the contest";
       return styled(
         "red",
-        `the council has stopped working, and is being replaced\n  new council: ${list(notice.council)}`,
+        `the council has stopped working, and is being replaced\n  new council: ${nameList(notice.council)}`,
       );
     case "fork":
       return styled(
@@ -208,7 +230,7 @@ export function noticeLine(
         `${name(notice.submitter) === "you" ? "your" : `${name(notice.submitter)}'s`} submission ${notice.submission.slice(0, 8)} arrived ${formatDuration(notice.at - notice.claimedAt)} late\n  no one attested the time that it claims\n  the organizers decide on that time if it changes a result`,
       );
     case "council-recovered":
-      return styled("cyan", `the log continues with the new council:\n  ${list(notice.council)}`);
+      return styled("cyan", `the log continues with the new council:\n  ${nameList(notice.council)}`);
     case "returned":
       return `${name(notice.peer)} is back`;
     case "caught-up":
@@ -219,12 +241,12 @@ export function noticeLine(
       if (notice.standby !== undefined)
         return styled(
           "cyan",
-          `${does(notice.to, "is", "are")} ${notice.standby ? "now" : "no longer"} a standby of the organizer's node`,
+          `${withVerb(notice.to, "is", "are")} ${notice.standby ? "now" : "no longer"} a standby of the organizer's node`,
         );
       return styled(
         "cyan",
         notice.from === notice.to
-          ? `${does(notice.to, "is", "are")} the organizer's node again`
+          ? `${withVerb(notice.to, "is", "are")} the organizer's node again`
           : `${name(notice.to)} took over from ${name(notice.from)} as the organizer's node`,
       );
     case "final-tests-withheld":
@@ -234,6 +256,8 @@ export function noticeLine(
         "red",
         "the organizer restarted the contest without this node; join again with the same invite and a different --data-dir",
       );
+
+    // This machine's health.
     case "clock-changed":
       return notice.warning === null
         ? styled("cyan", "the clock warning no longer applies")
@@ -245,13 +269,15 @@ export function noticeLine(
       return styled("yellow", notice.warnings.join(" "));
     case "battery-changed":
       return styled(notice.isLow ? "yellow" : "cyan", notice.text);
+
+    // Announcements, clarifications and the organizers' commands.
     case "notice-posted":
       return styled("bold", `announcement: ${printable(notice.text)}`);
     case "problem-replaced":
       if (notice.isEarly === true) return undefined;
       return styled("bold", `new test data for ${names.problem(notice.problem)} (revision ${notice.revision})`);
     case "question-asked":
-      return `${does(notice.asker, "asks", "ask")}${notice.problem === null ? "" : ` about ${names.problem(notice.problem)}`} (${notice.question.slice(0, 8)})`;
+      return `${withVerb(notice.asker, "asks", "ask")}${notice.problem === null ? "" : ` about ${names.problem(notice.problem)}`} (${notice.question.slice(0, 8)})`;
     case "question-answered":
       return `question ${notice.question.slice(0, 8)} answered${notice.toAll ? " publicly" : ""}`;
     case "contest-changed":
@@ -261,7 +287,7 @@ export function noticeLine(
       if (notice.change === "switch-sandbox") return "the contest now uses the upgraded sandbox";
       // A pupil's first sign-in can cause this one.
       if (notice.change === "teams") return "the list of teams has changed";
-      return styled("bold", `${name(notice.by)} ${CHANGES[notice.change] ?? "made a decision"}`);
+      return styled("bold", `${name(notice.by)} ${COMMAND_TEXTS[notice.change] ?? "made a decision"}`);
     case "window-opened":
       return `${name(notice.team)} pressed Start`;
     case "verdict-overridden":
@@ -286,6 +312,8 @@ export function noticeLine(
       return `rejudged ${notice.submission.slice(0, 8)} ${verdictText(notice.before)} → ${verdictText(notice.after)}`;
     case "removed":
       return `${name(notice.node)} removed: ${printable(notice.reason)}`;
+
+    // These are of no interest to people.
     case "contest-known":
     case "roster-signed":
     case "revealed":
@@ -317,6 +345,7 @@ function attemptText(attempt: number): string {
   return attempt <= 1 ? "" : ` (attempt ${attempt})`;
 }
 
+/** Some cluster numbers are reserved for groups of judges that are not drawn in a session. */
 function judgesText(cluster: number): string {
   const reserved = { [DISPUTE_PANEL]: "dispute panel", [TRUSTED]: "trusted judges", [PANEL]: "panel of solvers" };
   return reserved[cluster] ?? `cluster ${cluster}`;

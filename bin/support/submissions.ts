@@ -1,4 +1,8 @@
-/** Describes a submission's state and result. */
+/**
+ * Describes a submission's state and result for the terminal. A `view` is a submission as the node knows it. Judges
+ * measure *cost*, a count that is shown as time. Scores are in *micros*, millionths of a point. *Pretests* are the
+ * tests that run during the contest, if the others run only after its end.
+ */
 import { delay, monotonicTime } from "../../system/clock/index.ts";
 import { formatBytes, formatBytesBound, formatMs, formatMsBound, formatPoints } from "../../protocol/model/format.ts";
 import type { Status, SubmissionView } from "../../sessions/index.ts";
@@ -17,8 +21,8 @@ const DETAIL_POLL_MS = 50;
 export async function withDetail(api: ApiClient, view: SubmissionView): Promise<SubmissionView> {
   let latest = view;
   if (view.phase !== "settled") return view;
-  const until = monotonicTime() + DETAIL_TIMEOUT_MS;
-  while (latest.compileLog === null && monotonicTime() < until) {
+  const deadlineMs = monotonicTime() + DETAIL_TIMEOUT_MS;
+  while (latest.compileLog === null && monotonicTime() < deadlineMs) {
     await delay(DETAIL_POLL_MS);
     const request = { type: "submission", submission: view.submission } as const;
     latest = checked(await api.request(request)).submission;
@@ -37,13 +41,18 @@ export function timeText(view: SubmissionView, { judge }: NodeInfo, status: Stat
 
 /** The points as the scoreboard counts them. Empty if the contest has no points. */
 export function pointsText({ problem, verdict, scoreMicros }: SubmissionView, { points }: NodeInfo): string {
-  const worth = points?.find(({ id }) => id === problem);
-  if (worth === undefined || verdict === null || verdict === "CE" || scoreMicros === null) return "";
-  if (worth.optimization !== undefined)
+  const scale = points?.find(({ id }) => id === problem);
+  if (scale === undefined || verdict === null || verdict === "CE" || scoreMicros === null) return "";
+  if (scale.optimization !== undefined)
     return scoreMicros === 0 && verdict !== "AC" ? "" : `value ${formatPoints(scoreMicros)}`;
-  const { fullScoreMicros, pointsMicros, worstScoreMicros } = worth;
-  const best = worstScoreMicros === undefined ? scoreMicros : verdict === "AC" ? worstScoreMicros - scoreMicros : 0;
-  return formatPoints(fullScoreMicros === null ? best : (pointsMicros / fullScoreMicros) * Math.max(0, best));
+
+  const { fullScoreMicros, pointsMicros, worstScoreMicros } = scale;
+  // Where a lower score is better, an accepted solution earns its distance from the worst score.
+  const earnedMicros =
+    worstScoreMicros === undefined ? scoreMicros : verdict === "AC" ? worstScoreMicros - scoreMicros : 0;
+  return formatPoints(
+    fullScoreMicros === null ? earnedMicros : (pointsMicros / fullScoreMicros) * Math.max(0, earnedMicros),
+  );
 }
 
 export function phaseText(view: SubmissionView): string {
@@ -78,10 +87,10 @@ export function namedTests({ tests }: SubmissionView, status: Status): NonNullab
 
 /** A package can accept a partial solution, so "AC" alone would read as full marks. */
 function partialNote({ problem }: SubmissionView, { points }: NodeInfo, earned: string): string {
-  const worth = points?.find(({ id }) => id === problem);
-  if (worth === undefined || worth.fullScoreMicros === null) return "";
-  const full = formatPoints(worth.pointsMicros);
-  return earned === full || earned === "0" ? "" : ` of ${full} (partially correct)`;
+  const scale = points?.find(({ id }) => id === problem);
+  if (scale === undefined || scale.fullScoreMicros === null) return "";
+  const fullPoints = formatPoints(scale.pointsMicros);
+  return earned === fullPoints || earned === "0" ? "" : ` of ${fullPoints} (partially correct)`;
 }
 
 function judgesText({ verdict, voters }: SubmissionView): string {
@@ -93,25 +102,28 @@ function judgesText({ verdict, voters }: SubmissionView): string {
 
 /** The verdict and its signers, the first failed test, points, time, memory and compiler output. */
 export function verdictLines(view: SubmissionView, info: NodeInfo, status: Status): readonly string[] {
-  const signed = judgesText(view);
+  const judges = judgesText(view);
   const { override } = view;
-  const source =
+  const decidedBy =
     override === undefined
-      ? signed
+      ? judges
       : `set by the jury instead of ${override.judged.verdict}: ${printable(override.reason)}`;
-  const lines = [`${verdictText(view.verdict ?? "JE")}  ${source}`];
+  const lines = [`${verdictText(view.verdict ?? "JE")}  ${decidedBy}`];
   const change = changeText(view);
   if (change !== undefined) lines.push(change);
   if (override === undefined && (view.confirmation === "confirmed" || view.confirmation === "corrected"))
     lines.push(`an organizer's machine ran it again and ${view.confirmation} the verdict`);
+
   const isPretested = status.secrecy?.pretests.includes(view.problem) === true;
   const isSamplesOnly = isPretested && status.secrecy?.samplesOnly === true && override === undefined;
   if (isSamplesOnly) lines.push("only the samples were run; the hidden tests decide after the end");
   else if (view.verdict === "AC" && isPretested)
     lines.push("these were only the pretests; the final tests decide after the end");
-  const isAnswers = view.language === "text";
-  const failed = isAnswers ? undefined : namedTests(view, status).find(({ verdict }) => verdict !== "AC");
-  if (failed !== undefined) lines.push(`first failed test: ${printable(failed.id)} (${failed.verdict})`);
+
+  const isOutputOnly = view.language === "text";
+  const failedTest = isOutputOnly ? undefined : namedTests(view, status).find(({ verdict }) => verdict !== "AC");
+  if (failedTest !== undefined) lines.push(`first failed test: ${printable(failedTest.id)} (${failedTest.verdict})`);
+
   const points = isSamplesOnly ? "" : pointsText(view, info);
   const isRelative = info.points?.some(({ id, optimization }) => id === view.problem && optimization) === true;
   if (points !== "")
@@ -120,13 +132,15 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
         ? `average ${points}; the scoreboard has the points`
         : `points: ${points}${partialNote(view, info, points)}`,
     );
-  if (view.testValues !== undefined && (isAnswers || view.testValues.length > 1))
+  if (view.testValues !== undefined && (isOutputOnly || view.testValues.length > 1))
     lines.push(`by test: ${view.testValues.map((value) => (value === null ? "-" : formatPoints(value))).join(" ")}`);
-  if (isAnswers && view.verdict === "WA" && info.points !== null)
+  if (isOutputOnly && view.verdict === "WA" && info.points !== null)
     lines.push("some answers are wrong or missing; the best answer to each test counts across your submissions");
+
   const time = timeText(view, info, status);
   const memory = (isRoundedUp(view, status) ? formatBytesBound : formatBytes)(view.memoryBytesMax ?? 0);
   if (time !== "") lines.push(`time ${time}, memory ${memory}`);
+
   if (view.verdict === "CE" && view.compileLog !== null) lines.push("", printable(view.compileLog).trimEnd());
   else lines.push(...(view.compileLog?.match(/^hint: .*/gm) ?? []).map((hint) => printable(hint)));
   return lines;

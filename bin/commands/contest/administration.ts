@@ -1,4 +1,8 @@
-/** The organizer's admin commands, such as `dikast contest pause`, and `dikast contest state`. */
+/**
+ * The organizer's commands that steer a running contest, such as `dikast contest pause`, and `dikast contest state`.
+ * Each command is signed and written to the contest's log. `life` is the node's view of the contest's course (its
+ * times, pauses and open work), and `life.mayOrder` says whether this node may give commands.
+ */
 import type { Command } from "commander";
 import { currentTime } from "../../../system/clock/index.ts";
 import type { AdministrationView } from "../../../sessions/index.ts";
@@ -29,42 +33,27 @@ const END_DELAY_MS = 5_000;
 export function registerAdministration(contest: Command): void {
   withSharedOptions(contest.command("state"))
     .description("show the contest's state: who is ready for its start, or what prevents finalizing it")
-    .action(async (options: SharedOptions) => {
-      const { status } = await ask(options, { type: "status" });
-      if ((status.phase === "waiting" || status.phase === "joining") && status.council.length === 0)
-        return await withApi(options, async (api) => await printEarlyState(api, status, options));
-      const { life } = await ask(options, { type: "life" });
-      // A node of an earlier release does not know the operation.
-      const reviewed = life.mayOrder ? await reviewAt(options).catch(warnUnknown("what has arrived late")) : undefined;
-      if (options.json === true)
-        printJson({ type: "life", life, ...(reviewed && { review: reviewed.review, claims: reviewed.claims }) });
-      else
-        print(
-          [
-            stateText(life, await withApi(options, async (api) => await concealmentAt(api, life.frozenFrom !== null))),
-            ...(life.mayOrder ? await confirmationLines(options) : []),
-            ...(reviewed === undefined ? [] : revisionLines(reviewed)),
-            ...(life.mayOrder ? await openLines(options, life) : []),
-          ].join("\n"),
-        );
-    });
+    .action(printState);
+
   withSharedOptions(contest.command("extend"))
     .description("move the end: 10m later, -5m sooner; can reopen a contest that has just ended")
     .argument("<duration>", "10m, 90s, 1h30m, -5m")
     // `-5m` is a duration, not an option.
     .allowUnknownOption()
     .action(async (text: string, options: SharedOptions) => {
-      const done = async (): Promise<string> => {
+      const confirmation = async (): Promise<string> => {
         const { hasLobby, durationMs } = (await ask(options, { type: "status" })).status;
         if (hasLobby === true) return `the contest now lasts ${formatDuration(durationMs ?? 0)}`;
         const { endsAt } = (await ask(options, { type: "life" })).life;
         return endsAt === null ? "the contest's length has changed" : `the contest now ends at ${formatTime(endsAt)}`;
       };
-      await sendAdminCommand(options, { type: "extend", byMs: signedDuration(text) }, done);
+      await sendAdminCommand(options, { type: "extend", byMs: signedDuration(text) }, confirmation);
     });
+
   withSharedOptions(contest.command("end"))
     .description("end the contest in five seconds; `extend` can reopen it")
     .action(endNow);
+
   registerSchedule(contest);
   registerClock(contest);
   registerExtraTime(contest);
@@ -72,14 +61,16 @@ export function registerAdministration(contest: Command): void {
   registerSettle(contest);
   registerHeld(contest);
   registerTimes(contest);
+
   withSharedOptions(contest.command("pause"))
     .description("stop the contest's clock: no submissions until you resume; the end moves by the length of the pause")
     .option("--reason <text>", "shown to all participants", "")
     .action(async (options: SharedOptions & { readonly reason: string }) => {
       await sendAdminCommand(options, { type: "pause", reason: options.reason }, "the contest is paused");
     });
-  simple(contest, "resume", "resume a paused contest", "the contest is resumed");
-  simple(contest, "freeze", "freeze the public scoreboard now", "the scoreboard is frozen");
+  registerPlainCommand(contest, "resume", "resume a paused contest", "the contest is resumed");
+  registerPlainCommand(contest, "freeze", "freeze the public scoreboard now", "the scoreboard is frozen");
+
   withSharedOptions(contest.command("unfreeze"))
     .description("reveal the scoreboard, after the end or after a manual freeze")
     .option("--force", FORCE_HELP)
@@ -90,19 +81,46 @@ export function registerAdministration(contest: Command): void {
         return `the scoreboard shows the results until ${formatTime(frozenFrom)}, when the scheduled freeze began`;
       });
     });
+
   registerDisqualify(contest);
   withSharedOptions(contest.command("accept-time"))
     .description("count a delayed submission at the time that its submitter claims; without an id, list them")
     .argument("[submission]", "the beginning of its id")
     .option("--reason <text>", "the reason, for the audit log", "")
-    .action(async (named: string | undefined, options: SharedOptions & { readonly reason: string }) => {
+    .action(async (idPrefix: string | undefined, options: SharedOptions & { readonly reason: string }) => {
       const { delayed = [] } = (await ask(options, { type: "life" })).life;
-      if (named === undefined) return await listDelayed(delayed, options);
-      const { submission, claimedAt } = byPrefix(delayed, (each) => each.submission, named, "delayed submission");
-      const done = `submission ${submission.slice(0, 8)} now counts at ${formatTime(claimedAt)}`;
-      await sendAdminCommand(options, { type: "accept-time", submission, at: claimedAt, reason: options.reason }, done);
+      if (idPrefix === undefined) return await listDelayed(delayed, options);
+      const { submission, claimedAt } = byPrefix(delayed, (entry) => entry.submission, idPrefix, "delayed submission");
+      const confirmation = `submission ${submission.slice(0, 8)} now counts at ${formatTime(claimedAt)}`;
+      await sendAdminCommand(
+        options,
+        { type: "accept-time", submission, at: claimedAt, reason: options.reason },
+        confirmation,
+      );
     });
   registerFinalize(contest);
+}
+
+async function printState(options: SharedOptions): Promise<void> {
+  const { status } = await ask(options, { type: "status" });
+  // The council, which keeps the log, is formed at the start.
+  const isBeforeStart = (status.phase === "waiting" || status.phase === "joining") && status.council.length === 0;
+  if (isBeforeStart) return await withApi(options, async (api) => await printEarlyState(api, status, options));
+
+  const { life } = await ask(options, { type: "life" });
+  // A node of an earlier release does not know the operation.
+  const reviewed = life.mayOrder ? await reviewAt(options).catch(warnUnknown("what has arrived late")) : undefined;
+  if (options.json === true)
+    return printJson({ type: "life", life, ...(reviewed && { review: reviewed.review, claims: reviewed.claims }) });
+
+  const concealment = await withApi(options, async (api) => await concealmentAt(api, life.frozenFrom !== null));
+  const lines = [
+    stateText(life, concealment),
+    ...(life.mayOrder ? await confirmationLines(options) : []),
+    ...(reviewed === undefined ? [] : revisionLines(reviewed)),
+    ...(life.mayOrder ? await openLines(options, life) : []),
+  ];
+  print(lines.join("\n"));
 }
 
 async function endNow(options: SharedOptions): Promise<void> {
@@ -110,24 +128,32 @@ async function endNow(options: SharedOptions): Promise<void> {
   if (life.paused) throw new CommandError("DIKAST_PAUSED", "the contest is paused; resume it first");
   const byMs = Math.round(currentTime() + END_DELAY_MS - (life.endsAt ?? 0));
   if (byMs >= 0) throw new CommandError("DIKAST_OVER", "the contest is over, or ends within five seconds");
-  const done = "the contest ends in five seconds";
+
+  const confirmation = "the contest ends in five seconds";
   try {
-    await sendAdminCommand(options, { type: "end" }, done);
+    await sendAdminCommand(options, { type: "end" }, confirmation);
   } catch (error) {
     // A running 0.5.0 cannot work out the new end itself.
     if ((error as { readonly code?: string }).code !== "DIKAST_LOCKED") throw error;
-    await sendAdminCommand(options, { type: "extend", byMs }, done);
+    await sendAdminCommand(options, { type: "extend", byMs }, confirmation);
   }
 }
 
-function simple(contest: Command, type: "resume" | "freeze", what: string, done: string): void {
+/** Registers a command that takes no arguments. */
+function registerPlainCommand(
+  contest: Command,
+  type: "resume" | "freeze",
+  description: string,
+  confirmation: string,
+): void {
   withSharedOptions(contest.command(type))
-    .description(what)
+    .description(description)
     .action(async (options: SharedOptions) => {
-      await sendAdminCommand(options, { type }, done);
+      await sendAdminCommand(options, { type }, confirmation);
     });
 }
 
+/** Lists what still needs the organizer's attention. */
 async function openLines(options: SharedOptions, life: AdministrationView): Promise<readonly string[]> {
   return await withApi(options, async (api) => {
     if (life.over) return ["", ...(await openItemLines(api, life.finalized !== null))];
@@ -156,6 +182,7 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
     ["questions", `${unfinished.unanswered} of ${life.questions} unanswered`],
     ["notices", `${life.notices}`],
   ];
+
   for (const { node, displayName, reason } of life.disqualified) {
     rows.push([
       "disqualified",
@@ -173,6 +200,7 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
 async function listDelayed(delayed: NonNullable<AdministrationView["delayed"]>, options: SharedOptions): Promise<void> {
   if (options.json === true) return printJson({ type: "delayed", delayed });
   if (delayed.length === 0) print("no submission claims an earlier time");
+
   const titleOf = await withApi(options, titlesAt);
   for (const { submission, displayName, problem, claimedAt, receivedAt, practice } of delayed) {
     const [claimed, received] = [claimedAt, receivedAt].map((at) => formatTime(at));

@@ -1,4 +1,8 @@
-/** `dikast contest pack DIR --out DIR|FILE` */
+/**
+ * `dikast contest pack DIR --out DIR|FILE`: encrypts a contest so that it can be handed around before its start. The
+ * files of each problem become *bundles*, which are named by their hashes. A *sage* is the organizer's node that will
+ * host the contest, and needs the key file.
+ */
 import { chmod, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import type { Command } from "commander";
@@ -42,8 +46,9 @@ who has it can read the problems. Packing again with the same keys gives the sam
     .addOption(sandboxOption())
     .option("--json", "print JSON Lines")
     .action(async (directory: string, options: Options) => {
-      const contest = await withTimeLimits(await checked(directory, options), options.sandbox);
+      const contest = await withTimeLimits(await readCheckedContest(directory, options), options.sandbox);
       if (options.json !== true) print(judgingTable(contest));
+
       const controller = new AbortController();
       const cancel = (): void =>
         controller.abort(new CommandError("DIKAST_CANCELLED", "cancelled; nothing was packed"));
@@ -58,7 +63,7 @@ who has it can read the problems. Packing again with the same keys gives the sam
     });
 }
 
-async function checked(directory: string, options: Options): Promise<Contest> {
+async function readCheckedContest(directory: string, options: Options): Promise<Contest> {
   // A pack has no solutions, so its sage cannot run the remaining tests.
   const { findings, contest } = await checkFolder(directory, { ...options, solutions: "all" });
   // The roster is not packed.
@@ -99,37 +104,40 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
       "DIKAST_CONTEST_KEYS_INSIDE",
       "the key file must not be inside the folder that you distribute",
     );
+
   const hasSecrets = isSecretLevel(contest.settings) || contest.problems.some(({ finalTests }) => finalTests);
-  const until = hasSecrets ? "ends" : "starts";
-  const known = await loadKeys(keyFile);
-  if (hasSecrets && known !== undefined)
+  const secretUntil = hasSecrets ? "ends" : "starts";
+  const savedKeys = await loadKeys(keyFile);
+  if (hasSecrets && savedKeys !== undefined)
     process.stderr.write(`warning: reusing the keys in ${keyFile}; delete it first if a contest has used them\n`);
   const keys = completedKeys(
     contest.problems.map((problem) => problem.id),
-    known,
+    savedKeys,
   );
   // The keys are saved before anything is encrypted with them.
-  await saveKeys(keyFile, new Map([...(known ?? []), ...keys]));
+  await saveKeys(keyFile, new Map([...(savedKeys ?? []), ...keys]));
+
   const partial = await mkdtemp(join(dirname(out), ".dikast-pack-"));
   try {
     const problems = await packProblems(contest, keys, partial, options, signal);
-    await writeFile(join(partial, "contest.json"), `${JSON.stringify(description(contest, problems), null, 2)}\n`);
-    await deliver(partial, out);
+    await writeFile(join(partial, "contest.json"), `${JSON.stringify(describeContest(contest, problems), null, 2)}\n`);
+    await moveIntoPlace(partial, out);
   } catch (error) {
     await rm(partial, { recursive: true, force: true });
     throw error;
   }
+
   if (options.json === true)
     printJson({
       type: "packed",
       out,
       keys: keyFile,
-      keysReused: known !== undefined,
+      keysReused: savedKeys !== undefined,
       problems: contest.problems.length,
     });
   else
     print(
-      `Packed into ${options.out}. The keys are in ${keyFile}: keep that file to yourself until the contest ${until}.`,
+      `Packed into ${options.out}. The keys are in ${keyFile}: keep that file to yourself until the contest ${secretUntil}.`,
     );
 }
 
@@ -145,6 +153,7 @@ async function packProblems(
   const files = new BundleFiles(join(directory, "bundles"));
   const progress = new Progress();
   const entries: ProblemEntry[] = [];
+
   for (const problem of contest.problems) {
     const key = keys.get(problem.id) ?? new Uint8Array();
     const onProgress = ({ doneBytes, totalBytes }: { doneBytes: number; totalBytes: number }): void =>
@@ -168,8 +177,8 @@ async function packProblems(
   return entries;
 }
 
-/** The manifest's data from the contest's folder. None of it depends on when or where it was packed. */
-function description(contest: Contest, problems: readonly ProblemEntry[]): object {
+/** The content of contest.json. None of it depends on when or where the contest was packed. */
+function describeContest(contest: Contest, problems: readonly ProblemEntry[]): object {
   const colors = new Map(
     contest.problems.map(({ id, color, rgb }) => [id, { color: color ?? null, rgb: rgb ?? null }]),
   );
@@ -183,12 +192,14 @@ function description(contest: Contest, problems: readonly ProblemEntry[]): objec
   };
 }
 
-async function deliver(partial: string, out: string): Promise<void> {
+/** Gives the finished folder its name, or makes one file of it if `out` ends in .dikast. */
+async function moveIntoPlace(partial: string, out: string): Promise<void> {
   if (!out.endsWith(".dikast")) {
     // Temporary folders are private, but this one is meant to be shared.
     await chmod(partial, 0o755);
     return await replaceFile(partial, out);
   }
+
   const entries = await readdir(partial, { recursive: true, withFileTypes: true });
   const files = entries
     .filter((entry) => entry.isFile())

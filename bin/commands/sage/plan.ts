@@ -1,4 +1,11 @@
-/** How `dikast sage` creates or resumes its contest, and what it prints. */
+/**
+ * How `dikast sage` creates, joins or resumes its contest, and what it prints. A *sage* is an organizer's node. The
+ * host process runs the returned *plan*: it calls `prepare` before the node starts, and `onReady` once it listens.
+ *
+ * An *organized* contest is what a sage stores: the signed manifest and the problems' keys. The `source` is the folder
+ * that it was made from, and the `stamp` shows whether that has changed. A contest *in the room* can be reached only
+ * from the local network.
+ */
 import { timeoutSignal } from "../../../system/clock/index.ts";
 import { inviteOf } from "../../../src/api/service/index.ts";
 import { openManifest } from "../../../protocol/model/index.ts";
@@ -34,60 +41,69 @@ import { createContest, overridesOf, replacedBy } from "./organizing.ts";
 import { deleteReplaced } from "./replace.ts";
 import { watchSolutions } from "./solutions.ts";
 
+/** The default delay between the end of registration and the start. */
 export const LEAD_MS = 5_000;
 
 export type { SageOptions };
 
-export async function planSage(options: SageOptions, given: Settings): Promise<ContestPlan> {
+export async function planSage(options: SageOptions, settings: Settings): Promise<ContestPlan> {
   const json = options.json === true;
-  const joined = options.join === undefined ? undefined : openInvite(options.join);
-  const choice = { contest: options.contest, joined, isNew: options.new === true, keys: options.keys };
-  const { directory, source } = await sageFolder(rootOf(given.dataDirectory), choice);
-  const isNew = joined === undefined && membershipIn(directory) === undefined;
+  const invite = options.join === undefined ? undefined : openInvite(options.join);
+  const choice = { contest: options.contest, joined: invite, isNew: options.new === true, keys: options.keys };
+  const { directory, source } = await sageFolder(rootOf(settings.dataDirectory), choice);
+  const isNew = invite === undefined && membershipIn(directory) === undefined;
+
   // A replacement reaches as far as the contest that it replaces.
   const startsInRoom = isNew && options.replaced === undefined && options.startsInRoom === true;
   const replaced = replacedBy(options, rootOf(directory));
   const staysInRoom = startsInRoom || (replaced !== undefined && (await isRoomChosen(replaced.directory)));
-  const common = isNew ? await commonPort({ ...given, dataDirectory: directory }, { source, staysInRoom }) : undefined;
+  const sharedPort = isNew
+    ? await commonPort({ ...settings, dataDirectory: directory }, { source, staysInRoom })
+    : undefined;
+
   // A machine keeps its name from one round to the next.
-  const earlier = isNew
-    ? contestsIn(rootOf(given.dataDirectory)).find(({ role }) => role === "sage")
+  const earlierMembership = isNew
+    ? contestsIn(rootOf(settings.dataDirectory)).find(({ role }) => role === "sage")
     : membershipIn(directory);
-  const name = given.name || (earlier?.displayName ?? "");
-  let served: OrganizedContest | undefined;
+  const name = settings.name || (earlierMembership?.displayName ?? "");
+
+  let organized: OrganizedContest | undefined;
   let sandbox: DaemonContext["sandbox"] | undefined;
   return {
-    settings: { ...given, ...common?.settings, name, dataDirectory: directory },
+    settings: { ...settings, ...sharedPort?.settings, name, dataDirectory: directory },
     mayJudgeAlone: true,
     startsInRoom,
     replaces: options.replaced,
     prepare: async (context) => {
-      served = await loadOrganized(directory);
+      organized = await loadOrganized(directory);
       ({ sandbox } = context);
-      const before = membershipIn(directory);
-      if (!json && before !== undefined && options.isNewStandby !== true)
-        print(`Resuming ${titleOf(before)} (${(before.contest as string).slice(0, 8)}).`);
-      if (common !== undefined && !json) {
-        const words = commandLine(optionsFor(common.settings));
-        printNote(`sharing the port of ${printable(common.name)}: ${words} (--port gives a contest its own)\n`);
+      const membership = membershipIn(directory);
+      if (!json && membership !== undefined && options.isNewStandby !== true)
+        print(`Resuming ${titleOf(membership)} (${(membership.contest as string).slice(0, 8)}).`);
+      if (sharedPort !== undefined && !json) {
+        const portOptions = commandLine(optionsFor(sharedPort.settings));
+        printNote(
+          `sharing the port of ${printable(sharedPort.name)}: ${portOptions} (--port gives a contest its own)\n`,
+        );
       }
       return {
-        ...(await prepare(context, options, joined, served)),
-        source: source ?? before?.source ?? null,
-        stamp: source === null ? before?.stamp : await stampOf(context.root, source, before?.stamp),
+        ...(await prepare(context, options, invite, organized)),
+        source: source ?? membership?.source ?? null,
+        stamp: source === null ? membership?.stamp : await stampOf(context.root, source, membership?.stamp),
       };
     },
-    onReady: (node, _end, places, follow) => {
-      onReady(node, options, isNew, places, follow);
-      const old = replacedBy(options, rootOf(directory));
-      if (old !== undefined) void deleteReplaced(old, options.unusedAt);
-      void reportExposures(places.service, json);
+    onReady: (node, _end, served, follow) => {
+      startPrinting(node, options, isNew, served, follow);
+      const replacedContest = replacedBy(options, rootOf(directory));
+      if (replacedContest !== undefined) void deleteReplaced(replacedContest, options.unusedAt);
+      void reportExposures(served.service, json);
       // A rehearsal submits the solutions anyway.
       if (sandbox !== undefined && options.rehearsal !== true)
-        void watchSolutions({ node, sandbox, isNew, stopped: places.stopped });
-      if (options.forum !== undefined) void postToForum(places, options.forum, json);
-      if (served === undefined || source === null) return;
-      const compared = { source, keys: options.keys, organized: served, overrides: overridesOf(options) };
+        void watchSolutions({ node, sandbox, isNew, stopped: served.stopped });
+      if (options.forum !== undefined) void postToForum(served, options.forum, json);
+
+      if (organized === undefined || source === null) return;
+      const compared = { source, keys: options.keys, organized, overrides: overridesOf(options) };
       void reportChanges(node, compared, json);
     },
   };
@@ -106,15 +122,14 @@ async function postToForum({ service }: Served, url: string, json: boolean): Pro
 async function prepare(
   context: DaemonContext,
   options: SageOptions,
-  joined: Invite | undefined,
-  known: OrganizedContest | undefined,
+  invite: Invite | undefined,
+  stored: OrganizedContest | undefined,
 ): Promise<Prepared> {
-  const organized =
-    known === undefined
-      ? joined === undefined
-        ? await createContest(context, options)
-        : await joinSages(context, joined)
-      : await withRequestedAddresses(context.settings, known);
+  let organized: OrganizedContest;
+  if (stored !== undefined) organized = await withRequestedAddresses(context.settings, stored);
+  else if (invite !== undefined) organized = await joinSages(context, invite);
+  else organized = await createContest(context, options);
+
   return {
     role: "sage",
     contest: organized.contest,
@@ -129,6 +144,7 @@ async function prepare(
 /** How long an additional sage waits for a sage that already serves the contest. */
 const JOIN_MS_MAX = 60_000;
 
+/** Fetches the contest from one of its sages. The organizer must have put this machine's *card* into contest.yaml. */
 async function joinSages(
   { settings, root, signer, secretKey }: DaemonContext,
   invite: Invite,
@@ -140,32 +156,35 @@ async function joinSages(
       "this data directory has no sage card yet; create one with `dikast sage card`, and ask the organizer to add it to contest.yaml",
     );
   }
+
   const signal = timeoutSignal(JOIN_MS_MAX);
   printNote("contacting the contest's other sages …\n");
-  const found = await askAsNewcomer({ secretKey, contest: invite.contest, sages: invite.sages, signal });
-  if (found === "unreachable")
+  const reply = await askAsNewcomer({ secretKey, contest: invite.contest, sages: invite.sages, signal });
+  if (reply === "unreachable")
     throw new CommandError(
       "DIKAST_NO_SAGE",
       "none of the sages in the invite answered; check that one is running and that its port is open",
     );
-  const manifest = found === "unknown" ? undefined : openManifest(fastVerifier, invite.contest, found.manifest);
-  if (found === "unknown" || manifest === undefined) {
+  const manifest = reply === "unknown" ? undefined : openManifest(fastVerifier, invite.contest, reply.manifest);
+  if (reply === "unknown" || manifest === undefined) {
     throw new CommandError(
       "DIKAST_NOT_A_SAGE",
       `the contest does not list this sage (${signer.id}); add the output of \`dikast sage card\` to contest.yaml before the contest's first start`,
     );
   }
+
   return await keepOrganized(settings.dataDirectory, {
-    manifest: found.manifest,
-    problemKeys: found.keys,
+    manifest: reply.manifest,
+    problemKeys: reply.keys,
     secret: card.secret,
     seat: signer.id,
     listen: card.listen,
-    token: found.token,
+    token: reply.token,
   });
 }
 
-function onReady(
+/** Prints the invite, and from then on the node's events. */
+function startPrinting(
   node: RunningNode,
   { json, verbose }: SageOptions,
   isNew: boolean,
@@ -192,6 +211,7 @@ function onReady(
     follow(printNoticeJson);
     return;
   }
+
   printGreeting(node, served, isNew);
   const names = new NodeNames(node);
   const output = new NodeConsole({
@@ -200,14 +220,16 @@ function onReady(
     verbose: verbose === true,
     line: (notice) => {
       names.onNotice(notice);
-      return ORGANIZING.has(notice.type) ? noticeLine(notice as Parameters<typeof noticeLine>[0], names) : undefined;
+      return ORGANIZER_NOTICES.has(notice.type)
+        ? noticeLine(notice as Parameters<typeof noticeLine>[0], names)
+        : undefined;
     },
   });
   follow((notice) => output.onNotice(notice));
 }
 
 /** Events that an organizer always sees. Votes, leaders and verdicts need --verbose. */
-const ORGANIZING: ReadonlySet<string> = new Set([
+const ORGANIZER_NOTICES: ReadonlySet<string> = new Set([
   "admitted",
   "latecomer",
   "rejected",

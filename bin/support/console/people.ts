@@ -1,6 +1,9 @@
 /**
  * What a contestant's node prints: announcements and the contestant's own events. Leaders, votes and other people's
  * submissions appear only with `--verbose` and in the log.
+ *
+ * A *notice* is an event that the node reports. A *sage* is an organizer's node. A *dead letter* is a submission that
+ * could not be judged. A submission has `claimedAt` if it arrived long after the time at which its author sent it.
  */
 import type { AdministrationReply, Notice, QuestionView, SubmissionView } from "../../../sessions/index.ts";
 import type { Hash } from "../../../protocol/model/index.ts";
@@ -14,7 +17,7 @@ import { hinted } from "../command-scope.ts";
 type Clarifications = Extract<AdministrationReply, { readonly type: "clarifications" }>;
 
 /** Notices that everyone sees unchanged. */
-const PLAIN: ReadonlySet<string> = new Set([
+const PUBLIC_NOTICES: ReadonlySet<string> = new Set([
   "registration-rejected",
   "name-refused",
   "roster-superseded",
@@ -33,21 +36,23 @@ type Lines = {
   readonly [Type in Notice["type"]]?: (node: ConsoleNode, names: NodeNames, notice: NoticeOf<Type>) => Line;
 };
 
-/** A contestant can do nothing about these. */
+/** Shows a notice only to organizers, because a contestant can do nothing about it. */
 function forOrganizers(node: ConsoleNode, names: NodeNames, notice: Notice): Line {
   return (node.organizing?.isOrganizer ?? node.status().role === "sage") ? noticeLine(notice, names) : undefined;
 }
 
-const LINES: Lines = {
+const LINE_BY_NOTICE: Lines = {
   "authority-passed": (node, names, notice) =>
     notice.standby === undefined ? noticeLine(notice, names) : forOrganizers(node, names, notice),
   "false-recovery": forOrganizers,
   "fork-merged": forOrganizers,
   "submission-delayed": async (node, names, notice) => {
-    const own = `your submission ${notice.submission.slice(0, 8)} arrived late; the organizers can count it from when you sent it`;
+    const ownLine = `your submission ${notice.submission.slice(0, 8)} arrived late; the organizers can count it from when you sent it`;
     const line = forOrganizers(node, names, notice);
     if (line !== undefined || notice.submitter !== node.id) return line;
-    return (await ownSubmission(node, notice.submission))?.claimedAt === undefined ? undefined : styled("yellow", own);
+    return (await ownSubmission(node, notice.submission))?.claimedAt === undefined
+      ? undefined
+      : styled("yellow", ownLine);
   },
   registered: (_node, _names, { name, registered }) =>
     `registered for ${printable(name)} (${registered} so far, not counting guests)`,
@@ -63,8 +68,8 @@ const LINES: Lines = {
     submitter === node.id ? deadLetterLine(names, problem) : undefined,
   rejudged: async (node, names, notice) =>
     (await ownSubmission(node, notice.submission)) ? noticeLine(notice, names) : undefined,
-  "verdict-overridden": changedLine,
-  "submission-retimed": changedLine,
+  "verdict-overridden": juryChangeLine,
+  "submission-retimed": juryChangeLine,
   "dispute-heard": async (node, names, notice) => {
     if (notice.outcome !== "overturned") return undefined;
     const isConcerned = node.status().role === "sage" || (await ownSubmission(node, notice.submission));
@@ -82,8 +87,8 @@ export async function personalLine(
   names: NodeNames,
   notice: NodeNotice,
 ): Promise<string | undefined> {
-  if (PLAIN.has(notice.type)) return noticeLine(notice as Parameters<typeof noticeLine>[0], names);
-  const line = LINES[notice.type as Notice["type"]] as
+  if (PUBLIC_NOTICES.has(notice.type)) return noticeLine(notice as Parameters<typeof noticeLine>[0], names);
+  const line = LINE_BY_NOTICE[notice.type as Notice["type"]] as
     | ((node: ConsoleNode, names: NodeNames, notice: NodeNotice) => Line)
     | undefined;
   return await line?.(node, names, notice);
@@ -98,20 +103,21 @@ export function verdictLine(
   { submission, problem, verdict }: Pick<NoticeOf<"verdict-settled">, "submission" | "problem" | "verdict">,
   claimedAt?: number,
 ): string {
-  const more = styled("dim", hinted(`  (dikast submissions ${submission.slice(0, 8)})`));
+  const detailsHint = styled("dim", hinted(`  (dikast submissions ${submission.slice(0, 8)})`));
   const tests = verdict === "AC" ? names.provisionalTests(problem) : undefined;
   const result = tests === undefined ? verdictText(verdict) : styled("green", `${tests} passed`);
   const claim =
     claimedAt === undefined
       ? ""
       : "\n  it arrived late; if that changes your result, the organizers decide which time counts";
-  return `${names.problem(problem)}: ${result}${more}${claim}`;
+  return `${names.problem(problem)}: ${result}${detailsHint}${claim}`;
 }
 
 export function deadLetterLine(names: NodeNames, problem: string): string {
   return styled("magenta", `${names.problem(problem)}: could not be judged yet; the organizers have been notified`);
 }
 
+/** The submission, if this node's user made it. */
 async function ownSubmission(node: ConsoleNode, submission: Hash): Promise<SubmissionView | undefined> {
   const reply = await askNode<{ readonly submission?: SubmissionView }>(node, {
     type: "submission",
@@ -120,7 +126,7 @@ async function ownSubmission(node: ConsoleNode, submission: Hash): Promise<Submi
   return reply?.submission?.submitter === node.id ? reply.submission : undefined;
 }
 
-async function changedLine(
+async function juryChangeLine(
   node: ConsoleNode,
   names: NodeNames,
   { type, submission }: NoticeOf<"verdict-overridden" | "submission-retimed">,
@@ -133,13 +139,15 @@ async function changedLine(
   return `${names.problem(view.problem)}: the jury changed submission ${submission.slice(0, 8)} to ${verdictText(verdict)}${reason}`;
 }
 
-/** The submissions that each console has reported as moved, so that it can take that back. */
+/** The submissions whose time each console has reported as moved, so that it can say when one moves back. */
 const reportedMoves = new WeakMap<NodeNames, Set<Hash>>();
 
+/** Says how the jury has changed a submission, such as by moving its time. Undefined if there is nothing to say. */
 export function changeLine(names: NodeNames, view: SubmissionView): string | undefined {
   const moved = reportedMoves.get(names) ?? new Set<Hash>();
   if (view.movedMs !== undefined) reportedMoves.set(names, moved.add(view.submission));
   const isBack = view.movedMs === undefined && view.receivedAt !== null && moved.delete(view.submission);
+
   const change = changeText(view) ?? (isBack ? "it counts at its original time again" : undefined);
   return (
     change && styled("yellow", `${names.problem(view.problem)}, submission ${view.submission.slice(0, 8)}: ${change}`)
@@ -155,6 +163,7 @@ async function questionLines(
   const reply = await askNode<Clarifications>(node, { type: "clarifications" });
   const question = reply?.questions?.find(({ id }) => id === notice.question);
   if (question === undefined) return undefined;
+
   if (notice.type === "question-answered") return answerLine(question, question.answers.at(-1), names, node.id);
   if (question.asker === node.id) return sentLine(question, names);
   // Only the organizers can read an open question. A node that joins late also hears of those that were answered.
@@ -181,7 +190,7 @@ export function answerLine(
 function questionText(question: QuestionView, names: NodeNames, reader: string): string {
   const text = question.text ?? question.answers.findLast(({ asked }) => asked !== null)?.asked ?? null;
   const about = question.problem === null ? "" : ` about ${names.problem(question.problem)}`;
-  const who = question.asker === reader ? "you asked" : `${printable(question.displayName)} asks`;
+  const asks = question.asker === reader ? "you asked" : `${printable(question.displayName)} asks`;
   // A public answer need not reveal the question or its author.
-  return text === null ? `a question${about}` : withQuote(`${who}${about}:`, text);
+  return text === null ? `a question${about}` : withQuote(`${asks}${about}:`, text);
 }
