@@ -275,7 +275,7 @@ class Search implements Found {
     this.#add(await this.converter.convert({ ...problem, number: this.problems.length + 1 }));
   }
 
-  /** Of two problems with the same short name, only one is kept. */
+  /** Adds a problem. If two have the same short name, only one is kept. */
   #add(problem: FoundProblem): void {
     const at = this.problems.findIndex(({ id }) => id.toLowerCase() === problem.id.toLowerCase());
     const earlier = this.problems[at];

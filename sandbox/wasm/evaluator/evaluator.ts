@@ -4,7 +4,7 @@
  * There are three queues. *Evaluations* of submissions share the workers. A *quick turn* is a submission's short first
  * turn, of which one runs beside the workers. A *test run* is a contestant's own Run, which yields to evaluations.
  * A *worker* is a share of the machine for one running job, not a particular process. Workers that have no job are lent
- * as *helpers*, which run some of another job's tests. A *client* is whoever sends jobs, and clients are served in turn.
+ * as *helpers*, which run some of another job's tests. The *clients* that send jobs are served in turn.
  * A result is *undecided* if it is a judge error, which is also how a paused or dismissed job ends.
  */
 import { availableParallelism } from "node:os";
