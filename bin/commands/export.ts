@@ -6,7 +6,6 @@ import { type Command, Option } from "commander";
 import { forFormat } from "./export/divisions.ts";
 import { API_VERSIONS } from "../../src/clics/index.ts";
 import { withSharedOptions } from "../support/options.ts";
-import { version } from "../../src/host/version.ts";
 import { printJson } from "../support/output.ts";
 import { REPLACE_OPTION } from "../support/replacing.ts";
 import { exportFeed, exportFiles, exportPackage } from "./export/files.ts";

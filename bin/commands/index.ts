@@ -1,4 +1,7 @@
-/** The program and its table of commands. Only the command that runs is loaded; `dikast --help` loads none. */
+/**
+ * The program and its table of commands, built with the library Commander. To start quickly, it loads only the command
+ * that runs, and `dikast --help` loads none. A new command needs one row in `GROUPS`.
+ */
 import process from "node:process";
 import { Command } from "commander";
 import { fitParagraphs } from "../support/paragraphs.ts";
@@ -9,6 +12,7 @@ import { preferredNameOf } from "../support/preferred-names.ts";
 
 export { PREFERRED_NAMES, preferredNameOf } from "../support/preferred-names.ts";
 
+/** Adds a command to the program. `allCommands` builds the whole program, for a command that must know the others. */
 type Register = (program: Command, allCommands: () => Promise<Command>) => void;
 /** The line in `dikast --help`, and the module that defines the command. */
 type Row = readonly [summary: string, load: () => Promise<Register>];
@@ -145,21 +149,23 @@ function commandTerm(command: Command): string {
 /** Loads the command that `args` name. If they name none, empty commands stand in for the help and for suggestions. */
 export async function loadCommands(program: Command, args: readonly string[]): Promise<void> {
   const [first, second] = args.filter((arg) => !arg.startsWith("-"));
-  const typed = first === "help" ? second : first;
-  const named = typed === "host" ? "sage" : typed;
+  const typedName = first === "help" ? second : first;
+  const commandName = typedName === "host" ? "sage" : typedName;
   const topic = first === "help" ? HELP_TOPICS.get(second ?? "") : undefined;
+  const isCommand = Object.values(GROUPS).some((rows) => Object.hasOwn(rows, commandName ?? ""));
+
   if (first === "help" && second === "contest.yaml") {
     (await import("./help-contest-yaml.ts")).registerContestYamlHelp(program);
   } else if (topic !== undefined) {
     program.command("help <topic>").action(() => void process.stdout.write(fitParagraphs(topic, helpColumns())));
-  } else if (Object.values(GROUPS).some((rows) => Object.hasOwn(rows, named ?? ""))) {
-    await addCommands(program, (name) => (name === named ? "load" : "skip"));
-  } else if (named === undefined && !args.includes("--all")) {
+  } else if (isCommand) {
+    await addCommands(program, (name) => (name === commandName ? "load" : "skip"));
+  } else if (commandName === undefined && !args.includes("--all")) {
     await addCommands(program, (name) => (Object.hasOwn(GROUPS["Common commands"] ?? {}, name) ? "list" : "skip"));
   } else {
     await addCommands(program, () => "list");
     // Commander's own help command takes no options.
-    if (named === undefined)
+    if (commandName === undefined)
       program
         .command("help", { hidden: true })
         .option("--all")
@@ -178,11 +184,13 @@ export async function wholeProgram(): Promise<Command> {
   return program;
 }
 
+/** `modeOf` says for each command whether to load its module, to list only its name and summary, or to leave it out. */
 async function addCommands(program: Command, modeOf: (name: string) => "load" | "list" | "skip"): Promise<void> {
   for (const [heading, rows] of Object.entries(GROUPS)) {
     for (const [name, [summary, load]] of Object.entries(rows)) {
       const mode = modeOf(name);
       if (mode === "skip") continue;
+
       if (mode === "load") (await load())(program, wholeProgram);
       else program.command(name);
       program.commands

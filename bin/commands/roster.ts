@@ -1,4 +1,7 @@
-/** `dikast roster …`, which `dikast team` includes: teams with logins, their members, categories and organizations. */
+/**
+ * `dikast roster …`, which `dikast team` includes. The *roster* is the organizer's list of teams, with their logins,
+ * members, categories and organizations. *Guests* are contestants who take part with only a browser.
+ */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
@@ -56,7 +59,7 @@ interface TeamOptions extends SharedOptions, OfficialDetails {
 
 type OutOptions = SharedOptions & { readonly out: string };
 
-const TEAM = "a team's name, username or id";
+const TEAM_HELP = "a team's name, username or id";
 
 export function registerRoster(program: Command): void {
   addRosterCommands(program.command("roster").description("import teams, and manage their logins (organizers)"));
@@ -64,17 +67,21 @@ export function registerRoster(program: Command): void {
 
 export function addRosterCommands(parent: Command): void {
   const command = (name: string, isDefault = false): Command => withSharedOptions(parent.command(name, { isDefault }));
+
   command("list", true)
     .description("list all teams")
     .option("--passwords", "show the passwords too")
     .option("--search <text>", "only teams with this in their name, username, category, organization or members")
-    .action(list);
-  const importing = command("import")
+    .action(listTeams);
+
+  const importCommand = command("import")
     .description("import a class list (CSV, xlsx, ods) or DOMjudge's TSV and JSON files")
     .argument("<files...>", "a list, or files that belong together, such as teams.tsv and accounts.tsv")
     .option("--dry-run", "show the columns and the teams, and change nothing");
-  withListOptions(importing).action(importFiles);
+  withListOptions(importCommand).action(importFiles);
+
   command("undo").description("take back the last import").action(undoImport);
+
   withDetails(command("add").aliases(["new", "create"]))
     .description("add a team with a login")
     .argument("<name>", "the name on the scoreboard")
@@ -83,45 +90,39 @@ export function addRosterCommands(parent: Command): void {
       const request = { name, password: options.password ?? "", ...changeOf(options) };
       showLogin((await withApi(options, async (api) => await api.call("roster-add", request))).team, options);
     });
+
   withDetails(command("edit"))
     .description("rename a team, or change the details of some teams; an empty value clears a field")
-    .argument("<teams...>", TEAM)
+    .argument("<teams...>", TEAM_HELP)
     .option("--rename <name>", "the new name")
     .option("--no-unofficial", "rank the team again")
     .option("--no-hidden", "show the team on the scoreboard again")
-    .action(async (named: readonly string[], options: TeamOptions) => {
+    .action(async (teamNames: readonly string[], options: TeamOptions) => {
       const change = changeOf(options);
       if (Object.keys(change).length === 0) throw usageError("say what to change, such as --rename or --category");
-      await withTeams(options, named, async (api, teams) => {
+      await withTeams(options, teamNames, async (api, teams) => {
         await api.call("roster-edit", { teams: teams.map(({ id }) => id), ...change });
         report(options, `updated ${counted(teams.length, "team")}`);
       });
     });
+
   command("reset")
     .description("set a new password and sign out all of a team's devices; it keeps its submissions")
-    .argument("[team]", TEAM)
+    .argument("[team]", TEAM_HELP)
     .option("--password <text>", "the new password (default: generated)")
     .addOption(new Option("--all", "reset every login, for example after a machine was stolen").conflicts("password"))
-    .action(async (named: string | undefined, options: TeamOptions & { readonly all?: true }) => {
-      if ((named === undefined) === (options.all === undefined)) throw usageError("give either a team or --all");
-      if (named === undefined) {
-        const reply = await withApi(options, async (api) => await api.call("roster-reset-all", {}));
-        return options.json === true ? printJson(reply) : print(resetText(reply.count));
-      }
-      await withTeams(options, [named], async (api, teams) => {
-        for (const { id } of teams)
-          showLogin((await api.call("roster-reset", { team: id, password: options.password ?? "" })).team, options);
-      });
-    });
+    .action(resetLogins);
+
   command("remove")
     .description("remove teams before the start")
-    .argument("<teams...>", TEAM)
-    .action(async (named: readonly string[], options: SharedOptions) => {
-      await withTeams(options, named, async (api, teams) => {
+    .argument("<teams...>", TEAM_HELP)
+    .action(async (teamNames: readonly string[], options: SharedOptions) => {
+      await withTeams(options, teamNames, async (api, teams) => {
         for (const { id } of teams) await api.call("roster-remove", { team: id });
         report(options, `removed ${counted(teams.length, "team")}`);
       });
     });
+
   command("cards")
     .description("write login cards as a page to print")
     .argument("[teams...]", "only these teams")
@@ -129,6 +130,7 @@ export function addRosterCommands(parent: Command): void {
     .option("-o, --out <file>", "the file to write", "login-cards.html")
     .option(...REPLACE_OPTION)
     .action(writeCards);
+
   command("export")
     .description("write the teams with their passwords as CSV; put it into a contest folder to use it again")
     .option("-o, --out <file>", "the file to write", ROSTER_FILE)
@@ -159,6 +161,7 @@ function withDetails(command: Command): Command {
     .option("--mail-language <code>", "the language of its mail, such as de");
 }
 
+/** The fields that the options change, under the API's names. */
 function changeOf({
   rename: name,
   username,
@@ -177,11 +180,11 @@ function changeOf({
   email,
   mailLanguage: language,
 }: TeamOptions): object {
-  const listed = members?.split(";").flatMap((member) => member.trim() || []);
+  const memberNames = members?.split(";").flatMap((member) => member.trim() || []);
   const fields = {
     name,
     username,
-    members: listed,
+    members: memberNames,
     category,
     organization,
     country,
@@ -199,7 +202,7 @@ function changeOf({
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
-/** The corrections of how a list is read. */
+/** Adds the options that correct how a list is read. */
 export function withListOptions(command: Command): Command {
   return command
     .option(
@@ -217,22 +220,23 @@ export function withListOptions(command: Command): Command {
 
 function parseColumns(text: string): readonly RosterColumn[] {
   return text.split(",").map((part) => {
-    const column = ROSTER_COLUMNS.find((each) => each === (part.trim() || "ignore"));
+    const column = ROSTER_COLUMNS.find((candidate) => candidate === (part.trim() || "ignore"));
     if (column === undefined)
       throw new InvalidArgumentError(`Each column must be one of ${ROSTER_COLUMNS.join(", ")}.`);
     return column;
   });
 }
 
+/** Calls `use` with the named teams, or with all teams if none is named. */
 async function withTeams(
   options: SharedOptions,
-  named: readonly string[],
+  teamNames: readonly string[],
   use: (api: ApiClient, teams: readonly RosterTeam[]) => Promise<void>,
 ): Promise<void> {
   await withApi(options, async (api) => {
     const { teams } = await api.call("roster", {});
-    const found = new Set(named.map((each) => oneNamed(teams, each, "team", "DIKAST_UNKNOWN_TEAM")));
-    await use(api, named.length === 0 ? teams : [...found]);
+    const chosen = new Set(teamNames.map((name) => oneNamed(teams, name, "team", "DIKAST_UNKNOWN_TEAM")));
+    await use(api, teamNames.length === 0 ? teams : [...chosen]);
   });
 }
 
@@ -266,7 +270,7 @@ function cellsOf(
   };
 }
 
-async function list(
+async function listTeams(
   options: SharedOptions & { readonly passwords?: boolean; readonly search?: string },
 ): Promise<void> {
   const { search } = options;
@@ -275,6 +279,7 @@ async function list(
     ...team,
     password: options.passwords === true ? (team.password ?? guestPassword ?? null) : null,
   }));
+
   if (options.json === true) return printJson({ type: "roster", teams });
   if (teams.length === 0 && search !== undefined) return print("No team matches.");
   if (teams.length === 0) return print(hinted("There are no teams yet. Import a list with: dikast team import FILE"));
@@ -284,6 +289,8 @@ async function list(
 async function importFiles(names: readonly string[], options: ImportOptions): Promise<void> {
   const { dryRun = false } = options;
   const upload = await uploadOf(names, options);
+
+  // A preview comes first, because the user must decide the rows that could be one of several people.
   const reply = await withApi(options, async (api) => {
     const { questions } = await api.call("roster-preview", upload);
     const answers = await answersTo(questions, options);
@@ -293,11 +300,28 @@ async function importFiles(names: readonly string[], options: ImportOptions): Pr
     const columns = reply.table && releasedColumns(reply.table.columns, options.columns !== undefined);
     return printJson({ ...reply, table: reply.table && { ...reply.table, ...columns } });
   }
+
   printPreview(reply);
   const { added, updated } = reply;
   if (dryRun) print(`Nothing was changed. The import would add ${counted(added, "team")} and update ${updated}.`);
   else
     print(hinted(`Added ${counted(added, "team")} and updated ${updated}. Print their logins with: dikast team cards`));
+}
+
+async function resetLogins(
+  teamName: string | undefined,
+  options: TeamOptions & { readonly all?: true },
+): Promise<void> {
+  if ((teamName === undefined) === (options.all === undefined)) throw usageError("give either a team or --all");
+  if (teamName === undefined) {
+    const reply = await withApi(options, async (api) => await api.call("roster-reset-all", {}));
+    return options.json === true ? printJson(reply) : print(resetText(reply.count));
+  }
+
+  await withTeams(options, [teamName], async (api, teams) => {
+    for (const { id } of teams)
+      showLogin((await api.call("roster-reset", { team: id, password: options.password ?? "" })).team, options);
+  });
 }
 
 async function undoImport(options: SharedOptions): Promise<void> {
@@ -308,6 +332,7 @@ async function undoImport(options: SharedOptions): Promise<void> {
     print(`These added teams stay, because the contest has started: ${printable(reply.staying.join(", "))}`);
 }
 
+/** Reads the files, and makes the request that imports them. */
 export async function uploadOf(names: readonly string[], options: ImportOptions): Promise<RequestOf<"import-roster">> {
   const { columns, header: hasHeader, sheet, encoding, match: answers } = options;
   return { files: await filesOf(names), columns, hasHeader, sheet, encoding, answers } as never;
@@ -316,13 +341,13 @@ export async function uploadOf(names: readonly string[], options: ImportOptions)
 async function filesOf(
   names: readonly string[],
 ): Promise<readonly { readonly name: string; readonly bytes: string }[]> {
-  let bytes = 0;
+  let totalBytes = 0;
   for (const name of names) {
-    const found = await statOf(name);
-    if (found?.isFile() !== true) throw new CommandError("DIKAST_NOT_FOUND", `${name} is not a file`, EXIT_USAGE);
-    bytes += found.size;
+    const stats = await statOf(name);
+    if (stats?.isFile() !== true) throw new CommandError("DIKAST_NOT_FOUND", `${name} is not a file`, EXIT_USAGE);
+    totalBytes += stats.size;
   }
-  if (bytes > ROSTER_FILE_BYTES_MAX)
+  if (totalBytes > ROSTER_FILE_BYTES_MAX)
     throw new CommandError(
       "DIKAST_ROSTER_FILE",
       `the files are larger than ${ROSTER_FILE_BYTES_MAX / 1e6} MB; save only the list as CSV`,
@@ -353,10 +378,10 @@ function report({ json }: SharedOptions, text: string): void {
 }
 
 async function writeCards(
-  named: readonly string[],
+  teamNames: readonly string[],
   options: OutOptions & { readonly address?: string },
 ): Promise<void> {
-  await withTeams(options, named, async (api, teams) => {
+  await withTeams(options, teamNames, async (api, teams) => {
     const withLogin = teams.filter(({ username }) => username !== null);
     if (withLogin.length === 0) throw noLogins();
     const roster = await api.call("roster", {});
@@ -366,6 +391,7 @@ async function writeCards(
         "DIKAST_GUESTS_OFF",
         "this contest does not serve guests; turn on guest access on its Invite page, or give --address",
       );
+
     const { cardsHtml } = await import("./roster/cards.ts");
     const { name } = (await api.call("status", {})).status;
     await writeSecret(options, cardsHtml(name ?? "dikast", guestAddressOf(address), withLogin, roster.teams));
@@ -376,6 +402,7 @@ function noLogins(): CommandError {
   return new CommandError("DIKAST_NO_LOGIN", "no team has a login; import a list with dikast team import");
 }
 
+/** Writes a file that only its owner can read. */
 async function writeSecret({ out, json }: OutOptions, text: string): Promise<void> {
   await writeAtomic(path.resolve(out), text, { mode: 0o600 });
   if (json === true) printJson({ type: "written", file: path.resolve(out) });

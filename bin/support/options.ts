@@ -1,4 +1,7 @@
-/** Options that several commands share. */
+/**
+ * Options that several commands share, and the directories that they select. The *root* is the data directory that the
+ * user names, and each contest has a folder in it. A *daemon* command runs a node, as `join` and `sage` do.
+ */
 import process from "node:process";
 import { type Command, InvalidArgumentError } from "commander";
 import {
@@ -127,24 +130,27 @@ export function withDaemonOptions(command: Command): Command {
 
 export const RESET_OPTIONS = ["--reset-options", "forget the options that the contest last ran with"] as const;
 
-/** @throws SettingsError */
+/** Combines the options with the environment and the settings files. @throws SettingsError */
 export async function settingsOf(options: DaemonOptions): Promise<Settings> {
   const { dataDir, announce, name, relay, region, logLevel, slots, sandbox, evaluator, web, nearby } = options;
   const { guestsUrl, tlsCert, tlsKey, keepAwake, directoryUrl } = options;
   const api = options.api === true ? "on" : options.api;
   const guests = options.guests === true ? "on" : options.guests;
-  const places = { web, nearby, api, guests, guestsUrl, tlsCert, tlsKey, keepAwake, directoryUrl };
+  const services = { web, nearby, api, guests, guestsUrl, tlsCert, tlsKey, keepAwake, directoryUrl };
+
   const { websocket, websocketUrl, relayLimit, stun, trustedProxies, juryPort, juryUrl } = options;
   const internet = options.internet === true ? "on" : undefined;
   const network = { announce, internet, websocket, websocketUrl, relay, relayLimit, stun };
   const ingress = { trustedProxies, juryPort, juryUrl };
+
   const unofficial = options.unofficial === true ? "on" : undefined;
   const entry = { name, unofficial, division: options.division };
-  const rest = { ...network, ...entry, region, logLevel, slots, sandbox, evaluator, ...places, ...ingress };
+  const general = { ...network, ...entry, region, logLevel, slots, sandbox, evaluator, ...services, ...ingress };
   const { judgeSecretFile, standbySecretFile, smtpFile } = options;
   const secrets = { judgeSecretFile, standbySecretFile, smtpFile };
-  const given = Object.entries({ ...rest, ...secrets, dataDirectory: dataDir, listen: listenOf(options) });
-  const flags = Object.fromEntries(given.filter(([, value]) => value !== undefined)) as SettingsSources["flags"];
+
+  const allFlags = Object.entries({ ...general, ...secrets, dataDirectory: dataDir, listen: listenOf(options) });
+  const flags = Object.fromEntries(allFlags.filter(([, value]) => value !== undefined)) as SettingsSources["flags"];
   return await loadSettings({ flags, environment: process.env, workingDirectory: process.cwd(), onWarning: warnOnce });
 }
 
@@ -166,13 +172,13 @@ function listenOf({ port, listen }: DaemonOptions): string | undefined {
 /** The chosen contest's folder. @throws CommandError if there is no such contest, or several could be meant. */
 export function dataDirectory(options: SharedOptions): string {
   const root = rootDirectory(options);
-  const known = options.contest === undefined ? onlyContest(root) : contestNamed(root, options.contest);
+  const contest = options.contest === undefined ? onlyContest(root) : contestNamed(root, options.contest);
   const scope = commandScope.getStore();
-  if (scope?.namesContest === true && known !== undefined) scope.label = labelOf(known.directory);
-  return known?.directory ?? root;
+  if (scope?.namesContest === true && contest !== undefined) scope.label = labelOf(contest.directory);
+  return contest?.directory ?? root;
 }
 
-/** The same for a command that needs a running node. If there is none, it does not matter which contest is meant. */
+/** As `dataDirectory`, for a command that needs a running node. If none runs, any contest will do for the error. */
 export function runningDirectory(options: SharedOptions): string {
   const root = rootDirectory(options);
   const isIdle = options.contest === undefined && !contestsIn(root).some(({ isRunning }) => isRunning);
