@@ -11,7 +11,7 @@ import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../protoco
 import type { MergeSummary } from "./administration/commands.ts";
 import type { ClockWarning } from "./clock/state.ts";
 import type { Choice } from "../protocol/ledger/submission.ts";
-import type { Doubt } from "../protocol/model/doubts.ts";
+import type { ReasonToWait } from "../protocol/model/doubts.ts";
 import type { FactType, FailedCommand } from "./unlogged/state.ts";
 import type { ReviewReason } from "./review/state.ts";
 
@@ -38,7 +38,7 @@ export type Notice =
    */
   | { readonly type: "roster-superseded" }
   /** At an organizer's machine: the final tests are due, and wait for other machines or for a person. */
-  | { readonly type: "final-tests-withheld"; readonly doubts: readonly Doubt[] }
+  | { readonly type: "final-tests-withheld"; readonly doubts: readonly ReasonToWait[] }
   /** The member list is known. */
   | { readonly type: "roster"; readonly epoch: number; readonly members: number; readonly startsAt: Instant }
   /** The keys that decrypt the problems have arrived. */

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Stream } from "@libp2p/interface";
 import { bytesOfFrame, decodePacket, type Frame, PADDING } from "../../sessions/sending/frames.ts";
-import type { Host } from "../../src/node/network/host.ts";
+import type { Libp2pHost } from "../../src/node/network/host.ts";
 import { type Account, noteSent, workFor } from "./activity.ts";
 
 export type Tally = Record<string, number>;
@@ -71,7 +71,7 @@ export class Meter implements Account {
     this.counts = noCounts();
   }
 
-  watch(host: Host): void {
+  watch(host: Libp2pHost): void {
     const { upgrader } = host.services.components();
     for (const name of ["upgradeInbound", "upgradeOutbound"] as const) {
       const upgrade = upgrader[name].bind(upgrader) as (raw: unknown, options: unknown) => Promise<never>;

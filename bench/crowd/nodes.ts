@@ -4,7 +4,7 @@ import { mkdirSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
-import type { Host } from "../../src/node/network/host.ts";
+import type { Libp2pHost } from "../../src/node/network/host.ts";
 import type { RunningNode } from "../../src/node/runtime/index.ts";
 import type { Store } from "../../src/node/store/index.ts";
 import { waitFor, workFor } from "./activity.ts";
@@ -21,7 +21,7 @@ export interface Place {
 export interface Watched {
   readonly meter: Meter;
   readonly node: RunningNode;
-  readonly host: Host;
+  readonly host: Libp2pHost;
 }
 
 export async function load<Module>(file: string): Promise<Module> {

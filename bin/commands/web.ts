@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { delay } from "../../system/clock/index.ts";
 import { askProcess } from "../../src/host/control-client.ts";
-import type { Host } from "../../src/host/host.ts";
+import type { HostProcess } from "../../src/host/host.ts";
 import { opensToOthers } from "../../src/host/own-reach.ts";
 import { contestPath, HOME_PATH } from "../../protocol/model/contest-path.ts";
 import type { Settings } from "../../src/node/config/index.ts";
@@ -60,7 +60,7 @@ async function openPage(root: string, settings: Settings, options: DaemonOptions
   const contest = options.contest === undefined ? undefined : contestNamed(root, options.contest).contest;
   // The server hands this parameter to the page.
   const query = invite === undefined ? "" : `&invite=${encodeURIComponent(invite)}`;
-  const serve = async (host: Host): Promise<void> => {
+  const serve = async (host: HostProcess): Promise<void> => {
     const pages = await host.pages();
     const isHome = invite !== undefined || host.opener.contests().length > 0;
     const base = contest === undefined ? (isHome ? HOME_PATH : "") : contestPath(contest);

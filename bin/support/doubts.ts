@@ -1,10 +1,10 @@
 /** What this machine has not heard, before a step that cannot be undone. */
-import { type Doubt, doubtText } from "../../protocol/model/doubts.ts";
+import { type ReasonToWait, doubtText } from "../../protocol/model/doubts.ts";
 import { printable, styled } from "./output.ts";
 import { hinted } from "./command-scope.ts";
 
 interface Doubts {
-  readonly doubts: readonly Doubt[];
+  readonly doubts: readonly ReasonToWait[];
   readonly withholdsFinalTests: boolean;
 }
 

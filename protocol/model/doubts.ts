@@ -17,7 +17,8 @@ export function isGuarded(command: string): command is GuardedStep {
   return Object.hasOwn(LOSSES, command);
 }
 
-export type Doubt =
+/** Why this machine's log may be incomplete. Replies and the functions that build them call it a doubt. */
+export type ReasonToWait =
   /** Another organizer's machine has not answered, or has something that this machine's log lacks. */
   | { readonly type: "silent" | "ahead"; readonly node: NodeId; readonly name: string }
   /** A removed machine has not reported since, and neither has everyone who may have been in its room. */
@@ -38,7 +39,7 @@ export type Doubt =
   | { readonly type: "merging" };
 
 /** What a person's confirmation covers. Figures may change, and a council is part of the members. */
-export function reasonOf(doubt: Doubt): string {
+export function reasonOf(doubt: ReasonToWait): string {
   if ("node" in doubt) return `${doubt.type}/${doubt.node}`;
   return doubt.type === "council" ? "members" : doubt.type;
 }
@@ -51,15 +52,15 @@ export interface Overruling {
 }
 
 /** A person has said yes to these doubts. */
-export function overruling(doubts: readonly Doubt[]): Overruling {
+export function overruling(doubts: readonly ReasonToWait[]): Overruling {
   return doubts.length === 0 ? {} : { force: true, despite: doubts.map(reasonOf) };
 }
 
-export function areAccepted(doubts: readonly Doubt[], despite: readonly string[] = []): boolean {
+export function areAccepted(doubts: readonly ReasonToWait[], despite: readonly string[] = []): boolean {
   return doubts.every((doubt) => despite.includes(reasonOf(doubt)));
 }
 
-export function doubtText(doubt: Doubt): string {
+export function doubtText(doubt: ReasonToWait): string {
   switch (doubt.type) {
     case "silent":
       return `the organizer's machine "${doubt.name}" does not answer`;
@@ -85,7 +86,7 @@ export function doubtText(doubt: Doubt): string {
   }
 }
 
-export function refusalText(step: GuardedStep, doubts: readonly Doubt[]): string {
+export function refusalText(step: GuardedStep, doubts: readonly ReasonToWait[]): string {
   const refusal = `${doubts.map(doubtText).join("; ")}. ${LOSSES[step]}, and that cannot be undone`;
   // The other reasons name what is missing. With browsers alone, these two never go away, so a person has to judge.
   if (!doubts.some(({ type }) => type === "restored" || type === "copied")) return refusal;

@@ -1,10 +1,10 @@
 /** The parameters of a refusal. They travel beside its code, so that the page can say them in any language. */
 import type { Language } from "./language.ts";
-import type { Doubt, GuardedStep } from "./doubts.ts";
+import type { ReasonToWait, GuardedStep } from "./doubts.ts";
 
 export interface ErrorDetails {
   readonly step?: GuardedStep;
-  readonly doubts?: readonly Doubt[];
+  readonly doubts?: readonly ReasonToWait[];
   /** Verdicts are unconfirmed only because the machine that confirmed the others has stopped. */
   readonly lacksOnlyJudge?: true;
   readonly bytesMax?: number;

@@ -9,7 +9,7 @@
  */
 import { isSettled } from "../../protocol/ledger/administration/latest.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import type { Doubt, GuardedStep } from "../../protocol/model/doubts.ts";
+import type { ReasonToWait, GuardedStep } from "../../protocol/model/doubts.ts";
 import { type Hash, type NodeId, rule } from "../../protocol/model/index.ts";
 import { knownAuthority } from "../administration/deciding.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
@@ -21,13 +21,13 @@ import { HEARD_WITHIN_MS, latelyMs, machineDoubt, needsAllSubmissions } from "./
 import { doubtsAboutEnd } from "./unheard-council.ts";
 
 /** Why this machine must not take the step on its own. Only answers to what it has asked since `since` count. */
-export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
+export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: number): readonly ReasonToWait[] {
   // Final results prevail over any extension, and finalizing has already settled any doubt about silent machines.
   if (step === "unfreeze" && isSettled(live.ledger)) return isMerging(m, live) ? [{ type: "merging" }] : [];
   return [...doubtsAboutOthers(m, live, step, since), ...localDoubts(m, live, step, since)];
 }
 
-function doubtsAboutOthers(m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] {
+function doubtsAboutOthers(m: Machine, live: Live, step: GuardedStep, since: number): readonly ReasonToWait[] {
   const doubts = otherOrganizers(m).flatMap((node) => doubtAboutMachine(m, live, node, step, since) ?? []);
   for (const node of predecessorsWithUnloggedFacts(m, live.ledger)) doubts.push(machineDoubt(live, "ahead", node));
   if (isMerging(m, live)) doubts.push({ type: "merging" });
@@ -54,13 +54,13 @@ function predecessorsWithUnloggedFacts(m: Machine, { facts, basis }: Ledger): re
 }
 
 /** A later finalization can include any submission, so contestants who are out of reach hold back only the keys. */
-export const localDoubts = rule((m: Machine, live: Live, step: GuardedStep, since: number): readonly Doubt[] => {
+export const localDoubts = rule((m: Machine, live: Live, step: GuardedStep, since: number): readonly ReasonToWait[] => {
   const mayLackWork = needsAllSubmissions(step) && !isSettled(live.ledger);
   return [...ownDoubts(m, live), ...(mayLackWork ? doubtsAboutEnd(m, live, m.now - since) : [])];
 });
 
 /** What is known without asking, for a warning in advance. */
-export const standingDoubts = rule((m: Machine, live: Live): readonly Doubt[] => {
+export const standingDoubts = rule((m: Machine, live: Live): readonly ReasonToWait[] => {
   const silent = silentOrganizers(m, live);
   // A new standby gets its confirmation from the main machine within seconds, which is no reason for a warning.
   const isJoining = silent.length === 0 && openArrival(m)?.type === "standby";
@@ -74,7 +74,13 @@ export const silentOrganizers = rule((m: Machine, live: Live): readonly NodeId[]
   return otherOrganizers(m).filter((node) => !isHeardWithin(m, node, latelyMs(m)) && !hasSignedOff(m, live, node));
 });
 
-function doubtAboutMachine(m: Machine, live: Live, node: NodeId, step: GuardedStep, since: number): Doubt | undefined {
+function doubtAboutMachine(
+  m: Machine,
+  live: Live,
+  node: NodeId,
+  step: GuardedStep,
+  since: number,
+): ReasonToWait | undefined {
   const report = m.guard.reports.get(node);
   // Only an answer to this request counts. One from a minute ago says nothing about an extension since then, and one
   // that seems to come from the future was asked for before the clock was set back.
@@ -95,9 +101,9 @@ function doubtAboutMachine(m: Machine, live: Live, node: NodeId, step: GuardedSt
  * extension, and the organizer continues a backup from 11:30. No other holder exists that could object, and the backup
  * knows nothing of the extension. So it waits until witnesses have confirmed its log (`restored.ts`).
  */
-function ownDoubts(m: Machine, { ledger }: Live): readonly Doubt[] {
+function ownDoubts(m: Machine, { ledger }: Live): readonly ReasonToWait[] {
   if (isSettled(ledger)) return [];
-  const doubts: Doubt[] = [];
+  const doubts: ReasonToWait[] = [];
   const arrival = openArrival(m);
   if (arrival !== undefined)
     doubts.push({ type: "restored", at: arrival.at, ...(arrival.type === "standby" && { isNewStandby: true }) });

@@ -2,7 +2,7 @@
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
 import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
-import type { Doubt, GuardedStep } from "../../protocol/model/doubts.ts";
+import type { ReasonToWait, GuardedStep } from "../../protocol/model/doubts.ts";
 import type { NodeId } from "../../protocol/model/index.ts";
 import type { AdministrationView } from "../administration/commands.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
@@ -17,7 +17,7 @@ export function latelyMs({ timing }: Machine): number {
   return Math.max(HEARD_WITHIN_MS, timing.deadMs, timing.recoveryMs / 8);
 }
 
-export function machineDoubt({ ledger }: Live, type: "silent" | "ahead" | "removed", node: NodeId): Doubt {
+export function machineDoubt({ ledger }: Live, type: "silent" | "ahead" | "removed", node: NodeId): ReasonToWait {
   return { type, node, name: displayNameOf(ledger.maps, node) ?? `node ${node.slice(-6)}` };
 }
 

@@ -9,7 +9,7 @@ import { endOf, withOvertime } from "../../protocol/contest/index.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import type { LoggedRecovery } from "../../protocol/ledger/forks.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import type { Doubt } from "../../protocol/model/doubts.ts";
+import type { ReasonToWait } from "../../protocol/model/doubts.ts";
 import { type NodeId, rule } from "../../protocol/model/index.ts";
 import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import { isHeardWithin } from "../liveness/dead-nodes.ts";
@@ -23,7 +23,7 @@ export interface UnheardCouncil {
 }
 
 /** @param withinMs a member that was heard this recently is not silent */
-export const doubtsAboutEnd = rule((m: Machine, live: Live, withinMs: number): readonly Doubt[] => {
+export const doubtsAboutEnd = rule((m: Machine, live: Live, withinMs: number): readonly ReasonToWait[] => {
   const { ledger, chain, catchUp } = live;
   const end = endOf(withOvertime(ledger.administration.timeline));
   if (end === null || m.now < end) return [];

@@ -1,6 +1,6 @@
 /** An irreversible step waits a few seconds for the other machines' reports. Then it is taken, or left to a person. */
 import { isSettled } from "../../protocol/ledger/administration/latest.ts";
-import { areAccepted, type Doubt, type GuardedStep, refusalText } from "../../protocol/model/doubts.ts";
+import { areAccepted, type ReasonToWait, type GuardedStep, refusalText } from "../../protocol/model/doubts.ts";
 import { LIVING_MAX, rule } from "../../protocol/model/index.ts";
 import { type Failed, failed } from "../administration/faults.ts";
 import { notify, setTimer } from "../effects.ts";
@@ -34,7 +34,7 @@ export function holdForReports(
   return true;
 }
 
-export function ask(m: Machine, live: Live, doubts: readonly Doubt[] = []): void {
+export function ask(m: Machine, live: Live, doubts: readonly ReasonToWait[] = []): void {
   requestReports(m, live, otherOrganizers(m));
   greet(m, live, live.chain.committed.councils.flat());
   askWitnesses(m, live);
@@ -44,7 +44,7 @@ export function ask(m: Machine, live: Live, doubts: readonly Doubt[] = []): void
     greet(m, live, [...live.ledger.maps.members.keys()].slice(0, LIVING_MAX));
 }
 
-export function refusalOf(step: GuardedStep, doubts: readonly Doubt[]): Failed {
+export function refusalOf(step: GuardedStep, doubts: readonly ReasonToWait[]): Failed {
   return { ...failed("cut-off", refusalText(step, doubts)), details: { step, doubts } };
 }
 

@@ -160,7 +160,7 @@ class ArchiveAudit {
       case "seats":
         return this.#onSeats(record.payload);
       case "roster":
-        return this.#onRoster(record.payload);
+        return this.#onMemberList(record.payload);
       case "keys":
         return this.#onKeys(record.payload);
       case "log":
@@ -236,7 +236,7 @@ class ArchiveAudit {
     }
   }
 
-  #onRoster(payload: Uint8Array): void {
+  #onMemberList(payload: Uint8Array): void {
     const certificate = codec.decode(memberListCertificate, payload, MEMBER_LIST_BYTES_MAX);
     const [contest, manifest, seats] = [this.#contest, this.#manifest, this.#seats];
     if (certificate === undefined || contest === undefined || manifest === undefined || seats === undefined)

@@ -28,13 +28,13 @@ const CARRYING =
 /** `--guests off` is also the default, so the saved settings cannot tell that someone has asked for it. */
 const CHOICE = stateFile("carrying.json", v.object({ isDeclined: v.boolean() }));
 
-const desks = new WeakMap<object, GuestService>();
+const services = new WeakMap<object, GuestService>();
 
 /** A contest's address and its channels share one service. */
-export function deskOf(options: ServiceOptions): GuestService {
-  const desk = desks.get(options.node) ?? new GuestService(options);
-  desks.set(options.node, desk);
-  return desk;
+export function sharedGuestService(options: ServiceOptions): GuestService {
+  const service = services.get(options.node) ?? new GuestService(options);
+  services.set(options.node, service);
+  return service;
 }
 
 async function isDeclined({ explicit, guests, dataDirectory }: Settings): Promise<boolean> {
@@ -69,7 +69,7 @@ export async function startCarrying(
     const channelsMax = CHANNELS_MAX[node.organizing.isOrganizer ? "organizer" : "contestant"];
     const description = await node.guestChannels.open(offer.message.signer, offer.description, channelsMax, attach);
     if (description === undefined) return undefined;
-    deskOf(options).introduce(offer.message.signer);
+    sharedGuestService(options).introduce(offer.message.signer);
     const body = codec.encode(channelAnswer, { offer: offer.description.fingerprint, description });
     return encodeMessage(signMessage(node.state.config.signer, node.contest, CHANNEL_ANSWER_KIND, body));
   });
@@ -102,10 +102,10 @@ interface ChannelServer {
 
 async function openServer(options: ServiceOptions): Promise<ChannelServer> {
   const { ChannelRequests, GuestServer, loadGuests } = await import("../servers/guests/index.ts");
-  const desk = deskOf(options);
-  desk.openForChannels();
+  const service = sharedGuestService(options);
+  service.openForChannels();
   const client = { files: async () => await Promise.reject(new Error("a channel carries no page")) };
-  const server = new GuestServer({ port: 0, client, desk, trustedProxies: "none" });
+  const server = new GuestServer({ port: 0, client, desk: service, trustedProxies: "none" });
   const isFullHost = (): boolean => options.node.organizing.isOrganizer;
   return {
     attach: (channel) => new ChannelRequests(channel, (connection) => server.accept(connection), isFullHost),

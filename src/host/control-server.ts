@@ -8,7 +8,7 @@ import { contestPath, HOME_PATH } from "../../protocol/model/contest-path.ts";
 import { listenLocally, type LocalConnection } from "../../system/platform/index.ts";
 import type { ContestPlan } from "./contest-run.ts";
 import { type ControlRequest, controlSocket, type FinalReply } from "./control-client.ts";
-import type { Host } from "./host.ts";
+import type { HostProcess } from "./host.ts";
 import { version } from "./version.ts";
 
 export interface RemoteTerminal {
@@ -27,14 +27,14 @@ const CONNECTIONS_MAX = 256;
 const UNREAD_BYTES_MAX = 4 * 1024 * 1024;
 
 /** The caller holds the process's lock, so an existing socket is stale. Returns a function that closes the server. */
-export async function serveControl(host: Host, options: ControlOptions): Promise<() => void> {
+export async function serveControl(host: HostProcess, options: ControlOptions): Promise<() => void> {
   const address = controlSocket(host.options.root);
   const listener = await listenLocally(address, CONNECTIONS_MAX, (connection) => serve(connection, host, options));
   return () => void listener.close();
 }
 
 /** A connection carries one request. A second line interrupts it, and the final reply still follows. */
-function serve({ socket, begin, cancel }: LocalConnection, host: Host, options: ControlOptions): void {
+function serve({ socket, begin, cancel }: LocalConnection, host: HostProcess, options: ControlOptions): void {
   const send = (reply: RunProgress | FinalReply): void => {
     if (socket.writable && (reply.type !== "output" || socket.writableLength < UNREAD_BYTES_MAX))
       socket.write(`${JSON.stringify(reply)}\n`);
@@ -67,7 +67,7 @@ const OWN_ENDS: ReadonlySet<unknown> = new Set([
   "the process is stopping",
 ]);
 
-const ROUTES: Routes<ControlOptions & { host: Host; hangUp: () => void }> = implement(PROCESS_OPERATIONS, {
+const ROUTES: Routes<ControlOptions & { host: HostProcess; hangUp: () => void }> = implement(PROCESS_OPERATIONS, {
   run: async ({ host, plan, inTerminal, hangUp, signal, emit }, { command, isTerminal, ...caller }) => {
     if (caller.version !== version()) throw otherRelease(version());
     const write: RemoteTerminal["write"] = (stream, text) => emit({ type: "output", stream, text });

@@ -15,7 +15,7 @@ import {
 } from "../servers/guests/index.ts";
 import type { PageBackend } from "../servers/page/index.ts";
 import { ApiError } from "../api/client/index.ts";
-import { deskOf } from "./carrying.ts";
+import { sharedGuestService } from "./carrying.ts";
 import { pageClient } from "./page.ts";
 
 export type { Guests };
@@ -40,7 +40,7 @@ export async function openGuests(
   const url = guestsUrl === "" ? undefined : guestsUrl;
   const place = guests === "off" ? { address: null, port: null } : guests;
   const tls = await tlsOf(settings);
-  const desk = deskOf(options);
+  const service = sharedGuestService(options);
   try {
     const isAsked = guests !== "off" || url !== undefined;
     const downloads = path.join(rootOf(directory), DOWNLOADS_FOLDER);
@@ -56,7 +56,7 @@ export async function openGuests(
     };
     const isReadOnly = options.node.isReadOnly;
     const listening = { place, tls, url, trustedProxies };
-    const contest = { node, linked: options.node, desk, directory, token };
+    const contest = { node, linked: options.node, desk: service, directory, token };
     return await Guests.open({ ...shared, ...listening, ...contest, isAsked, isReadOnly, isOptionShared, onWarning });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;

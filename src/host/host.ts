@@ -46,7 +46,7 @@ export interface HostOptions {
 /** A process that cannot shut down cleanly within this time exits anyway. */
 const STOP_MS_MAX = 5_000;
 
-export class Host {
+export class HostProcess {
   readonly options: HostOptions;
   readonly opener = new Opener(this);
   /** Resolves with the reason as soon as the process begins to stop. */
@@ -114,11 +114,11 @@ export class Host {
   }
 
   /** Undefined if another process already runs this data directory. */
-  static async open(options: HostOptions): Promise<Host | undefined> {
+  static async open(options: HostOptions): Promise<HostProcess | undefined> {
     const startupFiles = await StartupFiles.in(options.root);
     await mkdir(processFolder(options.root), { recursive: true, mode: 0o700 });
     try {
-      return new Host(options, await lockDirectory(processFolder(options.root)), startupFiles);
+      return new HostProcess(options, await lockDirectory(processFolder(options.root)), startupFiles);
     } catch (error) {
       // The folder is gone if the other process has just stopped.
       if (error instanceof LockError || (error as NodeJS.ErrnoException).code === "ENOENT") return undefined;

@@ -7,10 +7,10 @@ import { awaitsNextRound } from "./takeover/next-round.ts";
 
 const CHECKS_PER_WAIT = 10;
 
-type Host = OpeningHost & { readonly opener: Opener; readonly isEnding: boolean };
+type HostProcess = OpeningHost & { readonly opener: Opener; readonly isEnding: boolean };
 
 /** Returns a function that stops it. A contest that a command in a terminal waits for stays open. */
-export function closeIdleContests(host: Host, isOfCommand: (run: ContestRun) => boolean): () => void {
+export function closeIdleContests(host: HostProcess, isOfCommand: (run: ContestRun) => boolean): () => void {
   const { closeAfter } = host.options.settings;
   if (closeAfter === "never") return () => {};
   const waitMs = closeAfter * 60_000;
@@ -34,7 +34,7 @@ export function closeIdleContests(host: Host, isOfCommand: (run: ContestRun) => 
 }
 
 /** `ports` has the guests' port of each closed contest. The contest that kept it open may have been stopped since. */
-async function reopenUnreachable(host: Host, ports: Map<string, number>): Promise<void> {
+async function reopenUnreachable(host: HostProcess, ports: Map<string, number>): Promise<void> {
   const { opener } = host;
   for (const [directory, port] of ports) {
     if (host.isEnding || host.runs.some((run) => run.guestsPort === port)) continue;
@@ -45,7 +45,7 @@ async function reopenUnreachable(host: Host, ports: Map<string, number>): Promis
   }
 }
 
-function isNeeded({ runs, opener }: Host, run: ContestRun): boolean {
+function isNeeded({ runs, opener }: HostProcess, run: ContestRun): boolean {
   const { node, directory, guestsPort } = run;
   if (node === undefined || run.backend === undefined || !isFinished(directory)) return true;
   if (opener.contests().some((known) => known.directory === directory && isStillOn(known, currentTime()))) return true;

@@ -11,16 +11,16 @@ export interface OwnHost {
 }
 
 export async function openOwnHost(options: ServiceOptions): Promise<OwnHost> {
-  const desk = new GuestService(options, { isAnnounced: false });
+  const service = new GuestService(options, { isAnnounced: false });
   // No browser opens this address, so there is no page to build.
   const client = { files: async () => await Promise.reject(new Error("this host has no page")) };
-  const server = await serveGuests({ address: "127.0.0.1", port: 0, desk, client });
+  const server = await serveGuests({ address: "127.0.0.1", port: 0, desk: service, client });
   const address = `http://127.0.0.1:${server.port}`;
-  desk.open([address]);
+  service.open([address]);
   return {
     address,
     async close() {
-      desk.close();
+      service.close();
       await server.close();
     },
   };

@@ -1,12 +1,12 @@
 /** What this machine has not heard, before a step that cannot be undone. */
-import type { Doubt } from "../../protocol/model/doubts.ts";
+import type { ReasonToWait } from "../../protocol/model/doubts.ts";
 import { mergeTexts } from "../texts/en/organizer/merges.ts";
 
-export function doubtsText(doubts: readonly Doubt[]): string {
+export function doubtsText(doubts: readonly ReasonToWait[]): string {
   return doubts.map(sentenceOf).join(" ");
 }
 
-function sentenceOf(doubt: Doubt): string {
+function sentenceOf(doubt: ReasonToWait): string {
   const words = mergeTexts();
   switch (doubt.type) {
     case "silent":

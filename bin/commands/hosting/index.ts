@@ -6,7 +6,7 @@ import { handOverLimitMs } from "../../../system/platform/index.ts";
 import { realCause } from "../../../protocol/model/errors.ts";
 import { askProcess, type FinalReply } from "../../../src/host/control-client.ts";
 import { serveControl } from "../../../src/host/control-server.ts";
-import { Host } from "../../../src/host/host.ts";
+import { HostProcess } from "../../../src/host/host.ts";
 import { isStillOn } from "../../../src/host/opener.ts";
 import { version } from "../../../src/host/version.ts";
 import { portable } from "../../../src/host/saved-settings.ts";
@@ -86,9 +86,13 @@ export function resultOf(reply: FinalReply): unknown {
 }
 
 /** Undefined if another process runs the data directory. */
-export async function openHost(settings: Settings, options: DaemonOptions, isKept: boolean): Promise<Host | undefined> {
+export async function openHost(
+  settings: Settings,
+  options: DaemonOptions,
+  isKept: boolean,
+): Promise<HostProcess | undefined> {
   const output = options.json === true ? ({ json: true } as const) : {};
-  return await Host.open({
+  return await HostProcess.open({
     root: rootOf(settings.dataDirectory),
     settings,
     isKept,
@@ -110,7 +114,7 @@ export async function openHost(settings: Settings, options: DaemonOptions, isKep
 
 /** Serves other commands while `work` runs and until the process ends, and then closes everything. */
 export async function whileHosting(
-  host: Host,
+  host: HostProcess,
   interrupted: Promise<unknown>,
   work: () => Promise<void>,
 ): Promise<void> {
@@ -140,7 +144,7 @@ export async function whileHosting(
   }
 }
 
-async function runFirst(host: Host, command: ContestCommand, opensPage: boolean): Promise<void> {
+async function runFirst(host: HostProcess, command: ContestCommand, opensPage: boolean): Promise<void> {
   const plan = await Promise.race([planOf(command), host.ending.then(() => undefined)]);
   if (plan === undefined) return;
   const pages = plan.settings.web === "off" ? undefined : await host.pages();
@@ -164,7 +168,7 @@ async function runFirst(host: Host, command: ContestCommand, opensPage: boolean)
   if (!host.isEnding) printNote("this contest has stopped; dikast keeps running until you press Ctrl-C\n");
 }
 
-async function attendToOthers({ opener }: Host, command: ContestCommand): Promise<void> {
+async function attendToOthers({ opener }: HostProcess, command: ContestCommand): Promise<void> {
   if (isPlainRestart(command)) return await opener.resumeAll();
   const replaced = command.name === "sage" ? command.options.replaced : undefined;
   for (const known of opener.contests().filter(({ contest }) => contest !== replaced))

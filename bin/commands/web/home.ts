@@ -54,7 +54,7 @@ export function homeOf(host: PageHost, output: Pick<SharedOptions, "json">): Hom
     await running?.ready;
     return contestPath((running ?? (await opener.start(plan))).node?.contest ?? "");
   };
-  const making = setupPage(
+  const setup = setupPage(
     root,
     settings,
     async (registration) => await start({ type: "serve", ...registration }),
@@ -63,8 +63,8 @@ export function homeOf(host: PageHost, output: Pick<SharedOptions, "json">): Hom
   const { directoryUrl, nearby } = settings;
   return new Home(
     host,
-    { open: describeInvite, start, making, directoryUrl, ...discoversNearby(nearby) },
-    making.close,
+    { open: describeInvite, start, making: setup, directoryUrl, ...discoversNearby(nearby) },
+    setup.close,
   );
 }
 

@@ -2,7 +2,7 @@
  * Before protocol 7 a finalization cannot be repeated, so the guard also waits for submissions that it may lack
  * (docs/internals/older-contests.md, "Finalizing").
  */
-import type { Doubt, GuardedStep } from "../../../protocol/model/doubts.ts";
+import type { ReasonToWait, GuardedStep } from "../../../protocol/model/doubts.ts";
 import type { AdministrationView } from "../../administration/commands.ts";
 import type { Live, Machine } from "../../state.ts";
 import { openRemovals } from "../gaps.ts";
@@ -19,8 +19,8 @@ export function withOlderDoubts(
   live: Live,
   step: GuardedStep,
   since: number,
-  own: readonly Doubt[],
-): readonly Doubt[] {
+  own: readonly ReasonToWait[],
+): readonly ReasonToWait[] {
   const doubts = [...removalDoubts(m, live)];
   if (!needsAllSubmissions(step)) return [...doubts, ...own, ...heldDoubts(live)];
   const cutOff = cutOffOf(m, since);
@@ -29,7 +29,7 @@ export function withOlderDoubts(
 }
 
 /** The same without asking, for a warning in advance. */
-export function withOlderWarnings(m: Machine, live: Live, own: readonly Doubt[]): readonly Doubt[] {
+export function withOlderWarnings(m: Machine, live: Live, own: readonly ReasonToWait[]): readonly ReasonToWait[] {
   const cutOff = cutOffOf(m);
   // The organizer knows of a removal or an outage, and needs the reminder only after the end.
   const isOver = isOverForAll(live.ledger.administration.timeline, m.now);
@@ -41,17 +41,17 @@ function isFinalized({ ledger }: Live): boolean {
   return ledger.administration.finalized !== null;
 }
 
-function heldDoubts(live: Live): readonly Doubt[] {
+function heldDoubts(live: Live): readonly ReasonToWait[] {
   const count = isFinalized(live) ? 0 : live.ledger.administration.merges.flatMap(undecidedIn).length;
   return count > 0 ? [{ type: "held", count }] : [];
 }
 
-function memberDoubts(cutOff: AdministrationView["cutOff"]): readonly Doubt[] {
+function memberDoubts(cutOff: AdministrationView["cutOff"]): readonly ReasonToWait[] {
   return cutOff === undefined ? [] : [{ type: "members", ...cutOff }];
 }
 
 /** A removed machine may have run a room of its own. Its submissions count, and an extension can be confirmed. */
-function removalDoubts(m: Machine, live: Live): readonly Doubt[] {
+function removalDoubts(m: Machine, live: Live): readonly ReasonToWait[] {
   if (isFinalized(live)) return [];
   return openRemovals(m).map(({ node }) => machineDoubt(live, "removed", node));
 }
@@ -62,7 +62,7 @@ function councilDoubts(
   live: Live,
   cutOff: AdministrationView["cutOff"],
   withinMs = Number.POSITIVE_INFINITY,
-): readonly Doubt[] {
+): readonly ReasonToWait[] {
   if (isFinalized(live)) return [];
   // The question about most members covers their council.
   if (cutOff !== undefined) return [];

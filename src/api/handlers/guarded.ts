@@ -1,10 +1,10 @@
 /** Gives the guard's doubts the names that the organizers chose for their machines, which the core does not know. */
-import { type Doubt, refusalText } from "../../../protocol/model/doubts.ts";
+import { type ReasonToWait, refusalText } from "../../../protocol/model/doubts.ts";
 import { ApiError, refused } from "../client/errors.ts";
 import { nameOf } from "./machines.ts";
 import type { ServiceNode } from "./node-info.ts";
 
-export function namedDoubts(node: ServiceNode, doubts: readonly Doubt[]): readonly Doubt[] {
+export function namedDoubts(node: ServiceNode, doubts: readonly ReasonToWait[]): readonly ReasonToWait[] {
   return doubts.map((doubt) => ("node" in doubt ? { ...doubt, name: nameOf(node, doubt.node) } : doubt));
 }
 

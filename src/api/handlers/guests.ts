@@ -125,7 +125,7 @@ const LOG_BYTES_MAX = 1024 * 1024;
 
 export interface LogReply {
   readonly type: "log";
-  /** The roster's certificate in base64. Only the reply that starts at block 0 has it. */
+  /** The member list's certificate in base64. Only the reply that starts at block 0 has it. */
   readonly roster: string | null;
   /** Groups of blocks as they were committed, in base64. */
   readonly groups: readonly string[];

@@ -30,7 +30,7 @@ export async function machinesOf(node: ServiceNode, only?: readonly NodeId[]): P
   const registered = new Map(registrations.map((each) => [each.node, each]));
   const known = [
     ...(members ?? registrations).map(({ node: id, displayName, role }) => ({ id, displayName, role })),
-    // Participants who were removed before the start are not in the roster.
+    // Participants who were removed before the start are not in the member list.
     ...registrations.flatMap(({ node: id, displayName, role, removed }) =>
       members !== null && removed && !memberOf.has(id) ? [{ id, displayName, role }] : [],
     ),

@@ -9,7 +9,7 @@ import {
 } from "../../../sessions/index.ts";
 import { withOvertime } from "../../../protocol/contest/index.ts";
 import type { SettledType } from "../../../protocol/model/blocker-types.ts";
-import { type Doubt, doubtText, type Overruling, overruling } from "../../../protocol/model/doubts.ts";
+import { type ReasonToWait, doubtText, type Overruling, overruling } from "../../../protocol/model/doubts.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { ApiError, type Failed, refused } from "../client/errors.ts";
 import { announceRejudging } from "./announcing.ts";
@@ -65,7 +65,11 @@ export async function giveOrder(
  * A script that publishes the keys has asked for just that, and cannot answer a question about contestants who have
  * left, so it gets a warning. Callers that can ask a person send `despite`, which may be empty.
  */
-function doubtsToWarnOf(node: ServiceNode, { type }: AdminCommand, { force, despite }: Overruling): readonly Doubt[] {
+function doubtsToWarnOf(
+  node: ServiceNode,
+  { type }: AdminCommand,
+  { force, despite }: Overruling,
+): readonly ReasonToWait[] {
   const state = node.stateNow();
   if (type !== "publish-keys" || force === true || despite !== undefined || state.live === null) return [];
   return doubtsAboutEnd(state, state.live, 0).filter((doubt) => doubt.type === "council");

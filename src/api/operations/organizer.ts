@@ -19,7 +19,7 @@ import { rowLimit } from "./overview.ts";
 import { absolutePath, anyText, flag, hash, integer, nodeId, overruling, problem, text } from "./schemas.ts";
 import type { AuditEntry } from "../handlers/authors.ts";
 import type { ReplacedProblem } from "../handlers/replace-problem.ts";
-import type { Doubt } from "../../../protocol/model/doubts.ts";
+import type { ReasonToWait } from "../../../protocol/model/doubts.ts";
 import { DECISIONS } from "../../../protocol/model/messages/merge.ts";
 import type { TimeRecords } from "../handlers/time-records.ts";
 
@@ -144,7 +144,7 @@ export const ORGANIZER_OPERATIONS = {
   },
   /** What would keep this machine from taking an irreversible step without `force`. */
   doubts: {
-    reply: typed<{ type: "doubts"; doubts: readonly Doubt[]; withholdsFinalTests: boolean }>(),
+    reply: typed<{ type: "doubts"; doubts: readonly ReasonToWait[]; withholdsFinalTests: boolean }>(),
     allow: ["organizer"],
     invalidatedBy: ["contest-changed", "authority-passed", "fork-merged"],
   },

@@ -1,10 +1,10 @@
 /** The words of the open items. An item names its phrases, so that the page can say them in another language. */
-import { type Doubt, doubtText } from "../../../protocol/model/doubts.ts";
+import { type ReasonToWait, doubtText } from "../../../protocol/model/doubts.ts";
 import { LATE_FACTS_TEXT } from "../../../protocol/model/results-age.ts";
 import { counted } from "../../../protocol/model/words.ts";
 
 export const OPEN_WORDS = {
-  doubts: (...doubts: Doubt[]) => doubts.map(doubtText).join("; "),
+  doubts: (...doubts: ReasonToWait[]) => doubts.map(doubtText).join("; "),
   keysWait: (reason: string) => `the keys are not published yet, because ${reason}`,
   more: (count: number) => `and ${count} more`,
   names: (names: string, count: number) => `${names}${count > 0 ? ` and ${count} more` : ""}`,

@@ -8,7 +8,7 @@ import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/in
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
 import { ACCOUNT_REPLY_BYTES_MAX, ACCOUNT_REQUEST_BYTES_MAX } from "../../../protocol/model/account.ts";
 import { framesOf } from "../network/frames.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
 
 const PROTOCOL = "/dikast/account/1";
@@ -30,7 +30,7 @@ const answerShape = codec.nullable(codec.bytes(ACCOUNT_REPLY_BYTES_MAX + 64));
 export interface RouterOptions {
   readonly contest: ContestId;
   readonly self: NodeId;
-  readonly host: Host;
+  readonly host: Libp2pHost;
   /** In the same order on every machine. */
   readonly organizers: () => readonly NodeId[];
   /** Null if the box cannot be read. */

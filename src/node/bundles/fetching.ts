@@ -12,7 +12,7 @@ import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts"
 import type { PeerTiming } from "../../../protocol/model/machine.ts";
 import { timingOf } from "../network/direct-messages.ts";
 import { type Frames, framesOf } from "../network/frames.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
 import { bestConnection, routeOf } from "../network/paths.ts";
 import { shuffled } from "../network/shuffled.ts";
@@ -49,7 +49,7 @@ const TICK_MS = 100;
 const NOTHING = new Uint8Array();
 
 export interface FetchOptions {
-  readonly host: Host;
+  readonly host: Libp2pHost;
   readonly files: BundleFiles;
   /** Connected peers; called again as peers come and go. */
   readonly sources: () => readonly NodeId[];
@@ -64,7 +64,7 @@ export interface FetchOptions {
 }
 
 /** An attempt has one stream to each peer at most. With more attempts at once, the peers would refuse streams. */
-const attempts = new WeakMap<Host, Turns>();
+const attempts = new WeakMap<Libp2pHost, Turns>();
 
 /** Makes one attempt with the connected peers, and returns whether the bundle is complete. Fetched chunks are kept. */
 export async function fetchBundle(id: Hash, options: FetchOptions): Promise<boolean> {
@@ -478,7 +478,7 @@ class Source {
   }
 }
 
-function relayTo(host: Host, peer: NodeId): NodeId | undefined {
+function relayTo(host: Libp2pHost, peer: NodeId): NodeId | undefined {
   const connection = bestConnection(host, peer);
   const route = connection && routeOf(connection);
   return route?.type === "relayed" ? route.relay : undefined;

@@ -4,7 +4,7 @@ import { timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "../network/frames.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { BUNDLE_READ_TIMEOUT_MS } from "../network/limits.ts";
 import { bestConnection } from "../network/paths.ts";
 import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, question } from "./wire.ts";
@@ -13,7 +13,7 @@ const PEERS_SAMPLED = 3;
 
 /** Chunks of each bundle, in the order of `bundles`; undefined when the peer does not answer. */
 export async function askForHolding(
-  host: Host,
+  host: Libp2pHost,
   peer: NodeId,
   bundles: readonly Hash[],
 ): Promise<readonly number[] | undefined> {
@@ -41,7 +41,7 @@ export async function askForHolding(
 }
 
 /** Whether one of the first few peers has some of the bundle. */
-export async function isHeldAmong(host: Host, peers: readonly NodeId[], bundle: Hash): Promise<boolean> {
+export async function isHeldAmong(host: Libp2pHost, peers: readonly NodeId[], bundle: Hash): Promise<boolean> {
   for (const peer of peers.slice(0, PEERS_SAMPLED)) {
     const [chunks = 0] = (await askForHolding(host, peer, [bundle])) ?? [];
     if (chunks > 0) return true;

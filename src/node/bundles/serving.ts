@@ -8,7 +8,7 @@ import { currentTime, monotonicTime, timeoutSignal } from "../../../system/clock
 import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { budgetOf, writeInTurn } from "../network/direct-messages.ts";
 import { framePrefix, type Frames, framesOf } from "../network/frames.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
 import { isLocal } from "../network/paths.ts";
 import type { BundleFiles, Holding } from "./bundle-files.ts";
@@ -41,7 +41,7 @@ export interface BundleCounters {
 }
 
 export async function serveBundles(
-  host: Host,
+  host: Libp2pHost,
   files: BundleFiles,
   isSage = (): boolean => false,
   isLocked: (bundle: Hash) => boolean = () => false,
@@ -65,7 +65,7 @@ interface Given {
 
 class Serving {
   readonly counters: BundleCounters = { uploadedBytes: 0, uploadedChunks: 0 };
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #files: BundleFiles;
   readonly #isSage: () => boolean;
   readonly #isLocked: (bundle: Hash) => boolean;
@@ -74,7 +74,7 @@ class Serving {
   readonly #demand = new Demand();
   readonly #turns = new Turns(UPLOADS_MAX);
 
-  constructor(host: Host, files: BundleFiles, isSage: () => boolean, isLocked: (bundle: Hash) => boolean) {
+  constructor(host: Libp2pHost, files: BundleFiles, isSage: () => boolean, isLocked: (bundle: Hash) => boolean) {
     this.#isLocked = isLocked;
     this.#isSage = isSage;
     this.#host = host;

@@ -1,6 +1,6 @@
 /** `/dikast/desk/1`: one of the organizer's machines asks another for the changes of a map. */
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { bestConnection } from "../network/paths.ts";
 import { sendIfSupported, serveRequests } from "../network/requests.ts";
 import { bucketOf, differingBuckets, digestsIn, summaryShape } from "./buckets.ts";
@@ -33,7 +33,7 @@ const PROTOCOL = { name: "/dikast/desk/1", request, requestBytesMax: 8 * 1024, t
  * client has the map.
  */
 export async function serveChanges(
-  host: Host,
+  host: Libp2pHost,
   contest: ContestId,
   mapFor: (client: NodeId, name: MapName) => LwwMap | undefined,
   onAsked?: (client: NodeId, map: LwwMap, revision: number) => void,
@@ -65,7 +65,7 @@ function pageOf(map: LwwMap, asked: Request, client: NodeId): Page {
 
 /** Undefined if the machine does not answer. Releases up to 0.10.0 lack this protocol. */
 export async function requestChanges(
-  host: Host,
+  host: Libp2pHost,
   peer: NodeId,
   asked: Request,
 ): Promise<Page | "unsupported" | undefined> {

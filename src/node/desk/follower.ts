@@ -1,6 +1,6 @@
 /** Keeps a map up to date with that of one other machine. */
 import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { requestSharedNotes, requestSharedNotesDigest } from "../sages/index.ts";
 import { type MapName, requestChanges } from "./exchange.ts";
 import { LwwMap } from "./lww-map.ts";
@@ -9,7 +9,7 @@ import { LwwMap } from "./lww-map.ts";
 const PAGES_MAX = 2_000;
 
 export interface Followed {
-  readonly host: Host;
+  readonly host: Libp2pHost;
   readonly contest: ContestId;
   readonly peer: NodeId;
 }

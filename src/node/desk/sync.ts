@@ -1,7 +1,7 @@
 /** Each of the organizer's machines asks the others what has changed on their desks, and who is online there. */
 import { monotonicTime, setTimeout } from "../../../system/clock/index.ts";
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { serveChanges } from "./exchange.ts";
 import { Follower } from "./follower.ts";
 import type { LwwMap } from "./lww-map.ts";
@@ -18,7 +18,7 @@ const ONLINE_INTERVAL_MS = 2_000;
 
 export interface LwwMapSyncOptions {
   readonly desk: LwwMap;
-  readonly host: Host;
+  readonly host: Libp2pHost;
   readonly contest: ContestId;
   /** The other organizers' machines. Empty if this node is not an organizer's. */
   readonly others: () => readonly NodeId[];

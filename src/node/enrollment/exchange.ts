@@ -5,7 +5,7 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import type { Connection } from "@libp2p/interface";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 
 /** Several times the size of the largest invite. */
@@ -34,7 +34,7 @@ function proofOf(prover: keyof Ends, secret: string, { client, sage }: Ends): Ui
 }
 
 /** The first enroller whose secret the client has gives the invite. */
-export async function serveEnrollment(host: Host, sage: NodeId, enrollers: readonly Enroller[]): Promise<void> {
+export async function serveEnrollment(host: Libp2pHost, sage: NodeId, enrollers: readonly Enroller[]): Promise<void> {
   await serveRequests(host, PROTOCOL, async (given, client) => {
     const ends = { client, sage };
     for (const enroller of enrollers) {

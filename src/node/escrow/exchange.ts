@@ -13,7 +13,7 @@ import {
   signedMessage,
 } from "../../../protocol/model/index.ts";
 import { RECOVERY_SECRET_BYTES } from "../../../protocol/model/recovery-key.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 import { ESCROW_BYTES_MAX } from "./contents.ts";
 
@@ -50,7 +50,7 @@ export interface EscrowSource {
   secretFor(proof: string): Uint8Array | null;
 }
 
-export async function serveEscrow(host: Host, source: EscrowSource): Promise<void> {
+export async function serveEscrow(host: Libp2pHost, source: EscrowSource): Promise<void> {
   await serveRequests(host, PROTOCOL, async ({ ask, proof = "" }, client) => {
     if (ask === "digest") return codec.encode(digest, await source.digest());
     if (ask === "pull") return codec.encode(digest, await source.pullFrom(client, proof));

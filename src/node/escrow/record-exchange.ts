@@ -13,7 +13,7 @@ import {
   signedMessage,
 } from "../../../protocol/model/index.ts";
 import { BUCKETS, bucketShape, type Digests, digestsIn, summaryShape } from "../desk/buckets.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { sendIfSupported, serveRequests } from "../network/requests.ts";
 import { bytesOf, type EscrowRecord, RECORD_BYTES_MAX, type Records, recordsShape } from "./records.ts";
 
@@ -71,7 +71,7 @@ export interface RecordSource {
   pullRecords(client: NodeId, pull: Pull): Promise<boolean>;
 }
 
-export async function serveRecords(host: Host, source: RecordSource): Promise<void> {
+export async function serveRecords(host: Libp2pHost, source: RecordSource): Promise<void> {
   await serveRequests(host, PROTOCOL, async (asked, client) => {
     if (asked.type === "push")
       return codec.encode(codec.boolean, await source.takePush(client, asked.keyId, asked.records));

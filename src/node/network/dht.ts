@@ -12,7 +12,7 @@ import { handledElsewhere, logRoutine, NETWORK_ERRORS, PeerError } from "../../.
 import { fromHex, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { type AddressBook, positionOfKey } from "./address-book.ts";
 import { bounded, type DhtRequest, RequestFilter } from "./dht-bounds.ts";
-import type { Host, HostComponents } from "./host.ts";
+import type { Libp2pHost, HostComponents } from "./host.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
 import { unlessMalformed } from "../../../protocol/model/decoding.ts";
 
@@ -61,14 +61,14 @@ interface Held {
 }
 
 export class Dht {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #book: AddressBook;
   readonly #view: DhtView;
   readonly #held = new Map<Hash, Held>();
   #table: Promise<Table> | undefined;
   #isStopped = false;
 
-  constructor(host: Host, book: AddressBook, view: DhtView) {
+  constructor(host: Libp2pHost, book: AddressBook, view: DhtView) {
     this.#host = host;
     this.#book = book;
     this.#view = view;

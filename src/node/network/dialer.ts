@@ -8,7 +8,7 @@ import { delay, setTimeout } from "../../../system/clock/index.ts";
 import { handledElsewhere, ifError, logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { endpointOf, isOnOwnSubnet, scopeOf, withoutPeer } from "./addresses.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 
 const NEXT_ADDRESS_MS = 100;
 /** WebSocket is the fallback, so TCP is tried first. */
@@ -36,7 +36,7 @@ export interface DialFailure {
 
 /** One step for each direct address, the most promising first. `onFailure` hears why an address did not work. */
 export function directSteps(
-  host: Host,
+  host: Libp2pHost,
   /** Undefined accepts whichever node answers there. */
   peer: NodeId | undefined,
   addresses: readonly string[],
@@ -58,7 +58,11 @@ export function directSteps(
 }
 
 /** Opens a new connection with the first step that succeeds. Handshakes run one at a time, because they are costly. */
-export async function race(host: Host, steps: readonly DialStep[], timeoutMs: number): Promise<Connection | undefined> {
+export async function race(
+  host: Libp2pHost,
+  steps: readonly DialStep[],
+  timeoutMs: number,
+): Promise<Connection | undefined> {
   const attempts = steps.map((step) => ({ step, controller: new AbortController() }));
   // The winner's signal must never fire: it would destroy the socket.
   const abortAllBut = (winner?: AbortController): void => {
@@ -102,7 +106,7 @@ async function settledOrAfter(work: Promise<unknown>, ms: number): Promise<void>
   await Promise.race([work.catch(handledElsewhere), delay(ms, undefined, { ref: false })]);
 }
 
-async function dialAddress(host: Host, address: string, options: DialOptions): Promise<Connection> {
+async function dialAddress(host: Libp2pHost, address: string, options: DialOptions): Promise<Connection> {
   if (isWebSocket(address)) return await (await import("./websocket.ts")).dialWebSocket(host, address, options);
   const target = multiaddr(address);
   if (isDnsaddr(address)) return await host.dial(target, { signal: options.signal });

@@ -17,7 +17,7 @@ import {
 } from "../../../sessions/sending/index.ts";
 import { DEFLATE } from "./compression.ts";
 import { framePrefix, framesOf } from "./frames.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { FRAME_BYTES_MAX, PEER_FAULTS_MAX, STREAM_READ_BUFFER_BYTES_MAX, WRITE_STALL_MS_MAX } from "./limits.ts";
 import { pingOver } from "./muxer.ts";
 import { MESSAGE_PROTOCOL, type Outgoing, OutgoingStreams, PACKET_PROTOCOL } from "./outgoing-streams.ts";
@@ -44,14 +44,14 @@ const STREAMS = { maxInboundStreams: 4, maxOutboundStreams: 4, runOnLimitedConne
 /** From an older release, a read of this size is probably part of a long message. */
 const LONG_READ_BYTES = 4096;
 
-const byHost = new WeakMap<Host, DirectMessages>();
+const byHost = new WeakMap<Libp2pHost, DirectMessages>();
 
 /**
  * Writes to any stream of the host, piece by piece as its uplink has room.
  * @throws if the stream breaks first.
  */
 export async function writeInTurn(
-  host: Host,
+  host: Libp2pHost,
   peer: NodeId,
   stream: Stream,
   bytes: Uint8Array,
@@ -62,16 +62,16 @@ export async function writeInTurn(
   else await messages.pass(peer, stream, bytes, { lane, flow: `${peer}/${stream.id}` });
 }
 
-export function budgetOf(host: Host): Budget | undefined {
+export function budgetOf(host: Libp2pHost): Budget | undefined {
   return byHost.get(host)?.budget;
 }
 
-export function timingOf(host: Host, peer: NodeId): PeerTiming | undefined {
+export function timingOf(host: Libp2pHost, peer: NodeId): PeerTiming | undefined {
   return byHost.get(host)?.timingOf(peer);
 }
 
 export class DirectMessages {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #events: DirectMessageEvents;
   readonly #uplink: Uplink;
   readonly #outgoing: OutgoingStreams;
@@ -80,7 +80,7 @@ export class DirectMessages {
   #alarm: { readonly atMs: number; readonly timer: NodeJS.Timeout } | undefined;
   #stopped = false;
 
-  constructor(host: Host, events: DirectMessageEvents, budget?: Budget) {
+  constructor(host: Libp2pHost, events: DirectMessageEvents, budget?: Budget) {
     this.#host = host;
     this.#events = events;
     this.#outgoing = new OutgoingStreams(host, {

@@ -6,7 +6,7 @@ import { isPublic, isRelayed } from "./addresses.ts";
 import { backoffMs } from "./backoff.ts";
 import { directSteps, race } from "./dialer.ts";
 import type { HolePunching } from "./hole-punching.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { bestConnection, directConnection, isSilent } from "./paths.ts";
 import { PeerError } from "../../../system/errors/index.ts";
 
@@ -35,14 +35,14 @@ interface Relayed {
 }
 
 export class DirectPaths {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #self: NodeId;
   readonly #punching: HolePunching;
   readonly #view: DirectPathsView;
   readonly #relayed = new Map<Connection, Relayed>();
   readonly #attempts = new Set<NodeId>();
 
-  constructor(host: Host, self: NodeId, punching: HolePunching, view: DirectPathsView) {
+  constructor(host: Libp2pHost, self: NodeId, punching: HolePunching, view: DirectPathsView) {
     this.#host = host;
     this.#self = self;
     this.#punching = punching;

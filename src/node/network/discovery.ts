@@ -5,7 +5,7 @@ import { FULL_MESH_PEERS_MAX, PEER_LIST, PEER_LIST_EVERY_MS, REDIAL_MAX_MS } fro
 import { type AddressBook, positionOf } from "./address-book.ts";
 import { withoutPeer } from "./addresses.ts";
 import { backoffMs } from "./backoff.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { PEERS_SOUGHT_MAX, SEARCHES_MAX } from "./limits.ts";
 import { bestConnection } from "./paths.ts";
 import { answerPeerRequests, askForPeers, type PeerAnswer, type PeerQuestion } from "./peer-exchange.ts";
@@ -31,7 +31,7 @@ export interface DiscoveryView {
 }
 
 export class Discovery {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #book: AddressBook;
   readonly #peers: PeerManager;
   readonly #view: DiscoveryView;
@@ -42,7 +42,7 @@ export class Discovery {
   #hasList = false;
   #nextListMs = currentTime() + PEER_LIST_EVERY_MS.small;
 
-  constructor(host: Host, book: AddressBook, peers: PeerManager, view: DiscoveryView) {
+  constructor(host: Libp2pHost, book: AddressBook, peers: PeerManager, view: DiscoveryView) {
     this.#host = host;
     this.#book = book;
     this.#peers = peers;

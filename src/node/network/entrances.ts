@@ -1,7 +1,7 @@
 /** The ways into a node that the contestants' link needs. They open and close while the node runs. */
 import { endpointOf, isPublic, ownInterfaces, websocketAddress } from "./addresses.ts";
 import { Forwarding } from "./forwarding.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import type { Listeners } from "./listeners.ts";
 import type { PortSharing } from "./shared-ports.ts";
 import type { Upgrade } from "./websocket.ts";
@@ -23,12 +23,12 @@ interface EntranceOptions {
 }
 
 export class Entrances {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #listeners: Listeners;
   readonly #options: EntranceOptions;
   readonly #addresses: () => readonly string[];
 
-  constructor(host: Host, listeners: Listeners, options: EntranceOptions, addresses: () => readonly string[]) {
+  constructor(host: Libp2pHost, listeners: Listeners, options: EntranceOptions, addresses: () => readonly string[]) {
     this.#host = host;
     this.#listeners = listeners;
     this.#options = options;

@@ -8,7 +8,7 @@ import { setTimeout } from "../../../system/clock/index.ts";
 import { logFailure, logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { decodeMessage, encodeMessage, type NodeId, type SignedMessage } from "../../../protocol/model/index.ts";
 import { receiversWanted } from "../../../sessions/peering/index.ts";
-import { type Host, messageIdOf } from "./host.ts";
+import { type Libp2pHost, messageIdOf } from "./host.ts";
 import type { GossipValidity } from "./network.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
 import { shuffled } from "./shuffled.ts";
@@ -65,7 +65,7 @@ export interface GossipPaths {
 }
 
 export class Gossip {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #topic: string;
   readonly #internals: Internals;
   readonly #sendRpc: Internals["sendRpc"];
@@ -76,7 +76,7 @@ export class Gossip {
   readonly #uplink: GossipUplink;
   readonly #paths: GossipPaths;
 
-  constructor(host: Host, topic: string, uplink: GossipUplink, paths: GossipPaths) {
+  constructor(host: Libp2pHost, topic: string, uplink: GossipUplink, paths: GossipPaths) {
     this.#uplink = uplink;
     this.#paths = paths;
     this.#host = host;

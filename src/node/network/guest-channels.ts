@@ -4,7 +4,7 @@ import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { CHANNEL_MESSAGE_BYTES_MAX } from "../../../protocol/model/messages/channels.ts";
 import type { Channel, ChannelEnd, Description, OpenChannel } from "./data-channel.ts";
 import type { HolePunching } from "./hole-punching.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { peerIdOf } from "./peer-ids.ts";
 import { type RequestProtocol, sendRequest, serveRequests } from "./requests.ts";
 import type { StunServers } from "./stun-servers.ts";
@@ -24,13 +24,13 @@ const CHANNELS_OF_GUEST_MAX = 8;
 
 export class GuestChannels {
   readonly stun: StunServers;
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #punching: HolePunching;
   /** Each channel and its guest, oldest first. */
   readonly #channels = new Map<Channel, NodeId>();
   #opening = 0;
 
-  constructor(host: Host, punching: HolePunching, stun: StunServers) {
+  constructor(host: Libp2pHost, punching: HolePunching, stun: StunServers) {
     this.#host = host;
     this.#punching = punching;
     this.stun = stun;

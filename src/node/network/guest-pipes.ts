@@ -7,7 +7,7 @@ import type { Connection, Stream } from "@libp2p/interface";
 import { setInterval, timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { allowStreams, lastHeardMs, pingOver } from "./muxer.ts";
 import { directConnection } from "./paths.ts";
 import { nodeIdOf } from "./peer-ids.ts";
@@ -28,14 +28,14 @@ const OPEN_MS_MAX = 5_000;
 export type PipeTaker = (peer: NodeId) => ((pipe: Duplex) => void) | undefined;
 
 export class GuestPipes {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   #taker: PipeTaker | undefined;
   /** The pipes that this node has opened. */
   readonly #opened = new Map<Connection, Set<Duplex>>();
   /** When each connection that was given up had last been heard. Any further byte revives it. */
   readonly #givenUp = new WeakMap<Connection, number>();
 
-  constructor(host: Host) {
+  constructor(host: Libp2pHost) {
     this.#host = host;
   }
 

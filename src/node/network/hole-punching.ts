@@ -21,7 +21,7 @@ import {
   type Rtc,
 } from "./data-channel.ts";
 import { type Frames, framesOf } from "./frames.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { PEERS_KNOWN_MAX } from "./limits.ts";
 import { nodeIdOf, peerIdOf } from "./peer-ids.ts";
 import { askStun, type StunServer } from "./stun.ts";
@@ -40,7 +40,7 @@ const STUN_VALID_MS = 10_000;
 export type PunchObstacle = "library" | "no-stun" | "symmetric-nat";
 
 export class HolePunching {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #stunServers: () => readonly StunServer[];
   readonly #channels = new Map<NodeId, Channel<WireConnection>>();
   readonly #punching = new Set<NodeId>();
@@ -54,7 +54,7 @@ export class HolePunching {
   #obstacle: PunchObstacle | null = null;
   #stopped = false;
 
-  constructor(host: Host, stunServers: () => readonly StunServer[]) {
+  constructor(host: Libp2pHost, stunServers: () => readonly StunServer[]) {
     this.#host = host;
     this.#stunServers = stunServers;
   }

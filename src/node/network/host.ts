@@ -39,7 +39,7 @@ export type HostComponents = Parameters<ReturnType<typeof kadDHT>>[0] & {
   readonly upgrader: Upgrader;
   readonly transportManager: TransportManager;
 };
-export type Host = Libp2p<HostServices>;
+export type Libp2pHost = Libp2p<HostServices>;
 
 export interface HostOptions {
   /** The node's identity. */
@@ -70,7 +70,7 @@ export function sharingOf(
   return { ports, user: { ...user, name: connectionNameOf(contest) } };
 }
 
-export async function createHost(options: HostOptions): Promise<Host> {
+export async function createHost(options: HostOptions): Promise<Libp2pHost> {
   const { announced = () => [], isBlocked = () => false } = options;
   const { sharing = { ports: new SharedPorts(), user: { name: undefined } } } = options;
   const { name } = sharing.user;
@@ -157,7 +157,7 @@ export async function createHost(options: HostOptions): Promise<Host> {
 }
 
 /** @throws NetworkError that says which address could not be listened on, and why. */
-export async function startHost(host: Host, listen: readonly string[]): Promise<void> {
+export async function startHost(host: Libp2pHost, listen: readonly string[]): Promise<void> {
   try {
     await host.start();
   } catch (error) {

@@ -24,7 +24,7 @@ import type { Entrances } from "./entrances.ts";
 import type { GuestChannels } from "./guest-channels.ts";
 import { GuestPipes } from "./guest-pipes.ts";
 import { Gossip } from "./gossip.ts";
-import { createHost, type Host, sharingOf, startHost } from "./host.ts";
+import { createHost, type Libp2pHost, sharingOf, startHost } from "./host.ts";
 import type { Network, NetworkCounters, NetworkHandlers, PeerStatus } from "./network.ts";
 import { MESSAGE_PROTOCOL, PACKET_PROTOCOL } from "./outgoing-streams.ts";
 import { bestConnection } from "./paths.ts";
@@ -80,7 +80,7 @@ const PROVIDERS_DIALLED = 2;
 
 export class Libp2pNetwork implements Network {
   readonly id: NodeId;
-  readonly host: Host;
+  readonly host: Libp2pHost;
   readonly guestPipes: GuestPipes;
   readonly #options: Libp2pNetworkOptions;
   readonly #book: AddressBook;
@@ -101,7 +101,7 @@ export class Libp2pNetwork implements Network {
 
   /** Use `createLibp2pNetwork`. */
   constructor(
-    host: Host,
+    host: Libp2pHost,
     id: NodeId,
     topic: string,
     options: Libp2pNetworkOptions & { readonly sharing: PortSharing },

@@ -3,7 +3,7 @@ import { multiaddr } from "@multiformats/multiaddr";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { type Endpoint, endpointOf, expandWildcard, ownInterfaces, scopeOf } from "./addresses.ts";
 import { Forwarding } from "./forwarding.ts";
-import { type Host, listenError } from "./host.ts";
+import { type Libp2pHost, listenError } from "./host.ts";
 import type { PortMapping } from "./port-mapping/index.ts";
 import type { PortSharing } from "./shared-ports.ts";
 import { serveStun, type StunListener, type StunServer } from "./stun.ts";
@@ -23,7 +23,7 @@ export interface ListenerOptions {
 const ANY_IPV4 = "0.0.0.0";
 
 export class Listeners {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #options: ListenerOptions;
   readonly #sharing: PortSharing;
   #tcp: readonly string[] = [];
@@ -35,7 +35,7 @@ export class Listeners {
   linkAddress: string | undefined;
   #hasTriedIpv6 = false;
 
-  constructor(host: Host, options: ListenerOptions, sharing: PortSharing) {
+  constructor(host: Libp2pHost, options: ListenerOptions, sharing: PortSharing) {
     this.#sharing = sharing;
     this.#host = host;
     this.#options = options;

@@ -7,7 +7,7 @@ import type { Connection } from "@libp2p/interface";
 import { currentTime } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
 import { PEER_CHECK_MS, PING_DEADLINES, PING_EVERY_MS } from "../../../sessions/peering/index.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { lastHeardMs, pingOver } from "./muxer.ts";
 import { isSilent, routeOf, setSilent } from "./paths.ts";
 
@@ -28,13 +28,13 @@ interface Watched {
 }
 
 export class Liveness {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #onSilence: (connection: Connection) => void;
   readonly #watched = new Map<Connection, Watched>();
   #trafficMs = 0;
 
   /** `onSilence` is called when a connection falls silent, and when it answers again. */
-  constructor(host: Host, onSilence: (connection: Connection) => void) {
+  constructor(host: Libp2pHost, onSilence: (connection: Connection) => void) {
     this.#host = host;
     this.#onSilence = onSilence;
   }

@@ -3,7 +3,7 @@ import type { Connection, Stream } from "@libp2p/interface";
 import { setTimeout, timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { bestConnection } from "./paths.ts";
 
 export const PACKET_PROTOCOL = "/dikast/message/2";
@@ -26,12 +26,12 @@ export interface OutgoingEvents {
 }
 
 export class OutgoingStreams {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #events: OutgoingEvents;
   readonly #open = new Map<NodeId, Outgoing>();
   readonly #opening = new Set<NodeId>();
 
-  constructor(host: Host, events: OutgoingEvents) {
+  constructor(host: Libp2pHost, events: OutgoingEvents) {
     this.#host = host;
     this.#events = events;
   }

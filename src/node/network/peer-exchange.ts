@@ -7,7 +7,7 @@ import type { Stream } from "@libp2p/interface";
 import { timeoutSignal } from "../../../system/clock/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "./frames.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { ADDRESS_CHARACTERS_MAX, ADDRESSES_PER_PEER_MAX, PEER_LIST_MAX, PEERS_SOUGHT_MAX } from "./limits.ts";
 import { bestConnection } from "./paths.ts";
 import { serveRequests } from "./requests.ts";
@@ -41,7 +41,7 @@ const ANSWER_BYTES_MAX = (PEER_LIST_MAX + 1) * ENTRY_BYTES_MAX;
 const BOUNDS = { requestBytesMax: ENTRY_BYTES_MAX + PEERS_SOUGHT_MAX * ID_BYTES_MAX, timeoutMs: 5_000 };
 
 export async function answerPeerRequests(
-  host: Host,
+  host: Libp2pHost,
   reply: (client: NodeId, asked: PeerQuestion) => PeerAnswer,
 ): Promise<void> {
   const bounded = (client: NodeId, asked: PeerQuestion): PeerAnswer => {
@@ -58,7 +58,11 @@ export async function answerPeerRequests(
 }
 
 /** Returns undefined if the peer does not answer properly. */
-export async function askForPeers(host: Host, peer: NodeId, asked: PeerQuestion): Promise<PeerAnswer | undefined> {
+export async function askForPeers(
+  host: Libp2pHost,
+  peer: NodeId,
+  asked: PeerQuestion,
+): Promise<PeerAnswer | undefined> {
   const connection = bestConnection(host, peer);
   if (connection === undefined) return undefined;
   const signal = timeoutSignal(BOUNDS.timeoutMs);

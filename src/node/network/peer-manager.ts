@@ -26,7 +26,7 @@ import {
 } from "../../../sessions/peering/index.ts";
 import { type AddressBook, type KnownPeer, positionOf } from "./address-book.ts";
 import type { Gossip } from "./gossip.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { DIAL_COURTESY_MS, GOSSIP_STREAM_GRACE_MS, GOSSIP_STREAM_REPAIR_MS, PEER_BAN_MS } from "./limits.ts";
 import { bestConnection, isSilent, routeOf } from "./paths.ts";
 import { peerIdOf } from "./peer-ids.ts";
@@ -63,7 +63,7 @@ interface Connected {
 }
 
 export class PeerManager {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #self: NodeId;
   readonly #book: AddressBook;
   readonly #view: PeerManagerView;
@@ -78,7 +78,7 @@ export class PeerManager {
   #isFull = false;
   #hasMetClosest = false;
 
-  constructor(host: Host, self: NodeId, book: AddressBook, view: PeerManagerView) {
+  constructor(host: Libp2pHost, self: NodeId, book: AddressBook, view: PeerManagerView) {
     this.#host = host;
     this.#self = self;
     this.#book = book;

@@ -5,7 +5,7 @@ import { chooseRelays, type RelayKind, RELAYS_WANTED } from "../../../sessions/p
 import type { AddressBook } from "./address-book.ts";
 import { byScope, endpointOf, hostAddress, isPublic, isRelayed, ownInterfaces, withoutPeer } from "./addresses.ts";
 import { backoffMs } from "./backoff.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { ADDRESSES_PER_PEER_MAX } from "./limits.ts";
 import type { Listeners } from "./listeners.ts";
 import { directConnection, type Route, routeOf } from "./paths.ts";
@@ -24,7 +24,7 @@ export interface ReachStatus {
 }
 
 export interface ReachOptions {
-  readonly host: Host;
+  readonly host: Libp2pHost;
   readonly book: AddressBook;
   readonly listeners: Listeners;
   readonly use: RelayUse;

@@ -10,7 +10,7 @@ import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { endpointOf, hostAddress } from "./addresses.ts";
 import { type DialStep, directSteps, race } from "./dialer.ts";
 import { framesOf } from "./frames.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { directConnection } from "./paths.ts";
 import { nodeIdOf } from "./peer-ids.ts";
 
@@ -34,7 +34,7 @@ const answer = codec.struct({
 });
 export type Reachability = codec.ShapeOf<typeof answer>;
 
-export async function answerReachability(host: Host): Promise<void> {
+export async function answerReachability(host: Libp2pHost): Promise<void> {
   const lastMs = new Map<string, number>();
   const reply = async (stream: Stream, connection: Connection): Promise<void> => {
     try {
@@ -65,7 +65,7 @@ function ipOf(address: string): string | undefined {
 }
 
 /** Opens a new connection, because the existing one proves nothing. */
-async function canDial(host: Host, peer: NodeId, address: string): Promise<boolean> {
+async function canDial(host: Libp2pHost, peer: NodeId, address: string): Promise<boolean> {
   const unanswered = new AbortController();
   const timer = setTimeout(() => unanswered.abort(), CONNECT_TIMEOUT_MS);
   const steps = directSteps(host, peer, [address]).map(
@@ -88,7 +88,7 @@ async function canDial(host: Host, peer: NodeId, address: string): Promise<boole
 
 /** Returns undefined if the peer does not answer. `ports` are those on which this node listens. */
 export async function askReachability(
-  host: Host,
+  host: Libp2pHost,
   peer: NodeId,
   ports: readonly number[],
 ): Promise<Reachability | undefined> {

@@ -14,7 +14,7 @@ import type { DialOptions } from "./dialer.ts";
 import { writeInTurn } from "./direct-messages.ts";
 import { drained } from "./draining.ts";
 import { framesOf } from "./frames.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { directConnection } from "./paths.ts";
 import { nodeIdOf } from "./peer-ids.ts";
 import { RateLimiter } from "./rate-limiter.ts";
@@ -38,14 +38,14 @@ const QUEUED_BYTES_MAX = 64 * 1024;
 const RELAYED = { limits: {} };
 
 export class Relays {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #circuits = new Set<readonly [NodeId, NodeId]>();
   readonly #ends = new Map<NodeId, { circuits: number; readonly sinceMs: number }>();
   #limiter = new RateLimiter(Number.POSITIVE_INFINITY);
   #circuitsMax: number = CIRCUITS_MAX.other;
   #relayedBytes = 0;
 
-  constructor(host: Host) {
+  constructor(host: Libp2pHost) {
     this.#host = host;
   }
 

@@ -5,7 +5,7 @@ import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/in
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import { writeInTurn } from "./direct-messages.ts";
 import { framePrefix, framesOf } from "./frames.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { nodeIdOf } from "./peer-ids.ts";
 
 export interface RequestProtocol<Request> {
@@ -21,7 +21,7 @@ export interface RequestProtocol<Request> {
 
 /** If `answer` returns undefined, the client just sees the stream end. */
 export async function serveRequests<Request>(
-  host: Host,
+  host: Libp2pHost,
   protocol: RequestProtocol<Request>,
   answer: (request: Request, client: NodeId) => Promise<Uint8Array | undefined> | Uint8Array | undefined,
 ): Promise<void> {

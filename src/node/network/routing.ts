@@ -7,7 +7,7 @@ import { DIAL_TIMEOUT_MS, RELAY_AFTER_MS } from "../../../sessions/peering/index
 import { type AddressBook, type KnownPeer, positionOf } from "./address-book.ts";
 import { relayIn } from "./addresses.ts";
 import { type DialFailure, type DialOptions, directSteps, race } from "./dialer.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { bestConnection, directConnection, isSilent, routeOf } from "./paths.ts";
 import type { Neighbour } from "./reach.ts";
 import type { Relays } from "./relays.ts";
@@ -20,7 +20,7 @@ const RETRY_PAUSES_MS = [0, 1_000, 2_000, 3_000];
 const SILENT_RELAYS_MAX = 4;
 
 export interface RoutingOptions {
-  readonly host: Host;
+  readonly host: Libp2pHost;
   /** Undefined if this node must not use relays. */
   readonly relays: Relays | undefined;
   readonly neighbours: () => readonly Neighbour[];

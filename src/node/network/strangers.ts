@@ -3,7 +3,7 @@
  * because it has no name (`connection-name.ts`). Its first gossip message shows the contest.
  */
 import type { PeerId } from "@libp2p/interface";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { PeerError } from "../../../system/errors/index.ts";
 
 interface Rpc {
@@ -15,7 +15,7 @@ interface Internals {
   handleReceivedRpc(from: PeerId, rpc: Rpc): Promise<void>;
 }
 
-export function closeStrangers(host: Host, topic: string, connectionName: string): void {
+export function closeStrangers(host: Libp2pHost, topic: string, connectionName: string): void {
   const gossip = host.services.gossip as unknown as Internals;
   const handle = gossip.handleReceivedRpc.bind(gossip);
   gossip.handleReceivedRpc = async (from, rpc) => {

@@ -7,7 +7,7 @@ import { monotonicTime } from "../../../system/clock/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import type { AddressBook } from "./address-book.ts";
 import { endpointOf, hostAndPort, isOnOwnSubnet, isPublic, ownInterfaces, scopeOf } from "./addresses.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import type { Listeners } from "./listeners.ts";
 import { peerIdOf } from "./peer-ids.ts";
 import type { Reach } from "./reach.ts";
@@ -29,7 +29,7 @@ const PROTOCOL: RequestProtocol<readonly StunServer[]> = {
 const ACKNOWLEDGEMENT = { shape: codec.boolean, bytesMax: 8 };
 
 export interface StunServersOptions {
-  readonly host: Host;
+  readonly host: Libp2pHost;
   readonly book: Pick<AddressBook, "get">;
   readonly listeners: Pick<Listeners, "stunAddresses" | "linkAddress">;
   readonly reach: Pick<Reach, "addresses" | "stunServers">;

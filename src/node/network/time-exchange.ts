@@ -7,7 +7,7 @@ import { currentTime, monotonicTime, timeoutSignal } from "../../../system/clock
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { framesOf } from "./frames.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { bestConnection } from "./paths.ts";
 
 export const TIME_PROTOCOL = "/dikast/time/1";
@@ -15,7 +15,7 @@ const TIMEOUT_MS = 3_000;
 const QUESTION = new Uint8Array([1]);
 const ANSWER_BYTES = 8;
 
-export async function serveTime(host: Host, now: () => number = currentTime): Promise<void> {
+export async function serveTime(host: Libp2pHost, now: () => number = currentTime): Promise<void> {
   const answer = async (stream: Stream): Promise<void> => {
     try {
       const signal = timeoutSignal(TIMEOUT_MS);
@@ -44,7 +44,7 @@ export interface ClockReading {
 }
 
 /** Undefined when the peer does not answer. */
-export async function readClockOf(host: Host, peer: NodeId): Promise<ClockReading | undefined> {
+export async function readClockOf(host: Libp2pHost, peer: NodeId): Promise<ClockReading | undefined> {
   const connection = bestConnection(host, peer);
   if (connection === undefined) return undefined;
   let stream: Stream | undefined;

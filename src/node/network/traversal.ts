@@ -10,7 +10,7 @@ import { DirectPaths } from "./direct-paths.ts";
 import { Entrances } from "./entrances.ts";
 import { GuestChannels } from "./guest-channels.ts";
 import { HolePunching } from "./hole-punching.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { RELAY_MEGABITS_PER_SECOND } from "./limits.ts";
 import { type ListenerOptions, Listeners } from "./listeners.ts";
 import { Liveness } from "./liveness.ts";
@@ -47,7 +47,7 @@ export interface TraversalView {
 export class Traversal {
   readonly entrances: Entrances;
   readonly guestChannels: GuestChannels;
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #self: NodeId;
   readonly #book: AddressBook;
   readonly #options: TraversalOptions;
@@ -63,7 +63,7 @@ export class Traversal {
   #changedRelayLimit: number | undefined;
 
   constructor(
-    host: Host,
+    host: Libp2pHost,
     self: NodeId,
     book: AddressBook,
     options: TraversalOptions & { readonly sharing: PortSharing },

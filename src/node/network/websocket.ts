@@ -13,7 +13,7 @@ import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { hasProxyHeader } from "../../../system/platform/index.ts";
 import { DIAL_TIMEOUT_MS } from "../../../sessions/peering/index.ts";
 import { type Endpoint, hostAddress, websocketUrl } from "./addresses.ts";
-import type { Host } from "./host.ts";
+import type { Libp2pHost } from "./host.ts";
 import { connectTo } from "./http-proxy.ts";
 import { bareAddress, originOf } from "./port-reach.ts";
 import { type Arrival, type OpenServer, type PortSharing, SharedPorts } from "./shared-ports.ts";
@@ -25,7 +25,7 @@ const SOCKET_OPTIONS = { perMessageDeflate: false, maxPayload: 2 * WIRE_MESSAGE_
 
 /** `address` ends with the peer's id, which the handshake checks. */
 export async function dialWebSocket(
-  host: Host,
+  host: Libp2pHost,
   address: string,
   { signal, upgrader }: { readonly signal: AbortSignal; readonly upgrader: Pick<Upgrader, "upgradeOutbound"> },
 ): Promise<Connection> {
@@ -53,7 +53,7 @@ export interface Upgrade {
   readonly from: string | undefined;
 }
 
-export function acceptWebSocket(host: Host, { request, socket: raw, head, from = "0.0.0.0" }: Upgrade): void {
+export function acceptWebSocket(host: Libp2pHost, { request, socket: raw, head, from = "0.0.0.0" }: Upgrade): void {
   const sockets = new WebSocketServer({ ...SOCKET_OPTIONS, noServer: true, clientTracking: false });
   sockets.handleUpgrade(request, raw, head, (socket) => {
     const remoteAddress = `${hostAddress(from)}/tcp/${request.socket.remotePort ?? 0}/ws`;
@@ -93,7 +93,7 @@ interface Accepted {
 }
 
 export async function listenWebSocket(
-  host: Host,
+  host: Libp2pHost,
   at: Pick<Endpoint, "host" | "port">,
   { ports, user }: PortSharing = { ports: new SharedPorts(), user: { name: undefined } },
 ): Promise<WebSocketListener> {

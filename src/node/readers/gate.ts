@@ -3,7 +3,7 @@ import type { Connection } from "@libp2p/interface";
 import { codec, type NodeId, REGISTER_BYTES_MAX, type SignedMessage } from "../../../protocol/model/index.ts";
 import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { nodeIdOf, peerIdOf } from "../network/peer-ids.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 import { type Pass, passShape, proofIn, proveToken } from "./pass.ts";
@@ -20,7 +20,7 @@ const RECEIPT = { shape: codec.boolean, bytesMax: 8 };
 const ATTEMPTS = 3;
 
 export class ReaderGate {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #machine: NodeMachine;
   readonly #readers: Readers;
   readonly #vouching: Vouching;
@@ -29,7 +29,7 @@ export class ReaderGate {
   readonly #withheldFrom = new Set<NodeId>();
 
   /** `organizersToken` is undefined unless this node is a sage. */
-  constructor(host: Host, machine: NodeMachine, organizersToken: () => string | null | undefined) {
+  constructor(host: Libp2pHost, machine: NodeMachine, organizersToken: () => string | null | undefined) {
     const { config, self, joining } = machine.participant;
     const token = isJudgeToken(config.token) ? null : config.token;
     this.#host = host;

@@ -4,7 +4,7 @@
  */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { bestConnection } from "../network/paths.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 
@@ -17,13 +17,13 @@ const CATCHING_UP_PAUSE_MS = 1_000;
 const QUESTIONS_MAX = 2;
 
 export class Vouching {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #sages: () => readonly NodeId[];
   /** Only for connected peers. */
   readonly #questions = new Map<NodeId, { readonly atMs: number; isVouchedFor: boolean }>();
   #underWay = 0;
 
-  constructor(host: Host, sages: () => readonly NodeId[]) {
+  constructor(host: Libp2pHost, sages: () => readonly NodeId[]) {
     this.#host = host;
     this.#sages = sages;
   }

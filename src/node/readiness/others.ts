@@ -7,7 +7,7 @@ import { monotonicTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
 import { askForHolding } from "../bundles/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { readClockOf } from "../network/time-exchange.ts";
 import { askForCondition, type MachineCondition } from "../sages/index.ts";
 
@@ -22,7 +22,7 @@ export interface OtherMachine {
 
 export interface OthersOptions {
   readonly contest: ContestId;
-  readonly host: Host;
+  readonly host: Libp2pHost;
   /** The connected peers. */
   readonly peers: () => readonly NodeId[];
   /** The bundles that every machine needs, and the number of chunks of each. */
@@ -88,7 +88,7 @@ function offBeyond({ offsetMs, errorMs }: { readonly offsetMs: number; readonly 
 }
 
 async function partOf(
-  host: Host,
+  host: Libp2pHost,
   id: NodeId,
   bundles: readonly { readonly id: Hash; readonly chunks: number }[],
 ): Promise<number | null> {

@@ -5,7 +5,7 @@ import { counted, type NodeId } from "../../../protocol/model/index.ts";
 import type { Invite } from "../config/index.ts";
 import { whySageIsUnreachable } from "../network/connectivity.ts";
 import { type DialFailure, directSteps, race } from "../network/dialer.ts";
-import { createHost, type Host, sharingOf, startHost } from "../network/host.ts";
+import { createHost, type Libp2pHost, sharingOf, startHost } from "../network/host.ts";
 import { directConnection, routeOf } from "../network/paths.ts";
 import { libp2pPrivateKey } from "../network/private-key.ts";
 import { askReachability, portsOf } from "../network/reachability.ts";
@@ -34,7 +34,7 @@ export async function probe(invite: Invite, listen: readonly string[]): Promise<
   }
 }
 
-async function probeFrom(host: Host, { sages }: Invite): Promise<readonly Check[]> {
+async function probeFrom(host: Libp2pHost, { sages }: Invite): Promise<readonly Check[]> {
   const failures: DialFailure[] = [];
   const dialled = sages.map(async ({ id, addresses }) => {
     const steps = directSteps(host, id, addresses, (failure) => failures.push(failure));
@@ -51,7 +51,7 @@ async function probeFrom(host: Host, { sages }: Invite): Promise<readonly Check[
   ];
 }
 
-async function reachabilityAt(host: Host, sage: NodeId): Promise<readonly Check[]> {
+async function reachabilityAt(host: Libp2pHost, sage: NodeId): Promise<readonly Check[]> {
   const connection = directConnection(host, sage);
   const route = connection && routeOf(connection);
   if (route?.type !== "direct") return [];

@@ -28,7 +28,7 @@ import {
 import { DIVISION_CHOICE_CHARACTERS_MAX, DIVISION_CHOICES_MAX } from "../../../protocol/model/messages/registration.ts";
 import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
 import { framesOf } from "../network/frames.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
 import { idOfKey, type Login, RETIRED, vaultOf } from "./records.ts";
 import type { TeamStore } from "./store.ts";
@@ -75,7 +75,7 @@ export type LoginAnswer = codec.ShapeOf<typeof answerShape>;
 export interface LoginsOptions {
   readonly contest: ContestId;
   readonly self: NodeId;
-  readonly host: Host;
+  readonly host: Libp2pHost;
   readonly store: TeamStore;
   readonly open: SealingBox["open"];
   readonly organizers: () => readonly NodeId[];

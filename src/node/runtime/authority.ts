@@ -20,7 +20,7 @@ import {
 } from "../../../protocol/model/index.ts";
 import { Follower, type LwwMap } from "../desk/index.ts";
 import type { OrganizedContest } from "../organizer/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import {
   askForCredentials,
   askForStatus,
@@ -43,7 +43,7 @@ export interface AuthorityOptions {
   readonly contest: ContestId;
   readonly signer: Signer;
   readonly machine: NodeMachine;
-  readonly host: Host;
+  readonly host: Libp2pHost;
   readonly dataDirectory: string;
   readonly logger: Logger;
   readonly addressesOf: (node: NodeId) => readonly string[];

@@ -7,7 +7,7 @@ import type { Connection } from "@libp2p/interface";
 import { delay, monotonicTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { codec, type NodeId, toHex } from "../../../protocol/model/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 
 const INSTANCE_BYTES = 16;
@@ -25,14 +25,14 @@ const WARNING_MS = 4 * INTERVAL_MS;
 const PEERS_MAX = 16;
 
 export class CopyWatch {
-  readonly #host: Host;
+  readonly #host: Libp2pHost;
   readonly #instance = new Uint8Array(randomBytes(INSTANCE_BYTES));
   readonly #stopping = new AbortController();
   /** Two connections to one process are common, so they are compared only once. */
   readonly #compared = new WeakSet<Connection>();
   #report: { readonly by: NodeId; readonly atMs: number } | undefined;
 
-  constructor(host: Host) {
+  constructor(host: Libp2pHost) {
     this.#host = host;
   }
 

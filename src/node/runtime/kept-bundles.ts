@@ -3,12 +3,12 @@ import { monotonicTime } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import { type BundleFiles, fetchBundle, type FetchOptions } from "../bundles/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { backOff, type Pauses } from "./waiting.ts";
 
 export interface BundleSources {
   readonly files: BundleFiles;
-  readonly host: Host;
+  readonly host: Libp2pHost;
   readonly peers: () => readonly NodeId[];
   readonly swarm?: FetchOptions["swarm"];
   /** Searches beyond the connected peers for a node that has a bundle. */

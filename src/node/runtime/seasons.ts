@@ -4,7 +4,7 @@ import { codec, type ContestId, type NodeId } from "../../../protocol/model/inde
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import type { Season } from "../../api/views/index.ts";
 import { type ClassLink, SeasonReader } from "../../classroom/store/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 import type { TeamStore } from "../roster/index.ts";
@@ -17,7 +17,7 @@ const REPLY = { shape: codec.bytes(JSON_BYTES_MAX), bytesMax: JSON_BYTES_MAX + 1
 export interface SeasonsOptions {
   readonly contest: ContestId;
   readonly machine: NodeMachine;
-  readonly host: Host;
+  readonly host: Libp2pHost;
   readonly link: ClassLink;
   readonly store: TeamStore;
   readonly isOrganizer: () => boolean;

@@ -4,7 +4,7 @@
  */
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
 import { SUBMITTED_BYTES_MAX } from "../../../protocol/model/messages/evaluation.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 
@@ -40,7 +40,7 @@ const PROTOCOL = {
 
 /** `filesFor` returns undefined for what is not published, or is not on this machine. */
 export async function serveSolutions(
-  host: Host,
+  host: Libp2pHost,
   contest: ContestId,
   filesFor: (wanted: SolutionRequest) => Promise<SolutionFiles | undefined>,
 ): Promise<void> {
@@ -52,7 +52,7 @@ export async function serveSolutions(
 
 /** Also returns undefined if the machine is unreachable, or runs an earlier version. */
 export async function askForSolutions(
-  host: Host,
+  host: Libp2pHost,
   peer: NodeId,
   wanted: SolutionRequest,
 ): Promise<SolutionFiles | undefined> {

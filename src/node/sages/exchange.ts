@@ -14,7 +14,7 @@ import {
   signedMessage,
 } from "../../../protocol/model/index.ts";
 import { type LwwMap, LWW_BYTES_MAX, type LwwEntry, lwwEntriesShape } from "../desk/lww-map.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { bestConnection } from "../network/paths.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 
@@ -77,7 +77,7 @@ const PROTOCOL = { name: SAGE_PROTOCOL, request: question, requestBytesMax: QUES
 const nameAnswer = codec.text(240);
 const chainAnswer = codec.list(signedMessage, AUTHORITIES_MAX);
 
-export async function serveSages(host: Host, contest: ContestId, source: SageSource): Promise<void> {
+export async function serveSages(host: Libp2pHost, contest: ContestId, source: SageSource): Promise<void> {
   await serveRequests(host, PROTOCOL, async (request, client) =>
     request.contest === contest ? await answerTo(request.ask, client, source) : undefined,
   );
@@ -105,7 +105,7 @@ async function answerTo(ask: Ask, client: NodeId, source: SageSource): Promise<U
 
 /** Undefined when the peer is not connected, or has nothing for this node. */
 export async function askForCredentials(
-  host: Host,
+  host: Libp2pHost,
   contest: ContestId,
   sage: NodeId,
 ): Promise<Credentials | undefined> {
@@ -113,24 +113,28 @@ export async function askForCredentials(
 }
 
 export async function askToGiveBack(
-  host: Host,
+  host: Libp2pHost,
   contest: ContestId,
   holder: NodeId,
 ): Promise<readonly SignedMessage[] | undefined> {
   return await ask(host, contest, holder, "give-back", chainAnswer);
 }
 
-export async function askForStatus(host: Host, contest: ContestId, sage: NodeId): Promise<SageStatus | undefined> {
+export async function askForStatus(
+  host: Libp2pHost,
+  contest: ContestId,
+  sage: NodeId,
+): Promise<SageStatus | undefined> {
   return await ask(host, contest, sage, "status", status);
 }
 
-export async function askForName(host: Host, contest: ContestId, sage: NodeId): Promise<string | undefined> {
+export async function askForName(host: Libp2pHost, contest: ContestId, sage: NodeId): Promise<string | undefined> {
   return await ask(host, contest, sage, "name", nameAnswer);
 }
 
 /** Changes with the shared notes of another organizer's machine. Releases up to 0.10.0 can only send all of them. */
 export async function requestSharedNotesDigest(
-  host: Host,
+  host: Libp2pHost,
   contest: ContestId,
   peer: NodeId,
 ): Promise<Hash | undefined> {
@@ -139,7 +143,7 @@ export async function requestSharedNotesDigest(
 
 /** Also returns undefined if the machine runs an earlier version. */
 export async function askForCondition(
-  host: Host,
+  host: Libp2pHost,
   contest: ContestId,
   peer: NodeId,
 ): Promise<MachineCondition | undefined> {
@@ -147,7 +151,7 @@ export async function askForCondition(
 }
 
 export async function requestSharedNotes(
-  host: Host,
+  host: Libp2pHost,
   contest: ContestId,
   peer: NodeId,
 ): Promise<readonly LwwEntry[] | undefined> {
@@ -155,7 +159,7 @@ export async function requestSharedNotes(
 }
 
 async function ask<T>(
-  host: Host,
+  host: Libp2pHost,
   contest: ContestId,
   peer: NodeId,
   what: Ask,

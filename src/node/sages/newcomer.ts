@@ -5,7 +5,7 @@ import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import { recoveryNameOf } from "../network/connection-name.ts";
 import { directSteps, race } from "../network/dialer.ts";
-import { createHost, type Host, sharingOf } from "../network/host.ts";
+import { createHost, type Libp2pHost, sharingOf } from "../network/host.ts";
 import { libp2pPrivateKey } from "../network/private-key.ts";
 import { SharedPorts } from "../network/shared-ports.ts";
 import { askForCredentials, type Credentials } from "./exchange.ts";
@@ -48,7 +48,7 @@ export async function askAsNewcomer(options: NewcomerOptions): Promise<Credentia
 /** Calls `ask` once for each connection, until it returns something. Undefined if the signal fires first. */
 export async function askAround<T>(
   search: Search,
-  ask: (connection: Connection, peer: NodeId, host: Host) => Promise<T | undefined>,
+  ask: (connection: Connection, peer: NodeId, host: Libp2pHost) => Promise<T | undefined>,
 ): Promise<T | undefined> {
   const hosts = await startHosts(search);
   let isOver = false;
@@ -80,7 +80,7 @@ export async function askAround<T>(
 }
 
 /** In the order in which they dial. Releases up to 0.10.0 close a connection that has the recovery key's name. */
-async function startHosts({ contest, recoveryKey, secretKey, listen = [] }: Search): Promise<readonly Host[]> {
+async function startHosts({ contest, recoveryKey, secretKey, listen = [] }: Search): Promise<readonly Libp2pHost[]> {
   const options = { privateKey: libp2pPrivateKey(secretKey), topic: "/dikast/1/newcomer" };
   const host = await createHost({ ...options, listen, ...(contest && { sharing: sharingOf(contest) }) });
   await host.start();

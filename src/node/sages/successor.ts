@@ -8,7 +8,7 @@ import { nodesPath, successorPath } from "../../../protocol/model/contest-path.t
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
 import { successorNameOf } from "../network/connection-name.ts";
 import { directSteps, race } from "../network/dialer.ts";
-import { createHost, type Host } from "../network/host.ts";
+import { createHost, type Libp2pHost } from "../network/host.ts";
 import { libp2pPrivateKey } from "../network/private-key.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 import { SharedPorts } from "../network/shared-ports.ts";
@@ -22,7 +22,11 @@ const PROTOCOL = {
   timeoutMs: TIMEOUT_MS,
 };
 
-export async function serveAsSuccessor(host: Host, contest: ContestId, replaced: readonly string[]): Promise<void> {
+export async function serveAsSuccessor(
+  host: Libp2pHost,
+  contest: ContestId,
+  replaced: readonly string[],
+): Promise<void> {
   await serveRequests(host, PROTOCOL, (asked) =>
     replaced.includes(asked) ? codec.encode(codec.hash, contest) : undefined,
   );

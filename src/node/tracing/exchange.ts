@@ -3,7 +3,7 @@
  * the requester.
  */
 import { codec, type ContestId, type Hash, type NodeId } from "../../../protocol/model/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 import { type Step, STEPS, STEPS_MAX } from "./steps.ts";
@@ -27,7 +27,7 @@ const answerShape = codec.list(
 
 /** `stepsFor` returns undefined if the requester may not know. */
 export async function serveSteps(
-  host: Host,
+  host: Libp2pHost,
   contest: ContestId,
   stepsFor: (client: NodeId, submission: Hash) => readonly Step[] | undefined,
 ): Promise<void> {
@@ -39,7 +39,7 @@ export async function serveSteps(
 
 /** Returns undefined if the peer is unreachable, runs an earlier version, or refuses this node. */
 export async function askForSteps(
-  host: Host,
+  host: Libp2pHost,
   contest: ContestId,
   peer: NodeId,
   submission: Hash,

@@ -12,7 +12,7 @@ import { type Notice, submissionOf } from "../../../sessions/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { contestantOf } from "../../../protocol/ledger/clusters/mandates.ts";
 import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
-import type { Host } from "../network/host.ts";
+import type { Libp2pHost } from "../network/host.ts";
 import { askForSteps, serveSteps } from "./exchange.ts";
 import { type Step, StepBook } from "./steps.ts";
 
@@ -23,7 +23,7 @@ const CONNECT_MS = 1_500;
 export interface TracingOptions {
   readonly contest: ContestId;
   readonly machine: Pick<NodeMachine, "participant" | "status">;
-  readonly network: { readonly id: NodeId; readonly host: Host; connect?(peer: NodeId): Promise<void> };
+  readonly network: { readonly id: NodeId; readonly host: Libp2pHost; connect?(peer: NodeId): Promise<void> };
   /** Whether a node may issue admin commands. */
   readonly isOrganizer: (node: NodeId) => boolean;
 }

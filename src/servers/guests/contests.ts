@@ -11,16 +11,17 @@ import type { Forwarder } from "./forwarding.ts";
 import type { LinkKeeper } from "./link-keeper.ts";
 import type { Arrival, Reach } from "./reach.ts";
 
-export type Desk = Pick<GuestService, "call" | "contest" | "listen" | "file" | "others"> &
+/** What the server uses of a contest's `GuestService`. */
+export type ContestService = Pick<GuestService, "call" | "contest" | "listen" | "file" | "others"> &
   Partial<Pick<GuestService, "noteTurnedAway" | "teamOf" | "predecessors" | "partners" | "roundAliases">> &
   Partial<Pick<GuestService, "acceptsLogin" | "acceptsToken" | "isForMembersOnly" | "loginReaders">> &
   Partial<Pick<GuestService, "describe" | "isLastMinute" | "takesAnswers" | "toolchain" | "declineAnnouncements">> &
   Partial<Pick<GuestService, "listenWithPatches" | "noteSlowLine" | "sealedFile" | "budget" | "startsInMs">>;
 
 export interface ServedContest {
-  readonly desk: Desk;
+  readonly service: ContestService;
   readonly codes: EntryCodes;
-  /** Undefined if the desk can have no partners. */
+  /** Undefined if the service can have no partners. */
   readonly forwarder: Forwarder | undefined;
   /** The origin of an address that the organizer has added, such as a name for the school's router. */
   readonly publicOrigin: () => string | undefined;
@@ -47,7 +48,7 @@ export interface Target {
   readonly contests: ReachedContests;
 }
 
-export function replacedBy({ predecessors = [] }: Desk): ServedContest["replaced"] {
+export function replacedBy({ predecessors = [] }: ContestService): ServedContest["replaced"] {
   return new Map(predecessors.map((manifest) => [contestIdOf(manifest), manifest]));
 }
 
@@ -88,7 +89,7 @@ export class ReachedContests {
 
   /** Latest first. */
   async closed(): Promise<readonly ClosedContest[]> {
-    const served = new Set(Array.from(this.#served, ({ desk }) => desk.contest));
+    const served = new Set(Array.from(this.#served, ({ service }) => service.contest));
     const stored = (await this.#closed?.list()) ?? [];
     // The address of a public one is known only once it is open.
     const isReached = ({ isPublic = false, addresses = [] }: ClosedContest): boolean =>
@@ -98,19 +99,19 @@ export class ReachedContests {
 
   /** The nodes that can check a login. A machine has one key for all its contests, so this tells nothing of them. */
   get loginReaders(): readonly string[] {
-    const readers = [...this.#served].flatMap(({ desk }) => desk.loginReaders ?? []);
+    const readers = [...this.#served].flatMap(({ service }) => service.loginReaders ?? []);
     return [...new Set(readers)].slice(0, READERS_MAX);
   }
 
   /** Whether a visitor may learn of this contest without having its link. */
-  isShown({ desk }: ServedContest): boolean {
-    return !this.isFromOutside || desk.isForMembersOnly !== true;
+  isShown({ service }: ServedContest): boolean {
+    return !this.isFromOutside || service.isForMembersOnly !== true;
   }
 
   /** The only contest, or the only one that is not over. */
   current(): ServedContest | undefined {
     const { open } = this;
-    const unfinished = open.filter(({ desk }) => desk.describe?.().stage !== "finished");
+    const unfinished = open.filter(({ service }) => service.describe?.().stage !== "finished");
     const [only, second] = unfinished.length > 0 ? unfinished : open;
     return second === undefined ? only : undefined;
   }
@@ -123,7 +124,7 @@ export class ReachedContests {
 
   /** Like {@link at}, but it opens none. */
   openAt(path: string): ServedContest | undefined {
-    return path === "" ? this.front() : this.open.find(({ desk }) => contestPath(desk.contest) === path);
+    return path === "" ? this.front() : this.open.find(({ service }) => contestPath(service.contest) === path);
   }
 
   /** `path` is a contest's path. A finished contest is opened for the guest. */

@@ -24,6 +24,7 @@ import { type Attachment, GuestServers } from "./servers.ts";
 export interface GuestsOptions
   extends Pick<GuestServerOptions, "client" | "downloads" | "limits" | "tls" | "trustedProxies" | "url"> {
   readonly node: PageBackend;
+  /** Answers the guests' operations. The option keeps the name under which it was released. */
   readonly desk: GuestService;
   /** The contest's registration token, if it has one. Guests get it in their URL, or for the entry code. */
   readonly token: string | null;
@@ -56,6 +57,7 @@ const TEST_POLL_MS = 100;
 /** Adds the switch to the node's page. Any machine can be a second host, so its owner need not be an organizer. */
 export class Guests extends OrganizerBackend {
   readonly #options: GuestsOptions;
+  readonly #service: GuestService;
   readonly #servers: GuestServers;
   readonly #keeper: LinkKeeper | undefined;
   #attachment: Attachment | undefined;
@@ -103,6 +105,7 @@ export class Guests extends OrganizerBackend {
   constructor(options: GuestsOptions) {
     super(options.node);
     this.#options = options;
+    this.#service = options.desk;
     this.#servers = options.servers ?? new GuestServers();
     this.#keeper = options.linked && new LinkKeeper(options.linked, options.token);
   }
@@ -128,14 +131,16 @@ export class Guests extends OrganizerBackend {
 
   /** The URLs that guests open, best first. Empty while the server is off. */
   get addresses(): readonly string[] {
-    const { desk, token } = this.#options;
-    return desk.addresses.map((each) => (token === null ? each : `${each}/#token=${encodeURIComponent(token)}`));
+    const { token } = this.#options;
+    return this.#service.addresses.map((each) =>
+      token === null ? each : `${each}/#token=${encodeURIComponent(token)}`,
+    );
   }
 
   get link(): LinkView {
     this.#refresh();
-    const { desk, place, token } = this.#options;
-    const [address] = desk.addresses;
+    const { place, token } = this.#options;
+    const [address] = this.#service.addresses;
     const host = place.address === null || ["0.0.0.0", "::"].includes(place.address) ? "127.0.0.1" : place.address;
     const target = `${this.#scheme}://${host.includes(":") ? `[${host}]` : host}:${this.#saved.port}`;
     const isInherited =
@@ -144,14 +149,14 @@ export class Guests extends OrganizerBackend {
       isElsewhere: this.#isElsewhere,
       needsTest: this.#needsTest,
       target,
-      audience: desk.isForMembersOnly ? "members" : "anyone",
+      audience: this.#service.isForMembersOnly ? "members" : "anyone",
       ...(this.#options.isOptionShared === true && { isOptionShared: true }),
       ...(isInherited && { inheritedAddress: this.#named }),
     } as const;
     if (address === undefined) return { ...view, link: { state: "off" } };
-    const url = contestLink(address, desk.contest, token);
+    const url = contestLink(address, this.#service.contest, token);
     const plain = { state: "ready", url, address, route: "network", proof: "untested", takesNodes: true } as const;
-    return { ...view, link: this.#keeper?.link(address, desk.others()) ?? plain };
+    return { ...view, link: this.#keeper?.link(address, this.#service.others()) ?? plain };
   }
 
   /** Undefined while the server is off. */
@@ -169,7 +174,7 @@ export class Guests extends OrganizerBackend {
   /** Why browsers will not trust the address, or null. */
   get warning(): string | null {
     const tls = this.#tls;
-    const [address] = this.#options.desk.addresses;
+    const [address] = this.#service.addresses;
     return tls === undefined || address === undefined ? null : certificateWarning(tls.cert, address);
   }
 
@@ -233,16 +238,16 @@ export class Guests extends OrganizerBackend {
   #refresh(): void {
     if (this.#attachment === undefined) return;
     this.#announce();
-    if (this.#needsTest) this.#keeper?.test(this.#options.desk.others());
+    if (this.#needsTest) this.#keeper?.test(this.#service.others());
   }
 
   #reply(): GuestsReply {
     // The laptop may have moved to another network.
     this.#announce();
-    const { desk, token } = this.#options;
+    const { token } = this.#options;
     const code = token === null ? null : entryCodeOf(token);
     const { addresses, warning } = this;
-    const { count } = desk;
+    const { count } = this.#service;
     const isOn = addresses.length > 0;
     const { port, publicAddress } = this.#saved;
     const place = { port, publicAddress, hasTls: this.#tls !== undefined };
@@ -254,8 +259,8 @@ export class Guests extends OrganizerBackend {
       addresses,
       code,
       count,
-      withSecondPath: desk.countWithSecondPath,
-      others: desk.others(),
+      withSecondPath: this.#service.countWithSecondPath,
+      others: this.#service.others(),
       ...place,
     };
   }
@@ -272,7 +277,7 @@ export class Guests extends OrganizerBackend {
 
   async #start(): Promise<void> {
     if (this.#attachment !== undefined) return;
-    const { client, desk, isReadOnly, limits, place, token, url } = this.#options;
+    const { client, isReadOnly, limits, place, token, url } = this.#options;
     if (isReadOnly === true) throw new ApiError("DIKAST_READ_ONLY", "this contest is open only for reading");
     // A proxy forwards to one port, so there is no falling back to another.
     const port = place.port ?? (url === undefined ? null : GUESTS_PORT);
@@ -286,9 +291,16 @@ export class Guests extends OrganizerBackend {
       trustedProxies: this.#options.trustedProxies,
       downloads: this.#options.downloads,
     };
-    const reach = (): Reach => ({ isPublic: this.#isPublic, addresses: desk.addresses });
+    const reach = (): Reach => ({ isPublic: this.#isPublic, addresses: this.#service.addresses });
     this.#attachment = await this.#servers.attach(
-      { desk, token, publicOrigin: () => this.#givenOrigin(), link: this.#keeper, reach, formerPort: this.#saved.port },
+      {
+        service: this.#service,
+        token,
+        publicOrigin: () => this.#givenOrigin(),
+        link: this.#keeper,
+        reach,
+        formerPort: this.#saved.port,
+      },
       limits === undefined ? listening : { ...listening, limits },
       port === null ? ports : [port],
     );
@@ -309,12 +321,12 @@ export class Guests extends OrganizerBackend {
 
   #announce(): void {
     if (this.#attachment === undefined) return;
-    const { desk, place } = this.#options;
+    const { place } = this.#options;
     const url = this.#url;
     const own = url === undefined ? addressesOf(place.address, this.#attachment.port, this.#tls?.cert) : [url];
     const best = this.#named ?? this.#keeper?.publicAddress ?? [];
     const addresses = [...new Set([best, own].flat())].slice(0, PAGES_MAX);
-    if (addresses.join() !== desk.addresses.join()) desk.open(addresses, this.#named);
+    if (addresses.join() !== this.#service.addresses.join()) this.#service.open(addresses, this.#named);
   }
 
   async #end(): Promise<void> {
@@ -323,7 +335,7 @@ export class Guests extends OrganizerBackend {
     clearInterval(this.#timer);
     // Guests must find the contest gone before its service refuses them.
     await attachment?.detach();
-    this.#options.desk.close();
+    this.#service.close();
   }
 }
 

@@ -7,7 +7,7 @@ import { scopeOf } from "../../node/network/index.ts";
 import type { TrustedProxies } from "../http/proxies.ts";
 import { clientOf } from "../http/rate-limiter.ts";
 import { setBodyWriter } from "../http/responses.ts";
-import type { Desk } from "./contests.ts";
+import type { ContestService } from "./contests.ts";
 import { type Lane, Line } from "./line.ts";
 
 const HEADER_BYTES = 200;
@@ -34,28 +34,28 @@ export class Lines {
   }
 
   /** Undefined for a browser on this machine. */
-  of(request: IncomingMessage, desk: Desk | undefined): Line | undefined {
+  of(request: IncomingMessage, service: ContestService | undefined): Line | undefined {
     const { address, isProxy } = this.#proxies.clientOf(request);
     const scope = isProxy ? "public" : scopeOf(address);
     if (scope === "local" || (!isProxy && request.socket.localAddress?.replace("::ffff:", "") === address))
       return undefined;
     if (scope === "private") return this.#room;
-    if (desk?.budget === undefined) return undefined;
-    const line = uplinks.get(desk.budget) ?? new Line(desk.budget);
-    uplinks.set(desk.budget, line);
+    if (service?.budget === undefined) return undefined;
+    const line = uplinks.get(service.budget) ?? new Line(service.budget);
+    uplinks.set(service.budget, line);
     return line;
   }
 
   /** Makes the response's body wait for its turn. Only downloads can fill a local network, so only they wait there. */
-  assign(response: ServerResponse, desk: Desk | undefined, lane: Lane): void {
-    const line = this.of(response.req, desk);
+  assign(response: ServerResponse, service: ContestService | undefined, lane: Lane): void {
+    const line = this.of(response.req, service);
     if (line === undefined) return;
     line.count(HEADER_BYTES);
     // A full line has many requests, so it hears of a countdown in time.
-    if (desk !== undefined) line.expectStart(desk.contest, desk.startsInMs);
+    if (service !== undefined) line.expectStart(service.contest, service.startsInMs);
     const used = line === this.#room && lane !== "bulk" ? "urgent" : lane;
     const client = clientOf(this.#proxies.clientOf(response.req).address);
-    const onSlow = (): void => desk?.noteSlowLine?.();
+    const onSlow = (): void => service?.noteSlowLine?.();
     setBodyWriter(
       response,
       async (bytes) => await line.write(response, bytes, laneBySize(used, bytes.length), onSlow, client),

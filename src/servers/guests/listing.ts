@@ -30,7 +30,7 @@ export async function listContests(
   const found = [
     ...(code === undefined ? [] : findByCode(contests.open, code, address)),
     ...(login === undefined ? [] : await findByLogin(contests, login, isKnown)),
-  ].map(({ desk }) => desk.contest);
+  ].map(({ service }) => service.contest);
 
   const rows = await rowsOf(contests, (contest, served) => {
     if (isKnown(contest) || found.includes(contest)) return true;
@@ -41,7 +41,7 @@ export async function listContests(
 
 function findByCode(open: readonly ServedContest[], code: string, address: string): readonly ServedContest[] {
   // A token cannot be guessed, so it works past the limits on wrong codes too.
-  const linked = open.filter(({ desk }) => desk.acceptsToken?.(code));
+  const linked = open.filter(({ service }) => service.acceptsToken?.(code));
   if (linked.length > 0) return linked;
 
   // A code that is right for one contest is no guess at the others.
@@ -59,14 +59,14 @@ async function findByLogin(
 ): Promise<readonly ServedContest[]> {
   const found: ServedContest[] = [];
   const tryAt = async (served: ServedContest | undefined): Promise<void> => {
-    if (served === undefined || isKnown(served.desk.contest)) return;
-    if ((await served.desk.acceptsLogin?.(login)) === true) found.push(served);
+    if (served === undefined || isKnown(served.service.contest)) return;
+    if ((await served.service.acceptsLogin?.(login)) === true) found.push(served);
   };
   for (const served of contests.open) await tryAt(served);
   if (found.length > 0) return found;
 
   // Those that were opened earlier count too, or each wrong login would open the next few.
-  const finished = contests.open.filter(({ desk }) => desk.describe?.().stage === "finished");
+  const finished = contests.open.filter(({ service }) => service.describe?.().stage === "finished");
   const latest = (await contests.closed()).slice(0, Math.max(0, CLOSED_TRIED_MAX - finished.length));
   for (const { contest } of latest) if (!isKnown(contest)) await tryAt(await contests.at(contestPath(contest)));
   return found;
@@ -77,7 +77,7 @@ async function rowsOf(
   contests: ReachedContests,
   isListed: (contest: string, served?: ServedContest) => boolean,
 ): Promise<readonly ListedContest[]> {
-  const open = contests.open.filter((served) => isListed(served.desk.contest, served));
+  const open = contests.open.filter((served) => isListed(served.service.contest, served));
   const closed = (await contests.closed()).filter(({ contest }) => isListed(contest));
   return [
     ...(await Promise.all(open.toReversed().map(rowOf))),
@@ -85,10 +85,10 @@ async function rowsOf(
   ];
 }
 
-async function rowOf({ desk, replaced }: ServedContest): Promise<ListedContest> {
-  const { name = "", stage = "running", hasLogins } = desk.describe?.() ?? {};
+async function rowOf({ service, replaced }: ServedContest): Promise<ListedContest> {
+  const { name = "", stage = "running", hasLogins } = service.describe?.() ?? {};
   return {
-    contest: desk.contest,
+    contest: service.contest,
     name,
     stage,
     hasLogins: (await hasLogins?.()) ?? false,

@@ -14,7 +14,7 @@ import { ANSWERS_REQUEST_BYTES_MAX, parseJson, readBody, REQUEST_BYTES_MAX } fro
 import { httpError, methodNotAllowed, sendJson } from "../http/responses.ts";
 import { openStream, serverSentEvent, type Write } from "../http/stream.ts";
 import type { Admission, Caller, Visitor } from "./admission.ts";
-import { type Desk, notOnline, type ReachedContests, type ServedContest, type Target } from "./contests.ts";
+import { type ContestService, notOnline, type ReachedContests, type ServedContest, type Target } from "./contests.ts";
 import type { GuestLimits } from "./limits.ts";
 import { laneOfOperation, type Lines } from "./lines.ts";
 import { listContests, withOwnContest } from "./listing.ts";
@@ -100,12 +100,12 @@ export class Operations {
     request: IncomingMessage,
     response: ServerResponse,
   ): Promise<void> {
-    const { desk, codes, link } = served;
+    const { service, codes, link } = served;
     const { method } = request;
     if (method === "OPTIONS") return void response.writeHead(204, { ...pageHeaders(), ...PREFLIGHT }).end();
     const { address, session } = caller;
     if (session !== null) this.#admission.limitOwn("ofGuest", session);
-    const subscriber = { ...caller, desk, request };
+    const subscriber = { ...caller, service, request };
     if (method === "GET" && operation === "events") return this.#stream(subscriber, response);
     if (method !== "POST") throw methodNotAllowed("POST");
     if (operation === "echo") return await this.#echo(served, caller, request, response);
@@ -115,22 +115,22 @@ export class Operations {
       return sendJson(response, 200, link.card(lastForwardedFor(request)));
     if (operation === "invitation") link?.noteVisitor(this.#proxies.clientOf(request), request.headers.host);
     const lane = laneOfOperation(operation);
-    this.#lines.assign(response, desk, lane);
+    this.#lines.assign(response, service, lane);
     if (operation === "register") this.#admission.limitAddress("registrationsOfAddress", address);
     if (operation === "login" || operation === "account") this.#admission.limitAddress("loginsOfAddress", address);
     const isMessage = operation === "present" || operation === "deliver";
     // No guest may be late because of the others.
-    const isUrgent = isMessage && desk.isLastMinute?.(session) === true;
+    const isUrgent = isMessage && service.isLastMinute?.(session) === true;
     if (isMessage) {
       if (!isUrgent) this.#admission.admitMessage(caller);
       this.#admission.limitOwn("messagesOfGuest", session ?? address);
     }
-    const largeMax = isMessage && desk.takesAnswers === true ? ANSWERS_REQUEST_BYTES_MAX : REQUEST_BYTES_MAX;
+    const largeMax = isMessage && service.takesAnswers === true ? ANSWERS_REQUEST_BYTES_MAX : REQUEST_BYTES_MAX;
     const bytesMax = isLargeOperation(operation) ? largeMax : SMALL_BYTES_MAX;
     this.#reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax) || 0, bytesMax), address, response);
 
     const entry = operation === "enter" ? await readBody(request, bytesMax) : undefined;
-    const home = entry && !caller.isForwarded ? homeOfEntry(desk, entry) : undefined;
+    const home = entry && !caller.isForwarded ? homeOfEntry(service, entry) : undefined;
     if (home !== undefined) return await served.forwarder?.forward(home, request, response, entry);
     if (operation === "enter") this.#admission.limitAddress("entriesOfAddress", address);
 
@@ -140,8 +140,8 @@ export class Operations {
       async (body, hooks) => {
         if (!isUrgent) await this.#turns.wait(isMessage);
         if (operation === "entry-code") return codes.redeem(body, address, currentTime());
-        const reply = await desk.call(operation, body, { session, address: subscriber.from, ...hooks });
-        if (operation === "enter") this.#onEntered(desk, address, reply);
+        const reply = await service.call(operation, body, { session, address: subscriber.from, ...hooks });
+        if (operation === "enter") this.#onEntered(service, address, reply);
         if (operation === "login") this.#admission.refundLogin(address);
         return reply;
       },
@@ -153,13 +153,13 @@ export class Operations {
     );
   }
 
-  #onEntered(desk: Desk, address: string, reply: unknown): void {
-    const team = desk.teamOf?.((reply as { readonly session: string }).session);
+  #onEntered(service: ContestService, address: string, reply: unknown): void {
+    const team = service.teamOf?.((reply as { readonly session: string }).session);
     if (team !== undefined) this.#admission.refundEntry(address, team);
   }
 
   async #echo(
-    { desk, forwarder }: ServedContest,
+    { service, forwarder }: ServedContest,
     { isForwarded }: Visitor,
     request: IncomingMessage,
     response: ServerResponse,
@@ -167,9 +167,9 @@ export class Operations {
     const body = await readBody(request, TINY_BYTES_MAX);
     const { id, at } = (parseJson(body) ?? {}) as { id?: unknown; at?: unknown };
     if (typeof id !== "string" || !Number.isSafeInteger(at)) throw httpError(400, "the confirmation is invalid");
-    const issuer = isForwarded ? undefined : desk.partners?.issuerOf(id);
+    const issuer = isForwarded ? undefined : service.partners?.issuerOf(id);
     if (issuer !== undefined) return await forwarder?.forward(issuer, request, response, body);
-    this.#lines.of(request, desk)?.probes.confirm(id.slice(desk.partners?.tag.length), at as number);
+    this.#lines.of(request, service)?.probes.confirm(id.slice(service.partners?.tag.length), at as number);
     response.writeHead(204).end();
   }
 
@@ -196,7 +196,7 @@ export class Operations {
 }
 
 /** The partner that a request to enter is meant for. @throws ApiError */
-function homeOfEntry({ partners }: Desk, body: Buffer): NodeId | undefined {
+function homeOfEntry({ partners }: ContestService, body: Buffer): NodeId | undefined {
   const { entry } = (parseJson(body) ?? {}) as { readonly entry?: unknown };
   const host = typeof entry === "string" ? hostOfEntry(Buffer.from(entry, "base64")) : undefined;
   return partners?.list().find((partner) => partner === host);

@@ -13,7 +13,7 @@ import type { Client } from "../page/client-build.ts";
 import { sendFile } from "../page/files.ts";
 import { HTML_TYPE, pageHtml, typeOf } from "../page/page-html.ts";
 import type { Visitor } from "./admission.ts";
-import { type Desk, notOnline, type Target } from "./contests.ts";
+import { type ContestService, notOnline, type Target } from "./contests.ts";
 import { Downloads } from "./downloads.ts";
 import type { GuestLimits } from "./limits.ts";
 import { laneOfPath, type Lines } from "./lines.ts";
@@ -68,7 +68,7 @@ export class Reads {
     // A page that was opened at the bare address belongs to the contest that is current, or was there first.
     const owner = served ?? (base === "" ? (contests.current() ?? contests.open[0]) : undefined);
     try {
-      await this.#send(target, owner?.desk, visitor, request, response);
+      await this.#send(target, owner?.service, visitor, request, response);
     } catch (error) {
       const mayBeElsewhere = isMissing(error) && !visitor.isForwarded && readRouteOf(target.pathname) !== undefined;
       if (!mayBeElsewhere || (await owner?.forwarder?.forwardToAny(request, response)) !== true) throw error;
@@ -77,13 +77,13 @@ export class Reads {
 
   async #send(
     target: Target,
-    desk: Desk | undefined,
+    service: ContestService | undefined,
     visitor: Visitor,
     request: IncomingMessage,
     response: ServerResponse,
   ): Promise<void> {
     const { pathname, served } = target;
-    this.#lines.assign(response, desk, laneOfPath(pathname));
+    this.#lines.assign(response, service, laneOfPath(pathname));
 
     const route = readRouteOf(pathname);
     const name = pathname.slice(route?.length);
@@ -99,19 +99,19 @@ export class Reads {
         return await this.#downloads.answer(name, visitor.address, response);
       case "/toolchains/":
         checkRead(request);
-        return await this.#toolchains.answer(served?.desk, name, response);
+        return await this.#toolchains.answer(served?.service, name, response);
       case "/sealed/": {
-        const sealed = desk?.sealedFile?.(name);
+        const sealed = service?.sealedFile?.(name);
         if (sealed === undefined) throw notFound();
         return send(response, 200, SEALED_TYPE, sealed, SEALED_HEADERS);
       }
       case "/files/": {
         checkRead(request);
-        const file: Desk["file"] = async (folder, path) => await desk?.file(folder, path, visitor.from);
+        const file: ContestService["file"] = async (folder, path) => await service?.file(folder, path, visitor.from);
         return await sendFile({ file }, name, response);
       }
       case "/unsubscribe/":
-        return await answerUnsubscribing(desk, name, request, response);
+        return await answerUnsubscribing(service, name, request, response);
       case undefined:
         throw notFound();
     }
@@ -123,13 +123,20 @@ export class Reads {
     const isLink = base.length > path.length && served !== undefined;
     if (isLink || successor !== undefined || (base === "" && (served === undefined || served !== contests.front()))) {
       // Browsers carry the fragment, with its token or login, over to the new address.
-      const place = successor ? contestPath(successor.desk.contest) : served === undefined ? HOME_PATH : path;
+      const place = successor ? contestPath(successor.service.contest) : served === undefined ? HOME_PATH : path;
       const location = prefix + place + pathname;
       return void response.writeHead(302, { ...pageHeaders(), "cache-control": "no-store", location }).end();
     }
     if (served === undefined && base !== HOME_PATH) throw notOnline();
     const nonce = randomBytes(16).toString("base64url");
-    const html = pageHtml(await this.#assets.recentFiles(), nonce, pathname, true, prefix + base, served?.desk.contest);
+    const html = pageHtml(
+      await this.#assets.recentFiles(),
+      nonce,
+      pathname,
+      true,
+      prefix + base,
+      served?.service.contest,
+    );
     const headers = { ...pageHeaders(nonce, CONNECT) };
     // Browsers warn about this header over plain HTTP.
     if (!this.#isSecure) delete headers["cross-origin-opener-policy"];

@@ -35,7 +35,7 @@ import { sendErrorOrPage } from "../page/error-page.ts";
 import { Admission, type Visitor } from "./admission.ts";
 import {
   type ClosedContests,
-  type Desk,
+  type ContestService,
   notOnline,
   ReachedContests,
   replacedBy,
@@ -60,8 +60,8 @@ export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tl
   /** Address ranges, or `none`. By default, a server with a `url` trusts its own machine. */
   readonly trustedProxies?: string | undefined;
   readonly client: Pick<Client, "files">;
-  /** The first contest. {@link GuestServer.add} adds more. */
-  readonly desk?: Desk;
+  /** The first contest's service, under the option's released name. {@link GuestServer.add} adds more. */
+  readonly desk?: ContestService;
   readonly closed?: ClosedContests | undefined;
   readonly limits?: Partial<GuestLimits>;
   /** The folder with the downloads that guests are offered. */
@@ -83,7 +83,7 @@ export class GuestServer {
   readonly #reads: Reads;
   readonly #operations: Operations;
   readonly #contests = new Set<ServedContest>();
-  readonly #pipes = new WeakMap<Duplex, { readonly desk: Desk; readonly peer: NodeId }>();
+  readonly #pipes = new WeakMap<Duplex, { readonly service: ContestService; readonly peer: NodeId }>();
   readonly #url: PublicUrl | undefined;
   readonly #proxies: TrustedProxies;
   readonly #admission: Admission;
@@ -101,7 +101,7 @@ export class GuestServer {
       [...this.#contests].some(({ link }) => link?.trustsOwnProxy === true),
     );
     this.#admission = new Admission(this.#limits, (warning) => {
-      for (const { desk } of this.#contests) desk.noteTurnedAway?.(warning);
+      for (const { service } of this.#contests) service.noteTurnedAway?.(warning);
     });
 
     const [limits, admission, proxies] = [this.#limits, this.#admission, this.#proxies];
@@ -142,7 +142,7 @@ export class GuestServer {
 
   /** Serves a contest until the returned function is called. */
   add(
-    desk: Desk,
+    service: ContestService,
     token: string | null,
     publicOrigin: ServedContest["publicOrigin"] = () => undefined,
     link?: ServedContest["link"],
@@ -150,13 +150,13 @@ export class GuestServer {
   ): () => void {
     const codes = new EntryCodes(token, this.#limits);
     const served = {
-      desk,
+      service,
       codes,
-      forwarder: desk.partners && new Forwarder(desk.partners),
+      forwarder: service.partners && new Forwarder(service.partners),
       publicOrigin,
       reach,
       link,
-      replaced: replacedBy(desk),
+      replaced: replacedBy(service),
       nodes: new Set<Duplex>(),
       origins: new Set<string>(),
     };
@@ -167,9 +167,9 @@ export class GuestServer {
     };
   }
 
-  #disconnect({ desk, forwarder, nodes }: ServedContest): void {
+  #disconnect({ service, forwarder, nodes }: ServedContest): void {
     forwarder?.close();
-    this.#streams.end(desk);
+    this.#streams.end(service);
     for (const socket of nodes) socket.destroy();
   }
 
@@ -185,8 +185,8 @@ export class GuestServer {
   }
 
   /** Serves the requests for this contest that one of its machines passes on. */
-  acceptForwarded(pipe: Duplex, desk: Desk, peer: NodeId): void {
-    this.#pipes.set(pipe, { desk, peer });
+  acceptForwarded(pipe: Duplex, service: ContestService, peer: NodeId): void {
+    this.#pipes.set(pipe, { service, peer });
     this.#http.acceptForwarded(pipe);
   }
 
@@ -233,7 +233,7 @@ export class GuestServer {
   ): Promise<boolean> {
     if (isForwarded || session === null) return false;
     const served = contests.openAt(path);
-    const home = served?.desk.partners?.issuerOf(session);
+    const home = served?.service.partners?.issuerOf(session);
     if (home !== undefined) await served?.forwarder?.forward(home, request, response);
     return home !== undefined;
   }
@@ -241,7 +241,7 @@ export class GuestServer {
   /** A pipe stays open, so it may outlast its machine's right. @throws ApiError */
   #admitForwarded(request: IncomingMessage): void {
     const pipe = this.#pipes.get(request.socket);
-    if (pipe?.desk.partners?.isTrusted(pipe.peer) !== true) throw notOnline();
+    if (pipe?.service.partners?.isTrusted(pipe.peer) !== true) throw notOnline();
     restoreArrival(request);
   }
 
@@ -253,7 +253,7 @@ export class GuestServer {
     if (pipe === undefined) return new ReachedContests(this.#contests, closed, arrival);
     // One contest's standby has no say in the others on this server.
     return new ReachedContests(
-      new Set([...this.#contests].filter(({ desk }) => desk === pipe.desk)),
+      new Set([...this.#contests].filter(({ service }) => service === pipe.service)),
       undefined,
       arrival,
     );
@@ -262,8 +262,8 @@ export class GuestServer {
   /** The visitor is told nothing, but the organizer may have forgotten to open her contest. */
   #noteOutOfReach({ open }: ReachedContests, path: string): void {
     for (const served of this.#contests) {
-      const isWanted = path === "" ? open.length === 0 : path === contestPath(served.desk.contest);
-      if (isWanted && !open.includes(served)) served.desk.noteTurnedAway?.(OUT_OF_REACH);
+      const isWanted = path === "" ? open.length === 0 : path === contestPath(served.service.contest);
+      if (isWanted && !open.includes(served)) served.service.noteTurnedAway?.(OUT_OF_REACH);
     }
   }
 
@@ -272,9 +272,9 @@ export class GuestServer {
     const { url = "", headers } = request;
     if (headers.origin !== undefined) return undefined;
     return this.#reachedBy(request).open.find(
-      ({ desk, link, replaced }) =>
+      ({ service, link, replaced }) =>
         link !== undefined &&
-        [nodesPath(desk.contest), ...[...replaced.keys(), ...(desk.roundAliases ?? [])].map(successorPath)].some(
+        [nodesPath(service.contest), ...[...replaced.keys(), ...(service.roundAliases ?? [])].map(successorPath)].some(
           (end) => url.endsWith(end),
         ),
     );
@@ -297,7 +297,7 @@ export class GuestServer {
   #teamOf({ headers }: IncomingMessage): string | undefined {
     const session = headers[OWN_HEADER];
     if (typeof session !== "string") return undefined;
-    return [...this.#contests].map(({ desk }) => desk.teamOf?.(session)).find((team) => team !== undefined);
+    return [...this.#contests].map(({ service }) => service.teamOf?.(session)).find((team) => team !== undefined);
   }
 
   #visitorOf(request: IncomingMessage): Visitor {
@@ -342,7 +342,7 @@ export class GuestServer {
     if (origin === undefined || origin === `${this.#options.tls === undefined ? "http" : "https"}://${host}`) return;
     if (origin === this.#url?.origin || this.#publicOrigins().includes(origin)) return;
     this.#learnOrigins();
-    if (served === undefined || (!served.origins.has(origin) && named !== served.desk.contest))
+    if (served === undefined || (!served.origins.has(origin) && named !== served.service.contest))
       throw foreignOrigin("only pages of this contest's hosts may send requests; behind a proxy, use --guests-url");
     response.setHeader("access-control-allow-origin", origin);
   }
@@ -352,8 +352,8 @@ export class GuestServer {
   }
 
   #learnOrigins(): void {
-    for (const { desk, origins } of this.#contests)
-      for (const address of desk.others().flatMap(({ addresses }) => addresses))
+    for (const { service, origins } of this.#contests)
+      for (const address of service.others().flatMap(({ addresses }) => addresses))
         if (origins.size < ORIGINS_MAX) origins.add(URL.parse(address)?.origin ?? "");
   }
 }

@@ -2,7 +2,7 @@
 import Mutex from "p-mutex";
 import { currentTime } from "../../../system/clock/index.ts";
 import { addressesOf } from "./addresses.ts";
-import type { ClosedContest, ClosedContests, Desk, ServedContest } from "./contests.ts";
+import type { ClosedContest, ClosedContests, ContestService, ServedContest } from "./contests.ts";
 import { loadGuests } from "./saved.ts";
 import { GuestServer, type GuestServerOptions } from "./server.ts";
 
@@ -20,7 +20,7 @@ export type Listening = Pick<
 >;
 
 export interface Guested {
-  readonly desk: Desk;
+  readonly service: ContestService;
   readonly token: string | null;
   readonly publicOrigin: () => string | undefined;
   readonly link?: ServedContest["link"];
@@ -51,11 +51,11 @@ export class GuestServers {
   async attach(contest: Guested, listening: Listening, ports: readonly (number | "shared")[]): Promise<Attachment> {
     return await this.#lock.withLock(async () => {
       const server = await this.#serverFor(listening, ports, contest.formerPort);
-      const remove = server.add(contest.desk, contest.token, contest.publicOrigin, contest.link, contest.reach);
-      const { desk } = contest;
-      desk.partners?.serve((pipe, peer) => server.acceptForwarded(pipe, desk, peer));
+      const remove = server.add(contest.service, contest.token, contest.publicOrigin, contest.link, contest.reach);
+      const { service } = contest;
+      service.partners?.serve((pipe, peer) => server.acceptForwarded(pipe, service, peer));
       const detach = async (): Promise<void> => {
-        desk.partners?.serve(undefined);
+        service.partners?.serve(undefined);
         remove();
         if (server.isUnused && this.#servers.delete(server)) await server.close();
       };

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from "node:http";
 import { Counts } from "../http/rate-limiter.ts";
 import type { Admission, Caller, Visitor } from "./admission.ts";
-import type { Desk } from "./contests.ts";
+import type { ContestService } from "./contests.ts";
 import type { GuestLimits } from "./limits.ts";
 import type { Lines } from "./lines.ts";
 
@@ -17,11 +17,11 @@ export interface Outlet {
 }
 
 export interface Subscriber extends Visitor {
-  readonly desk: Desk;
+  readonly service: ContestService;
   readonly request: IncomingMessage;
 }
 
-interface Stream extends Pick<Subscriber, "address" | "desk" | "session"> {
+interface Stream extends Pick<Subscriber, "address" | "service" | "session"> {
   /** Ends it, and frees its place at once. */
   readonly drop: () => void;
 }
@@ -48,19 +48,19 @@ export class Streams {
 
   /** Sends events until the returned function is called. @throws ApiError before the first one */
   open(subscriber: Subscriber, outlet: Outlet): () => void {
-    const { address, desk, from, request, session, team } = subscriber;
+    const { address, service, from, request, session, team } = subscriber;
     this.#makeRoom(subscriber);
-    const line = this.#lines.of(request, desk);
+    const line = this.#lines.of(request, service);
     const emit = (event: object): void => {
       const length = outlet.send(event);
       line?.count(length);
     };
     const query = new URLSearchParams(request.url?.split("?")[1]);
-    const withPatches = query.has("patches") ? desk.listenWithPatches?.(session, emit, from) : undefined;
-    const unsubscribe = withPatches ?? desk.listen(session, emit, query.has("paged"), from);
+    const withPatches = query.has("patches") ? service.listenWithPatches?.(session, emit, from) : undefined;
+    const unsubscribe = withPatches ?? service.listen(session, emit, query.has("paged"), from);
     const isProbed = withPatches !== undefined && outlet.isImmediate;
     // The confirmation has no session, so the id must lead it back here.
-    const probe = (id: string): void => emit({ type: "probe", id: (desk.partners?.tag ?? "") + id });
+    const probe = (id: string): void => emit({ type: "probe", id: (service.partners?.tag ?? "") + id });
     const stopProbing = isProbed ? line?.probes.add(probe, address) : undefined;
     const release = this.#ofAddress.add(address);
     const close = (): void => {
@@ -73,7 +73,7 @@ export class Streams {
       close();
       outlet.end();
     };
-    const stream = { address, desk, session, drop };
+    const stream = { address, service, session, drop };
     this.#open.add(stream);
     this.#keepNewest(this.#limits.streamsOfGuest, (each) => each.session === session);
     if (team !== undefined) this.#keepNewest(this.#limits.streamsOfTeam, (each) => teamOf(each) === team);
@@ -81,8 +81,8 @@ export class Streams {
   }
 
   /** Ends the streams of one contest, or all of them. */
-  end(desk?: Desk): void {
-    for (const stream of this.#open) if (desk === undefined || stream.desk === desk) stream.drop();
+  end(service?: ContestService): void {
+    for (const stream of this.#open) if (service === undefined || stream.service === service) stream.drop();
   }
 
   #keepNewest(count: number, belongs: (stream: Stream) => boolean): void {
@@ -121,6 +121,6 @@ export class Streams {
   }
 }
 
-function teamOf({ desk, session }: Stream): string | undefined {
-  return desk.teamOf?.(session);
+function teamOf({ service, session }: Stream): string | undefined {
+  return service.teamOf?.(session);
 }

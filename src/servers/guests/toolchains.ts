@@ -9,7 +9,7 @@ import type { ServerResponse } from "node:http";
 import { delay, monotonicTime } from "../../../system/clock/index.ts";
 import { LANGUAGES } from "../../../protocol/model/index.ts";
 import { notFound, sendJson, tooManyRequests } from "../http/responses.ts";
-import type { Desk } from "./contests.ts";
+import type { ContestService } from "./contests.ts";
 import type { GuestLimits } from "./limits.ts";
 import { sendLargeFile } from "./large-files.ts";
 
@@ -41,11 +41,11 @@ export class Toolchains {
     this.#limits = limits;
   }
 
-  async answer(desk: Desk | undefined, name: string, response: ServerResponse): Promise<void> {
+  async answer(service: ContestService | undefined, name: string, response: ServerResponse): Promise<void> {
     const language = LANGUAGES.find((each) => name === `${each}.json`);
     if (language === undefined) return await this.#send(name, response);
     const preparing = delay(PREPARING_MS_MAX, "preparing" as const, { ref: false });
-    const files = await Promise.race([desk?.toolchain?.(language), preparing]);
+    const files = await Promise.race([service?.toolchain?.(language), preparing]);
     if (files === "preparing") throw busy("the host is preparing this compiler");
     if (files === undefined) throw notFound();
     for (const [each, path] of files.paths) this.#paths.set(each, path);

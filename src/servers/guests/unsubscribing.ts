@@ -6,16 +6,16 @@ import { pageHeaders } from "../http/headers.ts";
 import { methodNotAllowed, notFound, send } from "../http/responses.ts";
 import { NOTICE_STYLE } from "../page/error-page.ts";
 import { HTML_TYPE } from "../page/page-html.ts";
-import type { Desk } from "./contests.ts";
+import type { ContestService } from "./contests.ts";
 
 export async function answerUnsubscribing(
-  desk: Desk | undefined,
+  service: ContestService | undefined,
   token: string,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   if (!["GET", "HEAD", "POST"].includes(request.method ?? "")) throw methodNotAllowed("GET, HEAD, POST");
-  const page = await desk?.declineAnnouncements?.(token, request.method === "POST");
+  const page = await service?.declineAnnouncements?.(token, request.method === "POST");
   if (page === undefined) throw notFound("this link is incomplete, or its contest is not open on this machine");
 
   const nonce = randomBytes(16).toString("base64url");

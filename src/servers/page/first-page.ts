@@ -35,7 +35,7 @@ export interface FirstPageOptions {
   readonly look?: () => Promise<readonly NearbyContest[]>;
   /** The directory that is listed unless the user enters another. */
   readonly directoryUrl?: string;
-  /** Absent if this page cannot create contests. */
+  /** The contest setup, under the option's released name. Absent if this page cannot create contests. */
   readonly making?: SetupPage;
   /** Starts the contest and returns the path of its page. Without it, only one choice is taken: `FirstPage.choice`. */
   readonly start?: (choice: Choice) => Promise<string>;
@@ -100,8 +100,8 @@ export class FirstPage implements PageBackend {
 
   async call(called: string, request: unknown): Promise<unknown> {
     const fields: Fields = { ...(typeof request === "object" ? request : null) };
-    const { making } = this.#options;
-    if (making?.answers(called) === true) return await making.call(called, fields);
+    const setup = this.#options.making;
+    if (setup?.answers(called) === true) return await setup.call(called, fields);
     if (!Object.hasOwn(ROUTES, called))
       throw new ApiError("DIKAST_NO_CONTEST", "this node has not joined a contest yet", { status: 409 });
     const choose = async (choice: Choice): Promise<Joined> => {

@@ -9,7 +9,7 @@ test("guest servers: a request arrives while the page is being built: it gets th
   const stored = [{ contest: "c", name: "Week 1", directory: folder.directory }];
   const [port, built] = [await freePort(), Promise.withResolvers()];
   const attaching = new GuestServers({ list: () => stored }).attach(
-    { desk: { others: () => [] }, token: null, publicOrigin: () => undefined },
+    { service: { others: () => [] }, token: null, publicOrigin: () => undefined },
     { address: "127.0.0.1", client: { files: async () => await built.promise } },
     [port],
   );

@@ -38,7 +38,7 @@ test("ports: another program answers on 127.0.0.1: the guests' server takes the 
   await once(other.listen(taken, "127.0.0.1"), "listening");
   t.after(() => other.close().closeAllConnections());
 
-  const contest = { desk: { contest: "c".repeat(64), addresses: [], others: () => [] }, token: null };
+  const contest = { service: { contest: "c".repeat(64), addresses: [], others: () => [] }, token: null };
   for (const address of [undefined, "0.0.0.0"]) {
     const attach = async (ports) => await new GuestServers().attach(contest, { address, client }, ports);
     await assert.rejects(attach([taken]), { code: "EADDRINUSE" });

@@ -196,8 +196,8 @@ const idOf = (digit) => digit.repeat(64);
 function servedAs(digit, stage, { isPublic = true, replaces = [] } = {}) {
   const describe = () => ({ name: digit, stage, hasLogins: async () => true });
   const replaced = new Map(replaces.map((old) => [idOf(old), "manifest"]));
-  const desk = { contest: idOf(digit), isForMembersOnly: true, describe };
-  return { desk, replaced, reach: () => ({ isPublic, addresses: [ROOM] }) };
+  const service = { contest: idOf(digit), isForMembersOnly: true, describe };
+  return { service, replaced, reach: () => ({ isPublic, addresses: [ROOM] }) };
 }
 
 const reachedFrom = (peer, served, closed) => new ReachedContests(new Set(served), closed, arrival({ peer }));

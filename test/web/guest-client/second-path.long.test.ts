@@ -10,7 +10,7 @@ import { FakeSandbox } from "../../../sandbox/index.ts";
 import { Channel } from "../../../src/guest-client/channel.ts";
 import { HostConnection } from "../../../src/guest-client/host.ts";
 import { knownKey, openGuest } from "../../../src/guest-client/index.ts";
-import { deskOf, startCarrying } from "../../../src/host/carrying.ts";
+import { sharedGuestService, startCarrying } from "../../../src/host/carrying.ts";
 import { serveGuests } from "../../../src/servers/guests/index.ts";
 import { guestTransportSuite } from "../../compliance/guest-transport.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -37,7 +37,7 @@ const refusingStreams = async (url, options) =>
 
 describe("second paths", () => {
   const opened = new AsyncDisposableStack();
-  const desks = new Map();
+  const services = new Map();
   const pages = new Map();
   let network;
   let server;
@@ -46,7 +46,7 @@ describe("second paths", () => {
 
   const idOf = (name) => network.node(name).id;
   const serve = async (name, port = 0) =>
-    await serveGuests({ address: "127.0.0.1", port, client, desk: desks.get(name) });
+    await serveGuests({ address: "127.0.0.1", port, client, desk: services.get(name) });
 
   async function join(name) {
     const items = new Map();
@@ -123,7 +123,7 @@ describe("second paths", () => {
       };
       const options = { node: network.node(name), dataDirectory, version: "1", activity };
       pages.set(name, 0);
-      desks.set(name, deskOf(options));
+      services.set(name, sharedGuestService(options));
       const carrier = await startCarrying(options, {
         dataDirectory,
         guests: "off",
@@ -134,7 +134,7 @@ describe("second paths", () => {
     server = await serve("sage");
     opened.defer(async () => await server.close());
     address = `http://127.0.0.1:${server.port}`;
-    desks.get("sage").open([address]);
+    services.get("sage").open([address]);
     await eventually("the carriers are known", () => network.node("sage").state.guests.carriers.size === 3);
     ada = await join("Ada");
     await eventually("two channels", () => ada.spares.value.length === 2 && ada.spares.value.includes(idOf("sage2")));
@@ -143,8 +143,8 @@ describe("second paths", () => {
 
   test("a page takes the standby and one contestant, the organizer sees that, and released pages see no new host", async () => {
     assert.ok([idOf("p1"), idOf("p2")].includes(ada.spares.value.find((node) => node !== idOf("sage2"))));
-    await eventually("the report", () => desks.get("sage").countWithSecondPath === 1);
-    assert.deepEqual(desks.get("sage").others(), []);
+    await eventually("the report", () => services.get("sage").countWithSecondPath === 1);
+    assert.deepEqual(services.get("sage").others(), []);
   });
 
   test("a node that was started with --guests off takes no channel", async () => {

@@ -50,8 +50,8 @@ export function peopleIn({ settings }: Setup): number {
   return (written === "" ? saved.value?.count : classNamed(written)?.members) ?? 0;
 }
 
-export function hasLogins(making: Setup): boolean {
-  return peopleIn(making) > 0;
+export function hasLogins(setup: Setup): boolean {
+  return peopleIn(setup) > 0;
 }
 
 function hasFile({ settings }: Setup): boolean {
@@ -59,19 +59,19 @@ function hasFile({ settings }: Setup): boolean {
 }
 
 /** Whether an imported list goes to a class, rather than to a file in the contest's folder. */
-function usesClass(making: Setup): boolean {
-  const { settings } = making;
-  return String(settings["class"] ?? "") !== "" || (settings["points_per_test"] === "true" && !hasFile(making));
+function usesClass(setup: Setup): boolean {
+  const { settings } = setup;
+  return String(settings["class"] ?? "") !== "" || (settings["points_per_test"] === "true" && !hasFile(setup));
 }
 
 /** One line that says who is on the list, and imports one. */
-export function ListImport({ making }: { readonly making: Setup }) {
-  const { folder, problems, settings } = making;
+export function ListImport({ setup }: { readonly setup: Setup }) {
+  const { folder, problems, settings } = setup;
   const [text, words] = [rosterTexts(), teachingTexts()];
   // An upload that changes the number of problems may have brought a list.
   useEffect(() => void Promise.all([saved.reload(), classesReply.reload()]), [folder, problems.length]);
   const chosen = classNamed(String(settings["class"] ?? ""));
-  const isClass = usesClass(making);
+  const isClass = usesClass(setup);
   const preview = async (upload: Upload) =>
     await (isClass
       ? call("import-class", { ...classRequest(upload, chosen), isPreview: true })
@@ -81,14 +81,14 @@ export function ListImport({ making }: { readonly making: Setup }) {
     await call("save-draft-roster", upload);
     await saved.reload();
   };
-  const count = peopleIn(making);
+  const count = peopleIn(setup);
   const summary = (): string => {
     if (chosen?.kind === "club") return `${chosen.name} · ${memberTexts().count(count)}`;
     if (settings["points_per_test"] !== "true") return count === 0 ? text.noList : text.setupCount(count);
     if (count === 0) return settings["preset"] === "exam" ? words.needsList : words.noList;
     return [chosen?.name, words.pupils(count)].filter(Boolean).join(" · ");
   };
-  const label = hasFile(making) || count > 0 ? text.replace : text.importList;
+  const label = hasFile(setup) || count > 0 ? text.replace : text.importList;
   return (
     <div class="setup-buttons">
       <ImportButton files={files} label={label} preview={preview} onImport={save} />
@@ -98,14 +98,14 @@ export function ListImport({ making }: { readonly making: Setup }) {
 }
 
 /** Chooses the class or club, or removes the contest's own list. */
-export function ListOptions({ making }: { readonly making: Setup }) {
+export function ListOptions({ setup }: { readonly setup: Setup }) {
   const [text, words] = [rosterTexts(), peopleTexts()];
   const classes = classesReply.value?.classes;
-  const written = String(making.settings["class"] ?? "");
+  const written = String(setup.settings["class"] ?? "");
   const chosen = classNamed(written);
   return (
     <section class="setup-section">
-      <h2>{usesClass(making) ? text.setupTitle : text.teamsTitle}</h2>
+      <h2>{usesClass(setup) ? text.setupTitle : text.teamsTitle}</h2>
       {classes !== undefined && (classes.length > 0 || written !== "") && (
         <label class="classes-option">
           {words.belongsTo}
@@ -129,7 +129,7 @@ export function ListOptions({ making }: { readonly making: Setup }) {
         classes && <p>{chosen ? groupTexts(chosen.kind).takePart(chosen.members) : words.unknown}</p>
       )}
       <div class="setup-buttons">
-        {hasFile(making) ? (
+        {hasFile(setup) ? (
           <ActionButton
             onAction={async () => await call("draft-roster-remove", {}).then(async () => await saved.reload())}
           >

@@ -5,21 +5,21 @@ import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
 import { useResource } from "../../use-resource.ts";
 import { Pending } from "../parts.tsx";
 
-export function DraftDistribution({ making }: { readonly making: Setup }) {
+export function DraftDistribution({ setup }: { readonly setup: Setup }) {
   const [isOpen, setOpen] = useState(false);
-  if (making.problems.length === 0) return null;
+  if (setup.problems.length === 0) return null;
   return (
     <details class="setup-distribution" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{secrecyTexts().distribution.title}</summary>
-      {isOpen && <Lists making={making} />}
+      {isOpen && <Lists setup={setup} />}
     </details>
   );
 }
 
-function Lists({ making }: { readonly making: Setup }) {
+function Lists({ setup }: { readonly setup: Setup }) {
   const text = secrecyTexts().distribution;
   const reply = useResource("draft-distribution", {});
-  useEffect(() => void (reply.isKnown && reply.reload()), [making]);
+  useEffect(() => void (reply.isKnown && reply.reload()), [setup]);
   if (reply.value === null || reply.fault !== null) return <Pending fault={reply.fault} />;
   return (
     <>

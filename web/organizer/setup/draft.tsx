@@ -17,7 +17,7 @@ import { Rules } from "./rules.tsx";
 import { ShortField } from "./settings.tsx";
 import { preset, reloadFromDisk } from "./state.ts";
 
-export function Draft({ making }: { readonly making: Setup }) {
+export function Draft({ setup }: { readonly setup: Setup }) {
   const text = setupTexts();
   useEffect(() => {
     const update = (): void => void reloadFromDisk();
@@ -25,37 +25,37 @@ export function Draft({ making }: { readonly making: Setup }) {
     return () => removeEventListener("focus", update);
   }, []);
   // A date is empty for a moment while it is retyped, and its field must stay.
-  const [fields] = useState(() => mainFields(making));
+  const [fields] = useState(() => mainFields(setup));
   const kind = preset.value;
-  const isNewPreset = kind !== undefined && making.served === null && !making.replaces;
+  const isNewPreset = kind !== undefined && setup.served === null && !setup.replaces;
   return (
     <div class="sheet setup draft">
       <div class="sheet-head">
-        <h1>{isNewPreset ? homeTexts().presets[kind] : making.name}</h1>
+        <h1>{isNewPreset ? homeTexts().presets[kind] : setup.name}</h1>
         {kind !== undefined && <p class="muted">{teachingTexts()[`${kind}More`]}</p>}
       </div>
-      {making.served !== null && (
+      {setup.served !== null && (
         <p class="message tone-slow">
-          {text.opening.again(making.served)} {editorTexts().notApplied}
+          {text.opening.again(setup.served)} {editorTexts().notApplied}
         </p>
       )}
       <div class="draft-fields">
         {fields.map((name) => (
-          <ShortField key={name} name={name} making={making} />
+          <ShortField key={name} name={name} setup={setup} />
         ))}
       </div>
-      <Rules making={making} without={fields} />
+      <Rules setup={setup} without={fields} />
       <div class="draft-panes">
         <section class="card padded draft-pane">
           <h2>{libraryTexts().title}</h2>
-          <Picker making={making} />
+          <Picker setup={setup} />
         </section>
-        <Problems making={making} />
+        <Problems setup={setup} />
       </div>
       <div class="classes-bar">
-        {making.replaces ? <p class="muted">{text.opening.applyMore}</p> : <ListImport making={making} />}
-        <Trial making={making} />
-        <OpenRegistration making={making} />
+        {setup.replaces ? <p class="muted">{text.opening.applyMore}</p> : <ListImport setup={setup} />}
+        <Trial setup={setup} />
+        <OpenRegistration setup={setup} />
       </div>
     </div>
   );
@@ -68,19 +68,19 @@ function mainFields({ settings }: Setup): readonly string[] {
 }
 
 /** Shows beforehand whether the problems work, and whether this machine is enough. */
-function Trial({ making }: { readonly making: Setup }) {
+function Trial({ setup }: { readonly setup: Setup }) {
   const { title } = setupTexts().rehearsal;
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <button type="button" class="button plain" disabled={making.problems.length === 0} onClick={() => setOpen(true)}>
-        {making.rehearsal?.state === "running" && <span class="spinner" />}
+      <button type="button" class="button plain" disabled={setup.problems.length === 0} onClick={() => setOpen(true)}>
+        {setup.rehearsal?.state === "running" && <span class="spinner" />}
         {title}
       </button>
       {isOpen && (
         <Dialog title={title} isWide onClose={() => setOpen(false)}>
-          <Rehearsal making={making} />
-          {making.load && <Capacity load={making.load} />}
+          <Rehearsal setup={setup} />
+          {setup.load && <Capacity load={setup.load} />}
         </Dialog>
       )}
     </>

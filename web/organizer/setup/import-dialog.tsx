@@ -5,7 +5,7 @@ import { type ImportSummary, summaryRows } from "../../../protocol/model/problem
 import { Dialog } from "../../parts/dialog.tsx";
 import { importTexts } from "../../texts/en/organizer/importing.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
-import { making } from "./state.ts";
+import { setup } from "./state.ts";
 import { t } from "../../texts/index.ts";
 
 const UNUSED_SHOWN_MAX = 20;
@@ -52,7 +52,7 @@ export function ImportDialog({ preview: { problems, leftOut, unused }, replaced,
 }
 
 function Problem({ problem }: { readonly problem: ImportSummary }) {
-  const isPerTest = problem.summary?.isScored === false && making.value?.settings["points_per_test"] === "true";
+  const isPerTest = problem.summary?.isScored === false && setup.value?.settings["points_per_test"] === "true";
   return (
     <section class="import-summary" aria-label={problem.id} lang="en">
       <h3>{problem.id}</h3>

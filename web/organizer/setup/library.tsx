@@ -28,7 +28,7 @@ function entriesOf({ problems, shipped }: ReplyOf<"library">): readonly Entry[] 
   ];
 }
 
-export function Picker({ making }: { readonly making: Setup }) {
+export function Picker({ setup }: { readonly setup: Setup }) {
   const text = libraryTexts();
   const { value, fault } = useResource("library", {});
   const [search, setSearch] = useState("");
@@ -43,7 +43,7 @@ export function Picker({ making }: { readonly making: Setup }) {
   };
   // Earlier problems can differ and still have the same name.
   const isAdded = ({ group, directory, name }: Entry): boolean =>
-    making.problems.some((each) => each.name === name) && (group !== "earlier" || taken.includes(directory));
+    setup.problems.some((each) => each.name === name) && (group !== "earlier" || taken.includes(directory));
   return (
     <>
       <input

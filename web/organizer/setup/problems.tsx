@@ -33,12 +33,12 @@ const OPEN_HINTS_MAX = 2;
 const DOUBTS = new Set(["statement-incomplete", "image-missing", "solution-handed-out"]);
 const NO_COLOR = "#b0b7bf";
 
-export function Problems({ making }: { readonly making: Setup }) {
-  const { problems, beside, load } = making;
+export function Problems({ setup }: { readonly setup: Setup }) {
+  const { problems, beside, load } = setup;
   const text = setupTexts().problems;
   const { fixAll, fixAllMore } = setupTexts().findings;
-  const findings = shownFindings(making.findings);
-  const fixable = countFixable(making);
+  const findings = shownFindings(setup.findings);
+  const fixable = countFixable(setup);
   return (
     <section class="card padded draft-pane">
       <h2>{text.title}</h2>
@@ -70,7 +70,7 @@ export function Problems({ making }: { readonly making: Setup }) {
             </button>
           </p>
         )}
-        <DraftDistribution making={making} />
+        <DraftDistribution setup={setup} />
         {problems.some((problem) => problem.findings.some(isSuggestion)) && (
           <label class="setup-inline muted small">
             <input
@@ -82,7 +82,7 @@ export function Problems({ making }: { readonly making: Setup }) {
           </label>
         )}
       </div>
-      {preset.value !== undefined && load && <ClassCapacity load={load} pupils={peopleIn(making)} />}
+      {preset.value !== undefined && load && <ClassCapacity load={load} pupils={peopleIn(setup)} />}
       <Drop />
     </section>
   );

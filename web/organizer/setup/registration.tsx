@@ -15,18 +15,18 @@ import { untilRulesAreSaved } from "./settings.tsx";
 import { preset, REFUSES_GUESTS, untilChanged, WANTS_GUESTS, wantsGuests } from "./state.ts";
 
 /** It asks first only if the draft has errors, or if its folder has been opened before. */
-export function OpenRegistration({ making }: { readonly making: Setup }) {
+export function OpenRegistration({ setup }: { readonly setup: Setup }) {
   const text = setupTexts().opening;
   const [isNew, setNew] = useState(false);
-  const { problems, replaces, served } = making;
+  const { problems, replaces, served } = setup;
   const invite = preset.value === undefined ? setupTexts().invite.title : teachingTexts().invite;
   const label = replaces ? text.apply : invite;
-  const errors = [making, ...problems]
+  const errors = [setup, ...problems]
     .flatMap(({ findings }) => findings)
     .filter(({ severity }) => severity === "error");
   const isRepeated = served !== null && !replaces;
-  const lacksList = preset.value === "exam" && !replaces && !isRepeated && !hasLogins(making);
-  const club = classNamed(String(making.settings["class"] ?? ""));
+  const lacksList = preset.value === "exam" && !replaces && !isRepeated && !hasLogins(setup);
+  const club = classNamed(String(setup.settings["class"] ?? ""));
   const isNextRound = preset.value === undefined && club?.kind === "club" && club.contests.length > 0;
   const open = async (): Promise<void> => {
     await untilRulesAreSaved();

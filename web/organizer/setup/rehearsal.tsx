@@ -8,7 +8,7 @@ import { setupTexts } from "../../texts/en/organizer/setup.ts";
 const PARTICIPANTS = [3, 5, 9, 15];
 const TONES = { running: "pending", good: "good", bad: "bad", stopped: "quiet" } as const;
 
-export function Rehearsal({ making: { rehearsal } }: { readonly making: Setup }) {
+export function Rehearsal({ setup: { rehearsal } }: { readonly setup: Setup }) {
   const text = setupTexts().rehearsal;
   const [participants, setParticipants] = useState(PARTICIPANTS[0] ?? 3);
   const isRunning = rehearsal?.state === "running";

@@ -10,29 +10,29 @@ import { Settings } from "./settings.tsx";
 import { wantsGuests } from "./state.ts";
 
 interface RulesProps {
-  readonly making: Setup;
+  readonly setup: Setup;
   /** The keys of the settings that the screen shows already. */
   readonly without: readonly string[];
 }
 
-export function Rules({ making, without }: RulesProps) {
+export function Rules({ setup, without }: RulesProps) {
   const text = setupTexts().rules;
   const [isOpen, setOpen] = useState(false);
   return (
     <section class="card draft-rules" aria-label={text.title}>
       <div class="draft-summary">
-        <p>{summaryOf(making).join(" · ")}</p>
+        <p>{summaryOf(setup).join(" · ")}</p>
         <button type="button" class="button compact" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {isOpen ? text.hide : text.change}
         </button>
       </div>
       {/* The fields stay while they are hidden, because a refused value must keep registration from opening. */}
       <div class="setup-section" hidden={!isOpen}>
-        <Settings making={making} without={without}>
-          <SecrecyChoice making={making} />
-          {!making.replaces && (
+        <Settings setup={setup} without={without}>
+          <SecrecyChoice setup={setup} />
+          {!setup.replaces && (
             <>
-              <ListOptions making={making} />
+              <ListOptions setup={setup} />
               <label class="setup-choice">
                 <input
                   type="checkbox"
@@ -44,7 +44,7 @@ export function Rules({ making, without }: RulesProps) {
             </>
           )}
         </Settings>
-        <p class="muted small">{setupTexts().saved(making.folder)}</p>
+        <p class="muted small">{setupTexts().saved(setup.folder)}</p>
       </div>
     </section>
   );

@@ -7,13 +7,13 @@ import { saveSetting, withUnsaved } from "./state.ts";
 import { ErrorMessage } from "../parts.tsx";
 import { Choice } from "./choice.tsx";
 
-export function SecrecyChoice({ making }: { readonly making: Setup }) {
+export function SecrecyChoice({ setup }: { readonly setup: Setup }) {
   const text = secrecyTexts();
   const [error, setError] = useState<string | null>(null);
-  const chosen = withUnsaved(making.settings)["evaluators"] ?? "all";
+  const chosen = withUnsaved(setup.settings)["evaluators"] ?? "all";
   // Pupils take part from browsers, which judge nothing.
-  const recommended = making.settings["points_per_test"] === "true" ? "organizers" : "solvers";
-  const solvers = solversNeeded(making.load?.clusterSize ?? DEFAULT_CLUSTER_SIZE);
+  const recommended = setup.settings["points_per_test"] === "true" ? "organizers" : "solvers";
+  const solvers = solversNeeded(setup.load?.clusterSize ?? DEFAULT_CLUSTER_SIZE);
   const choose = async (value: string): Promise<void> => setError(await saveSetting("evaluators", value));
   return (
     <div class="setup-section" role="radiogroup" aria-label={text.title}>

@@ -16,17 +16,17 @@ export type Value = string | readonly string[] | null;
 interface ControlProps {
   readonly label: string;
   readonly row: Setting;
-  readonly making: Setup;
+  readonly setup: Setup;
   readonly onChange: (value: Value) => Promise<void>;
 }
 
 const SEPARATORS = { lines: /[\s,]+/, names: /\n/ };
 
-export function Control({ label, row, making, onChange }: ControlProps) {
+export function Control({ label, row, setup, onChange }: ControlProps) {
   const [name] = row.keys;
   const control = controlOf(row);
   const choices = row.kind.type === "choice" ? row.kind.choices : {};
-  const { settings, moments, durations } = making;
+  const { settings, moments, durations } = setup;
   const written = settings[name];
   const plain = typeof written === "string" ? written : "";
   const save = (value: Value): void => void onChange(value);
@@ -101,7 +101,7 @@ export function Control({ label, row, making, onChange }: ControlProps) {
         />
       );
     case "languages":
-      return <Languages languages={making.languages} chosen={written} onChange={save} />;
+      return <Languages languages={setup.languages} chosen={written} onChange={save} />;
   }
 }
 

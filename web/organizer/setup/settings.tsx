@@ -43,14 +43,14 @@ export async function untilRulesAreSaved(): Promise<void> {
 }
 
 interface SettingsProps {
-  readonly making: Setup;
+  readonly setup: Setup;
   /** The keys of the settings to leave out. */
   readonly without: readonly string[];
   /** Shown between the main settings and the folded ones. */
   readonly children: ComponentChildren;
 }
 
-export function Settings({ making, without, children }: SettingsProps) {
+export function Settings({ setup, without, children }: SettingsProps) {
   const text = setupTexts().settings;
   // The grades' settings must not move while one of them is being changed.
   const [shown] = useState(preset.peek() === undefined ? OF_CONTEST : OF_CLASS);
@@ -58,7 +58,7 @@ export function Settings({ making, without, children }: SettingsProps) {
     controlOf(row) !== "none" && !shown.includes(row) && !without.includes(row.keys[0]);
   return (
     <>
-      <Table rows={shown} making={making} />
+      <Table rows={shown} setup={setup} />
       {children}
       <details>
         <summary>{text.more}</summary>
@@ -67,7 +67,7 @@ export function Settings({ making, without, children }: SettingsProps) {
           .map((section) => (
             <Fragment key={section}>
               <h3>{text.groups[section] ?? SECTIONS[section]}</h3>
-              <Table rows={settingsIn(section).filter(isFolded)} making={making} />
+              <Table rows={settingsIn(section).filter(isFolded)} setup={setup} />
             </Fragment>
           ))}
       </details>
@@ -83,31 +83,31 @@ function applies(row: Setting, { settings }: Setup): boolean {
   return controlOf(row) !== "none";
 }
 
-function Table({ rows, making }: { readonly rows: readonly Setting[]; readonly making: Setup }) {
+function Table({ rows, setup }: { readonly rows: readonly Setting[]; readonly setup: Setup }) {
   return (
     <div class="setup-settings">
       {rows
-        .filter((row) => applies(row, making))
+        .filter((row) => applies(row, setup))
         .map((row) => (
-          <Field key={row.keys[0]} row={row} making={making} />
+          <Field key={row.keys[0]} row={row} setup={setup} />
         ))}
     </div>
   );
 }
 
 /** One setting without its explanation. */
-export function ShortField({ name, making }: { readonly name: string; readonly making: Setup }) {
+export function ShortField({ name, setup }: { readonly name: string; readonly setup: Setup }) {
   const row = ROWS.find(({ keys }) => keys[0] === name);
-  return row !== undefined && applies(row, making) ? <Field row={row} making={making} isShort /> : null;
+  return row !== undefined && applies(row, setup) ? <Field row={row} setup={setup} isShort /> : null;
 }
 
 interface FieldProps {
   readonly row: Setting;
-  readonly making: Setup;
+  readonly setup: Setup;
   readonly isShort?: boolean;
 }
 
-function Field({ row, making, isShort = false }: FieldProps) {
+function Field({ row, setup, isShort = false }: FieldProps) {
   const [name] = row.keys;
   // A new contest starts with a row's `initial` value, so the value of an omitted key is not what the form shows.
   const help =
@@ -120,7 +120,7 @@ function Field({ row, making, isShort = false }: FieldProps) {
   useEffect(() => () => void saves.delete(id), []);
   const save = async (value: Value): Promise<void> => {
     if (name === "registration") {
-      wantsList.value = value === "allow-list" && making.settings["allow_list"] === undefined;
+      wantsList.value = value === "allow-list" && setup.settings["allow_list"] === undefined;
       if (wantsList.value) return;
     }
     const saving = saveSetting(name, value);
@@ -129,13 +129,13 @@ function Field({ row, making, isShort = false }: FieldProps) {
     if (name === "allow_list" && refused === null) wantsList.value = false;
     setError(refused ?? "");
   };
-  const current = CLICKED.has(controlOf(row)) ? withUnsaved(making.settings) : making.settings;
+  const current = CLICKED.has(controlOf(row)) ? withUnsaved(setup.settings) : setup.settings;
   const settings = wantsList.value ? { ...current, registration: "allow-list" } : current;
   return (
     <div class={isShort ? "field" : "setup-setting"} role="group" aria-labelledby={id} aria-describedby={`${id}-more`}>
       <strong id={id}>{text.name}</strong>
       <div>
-        <Control label={text.name} row={row} making={{ ...making, settings }} onChange={save} />
+        <Control label={text.name} row={row} setup={{ ...setup, settings }} onChange={save} />
         {error !== "" && (
           <small class="tone-bad setup-state" role="alert">
             {error}

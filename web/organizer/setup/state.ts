@@ -66,11 +66,11 @@ export function withUnsaved(settings: Setup["settings"]): Setup["settings"] {
 }
 
 /** Undefined while loading, and null if no draft is open. */
-export const making = computed<Setup | null | undefined>(() => reply.value?.making);
+export const setup = computed<Setup | null | undefined>(() => reply.value?.making);
 
 /** A contest that only hides its scoreboard is not a lesson. */
 export const preset = computed<Preset | undefined>(() => {
-  const settings = making.value?.settings;
+  const settings = setup.value?.settings;
   return settings?.["points_per_test"] === "true" ? (settings["preset"] as Preset | undefined) : undefined;
 });
 

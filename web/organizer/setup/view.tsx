@@ -4,7 +4,7 @@ import { hello } from "../../state/contest.ts";
 import { Invitation } from "./invitation.tsx";
 import { Draft } from "./draft.tsx";
 import { form } from "./editor/form.ts";
-import { making } from "./state.ts";
+import { setup } from "./state.ts";
 import { useUnsavedProblem } from "./editor/unsaved.ts";
 
 const Home = lazy(async () => (await import("../../views/first-page.tsx")).FirstPageView);
@@ -16,9 +16,9 @@ export function SetupView() {
 }
 
 function DraftView() {
-  useUnsavedProblem(making.value?.folder);
-  if (making.value === undefined) return <div class="empty" aria-busy="true" />;
-  if (making.value === null) return <Home />;
+  useUnsavedProblem(setup.value?.folder);
+  if (setup.value === undefined) return <div class="empty" aria-busy="true" />;
+  if (setup.value === null) return <Home />;
   if (form.value !== null) return <ProblemEditor form={form.value} />;
-  return <Draft key={making.value.folder} making={making.value} />;
+  return <Draft key={setup.value.folder} setup={setup.value} />;
 }

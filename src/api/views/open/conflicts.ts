@@ -7,7 +7,7 @@ import {
   secrecyStatus,
 } from "../../../../sessions/index.ts";
 import { hiddenFrom } from "../../../../protocol/ledger/administration/orders.ts";
-import { type Doubt, reasonOf } from "../../../../protocol/model/doubts.ts";
+import { type ReasonToWait, reasonOf } from "../../../../protocol/model/doubts.ts";
 import { formatDuration } from "../../../../protocol/model/format.ts";
 import type { NodeId } from "../../../../protocol/model/index.ts";
 import { letterText } from "../../../../protocol/model/swapped-problems.ts";
@@ -37,7 +37,7 @@ export function machineItems(situation: Situation, review: ResultsReview | null)
 }
 
 /** The finalization would have published the keys, had this machine heard the end of the contest. */
-function waitingKeys({ state, live: { ledger } }: Situation, doubt: Doubt): Partial<Item> {
+function waitingKeys({ state, live: { ledger } }: Situation, doubt: ReasonToWait): Partial<Item> {
   const { finalized } = ledger.administration;
   if (finalized === null || secrecyStatus(state)?.keys !== "secret") return {};
   const publishing = { label: say("publishKeys"), text: say("keysOpen"), steps: [order({ type: "publish-keys" })] };

@@ -2,7 +2,7 @@
 import type { Difference } from "../../../../protocol/contest/index.ts";
 import type { Acceptance, Claim } from "../../../../protocol/ledger/claims.ts";
 import type { Ledger } from "../../../../protocol/ledger/state.ts";
-import type { Doubt } from "../../../../protocol/model/doubts.ts";
+import type { ReasonToWait } from "../../../../protocol/model/doubts.ts";
 import type { Hash, NodeId } from "../../../../protocol/model/index.ts";
 import type { ParticipantState, Status } from "../../../../sessions/index.ts";
 import type { Marks } from "../../../classroom/rules/grades/index.ts";
@@ -68,7 +68,7 @@ export interface Situation extends Snapshot, Attendance {
   /** The outage that explains a claim, by submission. */
   readonly claimOutages: ReadonlyMap<Hash, Period>;
   readonly drafts: readonly DraftScore[];
-  readonly doubts: readonly Doubt[];
+  readonly doubts: readonly ReasonToWait[];
 }
 
 export interface DraftScore {

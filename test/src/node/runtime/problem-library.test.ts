@@ -4,7 +4,7 @@ import path from "node:path";
 import { type TestContext, test } from "node:test";
 import { pino } from "pino";
 import { BundleFiles } from "../../../../src/node/bundles/index.ts";
-import type { Host } from "../../../../src/node/network/host.ts";
+import type { Libp2pHost } from "../../../../src/node/network/host.ts";
 import { packContestProblem } from "../../../../src/node/packing/index.ts";
 import { readProblemText } from "../../../../src/node/runtime/problem-text.ts";
 import { ProblemLibrary } from "../../../../src/node/runtime/problem-library.ts";
@@ -39,7 +39,7 @@ async function library(t: TestContext, cacheBytesMax = 2 ** 30) {
   await mkdir(directory);
   const made = new ProblemLibrary({
     files,
-    host: {} as Host,
+    host: {} as Libp2pHost,
     peers: () => [],
     directory,
     cacheBytesMax,
@@ -118,7 +118,7 @@ async function emptyLibrary(t: TestContext) {
   const looked = new Set<string>();
   const made = new ProblemLibrary({
     files: new BundleFiles(path.join(root, "bundles")),
-    host: {} as Host,
+    host: {} as Libp2pHost,
     peers: () => [],
     find: (bundle) => looked.add(bundle),
     directory: path.join(root, "problems"),
