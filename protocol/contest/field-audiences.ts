@@ -39,6 +39,8 @@ export const FIELD_AUDIENCES = {
     /** Every column of the imported list, such as a student number or an email address. */
     listed: "organizers",
     person: "organizers",
+    firstTeam: "organizers",
+    hasNode: "organizers",
     secret: "organizers",
     resets: "organizers",
     places: "organizers",
@@ -81,6 +83,7 @@ export const FIELD_AUDIENCES = {
     addresses: "public",
     team: "public",
     unofficial: "anonymized",
+    division: "anonymized",
     token: "organizers",
     clockOffMs: "public",
     problems: "public",
