@@ -1,6 +1,13 @@
 /**
- * Delivers everything that waits in a browser, in every contest, no matter who is signed in. It is all signed, so
- * the courier enters each host with a key of its own and learns nothing about the results.
+ * Delivers everything that waits in a browser, in every contest, no matter who is signed in. It is all signed, so the
+ * courier enters each host with a throwaway key and learns nothing about the results.
+ *
+ * - A guest is a contestant in a browser, and a host is a node that serves guests. To enter a host is to open a
+ *   session.
+ * - `memory` is the browser's storage, which all guests at this computer share.
+ * - An unlogged message is a submission, question or dispute that the contest's log does not have yet. Only a
+ *   submission has a `view`, which is its row in the author's list.
+ * - A copy is a logged submission that the browser keeps with its receipt, in case the host loses it.
  */
 import { timeoutSignal } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, ifError, logRoutine } from "../../system/errors/index.ts";
@@ -19,7 +26,7 @@ import type { Unlogged } from "./store.ts";
 /** Whether an open page is sending this guest's messages and drafts already. */
 type IsHandled = (contest: string, guest: string | undefined) => boolean;
 
-/** Makes one attempt. Returns false if nothing was waiting. */
+/** Makes one attempt, first at the host at `address`. Returns false if nothing was waiting. */
 export async function deliverAll(
   address: string,
   memory: GuestMemory,
@@ -28,17 +35,20 @@ export async function deliverAll(
   const attempts = memory.visited().map(async (contest) => {
     const messages = memory
       .unloggedIn(contest)
-      .filter((each) => each.view?.refusal == null && !isHandled(contest, signerOf(each)));
+      .filter((unlogged) => unlogged.view?.refusal == null && !isHandled(contest, signerOf(unlogged)));
     const prefix = `${DRAFTS}${contest}/`;
     const authors = draftsIn(memory, prefix, "waiting")
-      .map((place) => place.slice(prefix.length).split("/")[0])
+      .map((draftName) => draftName.slice(prefix.length).split("/")[0])
       .filter((author) => !isHandled(contest, author));
     if (messages.length + authors.length === 0) return false;
-    const known = (memory.parsed(nameIn(contest, "hosts")) ?? []) as readonly GuestHost[];
-    const host = await enterAny([address, ...known.flatMap(({ addresses }) => addresses)], contest, memory.device());
+
+    const hosts = (memory.parsed(nameIn(contest, "hosts")) ?? []) as readonly GuestHost[];
+    const host = await enterAny([address, ...hosts.flatMap(({ addresses }) => addresses)], contest, memory.device());
     if (host === undefined) return true;
     await deliverInOrder(host, memory, messages);
-    const keeper = authors.length === 0 ? undefined : await keeperFor(host, known, newKey(), memory.device());
+
+    // Only the organizer's hosts keep drafts, so these may have to go to another host.
+    const keeper = authors.length === 0 ? undefined : await keeperFor(host, hosts, newKey(), memory.device());
     if (keeper === undefined) return true;
     for (const author of new Set(authors))
       await sendDrafts(keeper, memory, `${prefix}${author}/`).catch(logRoutine(FETCH_ERRORS, "deliver saved drafts"));
@@ -57,26 +67,32 @@ export async function queueLost(
   contest: string,
   signedIn?: string,
 ): Promise<void> {
-  const held = allCopies(memory).filter(
-    ({ owner, submission, startedAt }) =>
-      owner.startsWith(`${contest}/`) && owner !== `${contest}/${signedIn}` && submission !== null && startedAt == null,
-  );
-  if (held.length === 0) return;
+  const candidates = allCopies(memory).filter(({ owner, submission, startedAt }) => {
+    const isOfAbsentGuest = owner.startsWith(`${contest}/`) && owner !== `${contest}/${signedIn}`;
+    // A copy from an individual window, which has `startedAt`, can be returned only with its author's key.
+    return isOfAbsentGuest && submission !== null && startedAt == null;
+  });
+  if (candidates.length === 0) return;
+
   const host = await HostConnection.enter(address, newKey, contest, memory.device());
-  const copies = held.map(({ submission, at }) => ({ submission, at }));
+  const copies = candidates.map(({ submission, at }) => ({ submission, at }));
   const { missing, sources } = await host.ask("compare-copies", { copies }, undefined, timeoutSignal(ENTER_MS_MAX));
-  for (const { owner, submission } of held) {
+
+  for (const { owner, submission } of candidates) {
     if (submission === null || !missing.includes(submission)) continue;
     const name = nameIn(contest, `unlogged/${submission}`);
     const content = new Copies(memory, () => owner).contentOf(submission);
-    // One that has been refused stays so.
+    // A stored entry may record a refusal, which must not be overwritten.
     if (content === null || memory.read(name) !== null) continue;
     memory.write(name, JSON.stringify(content));
     memory.addTo(nameIn(contest, "unlogged"), submission);
   }
+
+  // The host may also lack only the source of a submission that its log has.
   await returnSources(host, new Copies(memory, () => ""), sources);
 }
 
+/** Tries the first address, and then all others at once. Undefined if no host answers. */
 async function enterAny(
   [first = "", ...others]: readonly string[],
   contest: string,
@@ -87,11 +103,12 @@ async function enterAny(
   return await enter(first)
     .catch(async (error: unknown) => {
       logRoutine(FETCH_ERRORS, "reach the first host")(error);
-      return await Promise.any(others.filter((each) => each !== first).map(enter));
+      return await Promise.any(others.filter((address) => address !== first).map(enter));
     })
     .catch(ifError(["AggregateError"]));
 }
 
+/** A submission names its author in its view, and may have no `signer`. */
 function signerOf({ signer, view }: Unlogged): string | undefined {
   return signer ?? view?.submitter;
 }
@@ -109,13 +126,14 @@ async function deliverInOrder(host: HostConnection, memory: GuestMemory, message
   }
 }
 
-/** It stays in the browser until the log has it. @throws if another attempt may succeed */
+/** The message stays in the browser until the log has it. @throws if another attempt may succeed */
 async function deliver(host: HostConnection, memory: GuestMemory, unlogged: Unlogged): Promise<void> {
   const [{ id, message, view }, contest] = [unlogged, host.contest.id];
   const copies = new Copies(memory, () => `${contest}/${signerOf(unlogged)}`);
   const { receipt = null, startedAt } = copies.find(id) ?? {};
-  // If the log has lost an individual window, only its owner's key can open it again.
+  // If the log has lost an individual window, only its owner's key can start that window again.
   if (startedAt != null) return;
+
   const request = { sealed: host.sealed(fromBase64(message)), receipt };
   try {
     if (!(await host.ask("deliver", request, undefined, timeoutSignal(ENTER_MS_MAX))).isLogged) return;

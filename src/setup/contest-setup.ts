@@ -1,4 +1,10 @@
-/** The contest that is being set up. One folder is open at a time, and changes to it run one after the other. */
+/**
+ * The contest that an organizer is setting up in the page, before registration opens. It is a folder with contest.yaml
+ * and a package for each problem. One folder is open at a time, and changes to it run one after the other. After each
+ * change the folder is read again (the `reading`), and the reference solutions are judged in the background.
+ *
+ * The library has the problems of the organizer's other contests. A rehearsal runs the contest with simulated teams.
+ */
 import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import Mutex from "p-mutex";
@@ -11,32 +17,31 @@ import type { ProblemPackage } from "../../problems/packages/index.ts";
 import { shownFiles } from "../../problems/packages/shown/index.ts";
 import { editableFiles } from "./editable-files.ts";
 import { announced, checkedPort } from "./addresses.ts";
-import { FIXES } from "./advice.ts";
 import type { CopyOptions } from "./copy.ts";
 import type { EditorTarget, TestReplacement } from "./editor-operations.ts";
-import { cannotFix, SetupError } from "./errors.ts";
-import { type FixInput, PACKAGE_FIXES } from "./fixes.ts";
+import { SetupError } from "./errors.ts";
+import type { FixInput } from "./fixes.ts";
 import { copiedFolder, draftsIn, existingFolder, newFolder } from "./folders.ts";
-import { adoptRoster, adoptSettings, findPackages, type Found, placeOf, placePackages } from "./import-packages.ts";
+import { findPackages, type Found, placeOf, placePackages } from "./import-packages.ts";
 import { LanguageChoice } from "./languages.ts";
 import { libraryOf, type LibraryProblem, shippedProblems } from "./library.ts";
 import { saveBasics } from "./problem-basics.ts";
 import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
-import { namedProblems, type ProblemList, statedProblems, withProblems } from "./problem-list.ts";
 import { FolderReader, type Reading } from "./reading.ts";
 import { RehearsalRun } from "./rehearsal.ts";
 import { applyTests, planTests } from "./replace-tests.ts";
-import { CONTEST_FIXES, editSettings, withSetting } from "./settings.ts";
+import { editSettings, withSetting } from "./settings.ts";
 import { SolutionVerifier } from "./solution-checks.ts";
 import type { SetupTools } from "./tools.ts";
 import { removeLeftUploads, Uploads } from "./uploads.ts";
 import { viewOf } from "./view.ts";
 import { freeId } from "./write-problem.ts";
-import { contestIgnoresPrompts, lostLabels, readPackage } from "../../problems/packages/index.ts";
+import { contestIgnoresPrompts, readPackage } from "../../problems/packages/index.ts";
 import { packagePage } from "./package-page.ts";
-import { type Preset, presetOf } from "../../protocol/contest/settings/index.ts";
-import { settingsIn } from "./settings.ts";
+import type { Preset } from "../../protocol/contest/settings/index.ts";
 import { requireUsableCheckers } from "../../problems/packages/check/index.ts";
+import { fixAll, fixOne } from "./apply-fixes.ts";
+import { addUpload, editProblemList, idsOf } from "./folder-edits.ts";
 
 /** Short names are public from registration on, so they must not repeat the titles. */
 const NEUTRAL_NAME = "problem";
@@ -44,7 +49,7 @@ const NEUTRAL_NAME = "problem";
 /** Pages are notified at most this often. */
 const NOTIFY_INTERVAL_MS = 250;
 
-interface Open {
+interface OpenFolder {
   readonly folder: string;
   readonly reading: Reading;
 }
@@ -67,7 +72,7 @@ export class ContestSetup implements EditorTarget {
   /** An upload that waits for confirmation is not converted again. */
   readonly #converted = new WeakMap<object, Found>();
   readonly #listeners = new Set<() => void>();
-  #open: Open | undefined;
+  #open: OpenFolder | undefined;
   readonly #lock = new Mutex();
   #notifyTimer: NodeJS.Timeout | undefined;
 
@@ -83,8 +88,8 @@ export class ContestSetup implements EditorTarget {
     );
     this.editor = new ProblemEditor({
       uploads: this.uploads,
-      contest: () => this.#opened().reading.contest,
-      folder: () => this.#opened().folder,
+      contest: () => this.#requireOpen().reading.contest,
+      folder: () => this.#requireOpen().folder,
       packageOf: (id) => this.#packageOf(id),
       sandbox: async () => await this.#verifier.sandbox(),
     });
@@ -104,8 +109,9 @@ export class ContestSetup implements EditorTarget {
     return await draftsIn(this.#tools.home);
   }
 
+  /** Creates a contest with this name, or opens an existing folder. */
   async make(
-    what:
+    source:
       | {
           readonly name: string;
           readonly isClass?: boolean;
@@ -115,18 +121,18 @@ export class ContestSetup implements EditorTarget {
         }
       | { readonly folder: string },
   ): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#exclusively(async () => {
       const { home } = this.#tools;
       const folder =
-        "name" in what
+        "name" in source
           ? await newFolder(
               home,
-              what.name,
-              what.preset ?? (what.isClass === true ? "lesson" : undefined),
-              what.hidesFolderNames,
-              what.isWithoutVenue,
+              source.name,
+              source.preset ?? (source.isClass === true ? "lesson" : undefined),
+              source.hidesFolderNames,
+              source.isWithoutVenue,
             )
-          : await existingFolder(home, what.folder);
+          : await existingFolder(home, source.folder);
       await this.uploads.clear();
       await removeLeftUploads(folder);
       await this.#read(folder);
@@ -138,6 +144,7 @@ export class ContestSetup implements EditorTarget {
     await this.make({ folder: await copiedFolder(home, from, { ...options, roster: await rosterOf(from) }) });
   }
 
+  /** Null while no folder is open. With `isFresh`, it reads the folder again first. */
   async view(isFresh = false): Promise<Setup | null> {
     if (isFresh && this.#open !== undefined) await this.#change(async () => {});
     else await this.#lock.withLock(() => undefined);
@@ -145,6 +152,7 @@ export class ContestSetup implements EditorTarget {
     const { folder } = this.#open;
     const replaces = this.#tools.isRedrafted?.(folder) === true;
     const served = replaces ? null : await this.#tools.servedFrom(folder);
+
     const available = this.#languages.view.filter(({ state }) => state === "ready").map(({ language }) => language);
     const view = viewOf({
       ...this.#open,
@@ -156,6 +164,10 @@ export class ContestSetup implements EditorTarget {
     return { ...view, languages: this.#languages.view, ...(replaces && { replaces }) };
   }
 
+  /**
+   * Imports the packages of a finished upload. It adds nothing yet if the user must first see a preview, or agree to
+   * replace packages of the same name, which `replaces` confirms.
+   */
   async endUpload(id: string, replaces: boolean, wantsPreview = false): Promise<Taken> {
     const upload = this.uploads.finished(id);
     return await this.#change(async ({ folder, reading }) => {
@@ -165,33 +177,18 @@ export class ContestSetup implements EditorTarget {
           (await findPackages(
             upload.directory,
             async () => await this.#verifier.sandbox(),
-            await contestIgnoresPrompts(this.#opened().folder),
+            await contestIgnoresPrompts(this.#requireOpen().folder),
           ));
         this.#converted.set(upload, found);
+
         const names = [...found.packages.keys()];
-        const here = reading.packages.map(({ directory }) => path.basename(directory));
-        const present = names.filter((name) => here.includes(name));
+        const existingNames = reading.packages.map(({ directory }) => path.basename(directory));
+        const present = names.filter((name) => existingNames.includes(name));
         // The upload is kept until the user confirms.
         if (wantsPreview && found.preview !== null) return { added: [], remarks: [], present, preview: found.preview };
         if (present.length > 0 && !replaces) return { added: [], remarks: [], present };
-        const remarks = [...found.remarks];
-        if (found.contest !== undefined) {
-          // A lesson or an exam must not lose its class and its rules.
-          const preset = presetOf(settingsIn(reading.text)?.settings ?? {});
-          const isNew = here.length === 0 && namedProblems(reading.text) === undefined && preset === undefined;
-          if (isNew) await adoptSettings(found.contest, folder, reading.text);
-          remarks.push(
-            isNew
-              ? "the settings were taken from the uploaded contest.yaml, except the name"
-              : "the uploaded contest.yaml was ignored, because this contest already has its own settings",
-            ...(await adoptRoster(found.contest, folder)),
-          );
-        }
-        await placePackages(found, folder);
-        await this.#editList(folder, idsOf(reading), (list) => {
-          for (const problem of found.listed) list.add(problem.id, problem);
-        });
-        remarks.push(...(await lostLabels(folder, found.listed)));
+
+        const remarks = await addUpload(folder, reading, found);
         await this.uploads.discard(upload);
         return { added: names, remarks, present: [] };
       } catch (error) {
@@ -211,9 +208,9 @@ export class ContestSetup implements EditorTarget {
     return await libraryOf(await this.drafts(), this.#tools.hostedSources?.() ?? [], this.#open?.folder);
   }
 
-  async #inLibrary(directory: string): Promise<LibraryProblem> {
+  async #findInLibrary(directory: string): Promise<LibraryProblem> {
     const all = [...(await this.library()), ...(await shippedProblems())];
-    const problem = all.find((each) => each.directory === directory);
+    const problem = all.find((candidate) => candidate.directory === directory);
     if (problem === undefined)
       throw new SetupError("DIKAST_MAKING_PROBLEM", "this problem is no longer in the library");
     return problem;
@@ -221,8 +218,8 @@ export class ContestSetup implements EditorTarget {
 
   /** Shows a problem of the library without adding it. */
   async previewFromLibrary(directory: string): Promise<ProblemPage> {
-    const { name, unpack } = await this.#inLibrary(directory);
-    const work = unpack && (await mkdtemp(path.join(this.#opened().folder, ".work-")));
+    const { name, unpack } = await this.#findInLibrary(directory);
+    const work = unpack && (await mkdtemp(path.join(this.#requireOpen().folder, ".work-")));
     try {
       const place = work === undefined ? directory : path.join(work, LIBRARY_PREVIEW);
       await unpack?.(place);
@@ -239,7 +236,7 @@ export class ContestSetup implements EditorTarget {
   async takeFromLibrary(directory: string): Promise<void> {
     await this.#change(async ({ folder, reading }) => {
       // Reading the library takes a while, and registration must not open meanwhile.
-      const problem = await this.#inLibrary(directory);
+      const problem = await this.#findInLibrary(directory);
       const id = freeId(NEUTRAL_NAME, [...idsOf(reading), ...(await readdir(folder))]);
       const work = await mkdtemp(path.join(folder, ".work-"));
       try {
@@ -249,7 +246,7 @@ export class ContestSetup implements EditorTarget {
       } finally {
         await rm(work, { recursive: true, force: true });
       }
-      await this.#editList(folder, idsOf(reading), (list) => list.add(id));
+      await editProblemList(folder, reading, (list) => list.add(id));
     });
   }
 
@@ -265,8 +262,9 @@ export class ContestSetup implements EditorTarget {
       } finally {
         await rm(work, { recursive: true, force: true });
       }
+
       await this.uploads.clear();
-      await this.#editList(folder, idsOf(reading), (list) => {
+      await editProblemList(folder, reading, (list) => {
         list.add(id);
         // The form showed these overrides, and the package has them now.
         list.change(id, { type: "name", name: "" });
@@ -294,48 +292,40 @@ export class ContestSetup implements EditorTarget {
 
   async changeProblem(id: string, change: ProblemChange): Promise<void> {
     await this.#change(
-      async (open) => await this.#editList(open.folder, idsOf(open.reading), (list) => list.change(id, change)),
+      async (open) => await editProblemList(open.folder, open.reading, (list) => list.change(id, change)),
     );
   }
 
+  /** Applies the fix of one finding, or with a null `rule` all that need no input. */
   async fix(problem: string | null, rule: string | null, input: FixInput, skipsStyle = false): Promise<void> {
     await this.#change(async (open) => {
-      if (rule !== null) return await this.#fixOne(open, problem, rule, input);
-      const { problems, findings } = viewOf({ ...open, verifier: this.#verifier, rehearsal: null, served: null });
-      const all = [{ id: null, findings }, ...problems];
-      for (const { id, findings: found } of all) {
-        const own = found.filter(({ isStyle }) => !(skipsStyle && isStyle));
-        // tidy-allow: a released name.
-        const rules = new Set(own.flatMap((finding) => (finding.mend?.type === "button" ? [finding.rule] : [])));
-        // The limit is to be measured on the solution that is about to be moved into place.
-        if (skipsStyle && rules.has("solution-misplaced")) rules.delete("time-limit-missing");
-        for (const each of rules) await this.#fixOne(open, id, each, input);
-      }
+      const target = { ...open, verifier: this.#verifier, packageOf: (id: string) => this.#packageOf(id) };
+      await (rule === null ? fixAll(target, input, skipsStyle) : fixOne(target, problem, rule, input));
     });
   }
 
   async preview(id: string): Promise<ProblemPage> {
     const { problems } = (await this.view()) ?? { problems: [] };
-    const shown = problems.find((each) => each.id === id);
+    const shown = problems.find((candidate) => candidate.id === id);
     const read = this.#packageOf(id);
     const named = { id, label: shown?.label ?? "", name: shown?.name ?? read.problem.name };
     return this.#pageOf(named, read, await shownFiles(read.directory, read.problem));
   }
 
   #pageOf(named: Pick<ProblemPage, "id" | "label" | "name">, read: ProblemPackage, files: ShownFiles): ProblemPage {
-    return packagePage(named, read, files, this.#opened().reading.contest?.languages ?? undefined);
+    return packagePage(named, read, files, this.#requireOpen().reading.contest?.languages ?? undefined);
   }
 
   /** An image or attachment of a preview. */
   async file(id: string, file: string): Promise<{ readonly path: string; readonly bytes: Uint8Array } | undefined> {
-    if (id === LIBRARY_PREVIEW) return this.#libraryFiles.find((each) => each.path === file);
-    return (await editableFiles(this.#packageOf(id))).find((each) => each.path === file);
+    if (id === LIBRARY_PREVIEW) return this.#libraryFiles.find((candidate) => candidate.path === file);
+    return (await editableFiles(this.#packageOf(id))).find((candidate) => candidate.path === file);
   }
 
-  /** Null stops it. */
+  /** Starts a rehearsal with this many teams. Null stops it. */
   async rehearse(participants: number | null): Promise<void> {
     if (participants === null) return await this.#rehearsal.stop();
-    const { folder, reading } = this.#opened();
+    const { folder, reading } = this.#requireOpen();
     if (reading.contest === undefined)
       throw new SetupError("DIKAST_REHEARSAL", "the contest cannot be read yet: fix its errors first");
     this.#rehearsal.start(folder, Math.max(participants, reading.contest.stated.clusterSize ?? 0));
@@ -353,8 +343,9 @@ export class ContestSetup implements EditorTarget {
     if (this.#open !== undefined) await this.#change(async () => {});
   }
 
+  /** Ends the setup, and starts the contest from this folder. @throws SetupError if it is not ready */
   async openRegistration(port: number, announce: string, isNew: boolean): Promise<void> {
-    const given = { port: checkedPort(port), announce: announced(announce, port) };
+    const listening = { port: checkedPort(port), announce: announced(announce, port) };
     const { folder, reading } = await this.#change(async (open) => open);
     if (reading.contest === undefined) {
       const reason = reading.findings.find(({ severity }) => severity === "error")?.message ?? "fix its errors first";
@@ -362,8 +353,9 @@ export class ContestSetup implements EditorTarget {
     }
     requireUsableCheckers(reading.findings);
     if (this.#languages.isBusy) throw new SetupError("DIKAST_MAKING_UNREADY", "wait until the language has been added");
+
     await this.close();
-    this.#tools.openRegistration({ folder, ...given, isNew });
+    this.#tools.openRegistration({ folder, ...listening, isNew });
   }
 
   async close(): Promise<void> {
@@ -373,61 +365,21 @@ export class ContestSetup implements EditorTarget {
     clearTimeout(this.#notifyTimer);
   }
 
-  async #fixOne({ folder, reading }: Open, problem: string | null, rule: string, input: FixInput): Promise<void> {
-    const ofContest = CONTEST_FIXES[rule];
-    const ofPackage = PACKAGE_FIXES[rule];
-    if (!Object.hasOwn(FIXES, rule)) throw cannotFix("this cannot be fixed from the page");
-    if (rule === "package-unused") {
-      const beside = reading.findings.filter((finding) => finding.rule === rule).map(({ file }) => file);
-      await this.#editList(folder, idsOf(reading), (list) => beside.forEach((id) => list.add(id)));
-    } else if (rule === "color-twice")
-      await this.#editList(folder, idsOf(reading), (list) => list.makeColoursDistinct());
-    else if (ofContest !== undefined) await editSettings(folder, (text) => ofContest(text, reading.findings));
-    else if (problem === null) throw cannotFix("choose a problem to fix");
-    else if (ofPackage !== undefined) await ofPackage(this.#packageOf(problem), input);
-    else
-      await this.#editList(folder, idsOf(reading), (list) =>
-        list.change(problem, this.#changeFor(rule, problem, input)),
-      );
-  }
-
-  /** Fixes that change contest.yaml. */
-  #changeFor(rule: string, id: string, { value = "" }: FixInput): ProblemChange {
-    switch (rule) {
-      case "time-limit-missing": {
-        const read = this.#packageOf(id);
-        const { proposal } = this.#verifier.of({
-          read,
-          fingerprint: this.#opened().reading.fingerprints.get(read.directory) ?? "",
-        });
-        return { type: "time", timeMs: proposal?.timeMs ?? read.problem.limits.timeMs };
-      }
-      default:
-        if (value.trim() === "") throw cannotFix("a name is needed");
-        return { type: "name", name: value.trim() };
-    }
-  }
-
-  async #editList(folder: string, known: readonly string[], edit: (list: ProblemList) => void): Promise<void> {
-    const stated = await statedProblems(folder);
-    await editSettings(folder, (text) => withProblems(text, known, edit, stated));
-  }
-
   /** Makes a change and then reads the folder again, even if the change failed. */
-  async #change<T>(work: (open: Open) => Promise<T>): Promise<T> {
-    return await this.#inTurn(async () => {
-      const { folder } = this.#opened();
+  async #change<T>(work: (open: OpenFolder) => Promise<T>): Promise<T> {
+    return await this.#exclusively(async () => {
+      const { folder } = this.#requireOpen();
       // Another program may have changed the folder.
       await this.#read(folder);
       try {
-        return await keepingReplaced(this.#tools.home, folder, async () => await work(this.#opened()));
+        return await keepingReplaced(this.#tools.home, folder, async () => await work(this.#requireOpen()));
       } finally {
         await this.#read(folder);
       }
     });
   }
 
-  async #inTurn<T>(work: () => Promise<T>): Promise<T> {
+  async #exclusively<T>(work: () => Promise<T>): Promise<T> {
     try {
       return await this.#lock.withLock(work);
     } finally {
@@ -443,14 +395,14 @@ export class ContestSetup implements EditorTarget {
     );
   }
 
-  #opened(): Open {
+  #requireOpen(): OpenFolder {
     if (this.#open === undefined)
       throw new SetupError("DIKAST_NOTHING_MADE", "no contest is open; create one, or open a folder");
     return this.#open;
   }
 
   #packageOf(id: string): ProblemPackage {
-    const read = this.#opened().reading.packages.find(({ directory }) => path.basename(directory) === id);
+    const read = this.#requireOpen().reading.packages.find(({ directory }) => path.basename(directory) === id);
     if (read === undefined)
       throw new SetupError(
         "DIKAST_MAKING_PROBLEM",
@@ -465,9 +417,4 @@ export class ContestSetup implements EditorTarget {
       for (const listener of this.#listeners) listener();
     }, NOTIFY_INTERVAL_MS);
   }
-}
-
-function idsOf({ text, packages, contest }: Reading): readonly string[] {
-  const named = namedProblems(text)?.map(({ id }) => id);
-  return named ?? contest?.problems.map(({ id }) => id) ?? packages.map(({ directory }) => path.basename(directory));
 }

@@ -65,6 +65,7 @@ export async function findPackages(
   return { packages, listed: problems, contest, remarks, preview: isPlain ? null : preview };
 }
 
+/** Whether a warning says what the import changed or guessed. Importers report warnings only as sentences. */
 function isAboutImport(warning: string): boolean {
   return (
     / was renamed|\bletters?\b| applies to | prints a |\bbooklet\b|is handed out|beside the statement| has the title |no interactor/.test(

@@ -166,9 +166,13 @@ async function testRunAnywhere(
   // The host repeats the runs that are already shown, with the same results.
   const late = await atHost((progress) => (progress.type === "try-run" && shownRuns-- > 0) || onProgress(progress));
   if (late !== undefined || request.explain !== undefined) return late ?? reply;
+  return { ...reply, verdict: "JE", compileLog: explainAbstention(abstention) };
+}
+
+/** The sandbox says only in English words why it gave a run up. */
+function explainAbstention(reason: string): string {
   const words = sandboxTexts();
-  const reason = OVERFLOW.test(abstention) ? words.tooDeep : abstention.replace(/^judge error: /, "");
-  return { ...reply, verdict: "JE", compileLog: words.cannotFinish(reason) };
+  return words.cannotFinish(OVERFLOW.test(reason) ? words.tooDeep : reason.replace(/^judge error: /, ""));
 }
 
 /** The reply to a request for an explanation does not show that one of its runs was not finished. */

@@ -45,6 +45,7 @@ export async function giveOrder(
   }
   await releaseFinalTests(context, command);
   await waitForWarmUp(context, command);
+
   const unheard = doubtsToWarnOf(node, command, decision);
   const ordered = despiteStoppedJudge(node, command, async (attempt) => {
     const order = { ...orderOf(attempt), ...(unheard.length > 0 ? overruling(unheard) : decision) };
@@ -55,6 +56,7 @@ export async function giveOrder(
     node,
     withOpenItems(node, ordered),
   );
+
   if (command.type === "rejudge-apply") await announceRejudging(node, command.rejudging);
   const warnings = command.type === "finalize" ? await finalizationWarnings(node) : unheard.map(doubtText);
   if (warnings.length === 0) return reply;
@@ -80,7 +82,7 @@ async function withOpenItems<T>(node: ServiceNode, outcome: Promise<T>): Promise
   try {
     return await outcome;
   } catch (error) {
-    if (!(error instanceof ApiError && error.message.startsWith(CANNOT_FINALIZE))) throw error;
+    if (!isRefusalToFinalize(error)) throw error;
     // Without the list, the log's own reasons are better than another error.
     const blocking = await blockingItems(node).catch(logFailure("list what blocks finalizing", []));
     if (blocking.length === 0) throw error;
@@ -90,6 +92,11 @@ async function withOpenItems<T>(node: ServiceNode, outcome: Promise<T>): Promise
       reason: [CANNOT_FINALIZE, ...lines, "see everything that is open (dikast decide)"].join("\n  "),
     });
   }
+}
+
+/** Only its first words tell this refusal from others with the same code. */
+function isRefusalToFinalize(error: unknown): error is ApiError {
+  return error instanceof ApiError && error.message.startsWith(CANNOT_FINALIZE);
 }
 
 async function blockingItems(node: ServiceNode): ReturnType<typeof openItemsAt> {

@@ -1,6 +1,13 @@
 /**
  * A live contest for guests, who take part from a browser alone. Each guest's state here is bounded, and the guest
- * loses nothing if this node fails, because the browser fails over to another host.
+ * loses nothing if this node fails, because the browser fails over to another host (a node that serves guests).
+ *
+ * - A session is what a browser gets for proving that it has a guest's key. Its `origin` is its device and IP address.
+ * - The gate decides from which devices and networks a login may be used, as in an exam.
+ * - A channel is a WebRTC connection from a browser, which needs no address. A second path is a guest's tested way to
+ *   another machine, for the case that this one fails.
+ * - Partners are the organizer's other machines behind the same address.
+ * - A paged stream belongs to a page that reads long lists in parts.
  */
 import Mutex from "p-mutex";
 import { currentTime } from "../../../system/clock/index.ts";
@@ -20,7 +27,7 @@ import { askMachine } from "../handlers/machine.ts";
 import { isForMembersOnly } from "../handlers/membership.ts";
 import type { ServiceOptions } from "../handlers/node-info.ts";
 import { noteSeen, noteVisit } from "../handlers/presence.ts";
-import { guestFolderOf, hasSecretFolders, personalFolderOf, problemFile } from "../handlers/problem-page.ts";
+import { guestFolderOf, hasSecretFolders, personalFolderOf } from "../handlers/problem-page.ts";
 import type { Context, Hosting } from "../live/context.ts";
 import { GUEST_HANDLERS } from "../live/guests.ts";
 import { LIVE_ROUTES } from "../live/index.ts";
@@ -46,6 +53,7 @@ import { withoutOthersReasons } from "./private-reasons.ts";
 import { ReplyVersions } from "./reply-versions.ts";
 import { SealedStatements } from "./sealed-statements.ts";
 import { createEventShortener } from "./short-events.ts";
+import { ProblemCache } from "./problem-cache.ts";
 
 export interface GuestCall extends OperationHooks {
   readonly signal: AbortSignal;
@@ -56,9 +64,6 @@ export interface GuestCall extends OperationHooks {
 }
 
 const ROUTES: Routes<Context & Hosting> = { ...LIVE_ROUTES, ...implement(GUEST_OPERATIONS, GUEST_HANDLERS) };
-
-/** More than any contest has problems. */
-const CACHED_PAGES_MAX = 200;
 
 /** True if a guest's request for this operation may be as large as a submission. */
 export function isLargeOperation(name: string): boolean {
@@ -75,11 +80,7 @@ export class GuestService {
   readonly #events: EventHub;
   readonly #runs = new GuestRuns();
   readonly #paged = new PagedStreams();
-  /** A statement is rendered once for a whole class that opens it at the same moment. */
-  readonly #pages = new Map<string, Promise<unknown>>();
-  /** The responses that wait for the line share one copy of a picture. */
-  readonly #files = new Map<string, WeakRef<ProblemFile["bytes"]>>();
-  readonly #reads = new Map<string, Promise<ProblemFile | undefined>>();
+  readonly #problemCache: ProblemCache;
   readonly #versions = new ReplyVersions();
   readonly #statements: SealedStatements;
   readonly #readLock = new Mutex();
@@ -96,14 +97,15 @@ export class GuestService {
     this.#sessions = new GuestSessions(node.contest, node.id, fastVerifier);
     this.partners = new Partners(node);
     this.#statements = new SealedStatements(node);
+    this.#problemCache = new ProblemCache(node);
     this.#gate = new LoginGate(options);
     this.#events = new EventHub(node, guestAudience(options));
     if (isAnnounced) setGuestCounts(node, this);
   }
 
-  /** `given` is the one that the organizer has named, which other machines may share. */
-  open(addresses: readonly string[], given?: string): void {
-    this.partners.setAddress(given);
+  /** `sharedAddress` is the one that the organizer has named, at which her other machines may answer too. */
+  open(addresses: readonly string[], sharedAddress?: string): void {
+    this.partners.setAddress(sharedAddress);
     this.#followProblems();
     this.#announce(addresses);
   }
@@ -117,7 +119,7 @@ export class GuestService {
   #followProblems(): void {
     this.#unsubscribe ??= this.#options.node.subscribe(({ type }) => {
       const isStale = STALE_AFTER.get(type)?.some((name) => ROUTES[name]?.isCached) === true;
-      if (isStale) for (const cache of [this.#pages, this.#files, this.#reads]) cache.clear();
+      if (isStale) this.#problemCache.clear();
       if (isStale || type === "lobby-changed") this.#statements.refresh();
     });
   }
@@ -204,14 +206,14 @@ export class GuestService {
     return this.secondPaths.length;
   }
 
-  /** One for each of them. */
+  /** The state of the second path of each guest that this node has seen recently. */
   get secondPaths(): readonly SecondPath[] {
     // A browser has a key of its own before it signs in, and that is not a guest yet.
     const guests = this.#sessions.present.filter((key) => guestNameOf(this.#options.node.state, key) !== undefined);
     return guests.map((guest) => this.#secondPaths.get(guest) ?? "untested");
   }
 
-  /** How many of them can reach another machine. */
+  /** How many of these guests can reach another machine. */
   get countWithSecondPath(): number {
     return this.secondPaths.filter((path) => path === "works").length;
   }
@@ -238,6 +240,7 @@ export class GuestService {
     this.#options.node.load.noteTurnedAway(warning);
   }
 
+  /** The contest's other hosts. */
   others(): readonly GuestHost[] {
     return otherHosts(this.#options.node);
   }
@@ -262,7 +265,7 @@ export class GuestService {
       around: async (run, { when, isCached }, parsed) => {
         if (when === "window-open" && isClosed(target.state))
           throw new ApiError("DIKAST_NOT_STARTED", "your time has not started; press Start first");
-        const reply = await this.#shared(name, parsed, run, isCached);
+        const reply = await this.#problemCache.reply(name, parsed, run, isCached);
         if (name === "problem-page")
           return this.#withOwnFolder(reply, (reply as ReplyOf<"problem-page">).page, guest, origin);
         const named = this.#options.node.named(withoutOthersReasons(name, reply, guest), guest);
@@ -270,23 +273,25 @@ export class GuestService {
         return editorial === null ? named : this.#withOwnFolder(named, editorial, guest, origin);
       },
     });
+
+    // With `since`, the page names the version of the reply that it has, and may get only the difference.
     const { since } = (request ?? {}) as { readonly since?: unknown };
     const noteUnknown = (): void => this.#paged.noteRead(guest, name, request);
     if (typeof since !== "string" || isPublic) return await answering.finally(noteUnknown);
     whenRejected(answering, noteUnknown);
     const reply = (await answering) as object;
-    this.#paged.noteRead(guest, name, request, { reply, again: this.#rereader(guest, name, request) });
+    this.#paged.noteRead(guest, name, request, { reply, again: this.#createRereader(guest, name, request) });
     return this.#versions.answer(guest, name, since, reply);
   }
 
   /** The reply is only compared and never sent, so this does not count as the guest's request. */
-  #rereader(guest: NodeId, name: string, request: unknown): () => Promise<object> {
+  #createRereader(guest: NodeId, name: string, request: unknown): () => Promise<object> {
     return async () => {
       const target = contextOf(this.#options, guest);
       const reply = await route(LIVE_ROUTES, name, request, {
         roles: ["guest"],
         target,
-        around: async (run, { isCached }, parsed) => await this.#shared(name, parsed, run, isCached),
+        around: async (run, { isCached }, parsed) => await this.#problemCache.reply(name, parsed, run, isCached),
       });
       return target.node.named(withoutOthersReasons(name, reply, guest), guest) as object;
     };
@@ -301,6 +306,8 @@ export class GuestService {
     const shorten = createEventShortener();
     let announced = "";
     let hasEnded = false;
+
+    // Encrypted statements are sent ahead. Their keys are announced as soon as this guest may read them.
     const admitReader = (): boolean => {
       if (this.#isReset(session) || !this.#gate.mayWork(guest, origin)) return false;
       if (isClosed(seenBy(node.stateNow(), guest))) return false;
@@ -317,6 +324,7 @@ export class GuestService {
       announced = JSON.stringify(event);
       listener(event);
     };
+
     let isClosedToGuest: boolean | undefined;
     let isSubscribed = false;
     const onEvent = (event: PageEvent): void => {
@@ -326,6 +334,7 @@ export class GuestService {
       isClosedToGuest = event.status.window?.isClosed;
       if (isSubscribed) announce();
     };
+
     const stop = this.listen(session, onEvent, true, address, true);
     const unsubscribe = this.#statements.subscribe(announce);
     isSubscribed = true;
@@ -356,6 +365,8 @@ export class GuestService {
           : this.#options.node.named(event, guest),
       );
     };
+
+    // The stream ends if the login is reset, or if the gate gives its place to another device.
     const origin = { device: this.#sessions.deviceOf(session), address };
     const unwatch = this.#gate.watch(
       guest,
@@ -367,6 +378,7 @@ export class GuestService {
       },
     );
     this.#noteVisit(guest, origin);
+
     const deliver = isPaged ? (event: PageEvent): void => this.#paged.deliver(guest, send, event) : send;
     const stop = this.#events.listen(guest, deliver, takesSummaries);
     const leave = this.#options.activity?.begin();
@@ -398,7 +410,10 @@ export class GuestService {
     return this.#sessions.isReset(session, this.#options.node);
   }
 
-  /** `address` is the client's. @throws ApiError */
+  /**
+   * A picture or attachment. Its `folder` is the problem's id, with a secret suffix where files are restricted.
+   * `address` is the client's. @throws ApiError
+   */
   async file(folder: string, path: string, address = ""): Promise<ProblemFile | undefined> {
     const { node } = this.#options;
     const [problem = "", guest = "", device = ""] = folder.split("~");
@@ -407,19 +422,9 @@ export class GuestService {
     else if (this.#gate.needsLogin) return undefined;
     else if (hasSecretFolders(node) && folder !== guestFolderOf(node, problem)) return undefined;
 
-    const key = JSON.stringify([problem, path]);
-    const bytes = this.#files.get(key)?.deref() ?? (await this.#readOnce(key, problem, path))?.bytes;
+    const bytes = await this.#problemCache.file(problem, path);
     if (bytes === undefined) return undefined;
-    if (this.#files.size >= CACHED_PAGES_MAX) this.#files.clear();
-    this.#files.set(key, new WeakRef(bytes));
     return { path, bytes, isForAllMembers: node.manifest()?.windowMs === undefined && !hasLimits(node) };
-  }
-
-  /** At the start, a hundred guests ask for a picture before its first read has finished. */
-  async #readOnce(key: string, problem: string, path: string): Promise<ProblemFile | undefined> {
-    const reading = this.#reads.get(key) ?? problemFile(this.#options.node, problem, path);
-    this.#reads.set(key, reading);
-    return await reading.finally(() => this.#reads.delete(key));
   }
 
   /** An encrypted statement. Anyone who knows its name may have it. */
@@ -442,7 +447,7 @@ export class GuestService {
     return live === null ? undefined : live.basis.startsAt - currentTime() - clock.offsetMs;
   }
 
-  /** Call this while pages or scoreboards wait long for the line. */
+  /** Call this while pages or scoreboards wait long for the uplink. */
   noteSlowLine(): void {
     this.#options.node.load.noteSlowPages();
   }
@@ -450,10 +455,10 @@ export class GuestService {
   /** A statement is rendered once for everyone, so the guest's own addresses are put in afterwards. */
   #withOwnFolder(reply: unknown, { id, folder }: ProblemPage, guest: NodeId, { device }: Origin): unknown {
     const { node } = this.#options;
-    const own = hasLimits(node) ? personalFolderOf(node, id, guest, device) : undefined;
-    if (own === undefined || folder === undefined) return reply;
+    const personalFolder = hasLimits(node) ? personalFolderOf(node, id, guest, device) : undefined;
+    if (personalFolder === undefined || folder === undefined) return reply;
     // The folders differ only after the id, which an address has in its encoded form.
-    return JSON.parse(JSON.stringify(reply).replaceAll(folder.slice(id.length), own.slice(id.length)));
+    return JSON.parse(JSON.stringify(reply).replaceAll(folder.slice(id.length), personalFolder.slice(id.length)));
   }
 
   /** Undefined if browsers are not to run this language. */
@@ -466,6 +471,7 @@ export class GuestService {
       throw new ApiError("DIKAST_GUESTS_OFF", "this node does not serve guests");
   }
 
+  /** What the handlers of guests' operations may know and do, besides reading the contest. */
   #hosting(caller: NodeId, origin: Origin, signal: AbortSignal): Hosting {
     const { node } = this.#options;
     return {
@@ -490,17 +496,5 @@ export class GuestService {
         return await this.#readLock.withLock(read);
       },
     };
-  }
-
-  /** Renders a reply that is the same for all guests only once. */
-  async #shared(name: string, request: unknown, render: () => Promise<unknown>, isCached = false): Promise<unknown> {
-    if (!isCached) return await render();
-    // A contest may be added to a class while it runs, which changes the addresses of its pictures.
-    const key = JSON.stringify([name, request, hasSecretFolders(this.#options.node)]);
-    if (this.#pages.size >= CACHED_PAGES_MAX) this.#pages.clear();
-    const page = this.#pages.get(key) ?? render();
-    this.#pages.set(key, page);
-    whenRejected(page, () => this.#pages.delete(key));
-    return await page;
   }
 }

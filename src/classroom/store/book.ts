@@ -1,4 +1,11 @@
-/** A class's grade book, from the summaries that its contests keep beside their stores. */
+/**
+ * Builds the grade book of one or more classes: a row for each person, and a column for each contest. It reads the
+ * summaries that the contests keep beside their stores, so no contest has to be opened.
+ *
+ * - The `registry` has all classes and people of a data directory, and says which class each contest belongs to.
+ * - A person has a place in every class that she is or was in. A club is a class whose contests are ranked.
+ * - A mover has left one class for another, and takes her grades with her.
+ */
 import * as v from "valibot";
 import { currentTime } from "../../../system/clock/index.ts";
 import {
@@ -22,29 +29,32 @@ import {
   type Registry,
 } from "./records.ts";
 
+/** In a smaller group, even a majority that moves together is taken for single movers. */
+const NEW_YEAR_MOVERS_MIN = 3;
+
 export interface SavedGrades extends ContestGrades {
   /** Null before the start, and during a pause. */
   readonly endsAt: number | null;
-  /** The time of the last block that they include. */
+  /** The time of the last block of the log that these grades include. */
   readonly logAt?: number;
   readonly marks: Marks;
   /** Why the grades may still change, apart from the time that is left. */
   readonly warnings: readonly string[];
-  /** The warnings that an archive's log does not show, such as who has not been heard. */
+  /** The warnings that an archive's log does not show, such as which pupils' browsers have not reported since an outage. */
   readonly outage?: readonly string[];
   /** In a club, the teams on the public scoreboard. Null while the round runs, or its scoreboard is frozen. */
   readonly publicTeams?: readonly string[] | null;
 }
 
-const grades = v.custom<SavedGrades>((value) => v.is(v.looseObject({ contest: v.string() }), value));
-const summary = v.object({
+const gradesSchema = v.custom<SavedGrades>((value) => v.is(v.looseObject({ contest: v.string() }), value));
+const summarySchema = v.object({
   /** False while the contest is open, and so after a crash. The contest must then be read again. */
   isCurrent: v.boolean(),
-  /** The next end, if there is one. A contest that stays closed across it has an outage to report. */
+  /** When the contest next ends, if ever. If it is not open at that time, the summary lacks that outage. */
   expiresAt: v.optional(v.number()),
-  grades,
+  grades: gradesSchema,
 });
-export const GRADES_FILE = stateFile("grades.json", summary, { hasSpare: false });
+export const GRADES_FILE = stateFile("grades.json", summarySchema, { hasSpare: false });
 
 /** The contests of these classes, and those of the classes that their people have come from. */
 export function contestsForBook(registry: Registry, classes: readonly ClassRecord[]): ReadonlySet<string> {
@@ -52,23 +62,28 @@ export function contestsForBook(registry: Registry, classes: readonly ClassRecor
   return new Set([...registry.contests].flatMap(([contest, id]) => (ids.has(id) ? [contest] : [])));
 }
 
-/** The members who have left another class, by that class. */
+/** The ids of these classes' movers, by the class that they have left. */
 function moversInto(registry: Registry, classes: readonly ClassRecord[]): ReadonlyMap<string, ReadonlySet<string>> {
   const movers = new Map<string, Set<string>>();
   for (const { id, kind } of classes) {
     const members = kind === "class" ? membersOf(registry, id) : [];
-    for (const other of registry.classes.values()) {
-      const moved = members.filter(
-        ({ places }) => other.kind === "class" && places[other.id]?.hasLeft && !places[other.id]?.isUndone,
-      );
+    for (const former of registry.classes.values()) {
+      if (former.kind !== "class") continue;
+      // A place that an undone import gave was never really held.
+      const moved = members.filter(({ places }) => places[former.id]?.hasLeft && !places[former.id]?.isUndone);
+      if (moved.length === 0) continue;
+
       // When most of a class has moved on together, a new year has begun, and its grades start afresh.
-      if (moved.length === 0 || (moved.length > 2 && moved.length * 2 > members.length)) continue;
-      movers.set(other.id, new Set([...(movers.get(other.id) ?? []), ...moved.map((person) => person.id)]));
+      const isNewYear = moved.length >= NEW_YEAR_MOVERS_MIN && moved.length > members.length / 2;
+      if (isNewYear) continue;
+
+      movers.set(former.id, new Set([...(movers.get(former.id) ?? []), ...moved.map((person) => person.id)]));
     }
   }
   return movers;
 }
 
+/** @param best how many of each person's best contests count, or null for all */
 export function bookOf(
   registry: Registry,
   classes: readonly ClassRecord[],
@@ -76,37 +91,55 @@ export function bookOf(
   best: number | null,
   now = currentTime(),
 ): GradeBook {
-  const personOf = ({ team, person }: EntrantGrade): string => personBehind(registry, team, person)?.id ?? team;
+  const personOf = (grade: EntrantGrade): string => personIdOf(registry, grade);
+  const people = listedPeople(registry, classes);
+  const columns = columnsOf(registry, classes, contests);
+
+  // Those who took part without being on a class list get rows too.
+  for (const grade of columns.flatMap(({ teams }) => teams)) {
+    const id = personOf(grade);
+    const record = registry.people.get(id);
+    if (people.has(id) || isErased(record)) continue;
+    // Someone whose import was undone keeps a row only if they have done something.
+    if (isPerson(record) && !hasWorkOrMarks(grade)) continue;
+    const name = isPerson(record) ? record.name : grade.name;
+    people.set(id, { id, name, listed: undefined, unofficial: false, status: "unlisted" });
+  }
+
+  const isRanked = classes.every(({ kind }) => kind === "club");
+  return gradeBookOf([...people.values()], columns, { isRanked, best, personOf, now });
+}
+
+/** A team that belongs to no person of the registry stands for itself. */
+function personIdOf(registry: Registry, { team, person }: EntrantGrade): string {
+  return personBehind(registry, team, person)?.id ?? team;
+}
+
+/** The present and former members, by id. A member of several classes is listed with the first of them. */
+function listedPeople(registry: Registry, classes: readonly ClassRecord[]): Map<string, BookPerson> {
   const people = new Map<string, BookPerson>();
   for (const { id: classId } of classes) {
     for (const person of peopleOf(registry, classId)) {
       const { id, name, listed, unofficial } = person;
-      const present = classes.find((each) => isMember(person, each.id));
-      if (present === undefined || present.id === classId)
-        people.set(id, { id, name, listed, unofficial, status: present === undefined ? "left" : "member" });
+      const currentClass = classes.find((record) => isMember(person, record.id));
+      if (currentClass !== undefined && currentClass.id !== classId) continue;
+      people.set(id, { id, name, listed, unofficial, status: currentClass === undefined ? "left" : "member" });
     }
   }
+  return people;
+}
+
+/** The classes' own contests with all grades, and other classes' contests with the movers' grades alone. */
+function columnsOf(
+  registry: Registry,
+  classes: readonly ClassRecord[],
+  contests: readonly ContestGrades[],
+): readonly ContestGrades[] {
   const movers = moversInto(registry, classes);
-  const columns = contests.flatMap((contest): readonly ContestGrades[] => {
+  return contests.flatMap((contest): readonly ContestGrades[] => {
     const classId = registry.contests.get(contest.contest) ?? "";
     if (classes.some(({ id }) => id === classId)) return [contest];
-    const teams = contest.teams.filter((grade) => movers.get(classId)?.has(personOf(grade)));
+    const teams = contest.teams.filter((grade) => movers.get(classId)?.has(personIdOf(registry, grade)));
     return teams.length === 0 ? [] : [{ ...contest, teams }];
   });
-  for (const grade of columns.flatMap(({ teams }) => teams)) {
-    const id = personOf(grade);
-    const known = registry.people.get(id);
-    if (people.has(id) || isErased(known)) continue;
-    // Someone whose import was undone keeps a row only if they have done something.
-    if (isPerson(known) && !hasWorkOrMarks(grade)) continue;
-    people.set(id, {
-      id,
-      name: isPerson(known) ? known.name : grade.name,
-      listed: undefined,
-      unofficial: false,
-      status: "unlisted",
-    });
-  }
-  const isRanked = classes.every(({ kind }) => kind === "club");
-  return gradeBookOf([...people.values()], columns, { isRanked, best, personOf, now });
 }

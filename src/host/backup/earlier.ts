@@ -1,6 +1,9 @@
 /**
- * `earlier.dikast-backup` is an ordinary backup of an earlier generation. It shares no data with the latest file, so it
- * can be copied alone, and survives a bad sector there.
+ * Keeps a second file beside the automatic backup. Each save adds a generation to the latest file, and its generations
+ * share their unchanged data, so one bad sector can ruin them all. `earlier.dikast-backup` is an ordinary backup of one
+ * earlier generation. It shares nothing with the latest file, and can be copied alone.
+ *
+ * A file that is in the way and may hold the only copy of some data is set aside: it gets another name.
  */
 import { rm, statfs } from "node:fs/promises";
 import path from "node:path";
@@ -21,51 +24,63 @@ export interface Target {
   readonly passphrase: string | null;
 }
 
-/** A file of 0.5.0 or of the user's with this name may have something that no generation has. */
+/**
+ * Whether the automatic backup wrote this file from a generation. Any other file of this name, such as one of 0.5.0 or
+ * the user's own, may be the only copy of its data, so it is never overwritten.
+ */
 export function isOwnEarlier(header: Header | undefined): boolean {
   return header?.generation !== undefined || header?.isEarlier === true;
 }
 
-async function headerIn(folder: string): Promise<Header | undefined> {
+async function earlierHeaderIn(folder: string): Promise<Header | undefined> {
   return await headerOf(path.join(folder, EARLIER)).catch(ifUnreadable(undefined));
 }
 
-/** Returns whether there was one to remove. */
+/** Removes the earlier file if the automatic backup wrote it. Returns whether it did. */
 export async function removeEarlier(folder: string): Promise<boolean> {
-  const isOwn = isOwnEarlier(await headerIn(folder));
+  const isOwn = isOwnEarlier(await earlierHeaderIn(folder));
   if (isOwn) await rm(path.join(folder, EARLIER));
   return isOwn;
 }
 
 /** Called when the latest file is lost or ruined, which may leave this one as the only copy of its generation. */
 export async function setEarlierAside(folder: string): Promise<void> {
-  if ((await headerIn(folder))?.generation !== undefined) await setAside(path.join(folder, EARLIER));
+  if ((await earlierHeaderIn(folder))?.generation !== undefined) await setAside(path.join(folder, EARLIER));
 }
 
+/**
+ * Rewrites the earlier file if it is out of date.
+ *
+ * @param entries the generations in the latest file, newest first
+ * @param verifies whether to read the existing file through, and rewrite it if it is damaged
+ */
 export async function refreshEarlier(
   { folder, passphrase }: Target,
   entries: readonly Entry[],
   { nowMs, verifies }: { readonly nowMs: number; readonly verifies: boolean },
 ): Promise<void> {
-  const wanted = earlierAmong(entries);
-  if (entries.length < 2 || wanted === undefined) return;
+  const generation = earlierAmong(entries);
+  if (entries.length < 2 || generation === undefined) return;
+
   const file = path.join(folder, EARLIER);
-  const givePassphrase = async (): Promise<string> => passphrase ?? "";
-  const header = await headerIn(folder);
-  // It is written as a whole, so once an hour is enough.
+  const getPassphrase = async (): Promise<string> => passphrase ?? "";
+  const header = await earlierHeaderIn(folder);
+  // Each rewrite copies all data, so an outdated file is left alone until it is an hour old.
   const isRecent = Math.abs(nowMs - ((await statOf(file))?.mtimeMs ?? 0)) < HOUR_MS;
-  const isCurrent = header?.generation !== undefined && (header.generation === wanted.number || isRecent);
+  const isCurrent = header?.generation !== undefined && (header.generation === generation.number || isRecent);
   const isIntact = async (): Promise<boolean> =>
-    await generationsIn(file, givePassphrase).then(() => true, ifUnreadable(false));
+    await generationsIn(file, getPassphrase).then(() => true, ifUnreadable(false));
   if (isCurrent && (!verifies || (await isIntact()))) return;
 
-  await using latest = await ChunkFile.open(path.join(folder, LATEST_BACKUP), givePassphrase, false);
+  await using latest = await ChunkFile.open(path.join(folder, LATEST_BACKUP), getPassphrase, false);
   const generations = new Generations(latest, "save");
-  const { bavail, bsize } = await statfs(folder);
-  // The next saves need their room more.
-  if (bavail * bsize < 2 * (await generations.bytesOf([wanted]))) return;
+  const { bavail: freeBlocks, bsize: blockBytes } = await statfs(folder);
+  // Skip this copy if it would leave too little space for the next backup.
+  if (freeBlocks * blockBytes < 2 * (await generations.bytesOf([generation]))) return;
+
+  // The old file stays until the new one is complete.
   const partial = `${file}.new.partial`;
-  await writeFrames(partial, generations.stream(wanted), passphrase, { generation: wanted.number });
+  await writeFrames(partial, generations.stream(generation), passphrase, { generation: generation.number });
   if (!isOwnEarlier(header)) await setAside(file);
   await replaceFile(partial, file);
 }

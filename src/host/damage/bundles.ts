@@ -25,22 +25,26 @@ async function repairBundle(checkup: Checkup, files: BundleFiles, id: Hash, name
   const data = files.pathOf(id);
   const hasIndex = (await files.index(id)) !== undefined;
   const file = hasIndex ? data : path.join(path.dirname(data), `${id}.index`);
-  const problem = names.includes(path.basename(file)) ? "is damaged" : "is missing";
+  const isPresent = names.includes(path.basename(file));
+  const problem = isPresent ? "is damaged" : "is missing";
+
   if (!hasIndex) {
     await checkup.keep(file);
     // The index can be computed from intact data.
     if (names.includes(`${id}.bundle`) && (await addFrom(files, data, id))) {
       // A missing index is no sign of a bad disk: a process that ends while it adds a bundle leaves none either.
-      if (problem === "is damaged") await checkup.report({ file, problem, outcome: "repaired", bundle: id });
+      if (isPresent) await checkup.report({ file, problem, outcome: "repaired", bundle: id });
       return;
     }
   }
+
   const kept = await checkup.keep(data);
   const saved = await checkup.inBackup(data);
   if (saved !== undefined && (await addFrom(files, saved, id))) {
     await rm(`${data}.partial`, { force: true });
     return await checkup.report({ file, problem, outcome: "from-backup", bundle: id });
   }
+
   // The node resumes a partial download, so it fetches only the damaged pieces.
   if (kept === undefined) await appendFile(`${data}.partial`, "");
   else await copyFile(kept, `${data}.partial`).catch(ifUnreadable(undefined));

@@ -58,13 +58,18 @@ export async function postEntry(
     const moved = location === undefined ? null : URL.parse(location, atForum(forum, FORUM_POSTS));
     if (moved !== null) throw new Error(`it redirects to ${moved.href.replace(/posts$/, "")}, so post to that address`);
     const message = reply?.error?.message;
-    if (isAnnouncement(entry) && message === "its manifest or signature is missing or damaged")
+    if (isAnnouncement(entry) && demandsManifest(message))
       throw new Error("it needs dikast 0.8.0 or later to list a round before registration opens");
     if (typeof message === "string") throw new DirectoryError(`the forum refused the entry: ${message.slice(0, 500)}`);
     throw new Error(`it answered with status ${response.statusCode}, and not as a forum does`);
   } catch (error) {
     throw explained(signal.aborted ? signal.reason : error, `cannot post to ${forum}`);
   }
+}
+
+/** A forum before 0.8.0 knows no announcements. It refuses one like any entry without a manifest, and gives no code. */
+function demandsManifest(refusal: unknown): boolean {
+  return refusal === "its manifest or signature is missing or damaged";
 }
 
 function replyIn(

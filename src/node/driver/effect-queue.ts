@@ -1,6 +1,10 @@
 /**
- * Carries out effects in order, and holds back those that follow a `store` until it is durable. All waiting stores
- * share one synced write. Writing a later store early is harmless, because it looks like a crash just after that step.
+ * Carries out effects in order. An effect is what a step of the state machine asks for: a message, a timer, or a
+ * `store`, which is a write to the disk. Effects that follow a `store` are held back until it is durable, so that a
+ * node never sends a vote that a crash could make it forget.
+ *
+ * All waiting stores share one synced write. Writing a later store early is harmless, because it looks like a crash
+ * just after that step.
  */
 import type { Effect, StoreWrite } from "../../../protocol/model/index.ts";
 
@@ -12,12 +16,13 @@ export class EffectQueue {
   readonly #carryOut: (effect: Exclude<Effect, { readonly type: "store" }>) => void;
   readonly #onFatal: (error: unknown) => void;
   #waiting: Effect[] = [];
-  #running = false;
-  #idle: Promise<void> = Promise.resolve();
-  #failed = false;
+  #isRunning = false;
+  #currentRun: Promise<void> = Promise.resolve();
+  #isAbandoned = false;
 
   /**
-   * `carryOut` handles every effect except stores, and must not throw on external failures. `onFatal` is called once.
+   * `carryOut` handles every effect except stores, and must not throw on external failures. `onFatal` is called once,
+   * if a write or an effect fails. Nothing is carried out after that.
    */
   constructor(
     write: (writes: readonly StoreWrite[]) => Promise<void>,
@@ -34,52 +39,54 @@ export class EffectQueue {
   }
 
   get isBusy(): boolean {
-    return this.#running;
+    return this.#isRunning;
   }
 
   push(effects: readonly Effect[]): void {
-    if (effects.length === 0 || this.#failed) return;
+    if (effects.length === 0 || this.#isAbandoned) return;
     this.#waiting.push(...effects);
-    if (!this.#running) this.#idle = this.#run();
+    if (!this.#isRunning) this.#currentRun = this.#run();
   }
 
   /** Drops every effect that has not been carried out yet, and all later ones. */
   abandon(): void {
-    this.#failed = true;
+    this.#isAbandoned = true;
   }
 
   /** Resolves when everything so far is carried out. */
   async idle(): Promise<void> {
-    while (this.#running) await this.#idle;
+    while (this.#isRunning) await this.#currentRun;
   }
 
   /** Finishes synchronously unless it has to wait for a store. */
   async #run(): Promise<void> {
-    this.#running = true;
+    this.#isRunning = true;
     try {
-      while (this.#waiting.length > 0 && !this.#failed) {
+      while (this.#waiting.length > 0 && !this.#isAbandoned) {
         const batch = this.#waiting;
         this.#waiting = [];
         const writes: StoreWrite[] = [];
         for (const effect of batch) if (effect.type === "store") writes.push(...effect.writes);
-        let from = 0;
+
+        // The effects before the first store depend on no write, so they do not wait for the disk.
+        let heldFrom = 0;
         if (writes.length > 0) {
           const firstStore = batch.findIndex(({ type }) => type === "store");
-          this.#perform(batch.slice(0, firstStore));
-          from = firstStore;
+          this.#carryOutAll(batch.slice(0, firstStore));
+          heldFrom = firstStore;
           await this.#write(writes);
         }
-        if (!this.#failed) this.#perform(batch.slice(from));
+        if (!this.#isAbandoned) this.#carryOutAll(batch.slice(heldFrom));
       }
     } catch (error) {
-      this.#failed = true;
+      this.#isAbandoned = true;
       this.#onFatal(error);
     } finally {
-      this.#running = false;
+      this.#isRunning = false;
     }
   }
 
-  #perform(effects: readonly Effect[]): void {
+  #carryOutAll(effects: readonly Effect[]): void {
     for (const effect of effects) if (effect.type !== "store") this.#carryOut(effect);
   }
 }

@@ -1,4 +1,8 @@
-/** Runs this node's evaluations with bounded concurrency, cancellation and throttled progress. */
+/**
+ * Runs this node's evaluations with bounded concurrency, cancellation and throttled progress. An evaluation judges one
+ * submission for a task that the state machine has assigned. A node that cannot finish one abstains, and gives no
+ * verdict.
+ */
 import { currentTime } from "../../../system/clock/index.ts";
 import type { EvaluationOutcome, EvaluationRequest, TaskId } from "../../../protocol/model/index.ts";
 import type { JudgingPause } from "../../../protocol/model/judging-turn.ts";
@@ -15,11 +19,9 @@ export interface EvaluatorEvents {
   onFinished(task: TaskId, outcome: EvaluationOutcome | JudgingPause): void;
 }
 
-/** The machine has its own queue, so this only absorbs brief overlaps. */
+/** The state machine has its own queue, so this only absorbs brief overlaps. */
 export const EVALUATIONS_WAITING_MAX = 1_000;
 const PROGRESS_EVERY_MS = 100;
-/** The sandboxes report a reason only as text. These are the ones that an idle machine would not give. */
-const CAUSED_BY_LOAD = /wall-clock|too busy|no memory left|short of memory/;
 
 export class Evaluator {
   readonly #judge: Judge;
@@ -27,7 +29,7 @@ export class Evaluator {
   readonly #events: EvaluatorEvents;
   readonly #running = new Map<TaskId, AbortController>();
   #waiting: EvaluationRequest[] = [];
-  #closed = false;
+  #isClosed = false;
 
   /** `slots` is the number of concurrent evaluations, at least 1. */
   constructor(judge: Judge, slots: number, events: EvaluatorEvents) {
@@ -37,7 +39,7 @@ export class Evaluator {
   }
 
   start(request: EvaluationRequest): void {
-    if (this.#closed || this.#running.has(request.task)) return;
+    if (this.#isClosed || this.#running.has(request.task)) return;
     if (this.#waiting.length >= EVALUATIONS_WAITING_MAX) {
       this.#events.onFinished(request.task, {
         type: "abstained",
@@ -47,26 +49,26 @@ export class Evaluator {
       return;
     }
     this.#waiting.push(request);
-    this.#next();
+    this.#fillSlots();
   }
 
   cancel(task: TaskId): void {
     this.#waiting = this.#waiting.filter((request) => request.task !== task);
     this.#running.get(task)?.abort(new Error("cancelled"));
     this.#running.delete(task);
-    this.#next();
+    this.#fillSlots();
   }
 
   /** Cancels everything; no event follows. */
   close(): void {
-    this.#closed = true;
+    this.#isClosed = true;
     this.#waiting = [];
     for (const controller of this.#running.values()) controller.abort(new Error("the node stops"));
     this.#running.clear();
   }
 
-  #next(): void {
-    while (!this.#closed && this.#running.size < this.#slots) {
+  #fillSlots(): void {
+    while (!this.#isClosed && this.#running.size < this.#slots) {
       const request = this.#waiting.shift();
       if (request === undefined) return;
       void this.#run(request);
@@ -76,24 +78,32 @@ export class Evaluator {
   async #run(request: EvaluationRequest): Promise<void> {
     const controller = new AbortController();
     this.#running.set(request.task, controller);
-    const isCurrent = (): boolean => !this.#closed && this.#running.get(request.task) === controller;
-    let lastMs = 0;
+    const isCurrent = (): boolean => !this.#isClosed && this.#running.get(request.task) === controller;
+
+    let reportedAtMs = 0;
     const onProgress = (done: number, total: number): void => {
       const nowMs = currentTime();
-      if (!isCurrent() || nowMs - lastMs < PROGRESS_EVERY_MS) return;
-      lastMs = nowMs;
+      if (!isCurrent() || nowMs - reportedAtMs < PROGRESS_EVERY_MS) return;
+      reportedAtMs = nowMs;
       this.#events.onProgress(request.task, done, total);
     };
+
     let outcome: EvaluationOutcome | JudgingPause;
     try {
       outcome = await this.#judge(request, { signal: controller.signal, onProgress });
     } catch (error) {
       outcome = { type: "abstained", reason: error instanceof Error ? error.message : String(error) };
     }
+
     if (!isCurrent()) return; // Cancelled meanwhile: the answer is not needed.
     this.#running.delete(request.task);
-    const busy = outcome.type === "abstained" && CAUSED_BY_LOAD.test(outcome.reason);
-    this.#events.onFinished(request.task, outcome.type === "abstained" && busy ? { ...outcome, busy } : outcome);
-    this.#next();
+    this.#events.onFinished(request.task, markedIfBusy(outcome));
+    this.#fillSlots();
   }
+}
+
+/** The sandboxes report a reason only as text. These are the ones that an idle machine would not give. */
+function markedIfBusy(outcome: EvaluationOutcome | JudgingPause): EvaluationOutcome | JudgingPause {
+  const causedByLoad = /wall-clock|too busy|no memory left|short of memory/;
+  return outcome.type === "abstained" && causedByLoad.test(outcome.reason) ? { ...outcome, busy: true } : outcome;
 }

@@ -74,7 +74,7 @@ export function troubleOfFullSage(places: number): string {
 
 /** A node that has been in the running contest has reached its sage before, so that machine may have been lost. */
 export function troubleInContest(trouble: string | null, isSage: boolean): string | null {
-  if (trouble?.startsWith("the sage") !== true) return trouble;
+  if (trouble === null || subjectOf(trouble) !== "sage") return trouble;
   if (isSage) return "the organizers' other machines do not answer, and no other node is connected";
   const [cause, ...remedies] = trouble.split("; ");
   return [cause, "if another machine has taken over, run `dikast peers --connect ADDRESS`", ...remedies].join("; ");
@@ -82,7 +82,13 @@ export function troubleInContest(trouble: string | null, isSage: boolean): strin
 
 /** The only sage keeps dialling the machines that it has replaced, but it does not expect them to answer. */
 export function troubleOfOnlySage(trouble: string | null): string | null {
-  return [RELAY_GONE, FULL].some((cause) => trouble?.startsWith(cause)) ? trouble : null;
+  return trouble !== null && subjectOf(trouble) === "relay" ? trouble : null;
+}
+
+/** `Connectivity.trouble` was released as a sentence, so this tells from its first words what it is about. */
+function subjectOf(trouble: string): "sage" | "relay" | "other" {
+  if (trouble.startsWith("the sage")) return "sage";
+  return trouble.startsWith(RELAY_GONE) || trouble.startsWith(FULL) ? "relay" : "other";
 }
 
 /** The most likely cause, from how each address of the sages has failed. */

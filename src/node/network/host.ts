@@ -1,6 +1,9 @@
 /**
- * The libp2p host with the settings that were measured to work (docs/internals/libp2p.md): many nodes behind one
- * address, bounded buffers, gossip without libp2p's own signatures, no silent limits on redialling.
+ * Creates a node's libp2p instance, which libp2p calls a host. It has nothing to do with a host of guests.
+ *
+ * The settings were measured to work (docs/internals/libp2p.md): many nodes behind one address, bounded buffers, gossip
+ * without libp2p's own signatures, and no silent limits on redialling. Gossip is GossipSub, in which a node sends each
+ * message to its mesh (`D` peers, kept between `Dlo` and `Dhi`) and announces it to `Dlazy` others.
  */
 import { hash } from "node:crypto";
 import { type GossipSub, gossipsub } from "@libp2p/gossipsub";
@@ -61,7 +64,7 @@ export function messageIdOf(data: Uint8Array): Uint8Array {
   return new Uint8Array(hash("sha256", data, "buffer"));
 }
 
-/** For a host whose connections belong to the contest. */
+/** Lets a node share its ports with other contests. Its connections name the contest that they belong to. */
 export function sharingOf(
   contest: ContestId,
   ports = new SharedPorts(),
@@ -74,10 +77,11 @@ export async function createHost(options: HostOptions): Promise<Libp2pHost> {
   const { announced = () => [], isBlocked = () => false } = options;
   const { sharing = { ports: new SharedPorts(), user: { name: undefined } } } = options;
   const { name } = sharing.user;
+
   return await createLibp2p<HostServices>({
     start: false,
     privateKey: options.privateKey,
-    addresses: { listen: [...options.listen], announceFilter: () => announced().map((each) => multiaddr(each)) },
+    addresses: { listen: [...options.listen], announceFilter: () => announced().map((address) => multiaddr(address)) },
     transports: [racingTcp(sharing)],
     connectionEncrypters: name === undefined ? [fastNoise()] : [fastNoise(name), fastNoise()],
     streamMuxers: [thriftyYamux()],
@@ -167,6 +171,7 @@ export async function startHost(host: Libp2pHost, listen: readonly string[]): Pr
   }
 }
 
+/** libp2p keeps the system's error code only in its message, so this looks for it there. */
 export function listenError(address: string, cause: unknown): NetworkError {
   const reason = listenFailure(cause);
   if (reason.includes("EADDRINUSE")) {
@@ -177,6 +182,7 @@ export function listenError(address: string, cause: unknown): NetworkError {
   return new NetworkError("DIKAST_LISTEN_FAILED", `cannot listen on ${address}: ${reason}${remedy}`, { cause });
 }
 
+/** The messages of an error and of all its causes. */
 function listenFailure(error: unknown): string {
   if (error instanceof AggregateError) return error.errors.map(listenFailure).join("; ");
   if (!(error instanceof Error)) return String(error);

@@ -91,7 +91,7 @@ export async function sandboxCheck(
     const { state, text, fix } = await isolationCheck();
     return result(state, `${works}; ${text}`, fix);
   } catch (error) {
-    if (signal.aborted || (error as Error).message.includes("too busy"))
+    if (signal.aborted || isTooBusy(error as Error))
       return result(
         "wait",
         "this machine is too busy to test its sandbox; the node takes part, and judges once it can",
@@ -112,4 +112,9 @@ function speedOf(language: Language): number {
 
 function result(state: Check["state"], text: string, fix = ""): Check {
   return { id: "sandbox", state, text, fix };
+}
+
+/** The sandboxes pass on the reason for which a run was given up only as text. */
+function isTooBusy({ message }: Error): boolean {
+  return message.includes("too busy");
 }

@@ -1,28 +1,31 @@
-/** The operations on a roster. They run one at a time, and each is durable before it is published. */
+/**
+ * The roster: the teams with logins, and the details of all teams. Edits run one at a time, and each is durable in the
+ * store before `publication.ts` takes it to the sage (the organizer's node, which admits contestants) and to the log.
+ *
+ * A team's id is its public key. A reset gives a team a new password, and takes the old key out of use. `ledger` is the
+ * state that the log describes, and exists from the contest's start.
+ */
 import Mutex from "p-mutex";
-import { currentTime, delay, setTimeout } from "../../../system/clock/index.ts";
+import { currentTime } from "../../../system/clock/index.ts";
 import { isOver, type Team, teamDetailsOf } from "../../../protocol/contest/index.ts";
 import {
   contactOf,
   droppedOfficialNotes,
   officialFieldsIn,
-  officialOf,
   withoutOfficial,
   rosterCsv,
   type ImportAnswers,
   type RosterRow,
 } from "../../classroom/rules/roster/index.ts";
 import { describedTeamOf, describedTeamsOf } from "../../../protocol/ledger/administration/teams.ts";
-import { lookAlikeKeys, type NodeId, supports, withoutJoiners } from "../../../protocol/model/index.ts";
-import { usernameKey } from "../../../protocol/model/login.ts";
+import { type NodeId, supports, withoutJoiners } from "../../../protocol/model/index.ts";
 import { writeIn } from "../../../system/files/index.ts";
-import { dropInitialRoster, initialRoster, keepRosterCopy, keepUsersRoster } from "./files.ts";
-import { divisionSpeller, type ImportPlan, planImport } from "./plan.ts";
+import { dropInitialRoster, initialRoster } from "./files.ts";
+import { type ImportPlan, planImport } from "./plan.ts";
 import { assertAnswered } from "./questions.ts";
-import { publishToLog, publishToSage, registrationsAt, type RosterNode } from "./publisher.ts";
+import { registrationsAt } from "./publisher.ts";
 import {
   defaultDetails,
-  type Details,
   idOfKey,
   type Login,
   newSecretKey,
@@ -31,51 +34,30 @@ import {
   TeamError,
   type TeamRecord,
 } from "./records.ts";
-import type { TeamStore } from "./store.ts";
 import { isSameRecord, LAST_IMPORT_FILE, planUndo } from "./undo.ts";
+import {
+  assertFree,
+  changedRecords,
+  existing,
+  importedRecord,
+  loginOf,
+  positionsOf,
+  type TeamChange,
+} from "./edits.ts";
+import { Publication, type PublicationOptions, type RosterNotice } from "./publication.ts";
 
-export interface RosterOptions extends RosterNode {
-  readonly store: TeamStore;
-  readonly dataDirectory: string;
-  readonly isOrganizer: () => boolean;
-  readonly onError: (error: unknown) => void;
-}
+export type RosterOptions = PublicationOptions;
 
-/** Fields that are absent stay as they are. */
-export type TeamChange = { readonly [Field in keyof Details]?: Details[Field] | undefined } & {
-  readonly name?: string | undefined;
-  readonly username?: string | undefined;
-};
-
-/** With a leader, logging takes milliseconds. Without one, it continues in the background. */
-const LOGGED_MS = 3_000;
-/** Changes that arrive within this time are published together. */
-const GATHER_MS = 200;
-const RETRY_MS = 10_000;
-/** After these notices, any team may be missing from the sage or the log. */
-const PUBLISH_ALL_AFTER: ReadonlySet<string> = new Set(["repair", "roster", "authority-passed"]);
+export type { TeamChange };
 
 export class Roster {
   readonly #options: RosterOptions;
   readonly #editLock = new Mutex();
-  readonly #logLock = new Mutex();
-  #logging: Promise<void> = Promise.resolve();
-  #isLoggingQueued = false;
-  #timer: NodeJS.Timeout | undefined;
-  #isStopped = false;
-  #copy: string | null | undefined;
-  /** What the last publication of all teams depended on. While that stays the same, only changes need a look. */
-  #published: readonly unknown[] | undefined;
-  /** The store's counters at the last publication. */
-  #publishedRevision = 0;
-  #copiedChanges = 0;
-  /** Those who have registered while they already had a record. */
-  readonly #newcomers = new Set<NodeId>();
-  readonly #dueInLog = new Set<NodeId>();
-  #isAllDueInLog = false;
+  readonly #publication: Publication;
 
   constructor(options: RosterOptions) {
     this.#options = options;
+    this.#publication = new Publication(options, this.#editLock, async () => await this.file());
   }
 
   /** A new sage imports the roster of its contest folder. */
@@ -87,29 +69,24 @@ export class Roster {
       LAST_IMPORT_FILE.remove(dataDirectory);
       await dropInitialRoster(dataDirectory);
     }
-    this.#publishSoon(GATHER_MS);
+    this.#publication.start();
   }
 
   stop(): void {
-    this.#isStopped = true;
-    clearTimeout(this.#timer);
+    this.#publication.stop();
   }
 
-  onNotice({ type, node }: { readonly type: string; readonly node?: NodeId }): void {
-    if (PUBLISH_ALL_AFTER.has(type)) return this.#publishAllSoon(GATHER_MS);
-    const isNewcomer = node !== undefined && (type === "latecomer" || type === "admitted");
-    if (isNewcomer) {
-      // Another machine may have edited or removed the team before this one heard of its registration.
-      if (this.#options.store.revisionOf(node) > 0) this.#newcomers.add(node);
-      if (type === "latecomer") this.#dueInLog.add(node);
-    }
-    if (isNewcomer || type === "desk-changed") this.#publishSoon(GATHER_MS);
+  onNotice(notice: RosterNotice): void {
+    this.#publication.onNotice(notice);
   }
 
   /** All competing teams, or `only` these, whether they have a login or registered themselves. */
   async teams(only?: readonly NodeId[]): Promise<readonly TeamRecord[]> {
-    const { machine, store, appearance } = this.#options;
-    const [registrations, looks] = [await registrationsAt(this.#options, only), await appearance()];
+    const { machine, store } = this.#options;
+    const registrations = await registrationsAt(this.#options, only);
+    const appearance = await this.#options.appearance();
+
+    // Until the start there is no log, and only the sage's registrations say who competes.
     const ledger = machine.participant.live?.ledger;
     const competing: readonly Team[] =
       ledger === undefined
@@ -122,8 +99,10 @@ export class Roster {
     const teams = new Map<NodeId, TeamRecord>();
     for (const team of competing) {
       const { id, displayName: name } = team;
-      teams.set(id, { id, name, ...defaultDetails(name, looks), ...teamDetailsOf(team), login: null });
+      teams.set(id, { id, name, ...defaultDetails(name, appearance), ...teamDetailsOf(team), login: null });
     }
+
+    // The organizers' edits take precedence. A null record is a removed team.
     const banned = new Set(registrations.flatMap(({ node, removed }) => (removed ? [node] : [])));
     const stored = store.all();
     for (const id of only ?? stored.keys()) {
@@ -161,8 +140,8 @@ export class Roster {
   /** The teams of this contest that belong to the same person, or have the same login, as a team of another. */
   teamsLike({ person, login }: TeamRecord): readonly NodeId[] {
     const { store } = this.#options;
-    const hasSameLogin = (own: TeamRecord): boolean =>
-      own.login?.username === login?.username && own.login?.password === login?.password;
+    const hasSameLogin = (team: TeamRecord): boolean =>
+      team.login?.username === login?.username && team.login?.password === login?.password;
     const byLogin = login === null ? [] : store.withUsername(login.username).filter(hasSameLogin);
     const byPerson = person === undefined ? [] : store.teamsOfPerson(person);
     return [...new Set([...byPerson, ...byLogin.map(({ id }) => id)])];
@@ -190,7 +169,7 @@ export class Roster {
     return rows.length === 0 ? null : rosterCsv(rows.sort((a, b) => positionOf(a) - positionOf(b)));
   }
 
-  /** Changes nothing. @throws TeamError */
+  /** What an import would do. Changes nothing. @throws TeamError */
   async plan(rows: readonly RosterRow[], answers?: ImportAnswers): Promise<ImportPlan> {
     return this.#plan(await this.teams(), rows, answers);
   }
@@ -200,7 +179,7 @@ export class Roster {
     return await this.#edit(async (teams) => {
       const plan = this.#plan(teams, rows, answers);
       assertAnswered(plan.questions);
-      const changes = (await this.#store(plan, positionsOf(plan, teams)))
+      const changes = (await this.#storePlan(plan, positionsOf(plan, teams)))
         .map((after, index) => ({ before: plan.rows[index]?.known ?? null, after }))
         .filter(({ before, after }) => !isSameRecord(before, after));
       const { dataDirectory } = this.#options;
@@ -227,7 +206,7 @@ export class Roster {
   async add(row: RosterRow): Promise<NodeId> {
     return await this.#edit(async (teams) => {
       assertFree(teams, row);
-      const [record] = await this.#store(this.#plan(teams, [row]));
+      const [record] = await this.#storePlan(this.#plan(teams, [row]));
       return (record as TeamRecord).id;
     });
   }
@@ -236,10 +215,11 @@ export class Roster {
   async admit(newcomer: Pick<TeamRecord, "name" | "division" | "email" | "language">): Promise<NodeId> {
     const { machine, store, command, appearance } = this.#options;
     const { name, division } = newcomer;
-    return await this.#editOne(async () => {
+    return await this.#editSingle(async () => {
       const { live } = machine.participant;
       if (live !== null && isOver(live.ledger.administration.timeline, currentTime()))
         throw new TeamError("DIKAST_REJECTED_CLOSED", "the contest is over");
+
       const key = newSecretKey();
       const id = idOfKey(key);
       const reply =
@@ -265,8 +245,8 @@ export class Roster {
   /** A reset at the team's own request. It reads no other team, and works in a final contest too. @throws TeamError */
   async resetOwn(id: NodeId): Promise<NodeId> {
     const { store } = this.#options;
-    return await this.#editOne(async () => {
-      const team = found(store.recordOf(id) ?? undefined);
+    return await this.#editSingle(async () => {
+      const team = existing(store.recordOf(id) ?? undefined);
       const record = this.#afterReset({ ...team, login: team.login ?? this.selfMadeLoginOf(id) }, "");
       await store.write([record], record.id === id ? [] : [id]);
       return record.id;
@@ -275,7 +255,7 @@ export class Roster {
 
   /** Resolves when the log has the changes so far, or when that takes too long and continues in the background. */
   async untilLogged(): Promise<void> {
-    await Promise.race([this.#log(), delay(LOGGED_MS, undefined, { ref: false })]);
+    await this.#publication.untilLogged();
   }
 
   /** Applies one change to all of these teams. @throws TeamError */
@@ -283,29 +263,12 @@ export class Roster {
     // A name must be free, and a division is spelled as the other teams spell it.
     const concernsOthers = (change.name ?? change.username ?? change.division) !== undefined;
     const edit = async (teams: readonly TeamRecord[]): Promise<void> => {
-      const byId = new Map(teams.map((team) => [team.id, team]));
       if (!this.#hasOfficialFields() && officialFieldsIn([change]).length > 0)
         throw new TeamError(
           "DIKAST_NEEDS_PROTOCOL_7",
           "divisions, ids, labels, seats and hidden teams need a contest that dikast 0.7.0 or later has created",
         );
-      const edited = new Set(ids);
-      const withDivision = divisionSpeller(teams.filter(({ id }) => !edited.has(id)));
-      const { username, ...fields } = withDivision(this.#storable(change));
-      const given = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
-      if (ids.length > 1 && (change.name ?? username) !== undefined)
-        throw new TeamError("DIKAST_NAME_TAKEN", "several teams cannot have the same name or username");
-      const records = ids.map((id): TeamRecord => {
-        const team = found(byId.get(id));
-        const name = change.name === team.name ? undefined : change.name;
-        if ((name ?? username) !== undefined)
-          assertFree(
-            teams.filter((other) => other !== team),
-            { name, username },
-          );
-        const login = username === undefined ? team.login : { ...loginOf(team), username };
-        return { ...team, ...(replacesIcpcId(team, change) && { icpcId: "" }), ...given, login };
-      });
+      const records = changedRecords(teams, ids, change, this.#storable(change));
       await this.#options.store.write(records);
     };
     await this.#edit(edit, concernsOthers ? undefined : ids);
@@ -315,7 +278,7 @@ export class Roster {
   async reset(id: NodeId, password: string): Promise<NodeId> {
     return await this.#edit(
       async (teams) => {
-        const team = found(teams.find((each) => each.id === id));
+        const team = existing(teams.find((candidate) => candidate.id === id));
         const record = this.#afterReset({ ...team, login: team.login ?? this.selfMadeLoginOf(id) }, password);
         await this.#options.store.write([record], record.id === id ? [] : [id]);
         return record.id;
@@ -341,7 +304,7 @@ export class Roster {
   async remove(id: NodeId): Promise<void> {
     await this.#edit(
       async (teams) => {
-        found(teams.find((team) => team.id === id));
+        existing(teams.find((team) => team.id === id));
         if (this.#hasStarted())
           throw new TeamError(
             "DIKAST_ALREADY_OPEN",
@@ -353,7 +316,7 @@ export class Roster {
     );
   }
 
-  /** Stores what a class makes of the teams, even in a contest that is final or open only for reading. */
+  /** Lets a class replace the teams' records, even in a contest that is final or open only for reading. */
   async rewrite(
     work: (
       teams: readonly TeamRecord[],
@@ -365,10 +328,10 @@ export class Roster {
       if (!(await this.#options.store.write(this.#storable(records), removed))) return false;
       // A class has its own undo, and an erased person must not stay in this file.
       LAST_IMPORT_FILE.remove(this.#options.dataDirectory);
-      await this.#publishLocally();
+      await this.#publication.publishLocally();
       return true;
     });
-    if (isChanged && !this.#isStopped) await this.untilLogged();
+    if (isChanged && !this.#publication.isStopped) await this.untilLogged();
   }
 
   #plan(teams: readonly TeamRecord[], rows: readonly RosterRow[], answers?: ImportAnswers): ImportPlan {
@@ -381,6 +344,7 @@ export class Roster {
     return { ...plan, notes: [...notes, ...plan.notes] };
   }
 
+  /** Whether the log can hold divisions, ids, labels, seats and hidden teams. */
   #hasOfficialFields(): boolean {
     return supports(this.#options.machine.manifest() ?? {}, "divisions");
   }
@@ -392,33 +356,10 @@ export class Roster {
     return text === withoutJoiners(text) ? fields : (JSON.parse(withoutJoiners(text)) as T);
   }
 
-  async #store({ rows }: ImportPlan, positions: readonly number[] = []): Promise<readonly TeamRecord[]> {
-    const looks = await this.#options.appearance();
-    const records = rows.map(({ row, known }, index): TeamRecord => {
-      const { name, username, password } = row;
-      let team = known;
-      if (team === undefined) {
-        const login = { username, ...passwordFields(password), key: newSecretKey(), loginKey: null };
-        team = { id: idOfKey(login.key), name, ...defaultDetails(name, looks), login };
-      } else if (password !== "" && password !== team.login?.password) team = this.#afterReset(team, password);
-      const position = positions[index];
-      return {
-        ...team,
-        ...(position === undefined
-          ? {}
-          : { listed: { headings: [], rows: [], ...team.listed, ...row.listed, position } }),
-        name,
-        members: row.members.length > 0 ? row.members : team.members,
-        category: row.category || team.category,
-        organization: row.organization || team.organization,
-        country: row.country || team.country,
-        unofficial: row.unofficial ?? team.unofficial,
-        ...officialOf(row),
-        ...contactOf(row),
-        ...(row.hidden === false && team.hidden === true && { hidden: false }),
-        login: { ...loginOf(team), username },
-      };
-    });
+  async #storePlan({ rows }: ImportPlan, positions: readonly number[] = []): Promise<readonly TeamRecord[]> {
+    const appearance = await this.#options.appearance();
+    const afterReset = (team: TeamRecord, password: string): TeamRecord => this.#afterReset(team, password);
+    const records = rows.map((row, index) => importedRecord(row, positions[index], appearance, afterReset));
     const replaced = rows.flatMap(({ known }, index) => (known && known.id !== records[index]?.id ? [known.id] : []));
     await this.#options.store.write(records, replaced);
     return records;
@@ -432,7 +373,7 @@ export class Roster {
     return { ...team, id: idOfKey(key), login: { ...login, key, loginKey: null } };
   }
 
-  /** @throws TeamError while the sages are signing the roster, when neither answer would be safe */
+  /** @throws TeamError while the sages are signing the member list, when neither answer would be safe */
   #hasStarted(): boolean {
     const { machine } = this.#options;
     if (machine.participant.live === null && machine.sage()?.closed === true)
@@ -440,120 +381,30 @@ export class Roster {
     return machine.participant.live !== null;
   }
 
-  /** `work` gets all teams, or `only` these. */
+  /** Runs `work` with all teams, or `only` these, publishes what it stored, and waits briefly for the log. */
   async #edit<T>(work: (teams: readonly TeamRecord[]) => Promise<T>, only?: readonly NodeId[]): Promise<T> {
     const { machine } = this.#options;
     if (!supports(machine.manifest() ?? {}, "teams"))
       throw new TeamError("DIKAST_NO_ROSTERS", "this contest was created by a version of dikast without rosters");
     if (machine.participant.live?.ledger.administration.finalized != null)
       throw new TeamError("DIKAST_FINALIZED", "the contest is final, so its teams cannot change");
+
     const result = await this.#editLock.withLock(async () => {
-      const done = await work(await this.teams(only));
-      await (only === undefined ? this.#publishLocally() : this.#publishIfChanged());
-      return done;
+      const outcome = await work(await this.teams(only));
+      await (only === undefined ? this.#publication.publishLocally() : this.#publication.publishIfChanged());
+      return outcome;
     });
     await this.untilLogged();
     return result;
   }
 
-  async #editOne(work: () => Promise<NodeId>): Promise<NodeId> {
+  /** An edit that reads no other team and does not wait for the log, so that a crowd can register at once. */
+  async #editSingle(work: () => Promise<NodeId>): Promise<NodeId> {
     return await this.#editLock.withLock(async () => {
       const id = await work();
-      await this.#publishIfChanged();
+      await this.#publication.publishIfChanged();
       return id;
     });
-  }
-
-  /** Looks at `only`, or at all teams. */
-  async #publishLocally(only?: readonly NodeId[]): Promise<void> {
-    this.#published = this.#circumstances();
-    this.#publishedRevision = this.#options.store.revision;
-    this.#newcomers.clear();
-    try {
-      await this.#publishToSageAndFile(only);
-    } catch (error) {
-      this.#published = undefined;
-      throw error;
-    }
-    if (only === undefined) this.#isAllDueInLog = true;
-    for (const id of only ?? []) this.#dueInLog.add(id);
-  }
-
-  async #publishToSageAndFile(only?: readonly NodeId[]): Promise<void> {
-    const { store, dataDirectory } = this.#options;
-    if (store.all().size === 0) return;
-    if (!this.#isStopped) await store.restoreResets(only);
-    if (!this.#isStopped) await publishToSage(this.#options, store, only);
-    if (only !== undefined && store.listedChanges === this.#copiedChanges) return;
-    this.#copiedChanges = store.listedChanges;
-    const text = await this.file();
-    if (text === this.#copy) return;
-    await writeIn(dataDirectory, async () => {
-      await keepUsersRoster(dataDirectory, this.#copy);
-      await keepRosterCopy(dataDirectory, text);
-    });
-    this.#copy = text;
-  }
-
-  /** One update waits for the log, and at most one more is queued behind it. */
-  async #log(): Promise<void> {
-    if (!this.#isLoggingQueued) {
-      this.#isLoggingQueued = true;
-      this.#logging = this.#logLock
-        .withLock(async () => {
-          this.#isLoggingQueued = false;
-          const only = this.#isAllDueInLog ? undefined : [...this.#dueInLog];
-          this.#isAllDueInLog = false;
-          this.#dueInLog.clear();
-          if (only?.length !== 0) await publishToLog(this.#options, this.#options.store, only);
-        })
-        .catch((error: unknown) => this.#retry(error));
-    }
-    await this.#logging;
-  }
-
-  #retry(error: unknown): void {
-    if (!this.#isStopped) this.#options.onError(error);
-    this.#publishAllSoon(RETRY_MS);
-  }
-
-  #circumstances(): readonly unknown[] {
-    const { machine } = this.#options;
-    const ledger = machine.participant.live?.ledger;
-    return [machine.sage()?.holdsSeat, ledger, ledger?.administration.finalized];
-  }
-
-  #publishAllSoon(inMs: number): void {
-    this.#published = undefined;
-    this.#publishSoon(inMs);
-  }
-
-  async #publishIfChanged(): Promise<void> {
-    const isCurrent = this.#circumstances().every((value, index) => value === this.#published?.[index]);
-    if (!isCurrent) return await this.#publishLocally();
-    const { store } = this.#options;
-    const edited = store.revision === this.#publishedRevision ? [] : store.changedSince(this.#publishedRevision);
-    const changed = new Set([...this.#newcomers, ...edited]);
-    if (changed.size > 0) await this.#publishLocally([...changed]);
-  }
-
-  #publishSoon(inMs: number): void {
-    if (this.#isStopped || this.#timer !== undefined) return;
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      const { machine, isOrganizer } = this.#options;
-      if (!isOrganizer() || !supports(machine.manifest() ?? {}, "teams")) {
-        this.#published = undefined;
-        this.#newcomers.clear();
-        return this.#dueInLog.clear();
-      }
-      this.#editLock
-        .withLock(async () => await this.#publishIfChanged())
-        .then(
-          async () => await this.#log(),
-          (error: unknown) => this.#retry(error),
-        );
-    }, inMs).unref();
   }
 }
 
@@ -562,41 +413,4 @@ const COLLATOR = new Intl.Collator("en", { numeric: true });
 /** Teams that were added by hand come last. */
 function positionOf({ listed }: Pick<TeamRecord, "listed">): number {
   return listed?.position ?? Number.MAX_SAFE_INTEGER;
-}
-
-/** A list that brings no new team shares out its teams' positions in its own order. Any other moves to the end. */
-function positionsOf({ rows }: ImportPlan, teams: readonly TeamRecord[]): readonly number[] {
-  const held = rows.flatMap(({ known }) => known?.listed?.position ?? []);
-  if (held.length === rows.length) return held.sort((a, b) => a - b);
-  const next = teams.reduce((most, { listed }) => Math.max(most, listed?.position ?? -1), -1) + 1;
-  return rows.map((_, index) => next + index);
-}
-
-/** Scripts for 0.7.0 correct a team's only id with `--external-id`. The exports must not keep the wrong one. */
-function replacesIcpcId(team: TeamRecord, { externalId }: TeamChange): boolean {
-  if (externalId === undefined || !team.icpcId) return false;
-  return externalId !== team.icpcId && (!team.externalId || team.externalId === team.icpcId);
-}
-
-function found(team: TeamRecord | undefined): TeamRecord {
-  if (team === undefined) throw new TeamError("DIKAST_UNKNOWN_TEAM", "there is no such team; see `dikast roster list`");
-  return team;
-}
-
-function loginOf({ login, name }: TeamRecord): Login {
-  if (login === null) throw new TeamError("DIKAST_NO_LOGIN", `${name} registered itself, so it has no login`);
-  return login;
-}
-
-function assertFree(others: readonly TeamRecord[], { name, username }: Pick<TeamChange, "name" | "username">): void {
-  const keys = name === undefined ? [] : lookAlikeKeys(name);
-  for (const other of others) {
-    const otherKeys = name === undefined ? [] : lookAlikeKeys(other.name);
-    if (keys.some((key) => otherKeys.includes(key))) {
-      const reason = keys[0] === otherKeys[0] ? "is taken" : `looks too much like ${other.name}, which is taken`;
-      throw new TeamError("DIKAST_NAME_TAKEN", `the name ${name} ${reason}; choose another one`);
-    }
-    if (username && other.login !== null && usernameKey(other.login.username) === usernameKey(username))
-      throw new TeamError("DIKAST_NAME_TAKEN", `${other.name} already has the username ${username}`);
-  }
 }

@@ -55,6 +55,11 @@ export function reachabilityOf(node: ConnectedNode): Check {
   const network = node.connectivity();
   const check = inviteCheck(own.addresses, network, node.settings.internet === "on" || network.portMapping !== null);
   // The invite also has the other sages' addresses.
-  const isPartial = node.sages().length > 1 && check.text.startsWith("the invite");
+  const isPartial = node.sages().length > 1 && isAboutInvite(check);
   return isPartial ? { ...check, text: `this machine's part of ${check.text}` } : check;
+}
+
+/** A check is printed and sent as a sentence, and has no field for its subject. */
+function isAboutInvite({ text }: Check): boolean {
+  return text.startsWith("the invite");
 }

@@ -1,0 +1,85 @@
+/**
+ * The parts of a running contest, and the order in which they are closed. Each is absent until the start has opened it.
+ */
+import { delay } from "../../system/clock/index.ts";
+import { handledElsewhere } from "../../system/errors/index.ts";
+import type { Sandbox } from "../../sandbox/index.ts";
+import type { TeamLogin } from "../api/service/index.ts";
+import type { ApiServer } from "../servers/socket/index.ts";
+import type { MdnsResponder } from "../node/nearby/index.ts";
+import type { Log, RunningNode } from "../node/runtime/index.ts";
+import type { Lock, Store } from "../node/store/index.ts";
+import type { Guests } from "../servers/guests/index.ts";
+import type { Helpers } from "../servers/helpers/index.ts";
+import type { Carrier } from "./carrying.ts";
+import type { PageBackend } from "../servers/page/index.ts";
+import type { ServedTools } from "./tools.ts";
+import { StartupFiles } from "./startup-files.ts";
+import { SummaryKeeper } from "./summary.ts";
+
+/** How long to wait for a sandbox that is still starting. Its processes exit with this one anyway. */
+const SANDBOX_STOP_MS_MAX = 500;
+
+export interface Parts {
+  /** True once the contest is known to exist. Otherwise its folder is removed when the node stops. */
+  isKept: boolean;
+  startupFiles?: StartupFiles;
+  lock?: Lock;
+  finishWrites?: () => Promise<void>;
+  log?: Log;
+  store?: Store;
+  sandbox?: Promise<Sandbox>;
+  node?: RunningNode;
+  teamLogin?: TeamLogin;
+  api?: ApiServer;
+  summary?: SummaryKeeper;
+  stopSupervising?: () => Promise<void>;
+  responder?: MdnsResponder | undefined;
+  allowSleep?: () => void;
+  backend?: PageBackend;
+  tools?: ServedTools;
+  stopTraces?: () => void;
+  helpers?: Helpers;
+  guests?: Guests;
+  carrier?: Carrier;
+}
+
+/** Closes each part once, however often it is called. */
+export async function closeParts(open: Parts): Promise<void> {
+  const parts = { ...open };
+  for (const name of Object.keys(open)) if (name !== "isKept") Reflect.deleteProperty(open, name);
+  const { logger } = parts.log ?? {};
+  const close = async (what: string, work: Promise<void> | undefined): Promise<void> => {
+    await work?.catch((error: unknown) => logger?.error({ err: error }, `${what} did not shut down cleanly`));
+  };
+
+  // The servers go before the node, so that no request reaches a stopped one.
+  parts.allowSleep?.();
+  await close("the open items", parts.stopSupervising?.());
+  parts.responder?.close();
+  parts.stopTraces?.();
+  await close("the server for tools", parts.tools?.close());
+  await close("helpers' links", parts.helpers?.close());
+  await close("the summary", parts.summary?.close());
+  await close("the guests' channels", parts.carrier?.close());
+  await close("the guests' server", parts.guests?.close());
+  await close("the API", parts.api?.close());
+
+  // A node closes its own sandbox.
+  await close("the node", parts.node?.stop());
+  if (parts.node === undefined)
+    await close("the sandbox", Promise.race([closeSandbox(parts.sandbox), delay(SANDBOX_STOP_MS_MAX)]));
+  await close("the store", parts.store?.close());
+  await parts.finishWrites?.();
+
+  const isDiscarded = !open.isKept && parts.lock !== undefined;
+  if (isDiscarded) await close("the cleanup", parts.startupFiles?.remove());
+  await close("the lock", parts.lock?.release());
+  if (isDiscarded) await close("its folders", parts.startupFiles?.removeFolders());
+  logger?.info("the node has stopped");
+  parts.log?.close();
+}
+
+async function closeSandbox(sandbox: Promise<Sandbox> | undefined): Promise<void> {
+  await (await sandbox?.catch(handledElsewhere))?.close();
+}

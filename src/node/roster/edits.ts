@@ -1,0 +1,133 @@
+/**
+ * Works out the records that result from an import or an edit of the roster, and checks that names are free. Nothing
+ * here stores anything. A team's position is its place in the organizer's own list, which exports keep.
+ */
+import type { Appearance } from "../../../protocol/contest/index.ts";
+import { contactOf, officialOf } from "../../classroom/rules/roster/index.ts";
+import { lookAlikeKeys, type NodeId } from "../../../protocol/model/index.ts";
+import { usernameKey } from "../../../protocol/model/login.ts";
+import { divisionSpeller, type ImportPlan } from "./plan.ts";
+import {
+  defaultDetails,
+  type Details,
+  idOfKey,
+  type Login,
+  newSecretKey,
+  passwordFields,
+  TeamError,
+  type TeamRecord,
+} from "./records.ts";
+
+/** Fields that are absent stay as they are. */
+export type TeamChange = { readonly [Field in keyof Details]?: Details[Field] | undefined } & {
+  readonly name?: string | undefined;
+  readonly username?: string | undefined;
+};
+
+/**
+ * The record of one imported row. `known` is the existing team that the row was matched with, and the row's empty cells
+ * leave its fields as they are. `afterReset` gives a team another password.
+ */
+export function importedRecord(
+  { row, known }: ImportPlan["rows"][number],
+  position: number | undefined,
+  appearance: Appearance | null,
+  afterReset: (team: TeamRecord, password: string) => TeamRecord,
+): TeamRecord {
+  const { name, username, password } = row;
+  let team = known;
+  if (team === undefined) {
+    const login = { username, ...passwordFields(password), key: newSecretKey(), loginKey: null };
+    team = { id: idOfKey(login.key), name, ...defaultDetails(name, appearance), login };
+  } else if (password !== "" && password !== team.login?.password) team = afterReset(team, password);
+
+  return {
+    ...team,
+    ...(position === undefined ? {} : { listed: { headings: [], rows: [], ...team.listed, ...row.listed, position } }),
+    name,
+    members: row.members.length > 0 ? row.members : team.members,
+    category: row.category || team.category,
+    organization: row.organization || team.organization,
+    country: row.country || team.country,
+    unofficial: row.unofficial ?? team.unofficial,
+    ...officialOf(row),
+    ...contactOf(row),
+    ...(row.hidden === false && team.hidden === true && { hidden: false }),
+    login: { ...loginOf(team), username },
+  };
+}
+
+/**
+ * The records of the teams `ids` after one change to all of them. `storable` is that change without the characters that
+ * this contest's log cannot hold. @throws TeamError
+ */
+export function changedRecords(
+  teams: readonly TeamRecord[],
+  ids: readonly NodeId[],
+  change: TeamChange,
+  storable: TeamChange,
+): readonly TeamRecord[] {
+  const byId = new Map(teams.map((team) => [team.id, team]));
+  const edited = new Set(ids);
+  const withDivision = divisionSpeller(teams.filter(({ id }) => !edited.has(id)));
+  const { username, ...fields } = withDivision(storable);
+  const changedFields = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+  if (ids.length > 1 && (change.name ?? username) !== undefined)
+    throw new TeamError("DIKAST_NAME_TAKEN", "several teams cannot have the same name or username");
+
+  return ids.map((id): TeamRecord => {
+    const team = existing(byId.get(id));
+    const name = change.name === team.name ? undefined : change.name;
+    if ((name ?? username) !== undefined)
+      assertFree(
+        teams.filter((other) => other !== team),
+        { name, username },
+      );
+    const login = username === undefined ? team.login : { ...loginOf(team), username };
+    return { ...team, ...(replacesIcpcId(team, change) && { icpcId: "" }), ...changedFields, login };
+  });
+}
+
+/**
+ * The position of each row. If all its teams have positions already, they swap these to match the new order. Otherwise
+ * the whole list goes to the end.
+ */
+export function positionsOf({ rows }: ImportPlan, teams: readonly TeamRecord[]): readonly number[] {
+  const positions = rows.flatMap(({ known }) => known?.listed?.position ?? []);
+  if (positions.length === rows.length) return positions.sort((a, b) => a - b);
+  const next = teams.reduce((highest, { listed }) => Math.max(highest, listed?.position ?? -1), -1) + 1;
+  return rows.map((_, index) => next + index);
+}
+
+/** Scripts for 0.7.0 correct a team's only id with `--external-id`. The exports must not keep the wrong one. */
+function replacesIcpcId(team: TeamRecord, { externalId }: TeamChange): boolean {
+  if (externalId === undefined || !team.icpcId) return false;
+  return externalId !== team.icpcId && (!team.externalId || team.externalId === team.icpcId);
+}
+
+export function existing(team: TeamRecord | undefined): TeamRecord {
+  if (team === undefined) throw new TeamError("DIKAST_UNKNOWN_TEAM", "there is no such team; see `dikast roster list`");
+  return team;
+}
+
+export function loginOf({ login, name }: TeamRecord): Login {
+  if (login === null) throw new TeamError("DIKAST_NO_LOGIN", `${name} registered itself, so it has no login`);
+  return login;
+}
+
+/** @throws TeamError if another team has this username, or a name that looks like this one */
+export function assertFree(
+  others: readonly TeamRecord[],
+  { name, username }: Pick<TeamChange, "name" | "username">,
+): void {
+  const keys = name === undefined ? [] : lookAlikeKeys(name);
+  for (const other of others) {
+    const otherKeys = name === undefined ? [] : lookAlikeKeys(other.name);
+    if (keys.some((key) => otherKeys.includes(key))) {
+      const reason = keys[0] === otherKeys[0] ? "is taken" : `looks too much like ${other.name}, which is taken`;
+      throw new TeamError("DIKAST_NAME_TAKEN", `the name ${name} ${reason}; choose another one`);
+    }
+    if (username && other.login !== null && usernameKey(other.login.username) === usernameKey(username))
+      throw new TeamError("DIKAST_NAME_TAKEN", `${other.name} already has the username ${username}`);
+  }
+}

@@ -1,0 +1,189 @@
+/**
+ * Decides when the stored roster is published, and for which teams. It goes to three places: the admissions of the sage
+ * (the organizer's node, which admits contestants), the contest's log, and a copy in `roster.csv`. `publisher.ts` works
+ * out what the first two lack.
+ *
+ * Publishing all teams is slow in a large contest, so it happens only when the circumstances have changed. Otherwise
+ * only the edited teams are published.
+ */
+import Mutex from "p-mutex";
+import { delay, setTimeout } from "../../../system/clock/index.ts";
+import { type NodeId, supports } from "../../../protocol/model/index.ts";
+import { writeIn } from "../../../system/files/index.ts";
+import { keepRosterCopy, keepUsersRoster } from "./files.ts";
+import { publishToLog, publishToSage, type RosterNode } from "./publisher.ts";
+import type { TeamStore } from "./store.ts";
+
+export interface PublicationOptions extends RosterNode {
+  readonly store: TeamStore;
+  readonly dataDirectory: string;
+  readonly isOrganizer: () => boolean;
+  readonly onError: (error: unknown) => void;
+}
+
+export interface RosterNotice {
+  readonly type: string;
+  readonly node?: NodeId;
+}
+
+/** With a leader, logging takes milliseconds. Without one, it continues in the background. */
+const LOG_WAIT_MS = 3_000;
+/** Changes that arrive within this time are published together. */
+const GATHER_MS = 200;
+const RETRY_MS = 10_000;
+/** After these notices, any team may be missing from the sage or the log. `roster` announces the member list. */
+const PUBLISH_ALL_AFTER: ReadonlySet<string> = new Set(["repair", "roster", "authority-passed"]);
+
+export class Publication {
+  readonly #options: PublicationOptions;
+  readonly #editLock: Mutex;
+  readonly #renderFile: () => Promise<string | null>;
+  readonly #logLock = new Mutex();
+  #logging: Promise<void> = Promise.resolve();
+  #isLoggingQueued = false;
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+  /** What was last written to `roster.csv`. Undefined before the first write. */
+  #fileText: string | null | undefined;
+  /** The circumstances of the last publication. Undefined if the next one must cover all teams. */
+  #publishedUnder: readonly unknown[] | undefined;
+  /** The store's counters at the last publication. */
+  #publishedRevision = 0;
+  #copiedChanges = 0;
+  /** The teams that registered while they already had a record. */
+  readonly #newcomers = new Set<NodeId>();
+  readonly #dueInLog = new Set<NodeId>();
+  #isAllDueInLog = false;
+
+  /** `editLock` keeps the roster from changing during a publication. `renderFile` gives the text of `roster.csv`. */
+  constructor(options: PublicationOptions, editLock: Mutex, renderFile: () => Promise<string | null>) {
+    this.#options = options;
+    this.#editLock = editLock;
+    this.#renderFile = renderFile;
+  }
+
+  get isStopped(): boolean {
+    return this.#isStopped;
+  }
+
+  start(): void {
+    this.#publishSoon(GATHER_MS);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+  }
+
+  onNotice({ type, node }: RosterNotice): void {
+    if (PUBLISH_ALL_AFTER.has(type)) return this.#publishAllSoon(GATHER_MS);
+    const isNewcomer = node !== undefined && (type === "latecomer" || type === "admitted");
+    if (isNewcomer) {
+      // Another machine may have edited or removed the team before this one heard of its registration.
+      if (this.#options.store.revisionOf(node) > 0) this.#newcomers.add(node);
+      if (type === "latecomer") this.#dueInLog.add(node);
+    }
+    if (isNewcomer || type === "desk-changed") this.#publishSoon(GATHER_MS);
+  }
+
+  /** Resolves when the log has the changes so far, or when that takes too long and continues in the background. */
+  async untilLogged(): Promise<void> {
+    await Promise.race([this.#updateLog(), delay(LOG_WAIT_MS, undefined, { ref: false })]);
+  }
+
+  /** Publishes `only` these teams, or all, to the sage and the file, and marks them for the log. Hold the edit lock. */
+  async publishLocally(only?: readonly NodeId[]): Promise<void> {
+    this.#publishedUnder = this.#circumstances();
+    this.#publishedRevision = this.#options.store.revision;
+    this.#newcomers.clear();
+    try {
+      await this.#publishToSageAndFile(only);
+    } catch (error) {
+      this.#publishedUnder = undefined;
+      throw error;
+    }
+    if (only === undefined) this.#isAllDueInLog = true;
+    for (const id of only ?? []) this.#dueInLog.add(id);
+  }
+
+  async #publishToSageAndFile(only?: readonly NodeId[]): Promise<void> {
+    const { store, dataDirectory } = this.#options;
+    if (store.all().size === 0) return;
+    if (!this.#isStopped) await store.restoreResets(only);
+    if (!this.#isStopped) await publishToSage(this.#options, store, only);
+
+    if (only !== undefined && store.listedChanges === this.#copiedChanges) return;
+    this.#copiedChanges = store.listedChanges;
+    const text = await this.#renderFile();
+    if (text === this.#fileText) return;
+    await writeIn(dataDirectory, async () => {
+      await keepUsersRoster(dataDirectory, this.#fileText);
+      await keepRosterCopy(dataDirectory, text);
+    });
+    this.#fileText = text;
+  }
+
+  /** One update waits for the log, and at most one more is queued behind it. */
+  async #updateLog(): Promise<void> {
+    if (!this.#isLoggingQueued) {
+      this.#isLoggingQueued = true;
+      this.#logging = this.#logLock
+        .withLock(async () => {
+          this.#isLoggingQueued = false;
+          const only = this.#isAllDueInLog ? undefined : [...this.#dueInLog];
+          this.#isAllDueInLog = false;
+          this.#dueInLog.clear();
+          if (only?.length !== 0) await publishToLog(this.#options, this.#options.store, only);
+        })
+        .catch((error: unknown) => this.#retry(error));
+    }
+    await this.#logging;
+  }
+
+  #retry(error: unknown): void {
+    if (!this.#isStopped) this.#options.onError(error);
+    this.#publishAllSoon(RETRY_MS);
+  }
+
+  /** Whether this node is a sage, its log, and whether that is final. If one changes, any team may be affected. */
+  #circumstances(): readonly unknown[] {
+    const { machine } = this.#options;
+    const ledger = machine.participant.live?.ledger;
+    return [machine.sage()?.holdsSeat, ledger, ledger?.administration.finalized];
+  }
+
+  #publishAllSoon(inMs: number): void {
+    this.#publishedUnder = undefined;
+    this.#publishSoon(inMs);
+  }
+
+  /** Publishes the edited teams, or all of them if the circumstances have changed. Hold the edit lock. */
+  async publishIfChanged(): Promise<void> {
+    const isCurrent = this.#circumstances().every((value, index) => value === this.#publishedUnder?.[index]);
+    if (!isCurrent) return await this.publishLocally();
+    const { store } = this.#options;
+    const edited = store.revision === this.#publishedRevision ? [] : store.changedSince(this.#publishedRevision);
+    const changed = new Set([...this.#newcomers, ...edited]);
+    if (changed.size > 0) await this.publishLocally([...changed]);
+  }
+
+  #publishSoon(inMs: number): void {
+    if (this.#isStopped || this.#timer !== undefined) return;
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      const { machine, isOrganizer } = this.#options;
+      if (!isOrganizer() || !supports(machine.manifest() ?? {}, "teams")) {
+        this.#publishedUnder = undefined;
+        this.#newcomers.clear();
+        return this.#dueInLog.clear();
+      }
+
+      this.#editLock
+        .withLock(async () => await this.publishIfChanged())
+        .then(
+          async () => await this.#updateLog(),
+          (error: unknown) => this.#retry(error),
+        );
+    }, inMs).unref();
+  }
+}

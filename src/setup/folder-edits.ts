@@ -1,0 +1,50 @@
+/** Changes to a contest's folder that several steps of the setup need. `reading` is what was last read from it. */
+import path from "node:path";
+import { adoptRoster, adoptSettings, type Found, placePackages } from "./import-packages.ts";
+import { namedProblems, type ProblemList, statedProblems, withProblems } from "./problem-list.ts";
+import type { Reading } from "./reading.ts";
+import { editSettings } from "./settings.ts";
+import { lostLabels } from "../../problems/packages/index.ts";
+import { presetOf } from "../../protocol/contest/settings/index.ts";
+import { settingsIn } from "./settings.ts";
+
+/** The ids of the problems, even if contest.yaml lists none or has errors. */
+export function idsOf({ text, packages, contest }: Reading): readonly string[] {
+  const named = namedProblems(text)?.map(({ id }) => id);
+  return named ?? contest?.problems.map(({ id }) => id) ?? packages.map(({ directory }) => path.basename(directory));
+}
+
+/** Edits the list of problems in contest.yaml. */
+export async function editProblemList(
+  folder: string,
+  reading: Reading,
+  edit: (list: ProblemList) => void,
+): Promise<void> {
+  const ids = idsOf(reading);
+  const stated = await statedProblems(folder);
+  await editSettings(folder, (text) => withProblems(text, ids, edit, stated));
+}
+
+/** Moves an upload's packages into the contest, with its settings if the contest is new. Returns remarks for the user. */
+export async function addUpload(folder: string, reading: Reading, found: Found): Promise<string[]> {
+  const remarks = [...found.remarks];
+  if (found.contest !== undefined) {
+    // A lesson or an exam must not lose its class and its rules.
+    const preset = presetOf(settingsIn(reading.text)?.settings ?? {});
+    const isNew = reading.packages.length === 0 && namedProblems(reading.text) === undefined && preset === undefined;
+    if (isNew) await adoptSettings(found.contest, folder, reading.text);
+    remarks.push(
+      isNew
+        ? "the settings were taken from the uploaded contest.yaml, except the name"
+        : "the uploaded contest.yaml was ignored, because this contest already has its own settings",
+      ...(await adoptRoster(found.contest, folder)),
+    );
+  }
+
+  await placePackages(found, folder);
+  await editProblemList(folder, reading, (list) => {
+    for (const problem of found.listed) list.add(problem.id, problem);
+  });
+  remarks.push(...(await lostLabels(folder, found.listed)));
+  return remarks;
+}
