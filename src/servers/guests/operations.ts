@@ -2,6 +2,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { currentTime } from "../../../system/clock/index.ts";
 import { toBase64 } from "../../../protocol/model/base64.ts";
+import { jsonIn } from "../../../protocol/model/decoding.ts";
 import { encodeMessage, type NodeId } from "../../../protocol/model/index.ts";
 import { listRequest } from "../../api/operations/contest-list.ts";
 import { parseRequest } from "../../api/operations/schemas.ts";
@@ -195,9 +196,10 @@ export class Operations {
   }
 }
 
-/** The partner that a request to enter is meant for. @throws ApiError */
+/** The partner that a request to enter is meant for. */
 function homeOfEntry({ partners }: ContestService, body: Buffer): NodeId | undefined {
-  const { entry } = (parseJson(body) ?? {}) as { readonly entry?: unknown };
+  // A malformed request is refused later, once it has counted against its address.
+  const { entry } = (jsonIn(new TextDecoder().decode(body)) ?? {}) as { readonly entry?: unknown };
   const host = typeof entry === "string" ? hostOfEntry(Buffer.from(entry, "base64")) : undefined;
   return partners?.list().find((partner) => partner === host);
 }
