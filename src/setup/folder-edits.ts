@@ -25,7 +25,7 @@ export async function editProblemList(
   await editSettings(folder, (text) => withProblems(text, ids, edit, stated));
 }
 
-/** Moves an upload's packages into the contest, with its settings if the contest is new. Returns remarks for the user. */
+/** Moves an upload's packages into the contest, with its settings if the contest is new. Returns remarks. */
 export async function addUpload(folder: string, reading: Reading, found: Found): Promise<string[]> {
   const remarks = [...found.remarks];
   if (found.contest !== undefined) {

@@ -40,7 +40,7 @@ export interface SavedGrades extends ContestGrades {
   readonly marks: Marks;
   /** Why the grades may still change, apart from the time that is left. */
   readonly warnings: readonly string[];
-  /** The warnings that an archive's log does not show, such as which pupils' browsers have not reported since an outage. */
+  /** The warnings that an archive's log does not show, such as whose browser has been silent since an outage. */
   readonly outage?: readonly string[];
   /** In a club, the teams on the public scoreboard. Null while the round runs, or its scoreboard is frozen. */
   readonly publicTeams?: readonly string[] | null;
