@@ -79,8 +79,6 @@ async function compareSizes(sizes: readonly number[]): Promise<void> {
 async function compareRates(): Promise<void> {
   const { BusyContest, curveCostsMs } = await import("./scale/rate.ts");
   print({ curveMs: curveCostsMs() });
-  if (values.etcd !== undefined)
-    print({ etcdWritesPerSecond: await etcdWritesPerSecond(values.etcd, SUBMISSION_BYTES) });
 
   const plans = values.standbys
     .split(",")
@@ -128,6 +126,8 @@ process.on("exit", () => rmSync(scratch, { recursive: true, force: true, maxRetr
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(130));
 if (profiles !== undefined) mkdirSync(profiles, { recursive: true });
 useNativeCurve();
+// etcd is asked with the real `fetch`.
+if (values.etcd !== undefined) print({ etcdWritesPerSecond: await etcdWritesPerSecond(values.etcd, SUBMISSION_BYTES) });
 globalThis.fetch = fetchAsBrowser as typeof fetch;
 
 if (positionals[0] === "rate") await compareRates();
