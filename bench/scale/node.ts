@@ -116,15 +116,14 @@ export class MeasuredNode {
     await until("the first block", async () => (await this.status()).blocks > 0);
   }
 
-  /** The processor time so far of each thread. The main thread is the first. */
-  threadsMs(): readonly number[] {
-    return globSync(`/proc/${this.#child.pid}/task/*/schedstat`)
-      .sort((a, b) => a.localeCompare(b, "en", { numeric: true }))
-      .map((file) => Number.parseInt(readFileSync(file, "utf8"), 10) / 1e6);
+  /** The processor time so far of each running thread, by its file. */
+  threadsMs(): ReadonlyMap<string, number> {
+    const files = globSync(`/proc/${this.#child.pid}/task/*/schedstat`);
+    return new Map(files.map((file) => [file, Number.parseInt(readFileSync(file, "utf8"), 10) / 1e6]));
   }
 
   processorMs(): number {
-    return this.threadsMs().reduce((sum, ms) => sum + ms, 0);
+    return [...this.threadsMs().values()].reduce((sum, ms) => sum + ms, 0);
   }
 
   /** `peak` includes the store's files that are mapped, which the system can take back. `own` is without them, now. */

@@ -75,7 +75,10 @@ export class BusyContest {
 
     const perSecond = Math.round((1000 * submissions) / (performance.now() - began));
     const processorMs = this.#nodes.map((node, index) => {
-      const threads = node.threadsMs().map((ms, thread) => (ms - (before[index]?.[thread] ?? 0)) / submissions);
+      const threads = Array.from(
+        node.threadsMs(),
+        ([thread, ms]) => (ms - (before[index]?.get(thread) ?? 0)) / submissions,
+      );
       const all = round3(threads.reduce((sum, ms) => sum + ms));
       return [node.name, { all, busiestThread: round3(Math.max(...threads)) }] as const;
     });
