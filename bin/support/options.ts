@@ -178,7 +178,7 @@ export function dataDirectory(options: SharedOptions): string {
   return contest?.directory ?? root;
 }
 
-/** As `dataDirectory`, for a command that needs a running node. If none runs, any contest will do for the error. */
+/** As `dataDirectory`, for a command that needs a running node. If none runs, the user need not choose a contest. */
 export function runningDirectory(options: SharedOptions): string {
   const root = rootDirectory(options);
   const isIdle = options.contest === undefined && !contestsIn(root).some(({ isRunning }) => isRunning);
