@@ -1,4 +1,8 @@
-/** Grades and combined standings as spreadsheets, from a running contest or from archives. */
+/**
+ * Grades and combined standings as spreadsheets, from a running contest or from archives. An archive is a contest's
+ * signed record, which may be handed out. Names, marks and the class list are private, so they are added from `home`,
+ * the data directory, if the contest was hosted there. A platform is a learning system such as Moodle.
+ */
 import { addExternalIds } from "../../protocol/contest/export/index.ts";
 import { roundedPoints } from "../../protocol/contest/index.ts";
 import { createReadStream } from "node:fs";
@@ -67,6 +71,7 @@ async function withAddedTeams(results: ContestResults): Promise<ContestResults> 
   const added = [...(results.usernames ?? [])].filter(([name]) => (classList.get(name)?.rows.length ?? 0) === 0);
   const headings = [...classList.values()].find(({ rows }) => rows.length > 0)?.headings;
   if (headings === undefined || added.length === 0) return results;
+
   const columns = (await import("../classroom/lists/index.ts")).columnsOfHeadings(headings);
   const nameAt = columns.indexOf(columns.includes("team") ? "team" : "person");
   // The sheet then adds a column for the name.
@@ -86,10 +91,12 @@ export async function gradesInArchive(file: string, home: string, platform?: Pla
     rows.map(({ name, listed }, position) => [name, { headings: [], rows: [], ...listed, position }]),
   );
   const usernames = new Map(rows.flatMap(({ name, username }) => (username === "" ? [] : [[name, username] as const])));
+
   const archived = resultsOf(audited, home);
   const idsByName = new Map(rows.map(({ name, externalId }) => [name, externalId]));
   const ids = new Map(archived.board.rows.map(({ team, displayName }) => [team, idsByName.get(displayName)]));
   const results = { ...archived, board: addExternalIds(archived.board, (team) => ids.get(team)), classList, usernames };
+
   const hadList = [...audited.ledger.administration.teams.values()].some(({ enrolled }) => enrolled === true);
   const warnings = [
     ...archiveWarnings(audited, results, home),
@@ -106,12 +113,12 @@ export async function platformSpreadsheet(
   warnings: readonly string[],
 ): Promise<Spreadsheet> {
   const title = PLATFORMS[platform];
-  const made = platformSheet(book, platform);
-  if (made === undefined)
+  const exported = platformSheet(book, platform);
+  if (exported === undefined)
     throw new ResultsError(
       `no one has an ID or an email address that ${title} could know; import the list from ${title} first`,
     );
-  const spreadsheet = await spreadsheetOf(`${name} for ${title}`, made.sheet, [...warnings, ...made.warnings]);
+  const spreadsheet = await spreadsheetOf(`${name} for ${title}`, exported.sheet, [...warnings, ...exported.warnings]);
   return { ...spreadsheet, isForPlatform: true };
 }
 
@@ -136,9 +143,11 @@ export async function combineArchives(files: readonly string[], home: string, be
   const warnings: string[] = [];
   for (const file of files) {
     const audited = await audit(file, home);
-    const twin = contests.get(audited.contest)?.file;
-    if (twin !== undefined)
-      throw new ResultsError(`"${path.basename(twin)}" and "${path.basename(file)}" are archives of the same contest`);
+    const duplicate = contests.get(audited.contest)?.file;
+    if (duplicate !== undefined)
+      throw new ResultsError(
+        `"${path.basename(duplicate)}" and "${path.basename(file)}" are archives of the same contest`,
+      );
     const results = resultsOf(audited, home);
     const { name } = results;
     const grades = contestGradesOf(audited.contest, results);
@@ -150,12 +159,15 @@ export async function combineArchives(files: readonly string[], home: string, be
     });
     warnings.push(...archiveWarnings(audited, results, home).map((warning) => `${name}: ${warning}`));
   }
+
   const ordered = [...contests.values()].toSorted((a, b) => a.startsAt - b.startsAt);
   const age = combinedAge(ordered.flatMap(({ grades }) => grades.age ?? []));
   const registry = readRegistry(home);
   const classes = ordered.flatMap(
     ({ grades }) => registry.classes.get(registry.contests.get(grades.contest) ?? "") ?? [],
   );
+
+  // If all contests belong to classes, the registry knows who is who. Otherwise people are matched by clues.
   if (classes.length > 0 && classes.length === ordered.length) {
     const book = bookOf(
       registry,
@@ -176,7 +188,7 @@ function standingsOf(
   roster: readonly RosterRow[],
 ): CombinedContest {
   const grades = new Map(mergedBy(teams, ({ team, person }) => person ?? team).map((grade) => [grade.team, grade]));
-  const lists = new Map(roster.map((row) => [row.name, row]));
+  const rosterRows = new Map(roster.map((row) => [row.name, row]));
   const rows = board.rows.flatMap((row) => {
     const grade = grades.get(row.team);
     if (grade === undefined || grade.isErased === true) return [];
@@ -192,8 +204,9 @@ function standingsOf(
         : { solved: pointsFrom(micros) }),
     };
   });
+
   const cluesOf: CombinedContest["cluesOf"] = ({ team, displayName }) => {
-    const row = lists.get(displayName);
+    const row = rosterRows.get(displayName);
     const person = grades.get(team)?.person ?? (isPseudonym(displayName) ? displayName : undefined);
     // A password that someone chose, such as that of a lab's computer, may serve a different person each time.
     const logins = row !== undefined && asGeneratedPassword(row.password) !== undefined ? loginKeysOf(row) : [];
@@ -210,25 +223,23 @@ function archiveWarnings(
 ): readonly string[] {
   const saved = savedGradesOf(contest, home);
   const unfinalized = log.finalized === null ? ["the results were not finalized"] : [];
-  // Practice makes the host's log longer, but its list still fits an archive that has the same grades.
+  // Practice makes the host's log longer, but its saved warnings still fit an archive that has the same grades.
   const isHostAhead = saved?.logAt !== undefined && saved.logAt > ledger.blockAt;
-  if (
-    saved?.logAt === ledger.blockAt ||
-    (isHostAhead && figuresOf(saved) === figuresOf(contestGradesOf(contest, results)))
-  )
-    return [...unfinalized, ...saved.warnings];
+  const hasSameGrades = isHostAhead && comparableGrades(saved) === comparableGrades(contestGradesOf(contest, results));
+  if (saved?.logAt === ledger.blockAt || hasSameGrades) return [...unfinalized, ...saved.warnings];
   if (isHostAhead)
     return [
       ...unfinalized,
       "the results have changed since this archive was written; export it again",
       ...saved.warnings,
     ];
-  // The list and its answers are private. Without them, only the log can tell what was unfinished.
+
+  // The host's saved warnings are missing or outdated, so only the log can tell what was unfinished.
   const logged = [...loggedWarnings(ledger, results.board.problems), ...lateWorkWarnings(results)];
   return [...new Set([...(saved?.outage ?? []), ...unfinalized, ...logged])];
 }
 
-function figuresOf({ teams }: ContestGrades): string {
+function comparableGrades({ teams }: ContestGrades): string {
   return teams
     .filter(({ submissions, adjustedMicros }) => submissions > 0 || adjustedMicros !== undefined)
     .map(({ team, penalty, pending, adjustedMicros, cells }) =>
@@ -271,6 +282,7 @@ async function audit(file: string, home: string): Promise<AuditedArchive> {
   if (!(await isFile(file))) throw new ResultsError(`"${file}" is not a file`);
   const audited = await auditWith(file, undefined);
   if (audited.ledger.secrecy.sealed.size === 0) return audited;
+
   const hosted = hostedDirectory(audited.contest, home);
   const { loadOrganized } = await import("../node/organizer/index.ts");
   const keys = hosted === undefined ? undefined : (await loadOrganized(hosted))?.problemKeys;

@@ -1,4 +1,10 @@
-/** Assembles a guest's client. It fails over to another host without losing anything that the guest signed. */
+/**
+ * Assembles the client of a guest, who is a contestant in a browser. It fails over to another host (a node that serves
+ * guests) without losing anything that the guest signed. `interface.ts` describes each member of the result.
+ *
+ * A spare path is a WebRTC channel to another machine. A carrier is a contestant's machine at the end of one, which
+ * passes messages on and is not trusted. Everything that a view shows is a signal.
+ */
 import { computed, signal } from "@preact/signals-core";
 import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { OwnGrade } from "../api/operations/guests.ts";
@@ -47,8 +53,8 @@ function assemble({
   PeerConnection,
 }: GuestOptions): Guest {
   const store = new GuestStore(storage, contest);
-  const brought = takeKeyFromAddress();
-  if (brought !== undefined) store.saveKey(knownKey(brought));
+  const keyInAddress = takeKeyFromAddress();
+  if (keyInAddress !== undefined) store.saveKey(knownKey(keyInAddress));
   const ownId = (): NodeId => store.key().signer.id;
   const hosts = new Hosts(address, store, onEntered, lastResort);
   const statements = new Statements((name) =>
@@ -74,6 +80,7 @@ function assemble({
     isPaged,
     verdicts: checks ? verdicts : undefined,
   };
+
   const requests = new GuestRequests(parts);
   const [contestName, isExam, collectsDrafts] = [signal<string | null>(null), signal(false), signal(false)];
 
@@ -94,6 +101,8 @@ function assemble({
     void outbox.presentAgain(connection);
   }
 
+  // Spare paths are opened once the guest has a name. The code that checks the log is loaded while a host can still
+  // serve it.
   if (PeerConnection !== undefined) {
     const [key, connect] = [() => store.key(), async () => await hosts.connect()];
     const spares = new SparePaths({ PeerConnection, key, connect, spreadMs: () => hosts.spreadMs() });
@@ -105,6 +114,7 @@ function assemble({
     });
   }
 
+  // After a reload without a host, the saved connection lets the guest keep submitting.
   if (saved !== undefined) {
     const connection = HostConnection.fromSaved(saved);
     hosts.assume(connection);
@@ -141,13 +151,13 @@ function assemble({
     }),
     rereadUnsent: () => store.noteChange(),
 
-    ask: async (...asked) => await requests.ask(...asked),
+    ask: async (...request) => await requests.ask(...request),
     listen: (onEvent, onLost) => listenAsGuest(parts, workReport, onEvent, onLost),
     grades: async () => await gradesOf(parts),
 
     connect: () => void hosts.connect().catch(logRoutine(FETCH_ERRORS, "connect to a host")),
     host: async () => await hosts.connect(),
-    switchHost: async (typed) => await hosts.switchTo(typed),
+    switchHost: async (typedAddress) => await hosts.switchTo(typedAddress),
     pageReport: () => ({}),
     report: () => reportNow(hosts, workReport()),
     leave: () => reportNow(hosts, { ...workReport(), isLeaving: true }),

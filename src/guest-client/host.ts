@@ -1,4 +1,11 @@
-/** A guest's session with one host. */
+/**
+ * A guest's session with one host. A guest is a contestant in a browser, and a host is a node that serves guests.
+ *
+ * To enter, the browser fetches the host's invitation, which has the contest's signed rules (the manifest) and the
+ * other hosts. It then signs an entry with the guest's key, and gets a session. `authorities` are the signed transfers
+ * that say which machines are the organizer's nodes (the sages) now. Behind a load balancer, a guest's home is the
+ * machine that has her session.
+ */
 import { currentTime, setTimeout, timeoutSignal } from "../../system/clock/index.ts";
 import type { GuestOperations, GuestReplyOf, GuestRequestOf } from "../api/operations/guests.ts";
 import type { LoginRefusal, PageEvent } from "../api/operations/index.ts";
@@ -87,28 +94,33 @@ export class HostConnection {
   }
 
   /**
-   * `wanted` is the expected contest id, or null for any. `earlier` saves sending the manifest. Behind a load balancer,
-   * the session is not opened at `avoided`. @throws NodeError
+   * Opens a session.
+   *
+   * @param keyFor gives the guest's key, once the contest is known
+   * @param expected the contest's id, or null for any
+   * @param earlier an invitation that the browser has already, which saves sending the manifest
+   * @param avoided a machine behind a load balancer that is not to be chosen as the home
+   * @throws NodeError
    */
   static async enter(
     address: string,
     keyFor: (contest: string, replaces?: readonly string[]) => GuestKey,
-    wanted: string | null,
+    expected: string | null,
     device = "",
     earlier?: Pick<Invitation, "contest" | "manifest">,
     send = overHttp,
     avoided?: NodeId,
   ): Promise<HostConnection> {
-    const endpoint = { address, send, contest: wanted };
+    const endpoint = { address, send, contest: expected };
     const timeout = timeoutSignal(ENTER_MS_MAX);
     try {
       const askedAt = currentTime();
       const known = earlier === undefined ? {} : { known: earlier.contest };
-      const sent = await post(endpoint, "", "invitation", known, () => {}, timeout);
-      const invitation = sent.manifest === "" ? { ...sent, manifest: earlier?.manifest ?? "" } : sent;
+      const received = await post(endpoint, "", "invitation", known, () => {}, timeout);
+      const invitation = received.manifest === "" ? { ...received, manifest: earlier?.manifest ?? "" } : received;
       const offsetMs = invitation.at - (askedAt + currentTime()) / 2;
       const contest = contestOf(invitation);
-      if (wanted !== null && contest.id !== wanted)
+      if (expected !== null && contest.id !== expected)
         throw new NodeError("DIKAST_GUEST_CONTEST", "that host serves another contest");
 
       const key = keyFor(contest.id, invitation.replaces);
@@ -125,6 +137,7 @@ export class HostConnection {
         );
         return new HostConnection(endpoint, host, contest, offsetMs, entered);
       };
+
       // A channel leads to one machine, past the load balancer.
       for (const home of send === overHttp ? betterHomes(invitation, key.signer.id, avoided) : []) {
         const connection = await enterAt(home).catch(logRoutine(FETCH_ERRORS, "enter at home"));
@@ -170,6 +183,7 @@ export class HostConnection {
     return [...seats.holders(), ...(seats.seats.includes(manifest.organizer) ? [] : [manifest.organizer])];
   }
 
+  /** Encrypts for this host, in base64. */
   sealed(plain: Uint8Array): string {
     return toBase64(sealPayload(this.host, plain, secretBytes));
   }
@@ -197,7 +211,8 @@ export class HostConnection {
     return await this.ask(name as "log", request as { readonly from: number }, () => {}, signal);
   }
 
-  #confirm(id: string): void {
+  /** The host measures its link by how soon a probe in the event stream comes back. */
+  #confirmProbe(id: string): void {
     const body = JSON.stringify({ id, at: currentTime() });
     this.#send(urlOf(this.#endpoint, "echo"), { method: "POST", body }).catch(
       logRoutine(FETCH_ERRORS, "confirm a probe"),
@@ -210,6 +225,7 @@ export class HostConnection {
     const stop = new AbortController();
     const unsubscribe = (): void => stop.abort();
     signal.addEventListener("abort", unsubscribe, { once: true });
+
     // A request on a connection that drops every packet would wait for minutes, although another host could answer.
     const onSilence = (): void => {
       stop.abort();
@@ -227,7 +243,7 @@ export class HostConnection {
         if (event.type === "status-patch")
           event = { type: "status", status: applyPatch(status, event.patch) as Status };
         if (event.type === "status") status = event.status;
-        if (event.type === "probe") this.#confirm(event.id);
+        if (event.type === "probe") this.#confirmProbe(event.id);
         else onEvent(event);
       });
     } catch (error) {
@@ -243,9 +259,9 @@ export class HostConnection {
 }
 
 /**
- * Behind a load balancer, the invitation as each machine would have sent it that the guest prefers to the one that has
- * answered, best first. Her key decides, so all her tabs and devices meet their drafts at one home, and a machine that
- * fails moves only its own guests.
+ * Lists the machines behind a load balancer that the guest prefers to the one that has answered, best first, each as
+ * the invitation that it would have sent. Her key decides the order, so all her tabs and devices find their drafts at
+ * one home, and a machine that fails moves only its own guests.
  */
 function betterHomes(invitation: Invitation, guest: NodeId, avoided: NodeId | undefined): readonly Invitation[] {
   const hosts = [invitation.host, ...invitation.others];
@@ -283,18 +299,18 @@ async function post<N extends keyof GuestOperations>(
 }
 
 /** All hosts send the same manifest, so its signature is verified once. */
-let checked: { readonly signed: string; readonly manifest: Manifest } | undefined;
+let lastVerified: { readonly signed: string; readonly manifest: Manifest } | undefined;
 
 /** Verifies the organizer's signature on the manifest. @throws NodeError */
 function contestOf({ contest, manifest: signed, authorities }: Invitation): Contest {
   const id = parseHash(contest) as ContestId | undefined;
   const message = decodeMessage(fromBase64(signed));
-  const known = checked?.signed === `${contest}/${signed}` ? checked.manifest : undefined;
-  const manifest = known ?? (id && message && openManifest(nobleVerifier, id, message));
+  const cached = lastVerified?.signed === `${contest}/${signed}` ? lastVerified.manifest : undefined;
+  const manifest = cached ?? (id && message && openManifest(nobleVerifier, id, message));
   if (id === undefined || message === undefined || manifest === undefined)
     throw new NodeError("DIKAST_GUEST_CONTEST", "the host sent a contest without a valid signature");
-  checked = { signed: `${contest}/${signed}`, manifest };
-  const transfers = authorities.flatMap((each) => decodeMessage(fromBase64(each)) ?? []);
+  lastVerified = { signed: `${contest}/${signed}`, manifest };
+  const transfers = authorities.flatMap((transfer) => decodeMessage(fromBase64(transfer)) ?? []);
   return { id, manifest, manifestMessage: message, authorities: transfers };
 }
 

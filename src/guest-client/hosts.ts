@@ -1,4 +1,12 @@
-/** Owns a guest's paths: it chooses a host, fails over to the next one, and returns to the organizer's machines. */
+/**
+ * Chooses the host (a node that serves guests) that a guest's browser talks to, fails over to the next one, and returns
+ * to the organizer's machines when they are back.
+ *
+ * - A path is a web address or a WebRTC channel. The home is the address that served the page.
+ * - Spares are the channels that are kept open for an outage.
+ * - A carrier is a contestant's machine at the end of a channel. It only passes messages on, and is not trusted. Every
+ *   other host is a full host.
+ */
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals-core";
 import { currentTime, setTimeout } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, handledElsewhere, logRoutine } from "../../system/errors/index.ts";
@@ -25,9 +33,9 @@ export interface HostStatus {
   readonly hasSwitchedHost: boolean;
 }
 
-const NEXT_MS = 3_000;
+const NEXT_HOST_MS = 3_000;
 /** How often a page that has failed over looks for a better path. */
-const RETURNS = { firstMs: 4_000, limitMs: 16_000 };
+const RETURN_RETRIES = { firstMs: 4_000, limitMs: 16_000 };
 
 export class Hosts {
   readonly #state = signal<ConnectionState>({ name: "connecting" });
@@ -45,21 +53,22 @@ export class Hosts {
   spares: SparePaths | undefined;
   /** The host that served the page. */
   readonly #home: string;
-  /** Unknown until it has answered there. */
+  /** The node at that address. Unknown until it has answered there. */
   #homeHost: NodeId | undefined;
   readonly #store: GuestStore;
   readonly #onEntered: (connection: HostConnection) => void;
+  /** Gives one more address to try when no known path works. */
   readonly #lastResort: (() => Promise<string>) | undefined;
   #connecting: Promise<HostConnection> | undefined;
-  #known: HostConnection | undefined;
-  #last: string;
+  #latest: HostConnection | undefined;
+  #lastAddress: string;
   #spreadMs = 0;
   /** An address that the guest has typed. She vouches for it. */
-  #typed: string | undefined;
+  #typedAddress: string | undefined;
   /** True after leaving a host on purpose, which the page then does not return to. */
   #hasChosen = false;
-  /** The host that it has left. Behind a load balancer, the others have the same address. */
-  #full: NodeId | undefined;
+  /** The host that the page has left because it had no room. Behind a load balancer, the others have the same address. */
+  #fullHost: NodeId | undefined;
   #returnTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #onReplaced = new Set<() => void>();
 
@@ -78,7 +87,7 @@ export class Hosts {
   ) {
     this.#lastResort = lastResort;
     this.#home = home;
-    this.#last = home;
+    this.#lastAddress = home;
     this.#store = store;
     this.#onEntered = onEntered;
   }
@@ -94,7 +103,7 @@ export class Hosts {
 
   /** Returns the last connection even if it is lost, because its contest data stays valid. @throws NodeError */
   async known(): Promise<HostConnection> {
-    return this.#known ?? (await this.connect());
+    return this.#latest ?? (await this.connect());
   }
 
   /** A random wait for what every page would do at the same moment. It is zero in a class, and at most 13 s. */
@@ -104,7 +113,7 @@ export class Hosts {
 
   /** Stands in for the last connection until a host answers. */
   assume(connection: HostConnection): void {
-    this.#known ??= connection;
+    this.#latest ??= connection;
   }
 
   /** The next request opens a new session. */
@@ -127,8 +136,8 @@ export class Hosts {
       stop?.throwIfAborted();
       if (!isUnreachable(error) && !isUnknown(error)) throw unlessNotCarried(error);
       await this.lost(connection);
-      return await work(await this.connect()).catch((again: unknown) => {
-        throw unlessNotCarried(again);
+      return await work(await this.connect()).catch((retryError: unknown) => {
+        throw unlessNotCarried(retryError);
       });
     }
   }
@@ -141,41 +150,41 @@ export class Hosts {
 
   /** Opens a session over each channel that is not in use. */
   enterSpares(): readonly Promise<HostConnection>[] {
-    const inUse = this.#state.peek().name === "offline" ? undefined : this.#last;
+    const inUse = this.#state.peek().name === "offline" ? undefined : this.#lastAddress;
     return this.#channels().flatMap((address) => (address === inUse ? [] : [this.#enter(address)]));
   }
 
   /** Takes the other carrier, because this one may be holding something back. */
   doubtCarrier(): void {
-    if (this.#known === undefined || !isCarrier(this.#known)) return;
-    void this.#improve(this.#channels().filter((address) => address !== this.#last));
+    if (this.#latest === undefined || !isCarrier(this.#latest)) return;
+    void this.#switchToFirst(this.#channels().filter((address) => address !== this.#lastAddress));
   }
 
-  /** Takes what a full host says about itself and the others. Every page of a crowd waits for up to `spreadMs`. */
+  /** Takes in what a full host says about itself and the others. `spreadMs` is the limit of {@link Hosts.spreadMs}. */
   describe(connection: HostConnection, host: GuestHost, others: readonly GuestHost[], spreadMs: number): void {
     this.#spreadMs = spreadMs;
     if (this.#isTrusted(connection)) this.#store.saveHosts([host, ...others]);
-    this.#step({ type: "described", host: this.#reached(host) }, others);
+    this.#step({ type: "described", host: this.#withWorkingAddress(host) }, others);
   }
 
   /** The last connection, even if it is lost. Undefined until a host has answered. */
   get lastConnection(): HostConnection | undefined {
-    return this.#known;
+    return this.#latest;
   }
 
   /** Connects to a second host. Returns undefined if none is known. @throws NodeError */
   async another(): Promise<HostConnection | undefined> {
     const address = this.#otherAddress();
-    return address === undefined ? undefined : await this.#enter(address, this.#known?.host);
+    return address === undefined ? undefined : await this.#enter(address, this.#latest?.host);
   }
 
   /** Continues at a host that none of the known ones has named. @throws NodeError */
   async switchTo(address: string): Promise<GuestHost> {
     const connection = await this.#enter(address);
-    this.#typed = address;
+    this.#typedAddress = address;
     this.#hasChosen = true;
     this.#connecting = Promise.resolve(connection);
-    return this.#reached(this.#entered(connection).invitation.host);
+    return this.#withWorkingAddress(this.#adopt(connection).invitation.host);
   }
 
   noteFailure(error: unknown): void {
@@ -186,11 +195,11 @@ export class Hosts {
   moveOn(): void {
     const other = this.#otherAddress();
     this.#hasChosen ||= other !== undefined;
-    this.#last = other ?? this.#last;
-    this.#full = this.#known?.host;
+    this.#lastAddress = other ?? this.#lastAddress;
+    this.#fullHost = this.#latest?.host;
   }
 
-  async #enter(address: string, avoided = this.#full): Promise<HostConnection> {
+  async #enter(address: string, avoided = this.#fullHost): Promise<HostConnection> {
     const { contest, memory } = this.#store;
     const node = nodeOfChannel(address);
     const send = node && this.spares?.sendTo(node);
@@ -200,27 +209,29 @@ export class Hosts {
       this.#keyFor,
       contest,
       memory.device(),
-      this.#known?.invitation,
+      this.#latest?.invitation,
       send && onlyCarried(send, () => this.#isOrganizers(node)),
       avoided,
     );
+
     if (node !== undefined && connection.host !== node)
       throw new NodeError(UNREACHABLE, "another machine has answered");
     connection.contest = withKnownTransfers(memory, connection.contest, connection.invitation.authorities);
     // With its own idea of the time, a rival could make a submission look late.
-    if (isCarrier(connection)) connection.offsetMs = this.#known?.offsetMs ?? 0;
+    if (isCarrier(connection)) connection.offsetMs = this.#latest?.offsetMs ?? 0;
     return connection;
   }
 
   #otherAddress(): string | undefined {
     const others = this.#store.hosts.filter(
-      ({ node, addresses }) => node !== this.#known?.host && addresses.length > 0,
+      ({ node, addresses }) => node !== this.#latest?.host && addresses.length > 0,
     );
     return others[Math.floor(Math.random() * others.length)]?.addresses[0];
   }
 
+  /** Whether the node is one of the organizer's machines. */
   #isOrganizers(node: NodeId | undefined): boolean {
-    return node !== undefined && this.#known?.readers().includes(node) === true;
+    return node !== undefined && this.#latest?.readers().includes(node) === true;
   }
 
   #channels(): readonly string[] {
@@ -244,28 +255,33 @@ export class Hosts {
   /** Tries the last host, the page's own, the organizer's other machines, and only then contestants'. */
   async #enterAny(): Promise<HostConnection> {
     // A carrier that has lost the page's stream once comes after the other one.
-    const wasCarried = nodeOfChannel(this.#last) !== undefined && !this.#isOrganizers(nodeOfChannel(this.#last));
-    const channels = this.#channels().toSorted((a, b) => Number(a === this.#last) - Number(b === this.#last));
+    const wasCarried =
+      nodeOfChannel(this.#lastAddress) !== undefined && !this.#isOrganizers(nodeOfChannel(this.#lastAddress));
+    const channels = this.#channels().toSorted(
+      (a, b) => Number(a === this.#lastAddress) - Number(b === this.#lastAddress),
+    );
     const others = this.#addressesOf([...this.#store.hosts, ...this.#others.peek()]);
     const paths = new Set([
-      ...(wasCarried ? [] : [this.#last]),
+      ...(wasCarried ? [] : [this.#lastAddress]),
       this.#home,
       ...this.#organizersPaths(),
       ...channels,
       ...others,
     ]);
+
+    // An attempt that is slow keeps running, and may still win after all paths have been tried.
     const attempts: Promise<HostConnection>[] = [];
     for (const address of paths) {
       const attempt = this.#enter(address);
       attempts.push(attempt);
-      const entered = await this.#within(attempt);
-      if (entered !== undefined) return this.#entered(entered);
+      const entered = await this.#awaitBriefly(attempt);
+      if (entered !== undefined) return this.#adopt(entered);
       this.#hasChosen = false;
     }
     if (this.#lastResort !== undefined)
       attempts.push(this.#lastResort().then(async (address) => await this.#enter(address)));
     try {
-      return this.#entered(await Promise.any(attempts));
+      return this.#adopt(await Promise.any(attempts));
     } catch (error) {
       this.#step({ type: "exhausted" }, this.#store.hosts);
       const [fault] = (error as AggregateError).errors as readonly unknown[];
@@ -278,8 +294,8 @@ export class Hosts {
    * A host that is switched off does not refuse connections, so the next one is tried after a short wait. The first
    * connection gets more time.
    */
-  async #within(attempt: Promise<HostConnection>): Promise<HostConnection | undefined> {
-    const timeoutMs = this.#known === undefined ? ENTER_MS_MAX : NEXT_MS;
+  async #awaitBriefly(attempt: Promise<HostConnection>): Promise<HostConnection | undefined> {
+    const timeoutMs = this.#latest === undefined ? ENTER_MS_MAX : NEXT_HOST_MS;
     let timer: ReturnType<typeof setTimeout> | undefined;
     const timeout = new Promise<undefined>((resolve) => {
       timer = setTimeout(() => resolve(undefined), timeoutMs);
@@ -289,20 +305,25 @@ export class Hosts {
     return entered;
   }
 
-  #entered(connection: HostConnection): HostConnection {
+  /** Makes this the connection in use, and learns the other hosts from it. */
+  #adopt(connection: HostConnection): HostConnection {
     const { invitation, address } = connection;
     const isTrusted = this.#isTrusted(connection);
     if (isTrusted) this.#store.saveHosts([invitation.host, ...invitation.others]);
-    this.#last = address;
-    this.#known = connection;
+    this.#lastAddress = address;
+    this.#latest = connection;
+
     const via = nodeOfChannel(address) === undefined ? "address" : "channel";
     const isHome = address === this.#home;
     if (isHome) this.#homeHost = connection.host;
     const isHomeHost = connection.host === this.#homeHost;
     // A carrier could name any address, and the page would offer a button that takes the guest's key there.
     const others = isCarrier(connection) ? this.#store.hosts : invitation.others;
-    const host = this.#reached(isCarrier(connection) ? { ...invitation.host, addresses: [] } : invitation.host);
+    const host = this.#withWorkingAddress(
+      isCarrier(connection) ? { ...invitation.host, addresses: [] } : invitation.host,
+    );
     this.#step({ type: "entered", path: { host, via, isHomeHost }, isHome, isOrganizers: isTrusted }, others);
+
     this.#returnLater(0);
     this.spares?.onOffered(invitation.carriers ?? 0);
     this.#onEntered(connection);
@@ -315,35 +336,39 @@ export class Hosts {
     if (address === this.#home) return true;
     if (!connection.readers().includes(host)) return false;
     const isListed = this.#store.hosts.some(({ node, addresses }) => node === host && addresses.includes(address));
-    return isListed || address === this.#typed || nodeOfChannel(address) !== undefined;
+    return isListed || address === this.#typedAddress || nodeOfChannel(address) !== undefined;
   }
 
+  /** After a failover, looks for the home or another of the organizer's machines, at growing intervals. */
   #returnLater(retries: number): void {
     clearTimeout(this.#returnTimer);
-    const connection = this.#known;
+    const connection = this.#latest;
     if (connection?.address === this.#home || this.#hasChosen) return;
-    this.#returnTimer = inBackground(retryWaitMs(retries, RETURNS) + this.spreadMs(), () => {
+    this.#returnTimer = inBackground(retryWaitMs(retries, RETURN_RETRIES) + this.spreadMs(), () => {
       const state = this.#state.peek();
       // While the page is offline, each request tries every path anyway.
       if (!("path" in state)) return;
       // At a web address the page can also reload, and show pictures.
-      const addresses = this.#organizersPaths().filter((each) => nodeOfChannel(each) === undefined);
-      const ofStandby = state.path.via === "channel" ? addresses : [];
-      void this.#improve([this.#home, ...(state.name === "carried" ? this.#organizersPaths() : ofStandby)]).then(() => {
-        if (this.#known === connection) this.#returnLater(retries + 1);
+      const addresses = this.#organizersPaths().filter((address) => nodeOfChannel(address) === undefined);
+      const betterThanChannel = state.path.via === "channel" ? addresses : [];
+      void this.#switchToFirst([
+        this.#home,
+        ...(state.name === "carried" ? this.#organizersPaths() : betterThanChannel),
+      ]).then(() => {
+        if (this.#latest === connection) this.#returnLater(retries + 1);
       });
     });
   }
 
   /** Takes the first of these paths that answers, and leaves the one in use alone until then. */
-  async #improve(paths: readonly string[]): Promise<void> {
-    const before = this.#known;
+  async #switchToFirst(paths: readonly string[]): Promise<void> {
+    const before = this.#latest;
     for (const address of new Set(paths)) {
-      const entered = address === this.#last ? undefined : await this.#within(this.#enter(address));
-      if (this.#known !== before) return;
+      const entered = address === this.#lastAddress ? undefined : await this.#awaitBriefly(this.#enter(address));
+      if (this.#latest !== before) return;
       if (entered === undefined) continue;
       this.#connecting = Promise.resolve(entered);
-      this.#entered(entered);
+      this.#adopt(entered);
       for (const listener of this.#onReplaced) listener();
       return;
     }
@@ -353,14 +378,14 @@ export class Hosts {
     batch(() => {
       this.#state.value = nextState(this.#state.peek(), event);
       this.#others.value = others;
-      this.carriedPeriods.onState(this.#state.peek(), currentTime() + (this.#known?.offsetMs ?? 0));
+      this.carriedPeriods.onState(this.#state.peek(), currentTime() + (this.#latest?.offsetMs ?? 0));
     });
   }
 
   /** Puts the address that works from this browser first. */
-  #reached(host: GuestHost): GuestHost {
-    if (nodeOfChannel(this.#last) !== undefined) return host;
-    return { ...host, addresses: [...new Set([this.#last, ...host.addresses])] };
+  #withWorkingAddress(host: GuestHost): GuestHost {
+    if (nodeOfChannel(this.#lastAddress) !== undefined) return host;
+    return { ...host, addresses: [...new Set([this.#lastAddress, ...host.addresses])] };
   }
 }
 

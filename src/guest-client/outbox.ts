@@ -1,4 +1,13 @@
-/** Stores a guest's signed messages until the log has them, and sends them to every host that the guest enters. */
+/**
+ * Stores a guest's signed messages until the contest's log has them, and sends them to every host that the guest
+ * enters. A guest is a contestant in a browser, and a host is a node that serves guests.
+ *
+ * - To present a message is to hand it to a host, sealed (encrypted) for that host. The host takes it to the log.
+ * - A receipt proves that a submission has arrived, and when. To give one back restores it in a log that has lost it.
+ * - An unlogged message has a `view`, which is its row in the guest's list, only if it is a submission.
+ * - A spare path is a WebRTC channel to another machine, and to spread is to send by all of them. A carrier is a
+ *   contestant's machine at the end of one. It may be a rival, so neither its acceptance nor its refusal is final.
+ */
 import { currentTime } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { QuestionView, SubmissionView } from "../../sessions/index.ts";
@@ -28,7 +37,7 @@ import type { GuestStore, Unlogged } from "./store.ts";
 type OnProgress = (progress: unknown) => void;
 
 /** Refusals that every host would repeat. */
-const FINAL: ReadonlySet<string> = new Set([
+const FINAL_REFUSALS: ReadonlySet<string> = new Set([
   "DIKAST_DISQUALIFIED",
   "DIKAST_LOGIN_RESET",
   "DIKAST_UNKNOWN_PROBLEM",
@@ -45,7 +54,7 @@ const FINAL: ReadonlySet<string> = new Set([
   "DIKAST_OTHER_ATTEMPT",
 ]);
 /** Refusals that only mean "not now". A busy host of 0.5.0 says that its outbox is full. */
-const BUSY: ReadonlySet<string> = new Set([
+const BUSY_REFUSALS: ReadonlySet<string> = new Set([
   "DIKAST_HOST_BUSY",
   "DIKAST_GUEST_PACE",
   "DIKAST_API_BUSY",
@@ -68,16 +77,18 @@ export class GuestOutbox {
   readonly #store: GuestStore;
   readonly #repeats: Repeats;
   readonly #sealedAgain = new Set<string>();
+  /** By problem, the index of the newest key with which sources are to be encrypted. */
   readonly #sourceKeys = new Map<string, number>();
   /** The messages that each host has stored. */
   readonly #accepted = new WeakMap<HostConnection, Set<string>>();
+  /** Each host's unanswered requests, by message. */
   readonly #underWay = new WeakMap<HostConnection, Map<string, Promise<unknown>>>();
   /** Whether a stored message has failed for another reason than a busy host, such as a pause. */
   #hasFailed = false;
   /** The last question or print request, if it is sent in the background. Asking it again must not post it twice. */
   #undelivered: { readonly wording: string; readonly message: SignedMessage } | undefined;
   #endsAt: number | null | undefined;
-  #isWatching = false;
+  #isResendDue = false;
   #resends = 0;
   #isRetryDue = false;
   #isReconnectDue = false;
@@ -103,7 +114,7 @@ export class GuestOutbox {
 
   #sign(context: SigningContext, program: Program): Signed {
     // The signed times give the order, so they increase even if the clock does not.
-    const at = Math.max(context.at, ...this.#waiting().map((each) => (each.view?.sentAt ?? 0) + 1));
+    const at = Math.max(context.at, ...this.#waiting().map((unlogged) => (unlogged.view?.sentAt ?? 0) + 1));
     const { message, body } = submissionOf({ ...context, at }, program);
     return { submission: submissionIdOf(message), message, body };
   }
@@ -111,7 +122,8 @@ export class GuestOutbox {
   async #submitSigned({ submission, message, body }: Signed): Promise<void> {
     const view = queuedView(submission, message.signer, body);
     this.#store.keep({ id: submission, message: toBase64(encodeMessage(message)), view });
-    this.#watch();
+    this.#resendLater();
+
     const spread = this.#spreadUnlessLogged(submission, body.at);
     try {
       if (this.#fullHost !== undefined) throw this.#fullHost;
@@ -123,7 +135,9 @@ export class GuestOutbox {
     } catch (error) {
       const isTemporary = isUnreachable(error) || isBusy(error);
       // Answers may not fit into the browser's storage. The guest still has the files, and must know to try again.
-      if (!isTemporary || (body.language === "text" && !this.#store.isSaved(submission))) {
+      const areAnswersUnsaved = body.language === "text" && !this.#store.isSaved(submission);
+      if (!isTemporary || areAnswersUnsaved) {
+        // This only takes the message out of the outbox.
         this.#store.logged(submission);
         throw error;
       }
@@ -136,7 +150,7 @@ export class GuestOutbox {
   async #spreadUnlessLogged(id: string, sentAt = Number.POSITIVE_INFINITY): Promise<void> {
     await new Promise<void>((resolve) => {
       inBackground(this.#spreadWaitMs(sentAt), () => {
-        if (this.#waiting().some((each) => each.id === id)) this.#spread(id, resolve);
+        if (this.#waiting().some((unlogged) => unlogged.id === id)) this.#spread(id, resolve);
       });
     });
   }
@@ -146,8 +160,8 @@ export class GuestOutbox {
     if (name === "carried" || name === "offline") return 0;
     // Suppose that the laptop has just gone to sleep, and Ann submits a second before the end. Her submission counts
     // only if another machine has it by then.
-    const leftMs = (this.#endsAt ?? Number.NEGATIVE_INFINITY) - sentAt;
-    return leftMs < 0 ? SPREAD_AFTER_MS : Math.max(0, Math.min(SPREAD_AFTER_MS, leftMs - SPREAD_MS));
+    const untilEndMs = (this.#endsAt ?? Number.NEGATIVE_INFINITY) - sentAt;
+    return untilEndMs < 0 ? SPREAD_AFTER_MS : Math.max(0, Math.min(SPREAD_AFTER_MS, untilEndMs - SPREAD_MS));
   }
 
   #spread(id = "", onTaken = (): void => {}): void {
@@ -222,8 +236,8 @@ export class GuestOutbox {
   }
 
   /** A host that lags behind the log does not bring an old key back. */
-  useSourceKeys(named: Readonly<Record<string, number>> = {}): void {
-    for (const [problem, index] of Object.entries(named))
+  useSourceKeys(indexes: Readonly<Record<string, number>> = {}): void {
+    for (const [problem, index] of Object.entries(indexes))
       if (index > (this.#sourceKeys.get(problem) ?? 0)) this.#sourceKeys.set(problem, index);
   }
 
@@ -339,7 +353,7 @@ export class GuestOutbox {
         const deliver = async (): Promise<void> => {
           if (!(await this.giveBack(host, id, sealed))) await host.ask("present", { sealed });
         };
-        await heardFrom(host, deliver());
+        await distrustingCarrier(host, deliver());
       });
       if (isCarrier(host)) return;
       // A host answers a question's request only once it is in the log.
@@ -355,7 +369,7 @@ export class GuestOutbox {
       if (!isFinal(error)) throw error;
       // The guest was told that the submission is saved, so it stays in the list with the reason.
       if (view === null) this.#store.logged(id);
-      else if (this.#waiting().some((each) => each.id === id))
+      else if (this.#waiting().some((unlogged) => unlogged.id === id))
         this.#store.keep({ ...unlogged, view: { ...view, isHostBusy: false, refusal: error.message } });
     }
   }
@@ -363,15 +377,17 @@ export class GuestOutbox {
   #onBusy(id: string, error: NodeError, host: HostConnection): void {
     if (error.code === "DIKAST_HOST_BUSY") this.#fullHost = error;
     this.#showBusy(id, true);
-    this.#watch();
+    this.#resendLater();
     this.#retryLater(host);
   }
 
+  /** Retries a busy host. The waits shrink towards the contest's end, so that several attempts still fit. */
   #retryLater({ offsetMs }: HostConnection): void {
     if (this.#isRetryDue) return;
     this.#isRetryDue = true;
-    const leftMs = (this.#endsAt ?? 0) - (currentTime() + offsetMs);
-    const beforeEndMs = leftMs > 0 ? Math.max(BUSY_RETRY_MS_MIN, 0.4 * leftMs) : Infinity;
+    const untilEndMs = (this.#endsAt ?? 0) - (currentTime() + offsetMs);
+    const beforeEndMs = untilEndMs > 0 ? Math.max(BUSY_RETRY_MS_MIN, 0.4 * untilEndMs) : Infinity;
+
     const limitMs = Math.min(BUSY_RETRIES.limitMs, beforeEndMs);
     inBackground(retryWaitMs(this.#busyRetries, { ...BUSY_RETRIES, limitMs }), () => {
       this.#isRetryDue = false;
@@ -383,12 +399,15 @@ export class GuestOutbox {
 
   #showBusy(id: string, isHostBusy: boolean): void {
     // It is read again, because its receipt may have come in the meantime.
-    const unlogged = this.#waiting().find((each) => each.id === id);
+    const unlogged = this.#waiting().find((unlogged) => unlogged.id === id);
     if (unlogged?.view == null || (unlogged.view.isHostBusy ?? false) === isHostBusy) return;
     this.#store.keep({ ...unlogged, view: { ...unlogged.view, isHostBusy } });
   }
 
-  /** Returns false without a receipt that the host accepts. `id` is null for the registration. @throws NodeError */
+  /**
+   * Gives the host this submission's receipt, or with a null `id` that of the registration. Returns false if the
+   * browser has none, or the host does not take it. @throws NodeError
+   */
   async giveBack(host: HostConnection, id: Hash | null, sealed: string | null = null): Promise<boolean> {
     const { receipt, startedAt: at } = this.#store.copies.find(id) ?? {};
     if (receipt === undefined) return false;
@@ -397,17 +416,18 @@ export class GuestOutbox {
     return (await host.ask("give-back", { receipt, submission: sealed, start })).isTaken;
   }
 
-  #watch(): void {
-    if (this.#isWatching) return;
-    this.#isWatching = true;
-    const before = new Set(this.#store.unlogged().map(({ id }) => id));
+  /** Sends messages to another host if they are still unlogged after a while, and repeats that until none is left. */
+  #resendLater(): void {
+    if (this.#isResendDue) return;
+    this.#isResendDue = true;
+    const waitingBefore = new Set(this.#store.unlogged().map(({ id }) => id));
     inBackground(retryWaitMs(this.#resends, RESENDS), () => {
-      this.#isWatching = false;
-      const left = this.#store.unlogged();
-      if (left.some(({ id }) => before.has(id))) void this.#presentElsewhere();
+      this.#isResendDue = false;
+      const remaining = this.#store.unlogged();
+      if (remaining.some(({ id }) => waitingBefore.has(id))) void this.#presentElsewhere();
       // Backs off, so that a busy or leaderless contest does not get more load.
-      this.#resends = left.length > 0 ? this.#resends + 1 : 0;
-      if (left.length > 0) this.#watch();
+      this.#resends = remaining.length > 0 ? this.#resends + 1 : 0;
+      if (remaining.length > 0) this.#resendLater();
     });
   }
 
@@ -431,6 +451,7 @@ export class GuestOutbox {
       if (this.#isRetryDue && event.status.endsAt !== this.#endsAt) void this.#presentMissing(host);
       this.#endsAt = event.status.endsAt;
     }
+
     // This event also comes when someone else's submission gets its attested time, which is often in a rush.
     const isLifeStale = event.type === "changed" && event.what.includes("life");
     const hasChanged = isLifeStale || (event.type === "notice" && event.notice.type === "contest-changed");
@@ -441,23 +462,27 @@ export class GuestOutbox {
 }
 
 function isBusy(error: unknown): error is NodeError {
-  return error instanceof NodeError && BUSY.has(error.code);
+  return error instanceof NodeError && BUSY_REFUSALS.has(error.code);
 }
 
 export function isFinal(error: unknown): error is NodeError {
-  return error instanceof NodeError && FINAL.has(error.code);
+  return error instanceof NodeError && FINAL_REFUSALS.has(error.code);
 }
 
+/** When a submission was signed. Other messages sort last. */
 export function timeOf({ view }: Unlogged): number {
   return view?.sentAt ?? Number.MAX_SAFE_INTEGER;
 }
 
 async function present(host: HostConnection, message: SignedMessage, onProgress?: OnProgress, stop?: AbortSignal) {
-  return await heardFrom(host, host.ask("present", { sealed: host.sealed(encodeMessage(message)) }, onProgress, stop));
+  return await distrustingCarrier(
+    host,
+    host.ask("present", { sealed: host.sealed(encodeMessage(message)) }, onProgress, stop),
+  );
 }
 
 /** A carrier could otherwise make the browser drop a submission by refusing it. */
-async function heardFrom<T>(host: HostConnection, request: Promise<T>): Promise<T> {
+async function distrustingCarrier<T>(host: HostConnection, request: Promise<T>): Promise<T> {
   try {
     return await request;
   } catch (error) {

@@ -1,4 +1,10 @@
-/** Judges one package's submissions, and compares the results with the expected ones. */
+/**
+ * Judges the reference solutions of one problem package, which the format calls its submissions, and compares the
+ * results with the expected ones. It also finds a time limit for a package that states none. Times are virtual: the
+ * sandbox computes them from a program's cost.
+ *
+ * The verdicts here are AC (accepted), TLE (time limit exceeded), CE (compilation error) and JE (judge error).
+ */
 import { monotonicTime } from "../../system/clock/index.ts";
 import { firstError } from "./compile-log.ts";
 import { readFile } from "node:fs/promises";
@@ -8,10 +14,9 @@ import type { JudgeOptions, JudgeTask, SourceFile, TestReport } from "../../sand
 import { constantsInFile } from "../../protocol/model/constants.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import { toUtf8 } from "../../protocol/model/text.ts";
-import { groupOf, type TestGroup, timeLimitMsFor } from "../../protocol/model/problem.ts";
+import { type TestGroup, timeLimitMsFor } from "../../protocol/model/problem.ts";
 import type { JudgeResult, Verdict } from "../../protocol/model/verdict.ts";
 import {
-  brokenTestRule,
   globMatches,
   type PackageSubmission,
   type ProblemPackage,
@@ -20,6 +25,7 @@ import {
 import { areAboutSubtasks, earlyStopFor, lacksRequiredVerdict, stopAt } from "./deciding-tests.ts";
 import { type Judge, mapInParallel } from "./judge.ts";
 import { canJudgeIn } from "../../protocol/model/language-table.ts";
+import { complaintAbout, shortfallOf } from "./expectations.ts";
 
 export interface SettledPackage {
   readonly package: ProblemPackage;
@@ -65,50 +71,60 @@ export interface Outcome {
  * @param onJudgeError is told of each solution that could not be judged, and so does not bound the limit.
  */
 export async function settleTimeLimit(
-  found: ProblemPackage,
+  problemPackage: ProblemPackage,
   sandbox: Judge,
   signal?: AbortSignal,
   onJudgeError?: (submission: PackageSubmission, reason: string) => void,
 ): Promise<SettledPackage> {
-  const stated = found.problem.limits.timeMs;
-  if (found.timeLimitSource === "package") {
-    return { package: found, timeMs: stated, timeLimitSource: "package", slowestAcceptedMs: undefined };
+  const statedMs = problemPackage.problem.limits.timeMs;
+  if (problemPackage.timeLimitSource === "package") {
+    return { package: problemPackage, timeMs: statedMs, timeLimitSource: "package", slowestAcceptedMs: undefined };
   }
-  const bounding = found.submissions.filter((each) => each.boundsTimeLimit && canRun(each.language, sandbox));
-  const measured = await mapInParallel(bounding, sandbox.jobs, async (each) => {
+
+  const bounding = problemPackage.submissions.filter(
+    (submission) => submission.boundsTimeLimit && canRun(submission.language, sandbox),
+  );
+  const measured = await mapInParallel(bounding, sandbox.jobs, async (submission) => {
     const judge: Judge["judge"] = async (task, options) => {
       const result = await sandbox.judge(task, options);
-      if (result.verdict === "JE") onJudgeError?.(each, firstError(result.compileLog));
+      if (result.verdict === "JE") onJudgeError?.(submission, firstError(result.compileLog));
       return result;
     };
     const reporting = { profile: sandbox.profile, judge };
-    return found.format === "legacy"
-      ? await slowestAcceptedMs(reporting, [await taskOf(found, each, each.language as Language)], signal)
-      : await lowerBoundMs(found, each, reporting, signal);
+    return problemPackage.format === "legacy"
+      ? await slowestAcceptedMs(
+          reporting,
+          [await taskOf(problemPackage, submission, submission.language as Language)],
+          signal,
+        )
+      : await lowerBoundMs(problemPackage, submission, reporting, signal);
   });
+
   const times = measured.filter((ms) => ms !== undefined);
   const slowestMs = times.length === 0 ? undefined : Math.max(...times);
   if (slowestMs === undefined) {
-    return { package: found, timeMs: stated, timeLimitSource: "default", slowestAcceptedMs: undefined };
+    return { package: problemPackage, timeMs: statedMs, timeLimitSource: "default", slowestAcceptedMs: undefined };
   }
-  const timeMs = timeLimitFrom(slowestMs, found.timeMultipliers);
-  const problem = { ...found.problem, limits: { ...found.problem.limits, timeMs } };
-  return { package: { ...found, problem }, timeMs, timeLimitSource: "measured", slowestAcceptedMs: slowestMs };
+  const timeMs = timeLimitFrom(slowestMs, problemPackage.timeMultipliers);
+  const problem = { ...problemPackage.problem, limits: { ...problemPackage.problem.limits, timeMs } };
+  return { package: { ...problemPackage, problem }, timeMs, timeLimitSource: "measured", slowestAcceptedMs: slowestMs };
 }
 
 /** In newer formats, every submission that must not time out bounds the limit, on the tests that its rule covers. */
 async function lowerBoundMs(
-  found: ProblemPackage,
+  problemPackage: ProblemPackage,
   submission: PackageSubmission,
   sandbox: Pick<Judge, "judge" | "profile">,
   signal: AbortSignal | undefined,
 ): Promise<number | undefined> {
-  const task = measuringTask(await taskOf(runningAllTests(found), submission, submission.language as Language));
+  const task = measuringTask(
+    await taskOf(runningAllTests(problemPackage), submission, submission.language as Language),
+  );
   const { verdict, tests } = await sandbox.judge({ ...task, verifies: true }, signal === undefined ? {} : { signal });
   if (verdict === "JE" || verdict === "CE") return undefined;
   const patterns = submission.timeBounds.flatMap(({ type, pattern }) => (type === "lower" ? [pattern] : []));
   const bound = tests.filter(({ id }) => patterns.some((pattern) => pattern === undefined || globMatches(pattern, id)));
-  const factor = found.problem.timeFactors?.[task.language] ?? 1;
+  const factor = problemPackage.problem.timeFactors?.[task.language] ?? 1;
   return virtualMsMax({ tests: bound }, sandbox.profile.costPerVirtualMs) / factor;
 }
 
@@ -117,33 +133,41 @@ async function lowerBoundMs(
  * results of all submissions under this limit.
  */
 export async function timeLimitComplaints(
-  { package: found, timeMs, timeLimitSource }: SettledPackage,
+  { package: problemPackage, timeMs, timeLimitSource }: SettledPackage,
   outcomes: readonly Outcome[],
   sandbox: Judge,
   signal?: AbortSignal,
 ): Promise<readonly string[]> {
-  if (found.format === "legacy" || timeLimitSource === "default") return [];
-  const { acToTimeLimit, timeLimitToTle } = found.timeMultipliers;
-  const all = await mapInParallel(found.submissions, sandbox.jobs, async (submission) => {
+  if (problemPackage.format === "legacy" || timeLimitSource === "default") return [];
+  const { acToTimeLimit, timeLimitToTle } = problemPackage.timeMultipliers;
+  const all = await mapInParallel(problemPackage.submissions, sandbox.jobs, async (submission) => {
     const complaints: string[] = [];
     const { path, timeBounds, language } = submission;
     const line = outcomes.find((outcome) => outcome.line.path === path)?.line;
     if (language === undefined || line?.verdict === undefined || line.verdict === null) return complaints;
+
+    // A solution that must pass needs a margin below the limit.
     const slowestMs = line.virtualMsMax ?? 0;
     const isLower = timeBounds.some(({ type, pattern }) => type === "lower" && pattern === undefined);
-    if (isLower && line.verdict !== "TLE" && slowestMs * acToTimeLimit > timeLimitMsFor(found.problem, language))
+    if (
+      isLower &&
+      line.verdict !== "TLE" &&
+      slowestMs * acToTimeLimit > timeLimitMsFor(problemPackage.problem, language)
+    )
       complaints.push(
         `the limit of ${timeMs / 1000} s is too tight: ${path} takes ${Math.round(slowestMs)} ms, and ac_to_time_limit is ${acToTimeLimit}`,
       );
+
+    // A solution that must time out has to exceed a longer limit too.
     const upper = timeBounds.filter(({ type }) => type === "upper");
     if (upper.length === 0 || line.verdict !== "TLE") return complaints;
-    const task = await taskOf(found, submission, language);
+    const task = await taskOf(problemPackage, submission, language);
     const limits = { ...task.problem.limits, timeMs: Math.ceil(timeMs * timeLimitToTle) };
-    const later = await sandbox.judge(
+    const withLongerLimit = await sandbox.judge(
       { ...task, problem: { ...task.problem, limits }, earlyStop: stopAt(task.problem, ["TLE"]) },
       signal === undefined ? {} : { signal },
     );
-    if (later.tests.some(({ verdict }) => verdict === "TLE")) return complaints;
+    if (withLongerLimit.tests.some(({ verdict }) => verdict === "TLE")) return complaints;
     const why = `${path} ends within ${limits.timeMs / 1000} s, and time_limit_to_tle is ${timeLimitToTle}`;
     complaints.push(
       timeLimitSource === "package"
@@ -168,18 +192,19 @@ export async function verifySubmission(
   sandbox: Judge,
   { runsAllTests = false, onEveryTest, ...options }: SubmissionOptions,
 ): Promise<Outcome> {
-  const found = settled.package;
+  const problemPackage = settled.package;
   const { language, expectation } = submission;
   const base = {
     type: "submission",
-    package: found.problem.id,
+    package: problemPackage.problem.id,
     path: submission.path,
     language: language ?? null,
     expected: expectation?.verdicts ?? [],
   } as const;
+
   const skipped = skipReason(submission, sandbox);
   if (skipped !== undefined || language === undefined) {
-    const nothing = {
+    const noResult = {
       verdict: null,
       score: null,
       costMax: null,
@@ -188,32 +213,37 @@ export async function verifySubmission(
       wallMs: 0,
       asExpected: null,
     };
-    return { line: { ...base, ...nothing, skipped: skipped ?? "no language" }, note: skipped ?? "" };
+    return { line: { ...base, ...noResult, skipped: skipped ?? "no language" }, note: skipped ?? "" };
   }
+
   const startMs = monotonicTime();
   const isByTest = expectation?.tests !== undefined;
   const stopsEarly = !runsAllTests && onEveryTest === undefined;
-  const earlyStop = stopsEarly ? earlyStopFor(found.problem, submission, sandbox.profile) : undefined;
-  const judged = isByTest || onEveryTest !== undefined ? runningAllTests(found) : found;
+  const earlyStop = stopsEarly ? earlyStopFor(problemPackage.problem, submission, sandbox.profile) : undefined;
+  const judged = isByTest || onEveryTest !== undefined ? runningAllTests(problemPackage) : problemPackage;
   const task = { ...(await taskOf(judged, submission, language)), earlyStop };
   const messages = new Map<string, string>();
   const onTest = (report: TestReport): void => {
     messages.set(report.id, report.judgeMessage ?? "");
     onEveryTest?.(report);
   };
-  const triesUsual = onEveryTest === undefined && (!isByTest || areAboutSubtasks(found.problem, expectation.tests));
+
+  const triesUsual =
+    onEveryTest === undefined && (!isByTest || areAboutSubtasks(problemPackage.problem, expectation.tests));
   let result = triesUsual ? await sandbox.judge(task, options) : undefined;
   // A required verdict may be on a test that the usual judging skips.
   if (result === undefined || (isByTest && lacksRequiredVerdict(expectation.tests, result)))
     result = await sandbox.judge({ ...task, verifies: true }, { ...options, onTest });
   const wallMs = Math.round(monotonicTime() - startMs);
-  const complaint = complaintAbout(result, submission, found, messages);
-  const note = complaint === undefined ? shortfallOf(result, submission, found) : undefined;
+
+  const complaint = complaintAbout(result, submission, problemPackage, messages);
+  const note = complaint === undefined ? shortfallOf(result, submission, problemPackage) : undefined;
   const detail = detailOf(result, complaint);
   const line: SubmissionLine = {
     ...base,
     verdict: result.verdict,
-    score: found.problem.type === "scoring" && result.isStopped !== true ? result.scoreMicros / 1_000_000 : null,
+    score:
+      problemPackage.problem.type === "scoring" && result.isStopped !== true ? result.scoreMicros / 1_000_000 : null,
     costMax: result.tests.reduce((most, test) => Math.max(most, test.cost), 0),
     virtualMsMax: virtualMsMax(result, sandbox.profile.costPerVirtualMs),
     memoryBytesMax: result.tests.reduce((most, test) => Math.max(most, test.memoryBytes), 0),
@@ -232,19 +262,21 @@ function canRun(language: Language | undefined, sandbox: Judge): boolean {
 function skipReason(submission: PackageSubmission, sandbox: Judge): string | undefined {
   const { language, expectation, files, skipped } = submission;
   if (skipped !== undefined) return skipped;
-  if (language === undefined) return `its language is unknown${endingsOf(files)}`;
+  if (language === undefined) return `its language is unknown${extensionsOf(files)}`;
   if (!canRun(language, sandbox)) return `the ${sandbox.profile.sandbox} sandbox has no ${language}`;
   return expectation === undefined ? "it has no expected verdict" : undefined;
 }
 
 /** For a language that dikast does not know, messages can only name the files' extensions. */
-function endingsOf(files: readonly string[]): string {
-  const endings = [...new Set(files.map((file) => /\.[^./]+$/.exec(file)?.[0] ?? ""))].filter((each) => each !== "");
-  return endings.length === 0 ? "" : `, or no sandbox has it (${endings.join(", ")})`;
+function extensionsOf(files: readonly string[]): string {
+  const extensions = [...new Set(files.map((file) => /\.[^./]+$/.exec(file)?.[0] ?? ""))].filter(
+    (extension) => extension !== "",
+  );
+  return extensions.length === 0 ? "" : `, or no sandbox has it (${extensions.join(", ")})`;
 }
 
 export async function taskOf(
-  found: ProblemPackage,
+  problemPackage: ProblemPackage,
   submission: PackageSubmission,
   language: Language,
 ): Promise<JudgeTask> {
@@ -252,19 +284,26 @@ export async function taskOf(
     submission.files.map(async (file) => ({
       name: basename(file),
       bytes: constantsInFile(
-        toUtf8(new Uint8Array(await readFile(join(found.directory, file)))),
-        found.problem.constants,
+        toUtf8(new Uint8Array(await readFile(join(problemPackage.directory, file)))),
+        problemPackage.problem.constants,
       ),
     })),
   );
   // A package's answer files keep their own names, unlike submitted ones.
   const answers = language === "text" && { verifies: true as const };
-  return { language, sources, problem: found.problem, packageDirectory: found.directory, tests: "all", ...answers };
+  return {
+    language,
+    sources,
+    problem: problemPackage.problem,
+    packageDirectory: problemPackage.directory,
+    tests: "all",
+    ...answers,
+  };
 }
 
 /** Pass-fail problems stop at the first failed test, unless the package has rules about later tests. */
-function runningAllTests(found: ProblemPackage): ProblemPackage {
-  if (found.problem.type === "scoring") return found;
+function runningAllTests(problemPackage: ProblemPackage): ProblemPackage {
+  if (problemPackage.problem.type === "scoring") return problemPackage;
   const continuing = (group: TestGroup): TestGroup => ({
     ...group,
     scoring: group.scoring.type === "grader" ? { ...group.scoring, stopOnReject: false } : group.scoring,
@@ -272,83 +311,7 @@ function runningAllTests(found: ProblemPackage): ProblemPackage {
       child.type === "test" ? child : { type: "group", group: continuing(child.group) },
     ),
   });
-  return { ...found, problem: { ...found.problem, root: continuing(found.problem.root) } };
-}
-
-/** Why the result is not the expected one, or undefined. A judge error is never expected. */
-function complaintAbout(
-  result: JudgeResult,
-  submission: PackageSubmission,
-  found: ProblemPackage,
-  messages: ReadonlyMap<string, string>,
-): string | undefined {
-  const { expectation } = submission;
-  if (expectation === undefined) return "it has no expected verdict";
-  const range = found.problem.type === "scoring" ? expectation.scoreMicros : undefined;
-  if (range !== undefined && (result.scoreMicros < range.min || result.scoreMicros > range.max)) {
-    const { min, max } = range;
-    return `expected ${min === max ? "" : `${min / 1e6} to `}${max / 1e6} points`;
-  }
-  if (expectation.tests !== undefined && result.verdict !== "JE" && result.verdict !== "CE") {
-    const tests = result.tests.map((test) => ({ ...test, message: messages.get(test.id) ?? "" }));
-    // A stopped submission can only be checked against the verdicts that it did get.
-    const rules =
-      result.isStopped === true
-        ? expectation.tests.map(({ pattern, permitted }) => ({ pattern, permitted, required: undefined }))
-        : expectation.tests;
-    return brokenTestRule(rules, tests, groupPoints(found, result));
-  }
-  if (expectation.partial === true && result.verdict !== "JE" && result.verdict !== "CE" && givesPoints(found)) {
-    // Format 2025-09 describes scoring problems by points: a partial solution gets some, but not all.
-    const max = found.scoreRangeMicros.max ?? Number.POSITIVE_INFINITY;
-    return result.scoreMicros > 0 && result.scoreMicros < max ? undefined : "expected some, but not all points";
-  }
-  if (!expectation.verdicts.includes(result.verdict))
-    return `expected ${expectation.verdicts.join(" or ")} (${expectation.source})${hintAbout(result, submission)}`;
-  if (found.problem.type !== "scoring" || result.verdict !== "AC") return undefined;
-  const best = found.objective === "max" ? found.scoreRangeMicros.max : found.scoreRangeMicros.min;
-  const score = result.scoreMicros;
-  if (expectation.partial === true)
-    return best !== undefined && score === best ? "expected fewer than all points" : undefined;
-  if (isHeuristic(found)) return undefined;
-  return range === undefined && best !== undefined && score !== best ? `expected ${best / 1e6} points` : undefined;
-}
-
-/** If the validator gives the points, the end of their range may be out of any solution's reach. */
-function isHeuristic({ problem, format }: ProblemPackage): boolean {
-  return format === "legacy" && problem.type === "scoring" && problem.validatorScore === "required";
-}
-
-function shortfallOf(
-  { verdict, scoreMicros }: JudgeResult,
-  { expectation }: PackageSubmission,
-  found: ProblemPackage,
-): string | undefined {
-  const best = found.scoreRangeMicros[found.objective];
-  if (!isHeuristic(found) || verdict !== "AC" || expectation?.partial === true) return undefined;
-  return best === undefined || scoreMicros === best ? undefined : `warning: it does not reach ${best / 1e6} points`;
-}
-
-/** Explains why a program that should exceed the memory limit may have been accepted. */
-function hintAbout({ verdict }: JudgeResult, { expectation, language }: PackageSubmission): string {
-  const isCompiled = language === "c" || language === "cpp";
-  return verdict === "AC" && isCompiled && expectation?.verdicts.includes("MLE") === true
-    ? "; the compiler leaves out memory that is written and never read"
-    : "";
-}
-
-/** The results of `secret` and its groups, as far as the result distinguishes them. */
-function groupPoints({ problem }: ProblemPackage, result: JudgeResult): ReadonlyMap<string, number> {
-  if (problem.type !== "scoring") return new Map();
-  const secret = groupOf(problem.root, "secret")?.children ?? [];
-  const groups = secret.flatMap((child) => (child.type === "group" ? [child.group.id] : []));
-  const points = result.groupScoresMicros ?? (groups.length === 1 ? [result.scoreMicros] : []);
-  const known = points.length === groups.length ? groups.map((id, at) => [id, points[at] ?? 0] as const) : [];
-  return new Map([["secret", result.scoreMicros], ...known]);
-}
-
-function givesPoints(found: ProblemPackage): boolean {
-  return found.problem.root.children.some((child) => child.type === "group" && child.group.scoring.type === "points");
+  return { ...problemPackage, problem: { ...problemPackage.problem, root: continuing(problemPackage.problem.root) } };
 }
 
 function detailOf(result: JudgeResult, complaint: string | undefined): string {

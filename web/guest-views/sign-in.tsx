@@ -1,4 +1,8 @@
-/** The form in which a guest enters a name, or a login if the contest has a roster. */
+/**
+ * The form in which a guest (a contestant in a browser) enters a name, or a login if the contest has a roster. Joining
+ * by name may need the contest's token. That is either in the link, or is fetched for the short entry code that the
+ * organizer shows.
+ */
 import { signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { GUEST_CONTEST, PROXY_BASE } from "../base.ts";
@@ -22,21 +26,21 @@ const NAME_CHARACTERS_MAX = 60;
 const CONNECT_EVERY_MS = 2_000;
 /** The entry code in the fragment of the guests' URL. */
 const TOKEN = /[#&]token=([^&]+)/;
-/** Each contest has its own code. */
-const shown = stored<string>(`guest-token/${GUEST_CONTEST}`, "", (value) => typeof value === "string");
+/** The token or entry code in the form. Each contest has its own. */
+const enteredCode = stored<string>(`guest-token/${GUEST_CONTEST}`, "", (value) => typeof value === "string");
 /** The code of the latest registration, which is repeated at another host, or in a contest that has replaced it. */
-const used = stored<string>("guest-token", "", (value) => typeof value === "string");
+const lastUsedCode = stored<string>("guest-token", "", (value) => typeof value === "string");
 
 /** Takes the entry code along to a contest that has replaced this one. */
 export function tokenFragment(): string {
-  return shown.peek() === "" ? "" : `#token=${encodeURIComponent(shown.peek())}`;
+  return enteredCode.peek() === "" ? "" : `#token=${encodeURIComponent(enteredCode.peek())}`;
 }
 
 /** Moves the entry code from the URL to the storage. */
 export function takeToken(): void {
   const token = TOKEN.exec(location.hash)?.[1];
   if (token === undefined) return;
-  shown.value = decodeURIComponent(token);
+  enteredCode.value = decodeURIComponent(token);
   const rest = location.hash.replace(TOKEN, "");
   history.replaceState(null, "", location.pathname + (rest === "#" ? "" : rest));
 }
@@ -78,22 +82,24 @@ function Entrance({ guest }: { readonly guest: Guest }) {
     isBusy.value = false;
   };
 
-  const self = `${guest.id}/${contest}`;
+  const identity = `${guest.id}/${contest}`;
   const register = async (): Promise<void> =>
     await attempt(async () => {
       // A team with a login is known to the sage, and has no entry code.
-      const code = shown.value.trim() || used.value;
+      const code = enteredCode.value.trim() || lastUsedCode.value;
       const token =
         needsToken && code !== "" ? await tokenFor(location.origin + PROXY_BASE, code, GUEST_CONTEST) : null;
       await guest.register(name.value.trim(), token, isUnofficial.value, division.value);
       registered.value = `${guest.id}/${contest}`;
-      used.value = code;
+      lastUsedCode.value = code;
       requestPersistence();
     });
+
+  // A guest who has registered before is registered again at a host that does not know her.
   useEffect(() => {
     if (contest === null || guest.isReset.peek() || isBusy.peek()) return;
-    if (registered.peek() === self) void register();
-  }, [self]);
+    if (registered.peek() === identity) void register();
+  }, [identity]);
   // Nothing else asks a host until the guest has a name.
   useEffect(() => {
     const timer = contest === null ? setInterval(() => guest.connect(), CONNECT_EVERY_MS) : undefined;
@@ -101,17 +107,18 @@ function Entrance({ guest }: { readonly guest: Guest }) {
   }, [contest]);
 
   // A guest who is already registered is only being recognized again, so the form would be confusing.
-  if (contest === null || (isBusy.value && registered.value === self))
+  if (contest === null || (isBusy.value && registered.value === identity))
     return (
       <div class="empty" aria-busy="true">
         <span class="spinner" /> {words.looking}
       </div>
     );
+
   const asksForLogin = hasLogins || guest.isReset.value;
   const isByMail = guest.mail.value.confirmsAddresses === true;
   // The link's long token is not the entry code that the projector shows, so it appears only if it may be wrong.
   const mayBeWrong = fault.value !== "" && !isTaken.value;
-  const hasLinksToken = shown.value.length >= TOKEN_LENGTH_MIN && !isCodeTyped && !mayBeWrong;
+  const hasLinksToken = enteredCode.value.length >= TOKEN_LENGTH_MIN && !isCodeTyped && !mayBeWrong;
   const mayBeReturning = isTaken.value || closed !== null || loginFault.value !== "";
   const byName = (
     <>
@@ -142,8 +149,8 @@ function Entrance({ guest }: { readonly guest: Guest }) {
               class="input"
               required
               autocomplete="off"
-              value={shown.value}
-              onInput={(event) => ([isCodeTyped, shown.value] = [true, event.currentTarget.value])}
+              value={enteredCode.value}
+              onInput={(event) => ([isCodeTyped, enteredCode.value] = [true, event.currentTarget.value])}
             />
             <span class="muted small">{words.tokenMore}</span>
           </label>
@@ -189,6 +196,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
       </details>
     </>
   );
+
   return (
     <div class="sheet entrance">
       <header>

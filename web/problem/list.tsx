@@ -1,4 +1,10 @@
-/** The problem list. Before the start it shows the countdown and the download progress. */
+/**
+ * The problem list with the user's own results. Before the start it shows the countdown and the download progress.
+ *
+ * In a small contest the page computes the scoreboard from its `fold`, which has all teams and submissions. In a large
+ * one it is paged, and the host sends only totals. In a class, the teacher's grade takes precedence over the
+ * scoreboard. Micros are millionths of a point, and a sage is an organizer's node.
+ */
 import {
   boardOf,
   type BoardPart,
@@ -43,8 +49,8 @@ const received = signal<BoardPart | null>(null);
 
 const totals = computed(() => {
   if (isPaged.value) return received.value;
-  const known = ownStandings.value;
-  return known && partOf(boardOf(known.fold, known.hiddenFrom), hello.value?.node ?? null, undefined, 0, 0);
+  const standings = ownStandings.value;
+  return standings && partOf(boardOf(standings.fold, standings.hiddenFrom), hello.value?.node ?? null, undefined, 0, 0);
 });
 const board = computed(() => totals.value?.board);
 
@@ -54,7 +60,7 @@ const ownRow = computed(() => {
   const team = hello.value?.node == null ? undefined : fold?.teams.get(hello.value.node);
   if (fold === undefined || team === undefined) return undefined;
   const alone = newStandings(fold.rules, [unhidden(team)]);
-  for (const each of fold.submissions.get(team.id) ?? []) record(alone, each);
+  for (const submission of fold.submissions.get(team.id) ?? []) record(alone, submission);
   const { rows, problems: listed } = boardOf(alone, null);
   if (rows[0] === undefined || !listed.some(({ isRelative }) => isRelative)) return rows[0];
   // Alone, a team would have the best values. Relative points are known only as far as the scoreboard shows them.
@@ -109,7 +115,7 @@ export function ProblemList({ Tools, children }: ListProps) {
   const words = t().problems;
   const all = problems.value ?? [];
   // The problems may load before the clock. A countdown that then vanished would move the list under the pointer.
-  const isBefore =
+  const isBeforeStart =
     clock.value.type === "before" || (clock.value.type === "unknown" && all.every(({ state }) => state !== "open"));
   const grade = useOwnGrade();
   const total = totalOf(grade);
@@ -117,8 +123,8 @@ export function ProblemList({ Tools, children }: ListProps) {
   const hasSummary = clock.value.type === "over" && !isArchived.value && ownRow.value !== undefined;
   return (
     <div class="sheet">
-      {isBefore && <Countdown all={all} />}
-      {!isBefore && (
+      {isBeforeStart && <Countdown all={all} />}
+      {!isBeforeStart && (
         <div class="sheet-head">
           <h1>{words.title}</h1>
           {!arePointsUnknown.value && !hasSummary && total !== null && <strong>{words.total(total)}</strong>}
@@ -140,12 +146,12 @@ export function ProblemList({ Tools, children }: ListProps) {
             caption={words.title}
             columns={[
               { label: words.columns.problem },
-              ...(isBefore || isHidden.value ? [] : [{ label: words.columns.solvedBy, isNumber: true }]),
-              { label: words.columns.mine, isQuiet: isBefore || status.value?.role === "sage" },
+              ...(isBeforeStart || isHidden.value ? [] : [{ label: words.columns.solvedBy, isNumber: true }]),
+              { label: words.columns.mine, isQuiet: isBeforeStart || status.value?.role === "sage" },
             ]}
           >
             {all.map((problem) => (
-              <Row key={problem.id} problem={problem} isBefore={isBefore} grade={grade} Tools={Tools} />
+              <Row key={problem.id} problem={problem} isBeforeStart={isBeforeStart} grade={grade} Tools={Tools} />
             ))}
             {adjustment !== undefined && (
               <tr>
@@ -190,7 +196,7 @@ function RulesLink() {
 function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
   const words = t();
   const state = clock.value;
-  const here = all.filter(({ state: each }) => each === "sealed" || each === "open").length;
+  const downloaded = all.filter((problem) => problem.state === "sealed" || problem.state === "open").length;
   return (
     <div class="countdown">
       <h1>{status.value?.name ?? words.problems.title}</h1>
@@ -202,7 +208,7 @@ function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
       )}
       {status.value?.role !== "sage" && (
         <p class="muted">
-          {all.length > 0 && guest.value === null && `${words.problems.here(here, all.length)}. `}
+          {all.length > 0 && guest.value === null && `${words.problems.here(downloaded, all.length)}. `}
           {words.problems.opensAtStart}
         </p>
       )}
@@ -213,11 +219,11 @@ function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
 
 interface RowProps extends Pick<ListProps, "Tools"> {
   readonly problem: ProblemView;
-  readonly isBefore: boolean;
+  readonly isBeforeStart: boolean;
   readonly grade: OwnGrade | undefined;
 }
 
-function Row({ problem, isBefore, grade, Tools }: RowProps) {
+function Row({ problem, isBeforeStart, grade, Tools }: RowProps) {
   const words = t().problems;
   const { id, label, name, state, balloon } = problem;
   const fate = resultOf(id);
@@ -225,15 +231,40 @@ function Row({ problem, isBefore, grade, Tools }: RowProps) {
   const isSage = status.value?.role === "sage";
   const result = results.value.get(id);
   const { limits, isOutputOnly } =
-    (isBefore || isArchived.value ? null : rules.value?.problems.find((each) => each.id === id)) ?? {};
+    (isBeforeStart || isArchived.value ? null : rules.value?.problems.find((entry) => entry.id === id)) ?? {};
   const { attempts = 0, pending = 0 } = result?.mine ?? {};
   const isSubmitted = arePointsUnknown.value && !isOutputOnly && fate !== "unsent" && attempts + pending > 0;
-  const adjusted = grade?.adjusted?.find((each) => each.problem === id);
+
+  const adjusted = grade?.adjusted?.find((entry) => entry.problem === id);
   const isScored = board.value?.rules === "ioi";
-  const share = grade?.rows?.find((each) => each.problem === id);
+  const share = grade?.rows?.find((entry) => entry.problem === id);
   const onBoard = isScored ? (result?.mine?.pointsMicros ?? 0) / 1e6 : Number(result?.mine?.solved === true);
   // The total is the grade, so a row must show its share of that, with weights and work that an extension has admitted.
-  const differs = share !== undefined && Math.abs(share.points - onBoard) >= ROUNDING;
+  const differsFromBoard = share !== undefined && Math.abs(share.points - onBoard) >= ROUNDING;
+
+  function ownResult(): ComponentChildren {
+    if (isSage && (state === "sealed" || (state === "open" && !isWithdrawn(id)))) return null;
+    if (state !== "open") return <span class="muted small">{stateOf(problem)}</span>;
+    if (isWithdrawn(id)) return <span class="muted">{words.results.withdrawn}</span>;
+
+    if (adjusted !== undefined && !arePointsUnknown.value)
+      return (
+        <>
+          {adjusted.source !== "excused" && (share ? gradeText(share) : outOf(adjusted.points * 1e6, id))}{" "}
+          <small class="muted">{words.results[adjusted.source]}</small>
+        </>
+      );
+    if (differsFromBoard && !arePointsUnknown.value) return gradeText(share);
+    if (isSubmitted) return <span class="fate">{words.results.submitted}</span>;
+
+    const cell = result?.mine;
+    // During a freeze, the points of an optimization problem depend on hidden results, so its value is shown.
+    if (cell?.valueMicros !== undefined && status.value?.frozen === true)
+      return t().submissions.value(points(cell.valueMicros));
+    if (isScored && cell !== undefined && cell.attempts > 0) return outOf(cell.pointsMicros, id);
+    return <span class={`fate ${styleOf(fate)}`}>{words.results[fate]}</span>;
+  }
+
   return (
     <tr>
       <td>
@@ -262,30 +293,11 @@ function Row({ problem, isBefore, grade, Tools }: RowProps) {
           </span>
         </span>
       </td>
-      {!isBefore && !isHidden.value && (
+      {!isBeforeStart && !isHidden.value && (
         <td class="number">{result && (isClass.value ? result.solvedBy : words.solvedBy(result.solvedBy))}</td>
       )}
       <td>
-        {isSage && (state === "sealed" || (state === "open" && !isWithdrawn(id))) ? null : state !== "open" ? (
-          <span class="muted small">{stateOf(problem)}</span>
-        ) : isWithdrawn(id) ? (
-          <span class="muted">{words.results.withdrawn}</span>
-        ) : adjusted !== undefined && !arePointsUnknown.value ? (
-          <>
-            {adjusted.source !== "excused" && (share ? gradeText(share) : outOf(adjusted.points * 1e6, id))}{" "}
-            <small class="muted">{words.results[adjusted.source]}</small>
-          </>
-        ) : differs && !arePointsUnknown.value ? (
-          gradeText(share)
-        ) : isSubmitted ? (
-          <span class="fate">{words.results.submitted}</span>
-        ) : result?.mine?.valueMicros !== undefined && status.value?.frozen === true ? (
-          t().submissions.value(points(result.mine.valueMicros))
-        ) : isScored && result?.mine !== undefined && result.mine.attempts > 0 ? (
-          outOf(result.mine.pointsMicros, id)
-        ) : (
-          <span class={`fate ${styleOf(fate)}`}>{words.results[fate]}</span>
-        )}
+        {ownResult()}
         <SolutionsLink label={label} />
         {Tools && <Tools problem={id} />}
       </td>

@@ -1,6 +1,8 @@
 /**
  * Notifies the user of verdicts, answers, announcements, updated tests, and the start and end. Every tab shows a toast.
  * If the user turned on desktop notifications, one tab shows them.
+ *
+ * `hello` says what kind of page this is, and a sage is an organizer's node. A notice is an event from the node.
  */
 import { effect, signal } from "@preact/signals";
 import { logFailure, expectError } from "../../system/errors/index.ts";
@@ -64,13 +66,16 @@ function notify(alert: Alert): void {
   }
   // Delayed, so that other tabs that receive the same event also show it.
   setTimeout(() => {
-    const notified = (read(NOTIFIED_KEY) ?? "").split("\n").filter((each) => each !== id);
+    const notified = (read(NOTIFIED_KEY) ?? "").split("\n").filter((earlier) => earlier !== id);
     write(NOTIFIED_KEY, [...notified, id].slice(-NOTIFIED_MAX).join("\n"));
   }, 1000);
 }
 
-/** Verdicts that were known when the page opened are not announced. */
-const judged = new Map<string, string | null>();
+/**
+ * Each submission's outcome as this page last saw it, and the changes that it has announced. Only a verdict that
+ * differs from an earlier outcome is announced, so those that were known when the page opened are not.
+ */
+const lastOutcomes = new Map<string, string | null>();
 
 /** Corrections are rare, so the first view does not load their texts. */
 async function correctionText(): Promise<string> {
@@ -81,20 +86,22 @@ async function correctionText(): Promise<string> {
 /** The times of moved submissions. A team is also told when one moves back. */
 const movedTo = new Map<string, number>();
 
-async function onChanged(view: SubmissionView): Promise<void> {
+/** The organizer has changed the time at which a submission counts, or has dismissed it. */
+async function onMovedOrDismissed(view: SubmissionView): Promise<void> {
   const { submission, problem, dismissed, receivedAt } = view;
-  const toldAt = movedTo.get(submission);
+  const previousTime = movedTo.get(submission);
   if (view.movedMs !== undefined && receivedAt !== null) movedTo.set(submission, receivedAt);
   const text = (await import("../submissions/change.ts").catch(logFailure("load an alert's text")))?.changeText(
     view,
-    toldAt,
+    previousTime,
   );
   const id = `${submission.slice(0, 16)}/${dismissed === undefined ? receivedAt : "dismissed"}`;
-  if (text === undefined || judged.has(id)) return;
-  judged.set(id, null);
+  if (text === undefined || lastOutcomes.has(id)) return;
+  lastOutcomes.set(id, null);
   notify({ id, title: labelOf(problem), text, href: `/submissions/${submission}`, tone: "slow" });
 }
 
+/** Checks the final result against the user's own submissions, and reports the outcome. */
 async function onFinal(version: string): Promise<void> {
   const outcome = await (
     await import("../board/result-check.tsx").catch(logFailure("load the check of the results"))
@@ -105,15 +112,17 @@ async function onFinal(version: string): Promise<void> {
 }
 
 async function onSubmission(view: SubmissionView): Promise<void> {
-  if (view.dismissed !== undefined || view.movedMs !== undefined || movedTo.has(view.submission)) void onChanged(view);
+  if (view.dismissed !== undefined || view.movedMs !== undefined || movedTo.has(view.submission))
+    void onMovedOrDismissed(view);
   const { submission, problem, verdict, attempt } = view;
-  const before = judged.get(submission);
+  const previousOutcome = lastOutcomes.get(submission);
   const isCorrected = view.confirmation === "corrected";
   const outcome = `${verdict}${view.override?.at ?? ""}${isCorrected ? "/corrected" : ""}`;
-  judged.set(submission, outcome);
-  if (verdict === null || before === undefined || before === outcome) return;
+  lastOutcomes.set(submission, outcome);
+  if (verdict === null || previousOutcome === undefined || previousOutcome === outcome) return;
   // The submission's own page shows it.
   if (document.hasFocus() && route.peek()[1] === submission) return;
+
   const result = describeResult(view);
   const remark = view.practice ? t().submissions[afterEnd.value] : "";
   notify({
@@ -141,25 +150,26 @@ async function onNotice(notice: Notice): Promise<void> {
     // Organizers are not notified of their own announcements.
     if (status.peek()?.role === "sage") return;
   }
-  const about = { text: "", href: "/questions", tone: "pending" } as const;
+
+  const defaults = { text: "", href: "/questions", tone: "pending" } as const;
   if (notice.type === "notice-posted") {
     const label = notice.problem === null ? null : labelOf(notice.problem);
     const title = label === null ? words.notice : `${words.notice} · ${label}`;
-    notify({ ...about, id: notice.id, title, text: await plainTextOf(notice.text) });
+    notify({ ...defaults, id: notice.id, title, text: await plainTextOf(notice.text) });
   } else if (notice.type === "question-answered" && submissionOf(notice.question) !== undefined) {
     const [id, href] = [`${notice.question}/${Math.floor(Date.now() / 5_000)}`, `/submissions/${notice.question}`];
-    notify({ ...about, id, title: t().questions.comment, href });
+    notify({ ...defaults, id, title: t().questions.comment, href });
   } else if (notice.type === "question-answered") {
     const title = notice.toAll ? words.answerToAll : words.answer;
-    notify({ ...about, id: `${notice.question}/answer`, title });
+    notify({ ...defaults, id: `${notice.question}/answer`, title });
   } else if (notice.type === "contest-changed" && notice.change === "message") {
     const { alertsForMessages } = await import("./messages.ts");
-    for (const alert of await alertsForMessages(notice.at)) notify({ ...about, ...alert });
+    for (const alert of await alertsForMessages(notice.at)) notify({ ...defaults, ...alert });
   } else if (notice.type === "contest-changed" && notice.change === "replace") {
     const label = notice.problem === undefined ? null : labelOf(notice.problem);
     const title = label === null ? words.replaced : words.replacedOf(label);
     const href = label === null ? "/problems" : `/problems/${encodeURIComponent(label)}`;
-    notify({ ...about, id: `replaced/${notice.at}`, title, text: words.replacedMore, href });
+    notify({ ...defaults, id: `replaced/${notice.at}`, title, text: words.replacedMore, href });
   }
 }
 
@@ -170,35 +180,41 @@ export function startAlerts(): void {
     if (event.type === "submission") void onSubmission(event.submission);
     else if (event.type === "notice") void onNotice(event.notice);
   });
+
+  // The start and the end.
   let phase: string | undefined;
   effect(() => {
-    const now = status.value?.phase;
-    if (phase === "waiting" && now === "running") {
+    const currentPhase = status.value?.phase;
+    if (phase === "waiting" && currentPhase === "running") {
       const id = `${status.peek()?.contest.slice(0, 16)}/${hello.peek()?.node}/started`;
       notify({ id, title: t().alerts.started, text: "", href: "/problems", tone: "good" });
     }
     // A contest can be extended after its end, so the id includes the end time.
-    if (phase === "running" && now === "ended") {
+    if (phase === "running" && currentPhase === "ended") {
       const id = `${hello.peek()?.node}/over/${status.peek()?.endsAt}`;
       const isSage = status.peek()?.role === "sage";
       const href = hello.peek()?.organizes === true ? "/results" : "/problems";
       notify({ id, title: t().alerts.over, text: isSage ? "" : t().alerts.overMore, href, tone: "pending" });
     }
-    phase = now ?? phase;
+    phase = currentPhase ?? phase;
   });
-  let checked = "";
+
+  // The final result, once for each version of it.
+  let checkedVersion = "";
   effect(() => {
     const { final, asOf, frozen, role } = status.value ?? {};
     const version = `final/${asOf}/${frozen}`;
-    if (final !== true || role === "sage" || hello.peek()?.archived === true || version === checked) return;
-    checked = version;
+    if (final !== true || role === "sage" || hello.peek()?.archived === true || version === checkedVersion) return;
+    checkedVersion = version;
     void onFinal(version);
   });
-  let count = 0;
+
+  // Submissions that were saved during an outage, and have now been sent.
+  let announcedCount = 0;
   effect(() => {
-    for (const { problem, submission } of delivered.value.slice(count)) {
+    for (const { problem, submission } of delivered.value.slice(announcedCount)) {
       toast(t().editor.sentLater(labelOf(problem)), { href: `/submissions/${submission}` });
     }
-    count = delivered.value.length;
+    announcedCount = delivered.value.length;
   });
 }

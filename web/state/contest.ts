@@ -1,4 +1,10 @@
-/** State that all views share: the user, the contest's status, its problems and the user's submissions. */
+/**
+ * State that all views share: the user, the contest's status, its problems and the user's submissions.
+ *
+ * A `resource` is the reply of one of the node's operations as a signal, which is read again when it goes stale. `life`
+ * has the contest's timeline with its pauses and its freeze. `guest` is null unless the user takes part from a browser
+ * alone.
+ */
 import { computed, signal } from "@preact/signals";
 import { poll, trackWork } from "../../system/clock/index.ts";
 import type { PageEvent } from "../../src/api/operations/index.ts";
@@ -105,15 +111,17 @@ export function contestNow(): number {
 /** Far more than a contestant submits. The newest ones are loaded. */
 const SUBMISSIONS_MAX = 1000;
 
-const own = computed(() => (hello.value?.state === "contest" ? hello.value.node : null));
-const submissionsReply = resource("submissions", () => ({ of: own.peek(), countMax: SUBMISSIONS_MAX }));
+const ownId = computed(() => (hello.value?.state === "contest" ? hello.value.node : null));
+const submissionsReply = resource("submissions", () => ({ of: ownId.peek(), countMax: SUBMISSIONS_MAX }));
 
 /** The user's submissions, newest first. Null until loaded. */
 export const submissions = computed<readonly SubmissionView[] | null>(() => {
-  if (own.value === null) return null;
+  if (ownId.value === null) return null;
   const views = submissionsReply.value?.submissions;
   if (views === undefined) return null;
-  const unsent = guest.value?.unsent.value.filter((each) => !views.some((view) => view.submission === each.submission));
+  const unsent = guest.value?.unsent.value.filter(
+    (waiting) => !views.some((view) => view.submission === waiting.submission),
+  );
   return [...views, ...(unsent ?? [])].sort((a, b) => timeOf(b) - timeOf(a));
 });
 
@@ -157,16 +165,17 @@ function withView(views: readonly SubmissionView[], view: SubmissionView): reado
 /** The user's overall result on a problem. */
 export type ProblemResult = "solved" | "partial" | "tried" | "pending" | "unsent" | "upsolved" | "none";
 
-function decidingOf(problem: string, views: readonly SubmissionView[]): readonly SubmissionView[] {
+/** All submissions, or only the last one if this problem's rules count just that. */
+function decidingSubmissions(problem: string, views: readonly SubmissionView[]): readonly SubmissionView[] {
   const last = nodeInfo.value?.points?.find(({ id }) => id === problem)?.last;
-  const tries = views.filter(({ verdict }) => verdict !== "CE" || last === "submitted");
-  if (last === undefined || tries.length === 0) return views;
-  return [tries.reduce((a, b) => ((a.receivedAt ?? Infinity) > (b.receivedAt ?? Infinity) ? a : b))];
+  const attempts = views.filter(({ verdict }) => verdict !== "CE" || last === "submitted");
+  if (last === undefined || attempts.length === 0) return views;
+  return [attempts.reduce((a, b) => ((a.receivedAt ?? Infinity) > (b.receivedAt ?? Infinity) ? a : b))];
 }
 
 export function resultOf(problem: string): ProblemResult {
-  const all = submissions.value?.filter((each) => each.problem === problem) ?? [];
-  const views = decidingOf(
+  const all = submissions.value?.filter((view) => view.problem === problem) ?? [];
+  const views = decidingSubmissions(
     problem,
     all.filter(({ practice }) => !practice),
   );
@@ -174,11 +183,14 @@ export function resultOf(problem: string): ProblemResult {
   const isSolved = ({ verdict, scoreMicros }: SubmissionView): boolean =>
     verdict === "AC" &&
     (scored === undefined || isFull({ type: "ioi" }, scored, { verdict, scoreMicros: scoreMicros ?? 0 }));
+
   if (views.some(isSolved)) return "solved";
   if (all.some((view) => view.practice && isSolved(view))) return "upsolved";
   if (views.some(({ phase }) => phase === "queued")) return "unsent";
   // A judging error does not count as an attempt.
   if (views.some(({ verdict }) => verdict === null || verdict === "JE")) return "pending";
+
+  // Passing the samples says little while the other tests have yet to run.
   const { pretests, samplesOnly } = status.value?.secrecy ?? {};
   if (samplesOnly && pretests?.includes(problem) && views.some(({ verdict }) => verdict === "AC")) return "pending";
   if (views.some(({ scoreMicros }) => (scoreMicros ?? 0) > 0)) return "partial";
@@ -191,7 +203,7 @@ export function labelOf(problem: string): string {
 }
 
 export function isOwn(submission: SubmissionView): boolean {
-  return submission.submitter === own.value;
+  return submission.submitter === ownId.value;
 }
 
 /** Converts the judge's cost to milliseconds. */

@@ -1,4 +1,8 @@
-/** The details of one of the user's submissions. */
+/**
+ * The details of one of the user's submissions: its verdict, its tests and its source. A `local` submission was judged
+ * on this machine alone for practice, so it has no signed verdict to prove or dispute. A test's cost is the sandbox's
+ * count of its work, which is shown as a time.
+ */
 import { useState } from "preact/hooks";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { pointsOf } from "../../protocol/contest/index.ts";
@@ -46,6 +50,7 @@ export function Submission({ submission: listed, others }: SubmissionProps) {
   const isCertified = verdict !== null && submission.local !== true && !isClass.value;
   const label = labelOf(problem);
   const name = problems.value?.find(({ id }) => id === problem)?.name ?? problem;
+
   const edit = async (): Promise<void> => {
     try {
       await openSourceNext(submission);
@@ -146,7 +151,8 @@ function Progress({ submission: { verdict, progress } }: { readonly submission: 
   return <progress class="progress" value={progress.done} max={progress.total} aria-label={t().submissions.tests} />;
 }
 
-const CODES = { AC: "✓", WA: "WA", TLE: "TL", MLE: "ML", OLE: "OL", RE: "RE", CE: "CE", JE: "JE" } as const;
+const VERDICT_CODES = { AC: "✓", WA: "WA", TLE: "TL", MLE: "ML", OLE: "OL", RE: "RE", CE: "CE", JE: "JE" } as const;
+
 /** `subtask1` for `secret/subtask1/03`. */
 function groupOf(test: string): string {
   return test.split("/").at(-2) ?? "";
@@ -182,14 +188,17 @@ function Tests({ submission }: { readonly submission: SubmissionView }) {
   if (verdict === "CE") return null;
   // The tests and the compiler output arrive shortly after the verdict.
   if (tests === null) return compileLog === null ? null : <p class="muted">{words.testsHidden}</p>;
-  const failed = tests.findIndex((test) => test.verdict !== "AC");
-  const shown = chosen ?? (failed < 0 ? tests.length - 1 : failed);
-  const test = tests[shown];
+
+  const firstFailure = tests.findIndex((test) => test.verdict !== "AC");
+  const shownIndex = chosen ?? (firstFailure < 0 ? tests.length - 1 : firstFailure);
+  const test = tests[shownIndex];
   if (test === undefined) return null;
+
   // With `feedback: verdict`, the number of tests is given as 0.
   const isSamplesOnly = (testsDone === 0 || tests.length < (testsDone ?? 0)) && tests.every(({ id }) => isSample(id));
   const groups = [...new Set(tests.map(({ id }) => groupOf(id)))];
-  const passed = tests.filter((each) => each.verdict === "AC").length;
+  const passed = tests.filter((result) => result.verdict === "AC").length;
+
   const isReleased = practice.value?.testsReleased === true;
   // A hidden test's name often gives the mistake away.
   const showsNames = isReleased || status.value?.final === true;
@@ -209,15 +218,15 @@ function Tests({ submission }: { readonly submission: SubmissionView }) {
           {group !== null && <h3 class="group">{nameOf(group)}</h3>}
           <ol class="squares">
             {tests.map(
-              (each, index) =>
-                (group === null || groupOf(each.id) === group) && (
-                  <li key={each.id}>
+              (result, index) =>
+                (group === null || groupOf(result.id) === group) && (
+                  <li key={result.id}>
                     <button
                       type="button"
-                      class={`square tone-${toneOf(each.verdict)}`}
-                      aria-pressed={index === shown}
-                      aria-label={`${words.test} ${index + 1}: ${t().verdicts[each.verdict]}`}
-                      data-code={CODES[each.verdict]}
+                      class={`square tone-${toneOf(result.verdict)}`}
+                      aria-pressed={index === shownIndex}
+                      aria-label={`${words.test} ${index + 1}: ${t().verdicts[result.verdict]}`}
+                      data-code={VERDICT_CODES[result.verdict]}
                       onClick={() => setChosen(index)}
                     >
                       {index + 1}
@@ -230,7 +239,7 @@ function Tests({ submission }: { readonly submission: SubmissionView }) {
       ))}
       <p class="test-facts" aria-live="polite">
         <strong>
-          {words.test} {shown + 1}
+          {words.test} {shownIndex + 1}
         </strong>
         {(showsNames || isSample(test.id)) && <code>{test.id}</code>}
         <VerdictBadge verdict={test.verdict} />

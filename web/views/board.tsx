@@ -1,4 +1,7 @@
-/** `/board`: the scoreboard, live or at a past time, with layouts for phones and projectors. */
+/**
+ * `/board`: the scoreboard, live or at a past time, with layouts for phones and projectors. `moment` is that past time,
+ * or null. A `part` has the rows that are in view, and the totals. "On the wall" is full screen, for a projector.
+ */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Board, BoardPart, BoardRow } from "../../protocol/contest/index.ts";
 import { HiddenBoard, isHiddenFromViewer } from "../board/hidden.tsx";
@@ -23,7 +26,7 @@ const HEAD_EM = 24;
 const CELL_EM = 3.2;
 const ROW_EM = { wide: 3, narrow: 4.25 };
 /** On a phone, up to this many cells have room for a result next to the letter. */
-const FEW = 7;
+const FEW_PROBLEMS_MAX = 7;
 /** Each page scrolls by this fraction of the height, so that consecutive pages overlap. */
 const PAGE_PART = 0.8;
 
@@ -32,26 +35,29 @@ export function BoardView() {
   const [opened, setOpened] = useState<{ readonly row: BoardRow; readonly problem: string | undefined } | null>(null);
   // The rows are rendered again whenever this changes.
   const open = useCallback((row: BoardRow, problem?: string) => setOpened({ row, problem }), []);
-  const hall = useRef<HTMLDivElement>(null);
-  const isOnWall = useFullScreen(hall);
+  const container = useRef<HTMLDivElement>(null);
+  const isOnWall = useFullScreen(container);
   const part = useRows();
   useEffect(() => () => (moment.value = null), []);
+
   const isShown = part !== null;
   useEffect(() => {
     // Runs after the frame was painted.
     if (isShown) requestAnimationFrame(() => setTimeout(() => (hasPainted.value = true), 0));
   }, [isShown]);
-  usePaging(hall, isOnWall);
+  usePaging(container, isOnWall);
+
   if (isHiddenFromViewer.value) return <HiddenBoard />;
   if (part === null && status.value?.phase !== "waiting" && status.value?.phase !== "joining")
     return <div class="empty" aria-busy="true" />;
   if (part === null) return <div class="empty">{t().clock.unknown}</div>;
-  const shown = part.board;
+
+  const board = part.board;
   return (
     <div
       class={isOnWall ? "sheet wide board on-wall" : "sheet wide board"}
-      style={{ "--problems": shown.problems.length }}
-      ref={hall}
+      style={{ "--problems": board.problems.length }}
+      ref={container}
     >
       <div class="sheet-head">
         <h1>{isOnWall ? (status.value?.name ?? words.title) : words.title}</h1>
@@ -78,7 +84,7 @@ export function BoardView() {
               <Icon name="star" />
               <span class="unless-narrow">{words.favourites}</span>
             </button>
-            <button type="button" class="button to-wall" onClick={() => void hall.current?.requestFullscreen()}>
+            <button type="button" class="button to-wall" onClick={() => void container.current?.requestFullscreen()}>
               {words.wall}
             </button>
           </>
@@ -87,11 +93,11 @@ export function BoardView() {
       {!isOnWall && <Filters />}
       {(!isOnWall || moment.value !== null) && <TimeSlider />}
       <FinalResults />
-      {moment.value === null && <BoardStatus isFrozen={shown.frozen} isOnWall={isOnWall} />}
+      {moment.value === null && <BoardStatus isFrozen={board.frozen} isOnWall={isOnWall} />}
       <Standing part={part} onOpen={open} isOnWall={isOnWall} />
-      <Legend board={shown} />
+      <Legend board={board} />
       {moment.value === null && <ResultNotes />}
-      {opened !== null && <Team {...opened} board={shown} onClose={() => setOpened(null)} />}
+      {opened !== null && <Team {...opened} board={board} onClose={() => setOpened(null)} />}
     </div>
   );
 }
@@ -103,15 +109,15 @@ interface StandingProps {
 }
 
 function Standing({ part, onOpen, isOnWall }: StandingProps) {
-  const shown = part.board;
+  const board = part.board;
   const words = boardTexts();
   const element = useRef<HTMLDivElement>(null);
-  const { isNarrow, em } = useRoom(element, shown.problems.length + (shown.measure ? 2 : 0), isOnWall);
+  const { isNarrow, em } = useLayout(element, board.problems.length + (board.measure ? 2 : 0), isOnWall);
   const solvedBy = isWhole.value ? part.solvedBy : [];
   const rowHeight = Math.round((isNarrow ? ROW_EM.narrow : ROW_EM.wide) * em);
   return (
     <div
-      class={`standing ${shown.rules} ${shown.measure ? "measured" : ""} ${isNarrow ? "narrow" : ""} ${shown.problems.length <= FEW ? "few" : ""}`}
+      class={`standing ${board.rules} ${board.measure ? "measured" : ""} ${isNarrow ? "narrow" : ""} ${board.problems.length <= FEW_PROBLEMS_MAX ? "few" : ""}`}
       role="table"
       aria-label={words.title}
       aria-rowcount={part.total + (part.divisions?.length ?? 0) + 1}
@@ -127,20 +133,20 @@ function Standing({ part, onOpen, isOnWall }: StandingProps) {
           {isClass.value ? words.name : t().board.team}
         </span>
         <span role="columnheader" class="score">
-          {shown.rules === "icpc" ? words.solved : words.points}
+          {board.rules === "icpc" ? words.solved : words.points}
         </span>
-        {shown.rules === "icpc" && (
+        {board.rules === "icpc" && (
           <span role="columnheader" class="penalty">
             {words.penalty}
           </span>
         )}
-        {shown.measure !== undefined && (
+        {board.measure !== undefined && (
           <span role="columnheader" class="penalty">
-            {t().submissions.columns[shown.measure.of === "time" ? "cost" : "memory"]}
+            {t().submissions.columns[board.measure.of === "time" ? "cost" : "memory"]}
           </span>
         )}
         <span role="none" class="cells">
-          {shown.problems.map(({ id, label, name }, index) => (
+          {board.problems.map(({ id, label, name }, index) => (
             <span role="columnheader" key={id} class="cell">
               <a
                 href={`/problems/${encodeURIComponent(label)}`}
@@ -153,7 +159,7 @@ function Standing({ part, onOpen, isOnWall }: StandingProps) {
           ))}
         </span>
       </div>
-      {moment.value === null && <LeftOut board={shown} />}
+      {moment.value === null && <LeftOut board={board} />}
       {part.total === 0 ? (
         <p class="empty">{words.nobody}</p>
       ) : (
@@ -186,22 +192,22 @@ function Legend({ board: { rules } }: { readonly board: Board }) {
 }
 
 /** Measures whether the wide layout fits, and the size of an em. */
-function useRoom(element: { readonly current: HTMLElement | null }, problems: number, isOnWall: boolean) {
-  const [room, setRoom] = useState({ isNarrow: innerWidth < 700, em: 15 });
+function useLayout(element: { readonly current: HTMLElement | null }, problems: number, isOnWall: boolean) {
+  const [layout, setLayout] = useState({ isNarrow: innerWidth < 700, em: 15 });
   useLayoutEffect(() => {
     const { current } = element;
     if (current === null) return;
     const update = (): void => {
       const em = Number.parseFloat(getComputedStyle(current).fontSize);
       const isNarrow = current.clientWidth < (HEAD_EM + problems * CELL_EM) * em;
-      setRoom((known) => (known.isNarrow === isNarrow && known.em === em ? known : { isNarrow, em }));
+      setLayout((previous) => (previous.isNarrow === isNarrow && previous.em === em ? previous : { isNarrow, em }));
     };
     update();
     const observer = new ResizeObserver(update);
     observer.observe(current);
     return () => observer.disconnect();
   }, [problems, isOnWall]);
-  return room;
+  return layout;
 }
 
 const PAGE_MS = 12_000;
@@ -211,10 +217,13 @@ function usePaging(element: { readonly current: HTMLElement | null }, isOnWall: 
   useEffect(() => {
     if (!isOnWall) return;
     const timer = setInterval(() => {
-      const hall = element.current;
-      if (hall === null) return;
-      const isLast = hall.scrollTop + hall.clientHeight >= hall.scrollHeight - 2;
-      hall.scrollTo({ top: isLast ? 0 : hall.scrollTop + hall.clientHeight * PAGE_PART, behavior: "smooth" });
+      const container = element.current;
+      if (container === null) return;
+      const isLast = container.scrollTop + container.clientHeight >= container.scrollHeight - 2;
+      container.scrollTo({
+        top: isLast ? 0 : container.scrollTop + container.clientHeight * PAGE_PART,
+        behavior: "smooth",
+      });
     }, PAGE_MS);
     return () => clearInterval(timer);
   }, [isOnWall]);

@@ -1,6 +1,9 @@
 /**
- * The socket's wire format: JSON Lines. Each request carries an id that its responses repeat; the last response is
- * `final`. Both directions are bounded.
+ * The wire format of the local socket, over which commands such as `dikast submit` reach a running node: JSON Lines.
+ * Each request carries an id that its responses repeat; the last response is `final`. Both directions are bounded.
+ *
+ * An operation is one call of the node's API. A notice is an event from the node's state machines, which are what
+ * "machine" means here.
  */
 import type { Socket } from "node:net";
 import type { SageNotice } from "../../../sage/index.ts";
@@ -106,6 +109,8 @@ export function receiveLines(socket: Socket, bytesMax: number, onValue: (value: 
   });
 }
 
+const LINE_FEED = 0x0a;
+
 /** Splits a byte stream into lines. */
 export class LineSplitter {
   readonly #bytesMax: number;
@@ -120,7 +125,7 @@ export class LineSplitter {
   push(chunk: Buffer): readonly string[] | undefined {
     const lines: string[] = [];
     let from = 0;
-    for (let at = chunk.indexOf(10); at >= 0; at = chunk.indexOf(10, from)) {
+    for (let at = chunk.indexOf(LINE_FEED); at >= 0; at = chunk.indexOf(LINE_FEED, from)) {
       this.#parts.push(chunk.subarray(from, at));
       if (this.#bytes + at - from > this.#bytesMax) return undefined;
       lines.push(Buffer.concat(this.#parts).toString("utf8"));
@@ -128,6 +133,7 @@ export class LineSplitter {
       this.#bytes = 0;
       from = at + 1;
     }
+
     const rest = chunk.subarray(from);
     this.#parts.push(rest);
     this.#bytes += rest.length;

@@ -1,4 +1,8 @@
-/** Describes a node, and defines what handlers need from it. */
+/**
+ * Defines what the API's handlers need from a running node, and builds the reply in which a node describes itself.
+ * `organized` is set on a sage, which is an organizer's node. The manifest has the contest's signed rules, and is null
+ * until this node has received them.
+ */
 import { mandateStatus, type SubmissionView } from "../../../sessions/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { expiringToken } from "../../../sage/index.ts";
@@ -10,6 +14,7 @@ import type { NodeInfo, ResourceUse } from "../views/index.ts";
 import type { Activity } from "./activity.ts";
 import { countsLast } from "../../../protocol/contest/index.ts";
 
+/** The part of a running node that handlers may use. */
 export type ServiceNode = Pick<
   RunningNode,
   | "id"
@@ -90,6 +95,7 @@ export interface TeamClient {
   listen(onEvent: (event: never) => void, onLost: () => void): () => void;
 }
 
+/** Lets the node's owner act as a team of the roster. */
 export interface TeamLogin {
   readonly team: TeamClient | null;
   /** Returns the team's name. @throws an error with a `DIKAST_*` code */
@@ -103,11 +109,13 @@ export interface TeamLogin {
 export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): NodeInfo {
   const teamSeat = mandateStatus(node.state);
   const manifest = node.manifest();
+  // A sage judges when too few other machines can.
   const isFallback =
     node.organized !== undefined && manifest !== null && hasFallback(manifest) && node.settings.slots !== 0;
   const damage = node.damage.view();
   const { region } = node.state.config;
   const work = node.state.live?.ledger.work.get(node.id);
+
   return {
     ...(teamSeat === null ? {} : { teamSeat }),
     type: "node",
@@ -140,8 +148,10 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
   };
 }
 
+/** What a page needs to turn scores into points. Null unless the contest has IOI rules. */
 export function pointsOf(manifest: Manifest | null): NodeInfo["points"] {
   if (manifest?.rules.type !== "ioi") return null;
+  // Where only the last submission counts, this says whether one that does not compile is the last.
   const last = manifest.rules.compileErrorPenalty ? "submitted" : "compiled";
   return manifest.problems.map(({ id, pointsMicros, fullScoreMicros, worstScoreMicros, optimization, outputOnly }) => ({
     id,

@@ -1,4 +1,12 @@
-/** Handlers for the operations that only guests use. */
+/**
+ * Handlers for the operations that only guests use. A guest is a contestant in a browser, and this node is her host.
+ *
+ * - `caller` is the key that opened the session. `admit` throws if a guest's login may not be used from this device.
+ * - A sealed request or reply is encrypted for its reader, because the connection may be plain HTTP.
+ * - A guest presents her own signed messages. Any browser may deliver those that others have left in its storage.
+ * - A carrier is another node that a browser can reach by a WebRTC channel if this one fails.
+ * - A copy is a submission with its receipt, which the browser gives back if the log has lost it.
+ */
 import { compareCopies, wantedSources, guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
 import {
   decodeMessage,
@@ -83,13 +91,15 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     if (clock !== undefined && isRegistered)
       node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
     if (state.live === null) node.command({ type: "guest-waiting" }, () => {});
-    const note = async (): Promise<void> => {
+
+    const recordReport = async (): Promise<void> => {
       await noteCarried(node, caller, device, report.carried);
       if (!report.hasUndelivered)
         await noteDelivered(node, caller, device, { since: lastOutageEnd(node), heardAt: report.heardAt });
       await noteReport(node, caller, device, report);
     };
-    if (isRegistered) void note();
+    if (isRegistered) void recordReport();
+
     const spareAddress = isRegistered ? await spareAddressToTest(context, context.clientAddress, report) : undefined;
     if (isRegistered) context.noteSecondPath(secondPathIn(report, spareAddress));
     return {
@@ -155,10 +165,13 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     if (message === undefined || message.kind === START_KIND) throw malformed("this message cannot be delivered");
     assertNotErased(node, message.signer);
     admit(message.signer);
+
+    // With a receipt, the submission gets its original time back.
     const receipt = request.receipt === null ? undefined : decodeMessage(request.receipt);
-    const returned = { type: "return-receipt", guest: message.signer, submission: message, start: undefined } as const;
-    const isTaken = receipt && (await askMachine<"taken-back">({ node, signal }, { ...returned, receipt })).isTaken;
+    const command = { type: "return-receipt", guest: message.signer, submission: message, start: undefined } as const;
+    const isTaken = receipt && (await askMachine<"taken-back">({ node, signal }, { ...command, receipt })).isTaken;
     if (isTaken !== true) await presentForAuthor(node, message, signal);
+
     const logged = node.state.live?.ledger.submissions;
     return {
       type: "delivered",
@@ -175,7 +188,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
   },
   "compare-copies": ({ node, caller }, { copies }) => {
     const { missing, receipts } = compareCopies(node.state, caller, copies);
-    const encoded = receipts.map((each) => ({ ...each, receipt: toBase64(encodeMessage(each.receipt)) }));
+    const encoded = receipts.map((entry) => ({ ...entry, receipt: toBase64(encodeMessage(entry.receipt)) }));
     return {
       type: "copies",
       name: guestNameOf(node.state, caller) ?? null,
@@ -213,6 +226,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
   log: async ({ node, queueRead }, { from }) => await queueRead(async () => await logFrom(node, from)),
 };
 
+/** Encrypts a reply for the caller. */
 function sealedFor(
   { node, caller }: Context & Hosting,
   reply: object,

@@ -1,4 +1,11 @@
-/** Handlers for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
+/**
+ * Handlers for running the contest: registration, admin commands, rejudging, authority and trusted judges.
+ *
+ * A sage is an organizer's node, and its authority can be handed over to another machine. `askMachine` sends a command
+ * to the node's state machine. The operations `order` and `orders` and the field `wish` are released spellings of an
+ * admin command. Doubts are the reasons to wait before a step that cannot be undone, which `force` or `despite`
+ * overrule. A held command comes from a removed machine, and waits for the organizer's decision.
+ */
 import { currentTime } from "../../../system/clock/index.ts";
 import {
   type AdminCommand,
@@ -26,6 +33,7 @@ import { giveOrder } from "../handlers/ordering.ts";
 import { timeRecordsAt } from "../handlers/time-records.ts";
 import { startContest } from "../handlers/starting.ts";
 
+/** An organizer may name a problem by its label, but the log needs its id. */
 function withProblemIds(node: ServiceNode, command: AdminCommand): AdminCommand {
   if (command.type === "rejudge")
     return { ...command, selection: { ...command.selection, problem: problemId(node, command.selection.problem) } };
@@ -68,8 +76,8 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
       node,
       reason: reason.slice(0, REASON_LENGTH_MAX).toWellFormed(),
     }),
-  order: async (context, { wish, announcement, force, despite }) => {
-    const command = withProblemIds(context.node, wish);
+  order: async (context, { wish: requested, announcement, force, despite }) => {
+    const command = withProblemIds(context.node, requested);
     const reply = await giveOrder(context, command, { force, ...(despite && { despite }) });
     if (command.type === "replace" && announcement) await announce(context.node, command.problem, announcement);
     return reply;
@@ -112,12 +120,15 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
   judges: async (context) => {
     const { node, state } = context;
     const { organized } = node;
-    const isEarly = state.live === null && organized !== undefined;
-    const known = isEarly ? (await askMachine<"registrations">(context, { type: "registrations" })).registrations : [];
+    const isSageBeforeStart = state.live === null && organized !== undefined;
+    const registrations = isSageBeforeStart
+      ? (await askMachine<"registrations">(context, { type: "registrations" })).registrations
+      : [];
     const { token, ...view } = judgesView(
       state,
-      known.filter(({ role, removed }) => role === "juror" && !removed),
+      registrations.filter(({ role, removed }) => role === "juror" && !removed),
     );
+
     const invite =
       token === null || organized === undefined
         ? null
@@ -127,9 +138,10 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
             token,
             protocol: protocolOf(organized.manifest),
           });
+
     // The log does not have the sages' names.
-    const judges = view.judges.map((each) =>
-      each.state === "sage" ? { ...each, name: nameOf(node, each.node) } : each,
+    const judges = view.judges.map((judge) =>
+      judge.state === "sage" ? { ...judge, name: nameOf(node, judge.node) } : judge,
     );
     return { type: "judges", ...view, judges, invite };
   },

@@ -1,4 +1,10 @@
-/** Handlers for submissions: submit, test, follow, inspect, dispute, print and upsolve. */
+/**
+ * Handlers for submissions: submit, test, follow, inspect, dispute, print and upsolve.
+ *
+ * `guest` is the contestant whose browser has called, or null for the node's owner. `askMachine` sends a command to the
+ * node's state machine, and `explain` adds the network's trouble to a reply about a delay. A practice submission is
+ * judged on this node alone, and never reaches the log. A fingerprint recognizes a request that is sent twice.
+ */
 import { disputesOf, submissionOf, submissionsOf } from "../../../sessions/index.ts";
 import { validateChallenge } from "../../../protocol/ledger/disputes/challenges.ts";
 import { refused } from "../client/errors.ts";
@@ -21,7 +27,8 @@ import type { Handlers } from "../operations/router.ts";
 import type { SUBMISSION_OPERATIONS } from "../operations/submissions.ts";
 import type { Context, Hosting } from "./context.ts";
 
-const NEVER_HEARD: ReadonlySet<string> = new Set(["no-jury", "not-deterministic", "finalized"]);
+/** With these refusals, a verdict cannot be disputed at all. `no-jury` means that no dispute panel can be formed. */
+const PERMANENT_REFUSALS: ReadonlySet<string> = new Set(["no-jury", "not-deterministic", "finalized"]);
 
 export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context & Partial<Hosting>> = {
   submit: async (context, request) => {
@@ -36,6 +43,7 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
       if (!isRepeat) assertOnline(context.node);
       return await askMachine<"submitted">(context, { type: "submit", ...request, problem: id, fingerprint });
     }
+
     const files = [{ filename: request.filename, source: request.source }, ...request.companions];
     const submission = await practice.submissions.submit(id, request.language, files, context.state.now, fingerprint);
     return { type: "submitted", submission };
@@ -52,16 +60,11 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
     ),
   undelivered: (context) => ({ type: "undelivered", ...undeliveredAt(context) }),
   submissions: async ({ node, state, guest, explain }, request) => {
-    const of = guest ?? request.of;
+    const submitter = guest ?? request.of;
     const count = guest === null ? request.countMax : Math.min(request.countMax, GUEST_LIST_MAX);
-    const local = of === node.id ? node.practice.submissions.views() : [];
-    return explain({
-      type: "submissions",
-      submissions: [...local, ...(await allWithStoredDetails(node, state, submissionsOf(state, of, count)))].slice(
-        0,
-        count,
-      ),
-    });
+    const local = submitter === node.id ? node.practice.submissions.views() : [];
+    const inContest = await allWithStoredDetails(node, state, submissionsOf(state, submitter, count));
+    return explain({ type: "submissions", submissions: [...local, ...inContest].slice(0, count) });
   },
   submission: async ({ node, state, guest, explain }, request) => {
     const local = guest === null ? node.practice.submissions.view(request.submission) : undefined;
@@ -92,9 +95,11 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
   disputable: ({ node, guest }, { submission }) => {
     const ledger = node.state.live?.ledger;
     const attempt = ledger?.submissions.get(submission)?.verdict?.statement.attempt ?? 1;
+
+    // A made-up dispute shows whether the log would refuse a real one.
     const challenge = { id: submission, signer: guest ?? node.id, submission, attempt, reason: "", result: null };
     const fault = ledger && validateChallenge(ledger, challenge);
-    return { type: "disputable", isPossible: !NEVER_HEARD.has(fault ?? "") };
+    return { type: "disputable", isPossible: !PERMANENT_REFUSALS.has(fault ?? "") };
   },
   print: async ({ node }, request) => ({ type: "printing", id: await requestPrint(node, request) }),
   practice: ({ node }) => ({

@@ -1,4 +1,9 @@
-/** The one way from an untrusted request to its handler, for the home page, a draft, a live contest and an archive. */
+/**
+ * The one way from an untrusted request to its handler, for the home page, a draft, a live contest and an archive.
+ *
+ * An operation is one call of the API, such as `submit`. Its contract has the schema of its request and the roles that
+ * may call it. A route is a contract with its handler. The target is what the handlers work on, such as a node.
+ */
 import type * as v from "valibot";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { OperationHooks } from "../client/wire.ts";
@@ -34,11 +39,13 @@ export function implement<Table extends Contracts, Target>(
   return Object.fromEntries(routes) as Routes<Target>;
 }
 
+/** Safe for an untrusted name, such as `constructor`. */
 export function routeNamed<Target>(routes: Routes<Target>, name: string): Route<Target> | undefined {
   return Object.hasOwn(routes, name) ? routes[name] : undefined;
 }
 
 interface Dispatch<Target> extends OperationHooks {
+  /** The caller's roles. One that the contract allows is enough. */
   readonly roles: readonly Role[];
   readonly target: Target;
   /** Runs in place of the handler once the request is allowed and valid, to refuse, cache or forward it. */
@@ -56,16 +63,17 @@ export async function route<Target>(
   request: unknown,
   { roles, target, around, signal = new AbortController().signal, ...hooks }: Dispatch<NoInfer<Target>>,
 ): Promise<unknown> {
-  const found = routeNamed(routes, name);
-  if (found === undefined) throw unknownOperation(name);
-  if (!found.allow.some((role) => roles.includes(role))) {
+  const operation = routeNamed(routes, name);
+  if (operation === undefined) throw unknownOperation(name);
+  if (!operation.allow.some((role) => roles.includes(role))) {
     // Only the machine's owner is told why. Anyone else could use the difference to list the operations.
-    if (roles.includes("owner") && found.allow.includes("organizer"))
+    if (roles.includes("owner") && operation.allow.includes("organizer"))
       throw new ApiError("DIKAST_NOT_AN_ORGANIZER", "only organizers can do this");
     throw unknownOperation(name);
   }
-  const parsed = parseRequest(found.request ?? nothing, request);
+
+  const parsed = parseRequest(operation.request ?? nothing, request);
   const context = { ...target, signal, emit: (progress: unknown) => (hooks.onProgress ?? hooks.onNews)?.(progress) };
-  const run = async (): Promise<unknown> => (await found.run(context, parsed as never)) ?? { type: "done" };
-  return await (around?.(run, found, parsed) ?? run());
+  const run = async (): Promise<unknown> => (await operation.run(context, parsed as never)) ?? { type: "done" };
+  return await (around?.(run, operation, parsed) ?? run());
 }

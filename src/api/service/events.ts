@@ -1,6 +1,9 @@
 /**
- * The event hub: turns a node's notices into the events of open pages. Listeners are keyed by viewer. An event for all
- * viewers is computed once and is one object, so that servers can also encode it once.
+ * The event hub: turns a node's notices, which are the events of its state machine, into the events of open pages.
+ * Listeners are keyed by viewer, who is the node's owner or a guest. An event for all viewers is computed once and is
+ * one object, so that servers can also encode it once.
+ *
+ * Most data is not pushed. A trigger makes the replies of some operations stale, and pages then read those again.
  */
 import { currentTime, defer, monotonicTime, poll, setInterval } from "../../../system/clock/index.ts";
 import {
@@ -67,41 +70,44 @@ export class EventHub {
   /** The listeners that read encrypted details only when they show them, and take vouchers with their receipts. */
   readonly #takingSummaries = new WeakSet<Listener>();
   /** Submissions that have got their receipt, until their submitter is told. */
-  readonly #accepted = new Set<Hash>();
+  readonly #newlyAccepted = new Set<Hash>();
   /** Submissions whose standings entry changed since the last flush. */
-  readonly #changed = new Set<Hash>();
+  readonly #changedInStandings = new Set<Hash>();
   /** Guests' submissions that had a notice since the last flush. One block brings several for each. */
   readonly #noticed = new Set<Hash>();
   /** Judged submissions that still lack their details, each with its deadline. */
-  readonly #awaited = new Map<Hash, number>();
+  readonly #detailDeadlines = new Map<Hash, number>();
   /** The place in the queue that each waiting submission was last shown with. */
-  readonly #places = new Map<Hash, number>();
+  readonly #queuePlaces = new Map<Hash, number>();
   /** Stale operations that have not been announced yet, by delay. */
   readonly #stale = new Map<number, Set<OperationName>>();
-  #placesAt = 0;
+  #placesSentAt = 0;
   #isFlushScheduled = false;
   #stop: (() => void) | undefined;
   /** The last status that was sent to all viewers, or to each of them. */
-  readonly #last = new Map<NodeId, { readonly key: string; readonly status: Status }>();
+  readonly #lastStatus = new Map<NodeId, { readonly key: string; readonly status: Status }>();
 
   constructor(node: ServiceNode, audience: Audience) {
     this.#node = node;
     this.#audience = audience;
   }
 
+  /** Sends `hello` and the status at once, and then every event until the returned function is called. */
   listen(viewer: NodeId, listener: Listener, takesSummaries = false): () => void {
     if (takesSummaries) this.#takingSummaries.add(listener);
     listener(this.#hello(viewer));
     const status = this.#audience.status(viewer);
     listener({ type: "status", status });
-    if (this.#hasOwnTimes() && !this.#last.has(viewer)) this.#last.set(viewer, { key: this.#keyOf(status), status });
-    const own = this.#listeners.get(viewer) ?? new Set();
-    this.#listeners.set(viewer, own.add(listener));
+    if (this.#hasOwnTimes() && !this.#lastStatus.has(viewer))
+      this.#lastStatus.set(viewer, { key: this.#comparableText(status), status });
+
+    const listeners = this.#listeners.get(viewer) ?? new Set();
+    this.#listeners.set(viewer, listeners.add(listener));
     this.#stop ??= this.#start();
     return () => {
-      if (own.delete(listener) && own.size === 0) {
+      if (listeners.delete(listener) && listeners.size === 0) {
         this.#listeners.delete(viewer);
-        this.#last.delete(viewer);
+        this.#lastStatus.delete(viewer);
       }
       if (this.#listeners.size > 0) return;
       this.#stop?.();
@@ -124,34 +130,38 @@ export class EventHub {
     }, POLL_INTERVAL_MS);
     return () => {
       stopPolling();
-      this.#places.clear();
+      this.#queuePlaces.clear();
       unsubscribe();
       stopLocal();
     };
   }
 
   #onNotice(notice: Notice): void {
-    if (notice.type === "submission-accepted") this.#accepted.add(notice.submission);
+    if (notice.type === "submission-accepted") this.#newlyAccepted.add(notice.submission);
     if ("submission" in notice) {
       // A page that gets the notice itself needs the submission first.
       const mayWait = this.#audience.isStatusThrottled && this.#audience.recipientOf(notice) === undefined;
       if (mayWait) this.#noticed.add(notice.submission);
       else this.#emitSubmission(notice.submission);
-      if (CHANGES_STANDINGS.has(notice.type)) this.#changed.add(notice.submission);
+      if (CHANGES_STANDINGS.has(notice.type)) this.#changedInStandings.add(notice.submission);
     }
     if (notice.type === "verdicts-confirmed") for (const id of notice.submissions) this.#emitSubmission(id);
+
+    // A notice about a problem must not reach a viewer whose own time has not started.
     const recipient = this.#audience.recipientOf(notice);
     const isAboutProblem =
       notice.type === "notice-posted" ? notice.problem !== null : notice.type === "question-answered";
     const viewers =
-      recipient === ANYONE && isAboutProblem ? this.#viewers().filter((each) => this.#isOpenTo(each)) : [recipient];
+      recipient === ANYONE && isAboutProblem ? this.#viewers().filter((viewer) => this.#isOpenTo(viewer)) : [recipient];
     for (const viewer of viewers)
       if (viewer !== undefined) this.#emit(viewer, { type: "notice", at: currentTime(), notice });
+
     // Only the owner's role can change, and only a guest can be removed.
     const { id } = this.#node;
     if (notice.type === "authority-passed" && this.#listeners.has(id)) this.#emit(id, this.#hello(id));
     if (notice.type === "guest-removed")
       this.#emit(notice.guest, { type: "ended", code: "DIKAST_REJECTED_BANNED", message: notice.reason });
+
     this.#invalidate(notice.type);
     // One block can change a hundred submissions; they go out as one event.
     if (this.#isFlushScheduled) return;
@@ -165,6 +175,7 @@ export class EventHub {
     return manifest?.windowMs !== undefined || live?.ledger.administration.timeline.extraMs !== undefined;
   }
 
+  /** The viewers for whom a status must be computed. */
   #viewers(): readonly NodeId[] {
     return this.#hasOwnTimes() ? [...this.#listeners.keys()] : [ANYONE];
   }
@@ -178,6 +189,8 @@ export class EventHub {
     if (what.length === 0) return;
     const delayMs = this.#audience.staleDelayMs(trigger);
     if (delayMs === 0 || viewer !== ANYONE) return this.#emit(viewer, { type: "changed", what });
+
+    // The first trigger starts the delay, and later ones join its event.
     const pending = this.#stale.get(delayMs);
     if (pending !== undefined) return what.forEach((name) => pending.add(name));
     const stale = new Set(what);
@@ -193,37 +206,41 @@ export class EventHub {
     this.#isFlushScheduled = false;
     for (const id of this.#noticed) this.#emitSubmission(id);
     this.#noticed.clear();
-    if (this.#changed.size > 0) {
+    if (this.#changedInStandings.size > 0) {
       if (this.#hasOwnTimes()) this.#emitOwnStandings();
       else this.#emitStandings();
-      this.#changed.clear();
+      this.#changedInStandings.clear();
       this.#invalidate("standings-changed");
     }
     if (!this.#audience.isStatusThrottled) this.#emitStatus();
   }
 
   #emitStandings(): void {
-    const shared = this.#audience.stateOf(ANYONE);
-    const change = standingsChange(shared, this.#changed);
+    const sharedState = this.#audience.stateOf(ANYONE);
+    const change = standingsChange(sharedState, this.#changedInStandings);
     this.#emit(ANYONE, { type: "standings", ...change });
     // The freeze does not hide a viewer's own verdicts from that viewer.
-    for (const id of change.hiddenFrom === null ? [] : this.#changed) {
-      const { at = 0, submitter = ANYONE } = shared.live?.ledger.submissions.get(id) ?? {};
+    for (const id of change.hiddenFrom === null ? [] : this.#changedInStandings) {
+      const { at = 0, submitter = ANYONE } = sharedState.live?.ledger.submissions.get(id) ?? {};
       if (at < (change.hiddenFrom ?? 0) || !this.#listeners.has(submitter)) continue;
-      const own = this.#audience.stateOf(submitter);
-      if (own !== shared) this.#emit(submitter, { type: "standings", ...standingsChange(own, [id]) });
+      const submitterState = this.#audience.stateOf(submitter);
+      if (submitterState !== sharedState)
+        this.#emit(submitter, { type: "standings", ...standingsChange(submitterState, [id]) });
     }
   }
 
   #emitOwnStandings(): void {
     for (const viewer of this.#listeners.keys())
-      this.#emit(viewer, { type: "standings", ...standingsChange(this.#audience.stateOf(viewer), this.#changed) });
+      this.#emit(viewer, {
+        type: "standings",
+        ...standingsChange(this.#audience.stateOf(viewer), this.#changedInStandings),
+      });
   }
 
   /** Only the submitter follows a submission's progress. */
   #emitSubmission(id: Hash): void {
-    this.#places.delete(id);
-    const isNew = this.#accepted.delete(id);
+    this.#queuePlaces.delete(id);
+    const isNew = this.#newlyAccepted.delete(id);
     const submitter = submitterOf(this.#node, id);
     const listeners = submitter && this.#listeners.get(submitter);
     if (submitter === undefined || listeners === undefined) return;
@@ -234,45 +251,46 @@ export class EventHub {
     const voucher = isNew && isSummary ? this.#audience.voucherFor?.(submitter, id) : undefined;
     this.#emit(submitter, { type: "submission", submission, ...(voucher && { voucher }) });
 
-    if (submission.place !== undefined) this.#places.set(id, submission.place);
-    if (submission.phase !== "settled" || submission.compileLog !== null || this.#awaited.has(id)) return;
-    this.#awaited.set(id, monotonicTime() + DETAILS_TIMEOUT_MS);
-    if (this.#awaited.size === 1) this.#pollDetails();
+    if (submission.place !== undefined) this.#queuePlaces.set(id, submission.place);
+    if (submission.phase !== "settled" || submission.compileLog !== null || this.#detailDeadlines.has(id)) return;
+    this.#detailDeadlines.set(id, monotonicTime() + DETAILS_TIMEOUT_MS);
+    if (this.#detailDeadlines.size === 1) this.#pollDetails();
   }
 
   /** A place changes with other people's verdicts, so no notice names the submission. */
   #emitPlaces(): void {
     const { outbox, live } = this.#node.state;
     const now = monotonicTime();
-    if (now - this.#placesAt < PLACE_MS * Math.min(outbox.size, live?.ledger.pending.size ?? 0)) return;
-    this.#placesAt = now;
+    if (now - this.#placesSentAt < PLACE_MS * Math.min(outbox.size, live?.ledger.pending.size ?? 0)) return;
+    this.#placesSentAt = now;
     for (const [id, { message }] of outbox) {
       if (live?.ledger.pending.has(id) !== true || !this.#listeners.has(message.signer)) continue;
       const place = submissionSummaryOf(this.#audience.stateOf(message.signer), id)?.place;
-      if (place !== this.#places.get(id)) this.#emitSubmission(id);
+      if (place !== this.#queuePlaces.get(id)) this.#emitSubmission(id);
     }
   }
 
   #pollDetails(): void {
     const timer = setInterval(() => {
-      for (const [id, deadline] of this.#awaited) {
+      for (const [id, deadline] of this.#detailDeadlines) {
         const hasArrived = typeof this.#node.state.details.get(id)?.compileLog === "string";
         // The entry is removed afterwards, so that emitting does not start to wait for it again.
         if (hasArrived) this.#emitSubmission(id);
-        if (hasArrived || monotonicTime() >= deadline) this.#awaited.delete(id);
+        if (hasArrived || monotonicTime() >= deadline) this.#detailDeadlines.delete(id);
       }
-      if (this.#awaited.size === 0) clearInterval(timer);
+      if (this.#detailDeadlines.size === 0) clearInterval(timer);
     }, DETAILS_POLL_INTERVAL_MS).unref();
   }
 
   #emitStatus(): void {
     for (const viewer of this.#viewers()) {
       const status = this.#audience.status(viewer);
-      const key = this.#keyOf(status);
-      const last = this.#last.get(viewer) ?? this.#last.get(ANYONE);
+      const key = this.#comparableText(status);
+      const last = this.#lastStatus.get(viewer) ?? this.#lastStatus.get(ANYONE);
       if (key === last?.key) continue;
-      this.#last.set(viewer, { key, status });
+      this.#lastStatus.set(viewer, { key, status });
       this.#emit(viewer, { type: "status", status });
+
       if (last === undefined) continue;
       if (last.status.frozen !== status.frozen) this.#invalidate("freeze-changed", viewer);
       if (last.status.phase !== status.phase) this.#invalidate("phase-changed", viewer);
@@ -280,7 +298,7 @@ export class EventHub {
     }
   }
 
-  #keyOf(status: Status): string {
+  #comparableText(status: Status): string {
     return JSON.stringify({ ...status, ...this.#audience.volatile });
   }
 

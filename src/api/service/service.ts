@@ -1,4 +1,10 @@
-/** A live contest as the node's owner uses it. */
+/**
+ * A live contest as the node's owner uses it, from the page, a command or a tool. Helpers such as the jury come through
+ * here too, with their own `roles`.
+ *
+ * If the owner has signed in with a team's login, the team's operations go to a host as a guest's would, and the rest
+ * stays here. `node.named` replaces the log's pseudonyms with the names that the viewer may know.
+ */
 import { problemFile } from "../handlers/problem-page.ts";
 import { seenBy } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
@@ -40,9 +46,9 @@ export class NodeService {
   /** Sends `hello` before it returns, then every event until the returned function is called. */
   listen(listener: (event: PageEvent) => void): () => void {
     const { node, teamLogin } = this.#options;
-    const own = (each: typeof listener): (() => void) =>
-      this.#events.listen(node.id, (event) => each(node.named(event)));
-    return teamLogin === undefined ? own(listener) : listenAsTeam(teamLogin, own, listener);
+    const listenAsOwner = (receiver: typeof listener): (() => void) =>
+      this.#events.listen(node.id, (event) => receiver(node.named(event)));
+    return teamLogin === undefined ? listenAsOwner(listener) : listenAsTeam(teamLogin, listenAsOwner, listener);
   }
 
   /** The typed form of {@link call}, for the owner's tools. Like commands, they get all the reasons in the log. */
@@ -58,9 +64,13 @@ export class NodeService {
   async call(name: string, request: unknown, hooks: CallHooks = {}, extraRole?: Role): Promise<unknown> {
     const { node, teamLogin } = this.#options;
     const reply = await this.#answer(name, request, hooks, extraRole);
+
+    // With `since`, the page names the version of a list that it has, and may get only the difference.
     const { since } = (request ?? {}) as { readonly since?: unknown };
     const mayPatch = node.organizing.isOrganizer && hooks.roles === undefined && ORGANIZER_LISTS.has(name);
     if (mayPatch && typeof since === "string") return this.#versions.answer(node.id, name, since, reply as object);
+
+    // A contestant's page does not show the reasons that the organizer gave for decisions about other teams.
     if (extraRole === "socket" || node.organizing.isOrganizer) return reply;
     // The team's host has already left out the other teams' reasons.
     return teamLogin?.team == null ? withoutOthersReasons(name, reply, node.id) : reply;
@@ -74,6 +84,7 @@ export class NodeService {
     const when = routeNamed(LIVE_ROUTES, name)?.when;
     if (when === "online") assertOnline(node);
     if (when === "complete") assertComplete(node);
+
     const team = teamLogin?.team ?? null;
     return await route(LIVE_ROUTES, name, request, {
       ...hooks,
@@ -106,6 +117,7 @@ export class NodeService {
   }
 }
 
+/** What a handler works on: the contest as this guest may see it, or with null as the owner does. */
 export function contextOf(options: ServiceOptions, guest: NodeId | null): Context {
   const { node } = options;
   const state = node.stateNow();

@@ -1,33 +1,36 @@
 /**
- * Downloads a bundle from all peers that have any of it, several at once, slow ones last. Each chunk is verified on
- * its own and offered to others at once. Peers that have only a part are preferred, because everybody needs those that
- * have it all. A chunk is never fetched through a relay that has it, because the relay would carry it twice.
+ * Downloads a bundle (a problem's or a compiler's files) from all peers that have any of it, several at once, slow ones
+ * last. The bundle's index has the hash of each chunk, so a chunk is verified on its own and offered to others at once.
+ * A peer's `have` is the bitmap of its chunks.
  *
- * If a peer takes much longer for a chunk than another would, that one is asked as well, and the first copy counts.
+ * - Peers that have only a part are preferred, because everybody needs those that have it all.
+ * - A sage (an organizer's node) is spared: it may decline a chunk that it has sent before, unless the request insists.
+ * - A chunk is never fetched through a relay that has it, because the relay would carry it twice.
+ * - If a peer takes much longer for a chunk than another would, that one is asked as well. This is a hedge, and the
+ *   first copy counts.
  */
-import type { Stream } from "@libp2p/interface";
-import { currentTime, delay, setTimeout, timeoutSignal } from "../../../system/clock/index.ts";
-import { logRoutine, NETWORK_ERRORS, PeerError } from "../../../system/errors/index.ts";
-import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
+import { currentTime, delay } from "../../../system/clock/index.ts";
+import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
+import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { PeerTiming } from "../../../protocol/model/machine.ts";
 import { timingOf } from "../network/direct-messages.ts";
-import { type Frames, framesOf } from "../network/frames.ts";
 import type { Libp2pHost } from "../network/host.ts";
-import { BUNDLE_CHUNK_BYTES, BUNDLE_READ_TIMEOUT_MS, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
+import { BUNDLE_CHUNK_BYTES, BUNDLE_STREAMS_PER_PEER_MAX } from "../network/limits.ts";
 import { bestConnection, routeOf } from "../network/paths.ts";
 import { shuffled } from "../network/shuffled.ts";
 import { type BundleFiles, openIndex, type PartialBundle } from "./bundle-files.ts";
 import { sparingMs, type Swarm } from "./sparing.ts";
 import { Turns } from "./turns.ts";
-import { answer, ANSWER_BYTES_MAX, BUNDLE_PROTOCOL, CHUNKS_WANTED_MAX, hasBit, question } from "./wire.ts";
+import { CHUNKS_WANTED_MAX, hasBit } from "./wire.ts";
 import { expectedDelayMs, slowAfterMs } from "../../../sessions/sending/index.ts";
+import { PeerStream } from "./peer-stream.ts";
 
 /** Peers asked at the same time for one bundle. */
 const SOURCES_MAX = 6;
 /** The number of chunks per request, which leaves others to be requested from other peers. */
 const WANTED_PER_QUESTION = 24;
 /** A peer with nothing new is asked again after this. */
-const AGAIN_MS = 120;
+const ASK_AGAIN_MS = 120;
 /**
  * After this many requests without a chunk, a peer is replaced by another; sooner if only a few are asked at a time.
  */
@@ -41,8 +44,6 @@ const SAGE_REST_MS = 30;
 const STALLED_MS = 8_000;
 /** A peer that failed is not asked again for this long. */
 const FAILED_MS = 3_000;
-/** Less than this is no progress, so a peer that trickles bytes is given up. */
-const PROGRESS_BYTES = 8 * 1024;
 /** What a chunk is assumed to take from a contestant that has not been timed yet. That is about 2 Mbit/s. */
 const UNMEASURED_CHUNK_MS = 1_000;
 const TICK_MS = 100;
@@ -80,14 +81,14 @@ async function attempt(id: Hash, options: FetchOptions): Promise<boolean> {
   const { files, signal } = options;
   // Another caller may have fetched it during the wait.
   if (await files.isComplete(id)) return true;
-  const known = await files.index(id);
-  const found = known === undefined ? await findIndex(id, options) : undefined;
-  const encoded = known?.encoded ?? found?.encoded;
+  const stored = await files.index(id);
+  const fetched = stored === undefined ? await findIndex(id, options) : undefined;
+  const encoded = stored?.encoded ?? fetched?.encoded;
   if (encoded === undefined || signal.aborted) return false;
   const partial = await files.resume(id, encoded);
   if (partial === undefined) return false;
   try {
-    await new Fetch(partial, options, found?.peer).run();
+    await new Download(partial, options, fetched?.peer).run();
   } finally {
     await partial.close();
   }
@@ -102,11 +103,11 @@ async function findIndex(
   const isRelayed = (peer: NodeId): number => Number(relayTo(options.host, peer) !== undefined);
   for (const peer of shuffled(options.sources()).sort((a, b) => isRelayed(a) - isRelayed(b))) {
     if (options.signal.aborted) return undefined;
-    const source = await Source.open(peer, options).catch(logRoutine(NETWORK_ERRORS, "ask a peer for a bundle"));
+    const source = await PeerStream.open(peer, options).catch(logRoutine(NETWORK_ERRORS, "ask a peer for a bundle"));
     try {
-      const found = await source?.ask(id, [], { index: true, insist: false });
-      if (found !== undefined && found.index.length > 0 && openIndex(id, found.index) !== undefined)
-        return { encoded: found.index, peer };
+      const reply = await source?.ask(id, [], { index: true, insist: false });
+      if (reply !== undefined && reply.index.length > 0 && openIndex(id, reply.index) !== undefined)
+        return { encoded: reply.index, peer };
     } catch (error) {
       // Another peer may have it.
       logRoutine(NETWORK_ERRORS, "ask a peer for a bundle's index")(error);
@@ -117,7 +118,7 @@ async function findIndex(
   return undefined;
 }
 
-class Fetch {
+class Download {
   readonly #partial: PartialBundle;
   readonly #options: FetchOptions;
   readonly #active = new Map<NodeId, { have: Uint8Array | undefined }>();
@@ -125,26 +126,27 @@ class Fetch {
   readonly #lastHave = new Map<NodeId, Uint8Array>();
   readonly #restUntilMs = new Map<NodeId, number>();
   /** Chunks that have been requested and have not arrived. */
-  readonly #asked = new Set<number>();
-  /** Those that a contestant has been asked for as well. */
+  readonly #requested = new Set<number>();
+  /** The requested chunks that a second contestant has been asked for. */
   readonly #hedged = new Set<number>();
   /** The chunks that each peer owes, and since when the next one is awaited. */
   readonly #awaited = new Map<NodeId, { readonly chunks: ReadonlySet<number>; readonly sinceMs: number }>();
   /** How long each peer took for its last chunk. */
   readonly #chunkMs = new Map<NodeId, number>();
-  readonly #open = new Set<Source>();
-  #progressMs = currentTime();
-  /** The last progress for which no sage had to repeat itself. */
-  #sharedMs = currentTime();
-  readonly #fraction = Math.random();
+  readonly #openStreams = new Set<PeerStream>();
+  #progressAt = currentTime();
+  /** When a chunk last arrived without insisting at a sage. */
+  #sharedProgressAt = currentTime();
+  /** Varies how long sages are spared, so that not all nodes insist at once. */
+  readonly #jitter = Math.random();
   #failure: Error | undefined;
   /** The peer to ask first. */
-  #first: NodeId | undefined;
+  #firstPeer: NodeId | undefined;
 
   constructor(partial: PartialBundle, options: FetchOptions, first: NodeId | undefined) {
     this.#partial = partial;
     this.#options = options;
-    this.#first = first;
+    this.#firstPeer = first;
   }
 
   /** @throws when the disk cannot be written. */
@@ -155,8 +157,9 @@ class Fetch {
       const free = shuffled(this.#sources()).filter(
         (peer) => !this.#active.has(peer) && (this.#restUntilMs.get(peer) ?? 0) <= nowMs,
       );
-      if (this.#first !== undefined && free.includes(this.#first)) free.unshift(this.#first);
-      this.#first = undefined;
+      if (this.#firstPeer !== undefined && free.includes(this.#firstPeer)) free.unshift(this.#firstPeer);
+      this.#firstPeer = undefined;
+
       const chosen = new Set(this.#slowLast(free).slice(0, Math.max(0, this.#sourcesMax() - this.#active.size)));
       // Slow peers may hold all the places.
       for (const peer of free) if (this.#isSage(peer) && this.#overdueFor(peer).length > 0) chosen.add(peer);
@@ -168,11 +171,13 @@ class Fetch {
         });
         working.add(work);
       }
+
       await Promise.race([...working, delay(TICK_MS)]);
       if (working.size === 0 && this.#nobodyIsLeft()) break;
     }
+
     // A slow peer may still be sending what a faster one has supplied.
-    if (this.#partial.missing.size === 0) for (const source of this.#open) source.close();
+    if (this.#partial.missing.size === 0) for (const source of this.#openStreams) source.close();
     await Promise.all(working);
     if (this.#failure !== undefined) throw this.#failure;
   }
@@ -186,10 +191,13 @@ class Fetch {
     return expectedDelayMs(timing, BUNDLE_CHUNK_BYTES, timing?.bytesPerSecond === undefined ? untimedMs : 0);
   }
 
-  /** The others keep their random order, or everyone would ask the same peer. Sages are spared, and set no standard. */
+  /**
+   * Moves slow peers to the end. The others keep their random order, or everyone would ask the same peer. Sages neither
+   * count as slow nor set the standard.
+   */
   #slowLast(peers: readonly NodeId[]): readonly NodeId[] {
     // Only slow peers may have what is missing.
-    if (currentTime() - this.#progressMs > INSIST_MS) return peers;
+    if (currentTime() - this.#progressAt > INSIST_MS) return peers;
     const delays = peers.filter((peer) => !this.#isSage(peer)).map((peer) => this.#delayOf(peer));
     // A peer that has not been timed must get its chance.
     const limitMs = Math.max(UNMEASURED_CHUNK_MS, slowAfterMs(Math.min(...delays)));
@@ -224,7 +232,7 @@ class Fetch {
     );
   }
 
-  /** There are peers that could be asked instead. */
+  /** Whether there are peers that could be asked instead. */
   #othersWait(): boolean {
     const nowMs = currentTime();
     return this.#sources().some((peer) => !this.#active.has(peer) && (this.#restUntilMs.get(peer) ?? 0) <= nowMs);
@@ -239,51 +247,49 @@ class Fetch {
   }
 
   #isOver(): boolean {
-    if (this.#options.isSpare?.() === true && currentTime() - this.#progressMs > INSIST_MS) return true;
-    return (
-      this.#partial.missing.size === 0 ||
-      this.#options.signal.aborted ||
-      this.#failure !== undefined ||
-      (currentTime() - this.#progressMs > STALLED_MS && this.#sparingLeftMs() < -FAILED_MS)
-    );
+    if (this.#options.isSpare?.() === true && currentTime() - this.#progressAt > INSIST_MS) return true;
+    if (this.#partial.missing.size === 0 || this.#options.signal.aborted || this.#failure !== undefined) return true;
+    // A stalled download ends only after insisting at the sages has had its chance.
+    return currentTime() - this.#progressAt > STALLED_MS && this.#sparingLeftMs() < -FAILED_MS;
   }
 
   #isSage(peer: NodeId): boolean {
     return this.#options.swarm?.isSage(peer) === true;
   }
 
+  /** How much longer to wait for other peers before insisting at a sage. Negative once that time is over. */
   #sparingLeftMs(): number {
     const { host, swarm, sources } = this.#options;
     const hasNeighbour = sources().some((peer) => !this.#isSage(peer) && relayTo(host, peer) === undefined);
-    const waitMs = sparingMs(this.#partial.index.length, swarm?.knownContestants ?? 0, hasNeighbour, this.#fraction);
-    return this.#sharedMs + waitMs - currentTime();
+    const waitMs = sparingMs(this.#partial.index.length, swarm?.knownContestants ?? 0, hasNeighbour, this.#jitter);
+    return this.#sharedProgressAt + waitMs - currentTime();
   }
 
   #insistsAt(peer: NodeId): boolean {
     if (this.#options.isSpare?.() === true) return false;
     if (this.#isSage(peer)) return this.#sparingLeftMs() <= 0;
-    return currentTime() - this.#progressMs > INSIST_MS || this.#sources().length === 1;
+    return currentTime() - this.#progressAt > INSIST_MS || this.#sources().length === 1;
   }
 
   #restMsOf(peer: NodeId): number {
-    if (!this.#isSage(peer)) return AGAIN_MS;
+    if (!this.#isSage(peer)) return ASK_AGAIN_MS;
     const leftMs = this.#sparingLeftMs();
     return Math.min(leftMs > 0 ? leftMs : INSIST_MS, SAGE_REST_MS * (this.#options.swarm?.knownContestants ?? 0));
   }
 
   async #fetchFrom(peer: NodeId): Promise<void> {
-    let source: Source | undefined;
+    let source: PeerStream | undefined;
     try {
-      source = await Source.open(peer, this.#options);
-      this.#open.add(source);
+      source = await PeerStream.open(peer, this.#options);
+      this.#openStreams.add(source);
       for (let emptyReplies = 0; !this.#isOver() && emptyReplies < EMPTY_REPLIES_MAX; ) {
-        const got = await this.#askOnce(peer, source);
-        if (got === "bad") return;
-        if (got === "some") emptyReplies = 0;
+        const outcome = await this.#askOnce(peer, source);
+        if (outcome === "bad") return;
+        if (outcome === "some") emptyReplies = 0;
         else {
           emptyReplies += 1;
           // The first request only asks which chunks the peer has.
-          if (emptyReplies > 1) await delay(AGAIN_MS);
+          if (emptyReplies > 1) await delay(ASK_AGAIN_MS);
           if (emptyReplies > 1 && this.#isSage(peer)) break;
           if (this.#givesTooLittle(peer, emptyReplies) && this.#othersWait()) break;
         }
@@ -294,18 +300,20 @@ class Fetch {
       this.#lastHave.set(peer, NOTHING);
       this.#restUntilMs.set(peer, currentTime() + FAILED_MS);
     } finally {
-      if (source !== undefined) this.#open.delete(source);
+      if (source !== undefined) this.#openStreams.delete(source);
       source?.close();
     }
   }
 
-  async #askOnce(peer: NodeId, source: Source): Promise<"some" | "none" | "bad"> {
+  /** Sends one request, and stores the chunks that come. `bad` means that the peer has broken the protocol. */
+  async #askOnce(peer: NodeId, source: PeerStream): Promise<"some" | "none" | "bad"> {
     const state = this.#active.get(peer);
     const unasked = this.#wantedFrom(peer);
     const overdue = unasked.length > 0 ? [] : this.#overdueFor(peer).filter((chunk) => this.#canGive(peer, chunk));
     const isHedge = overdue.length > 0;
     const wanted = isHedge ? overdue.slice(0, WANTED_PER_QUESTION) : unasked;
-    const requested = isHedge ? this.#hedged : this.#asked;
+
+    const requested = isHedge ? this.#hedged : this.#requested;
     // The sage may turn out to be slow too, so a contestant can still be the third.
     const marked = new Set(isHedge && this.#isSage(peer) ? [] : wanted.filter((chunk) => !requested.has(chunk)));
     for (const chunk of marked) requested.add(chunk);
@@ -315,33 +323,36 @@ class Fetch {
       reserved.delete(chunk);
       if (marked.delete(chunk)) requested.delete(chunk);
     };
+
     try {
       this.#awaited.set(peer, { chunks: reserved, sinceMs: currentTime() });
       const insist = !isHedge && this.#insistsAt(peer);
       const noteProgress = (): void => {
-        this.#progressMs = currentTime();
-        if (!insist || !this.#isSage(peer)) this.#sharedMs = this.#progressMs;
+        this.#progressAt = currentTime();
+        if (!insist || !this.#isSage(peer)) this.#sharedProgressAt = this.#progressAt;
       };
-      const found = await source.ask(this.#partial.index.id, wanted, { index: false, insist });
-      if (found === undefined) return this.#rest(peer);
-      if (state !== undefined) state.have = found.have;
-      this.#lastHave.set(peer, found.have);
-      const coming = new Set(found.chunks);
-      if (found.chunks.some((chunk) => !wanted.includes(chunk))) return this.#rest(peer);
+      const reply = await source.ask(this.#partial.index.id, wanted, { index: false, insist });
+      if (reply === undefined) return this.#distrust(peer);
+      if (state !== undefined) state.have = reply.have;
+      this.#lastHave.set(peer, reply.have);
+
+      const coming = new Set(reply.chunks);
+      if (reply.chunks.some((chunk) => !wanted.includes(chunk))) return this.#distrust(peer);
       for (const chunk of wanted) if (!coming.has(chunk)) release(chunk);
-      for (const chunk of found.chunks) {
+
+      for (const chunk of reply.chunks) {
         const sinceMs = currentTime();
         const bytes = await source.chunk(noteProgress);
         this.#chunkMs.set(peer, currentTime() - sinceMs);
         this.#awaited.set(peer, { chunks: reserved, sinceMs: currentTime() });
-        const good = await this.#partial.put(chunk, bytes);
+        const isValid = await this.#partial.put(chunk, bytes);
         release(chunk);
-        if (!good) return this.#rest(peer);
+        if (!isValid) return this.#distrust(peer);
         noteProgress();
         const total = this.#partial.index.chunkHashes.length;
         this.#options.onProgress?.(total - this.#partial.missing.size, total);
       }
-      return found.chunks.length > 0 ? "some" : "none";
+      return reply.chunks.length > 0 ? "some" : "none";
     } finally {
       this.#awaited.delete(peer);
       for (const chunk of wanted) release(chunk);
@@ -354,7 +365,7 @@ class Fetch {
     // The second peer may be as slow as the first, so a sage can still be the third.
     const mayAsk = (chunk: number): boolean => this.#isSage(peer) || !this.#hedged.has(chunk);
     const overdue = [...this.#awaited]
-      .filter(([other, { sinceMs }]) => Math.max(currentTime() - sinceMs, this.#delayOf(other, 0)) > limitMs)
+      .filter(([owing, { sinceMs }]) => Math.max(currentTime() - sinceMs, this.#delayOf(owing, 0)) > limitMs)
       .flatMap(([, { chunks }]) => [...chunks])
       .filter((chunk) => this.#partial.missing.has(chunk) && mayAsk(chunk));
     return [...new Set(overdue)];
@@ -367,7 +378,7 @@ class Fetch {
   }
 
   /** The peer lies or has a broken disk, so others are used for a while. */
-  #rest(peer: NodeId): "bad" {
+  #distrust(peer: NodeId): "bad" {
     this.#lastHave.set(peer, NOTHING);
     this.#restUntilMs.set(peer, currentTime() + STALLED_MS);
     return "bad";
@@ -383,11 +394,11 @@ class Fetch {
     const atRelay = this.#haveAtRelay(peer);
     if (atRelay === undefined) return [];
     const free = [...this.#partial.missing].filter(
-      (chunk) => !this.#asked.has(chunk) && hasBit(have, chunk) && !hasBit(atRelay, chunk),
+      (chunk) => !this.#requested.has(chunk) && hasBit(have, chunk) && !hasBit(atRelay, chunk),
     );
     // A sage decides for itself whether it has capacity to spare.
     const isSpared = this.#isWhole(have) && !this.#isSage(peer);
-    if (isSpared && currentTime() - this.#progressMs < AGAIN_MS * 4 && this.#othersCanGive()) return [];
+    if (isSpared && currentTime() - this.#progressAt < ASK_AGAIN_MS * 4 && this.#othersCanGive()) return [];
     return shuffled(free).slice(0, this.#isSage(peer) ? CHUNKS_WANTED_MAX : WANTED_PER_QUESTION);
   }
 
@@ -404,7 +415,7 @@ class Fetch {
         have !== undefined &&
         have.length > 0 &&
         !this.#isWhole(have) &&
-        missing.some((chunk) => hasBit(have, chunk) && !this.#asked.has(chunk)),
+        missing.some((chunk) => hasBit(have, chunk) && !this.#requested.has(chunk)),
     );
   }
 }
@@ -412,70 +423,6 @@ class Fetch {
 function isDiskError(error: unknown): error is Error {
   const { code } = error as { readonly code?: unknown };
   return error instanceof Error && typeof code === "string" && /^(ENOSPC|EDQUOT|EIO|EROFS|EACCES)$/.test(code);
-}
-
-/** One stream to one peer: a request, its reply, and then the chunks. */
-class Source {
-  readonly #stream: Stream;
-  readonly #frames: Frames;
-  readonly #signal: AbortSignal;
-
-  private constructor(stream: Stream, signal: AbortSignal) {
-    this.#stream = stream;
-    this.#signal = signal;
-    const largest = Math.max(ANSWER_BYTES_MAX, BUNDLE_CHUNK_BYTES);
-    this.#frames = framesOf(stream, { maxDataLength: largest, maxBufferSize: 8 * largest });
-  }
-
-  static async open(peer: NodeId, { host, signal }: FetchOptions): Promise<Source> {
-    const connection = bestConnection(host, peer);
-    if (connection === undefined) throw new PeerError("not connected");
-    const limited = AbortSignal.any([signal, timeoutSignal(BUNDLE_READ_TIMEOUT_MS)]);
-    const stream = await connection.newStream(BUNDLE_PROTOCOL, { signal: limited, runOnLimitedConnection: true });
-    return new Source(stream, signal);
-  }
-
-  async ask(
-    bundle: Hash,
-    wanted: readonly number[],
-    flags: { readonly index: boolean; readonly insist: boolean },
-  ): Promise<codec.ShapeOf<typeof answer> | undefined> {
-    const options = { signal: this.#limited() };
-    await this.#frames.write(codec.encode(question, { bundle, wanted, ...flags }), options);
-    const frame = await this.#frames.read(options);
-    return codec.decode(answer, frame.subarray(), ANSWER_BYTES_MAX);
-  }
-
-  /** A chunk may take minutes on a slow line, as long as its bytes keep arriving. */
-  async chunk(onProgress: () => void): Promise<Uint8Array> {
-    const stalled = new AbortController();
-    const watch = (): NodeJS.Timeout => setTimeout(() => stalled.abort(), BUNDLE_READ_TIMEOUT_MS);
-    let timer = watch();
-    let bytes = 0;
-    const onBytes = ({ data }: { readonly data: { readonly byteLength: number } }): void => {
-      bytes += data.byteLength;
-      if (bytes < PROGRESS_BYTES) return;
-      bytes = 0;
-      clearTimeout(timer);
-      timer = watch();
-      onProgress();
-    };
-    this.#stream.addEventListener("message", onBytes);
-    try {
-      return (await this.#frames.read({ signal: AbortSignal.any([this.#signal, stalled.signal]) })).subarray();
-    } finally {
-      clearTimeout(timer);
-      this.#stream.removeEventListener("message", onBytes);
-    }
-  }
-
-  close(): void {
-    this.#stream.abort(new Error("done"));
-  }
-
-  #limited(): AbortSignal {
-    return AbortSignal.any([this.#signal, timeoutSignal(BUNDLE_READ_TIMEOUT_MS)]);
-  }
 }
 
 function relayTo(host: Libp2pHost, peer: NodeId): NodeId | undefined {

@@ -1,4 +1,13 @@
-/** The real network: puts the libp2p host, the peer manager, direct messages, gossip and discovery together. */
+/**
+ * The real network: puts the libp2p host, the peer manager, direct messages, gossip and discovery together.
+ *
+ * - The book has every known peer's addresses. A peer with `keep` is a sage (an organizer's node), and is always
+ *   dialled.
+ * - Traversal gets through routers, by port mapping, hole punching or a relay.
+ * - The DHT (distributed hash table) finds peers, and those who have a bundle of problem files.
+ * - In a crowd there are too many peers to connect to all. A node then has a limited number of places for connections,
+ *   and its role in the contest says which ones it must keep.
+ */
 import type { PeerId } from "@libp2p/interface";
 import { peerIdFromPrivateKey } from "@libp2p/peer-id";
 import { currentTime } from "../../../system/clock/index.ts";
@@ -92,12 +101,12 @@ export class Libp2pNetwork implements Network {
   readonly #counters = { sent: 0, received: 0, published: 0, gossiped: 0, dropped: 0, malformed: 0 };
   #handlers: NetworkHandlers | undefined;
   readonly #discovery: Discovery;
-  /** Until when each is expected to dial this node. */
+  /** The peers that are expected to dial this node, and until when it waits for them. */
   #callers = new Map<NodeId, number>();
   #isSage = false;
   #nextForgetMs = 0;
   #nextAnnounceMs = 0;
-  readonly #finding = new Set<Hash>();
+  readonly #bundlesInLookup = new Set<Hash>();
 
   /** Use `createLibp2pNetwork`. */
   constructor(
@@ -128,18 +137,19 @@ export class Libp2pNetwork implements Network {
       },
     );
     this.#dht = new Dht(host, this.#book, {
-      learn: (peer, addresses) => this.#hear(peer, addresses, "others"),
+      learn: (peer, addresses) => this.#learnUnlessHearsay(peer, addresses, "others"),
       connect: async (peer) => await this.#peers.connect(peer),
     });
     this.#traversal = new Traversal(host, id, this.#book, options, {
       connected: () => this.#peers.connectedPeers(),
       dial: async (peer, addresses) => {
-        this.#hear(peer, addresses, "others");
+        this.#learnUnlessHearsay(peer, addresses, "others");
         await this.connect(peer).catch(logRoutine(NETWORK_ERRORS, "connect to a peer"));
       },
       onPathsChanged: (peer) => this.#peers.onPathsChanged(peer),
       onAddressesChanged: () => this.#discovery.announce(),
     });
+
     const events: DirectMessageEvents = {
       mayReceive: options.mayReceive ?? (() => true),
       onMessage: (from, message, via) => {
@@ -160,6 +170,7 @@ export class Libp2pNetwork implements Network {
       publishTo: (peer, encoded) => this.#gossip.writeTo(peer, encoded),
     };
     this.#direct = new DirectMessages(host, events, options.budget);
+
     this.#peers = new PeerManager(host, id, this.#book, {
       gossip: this.#gossip,
       onBestPath: (peer) => this.#direct.onPathsChanged(peer),
@@ -170,7 +181,7 @@ export class Libp2pNetwork implements Network {
     });
     this.#discovery = new Discovery(host, this.#book, this.#peers, {
       addresses: () => this.addresses(),
-      learn: (peer, addresses, source) => this.#hear(peer, addresses, source),
+      learn: (peer, addresses, source) => this.#learnUnlessHearsay(peer, addresses, source),
       wanted: () => this.#wanted(),
       search: async (peer, isFound) => {
         if (this.#usesDht()) await this.#dht.search(peer, isFound);
@@ -209,6 +220,7 @@ export class Libp2pNetwork implements Network {
     await serveTime(this.host);
     await this.guestPipes.start();
     await this.#traversal.handleProtocols();
+
     await startHost(this.host, this.#options.listen);
     this.#gossip.start({
       onGossip: (from, message) => {
@@ -271,8 +283,8 @@ export class Libp2pNetwork implements Network {
   /** Reads the clocks of a few connected peers, sages first. */
   async clocks(): Promise<readonly ClockReading[]> {
     const connected = this.#book.all().filter(({ id }) => this.#peers.isConnected(id));
-    const asked = connected.toSorted((a, b) => Number(b.keep) - Number(a.keep)).slice(0, CLOCKS_ASKED_MAX);
-    const readings = await Promise.all(asked.map(async ({ id }) => await readClockOf(this.host, id)));
+    const sampled = connected.toSorted((a, b) => Number(b.keep) - Number(a.keep)).slice(0, CLOCKS_ASKED_MAX);
+    const readings = await Promise.all(sampled.map(async ({ id }) => await readClockOf(this.host, id)));
     return readings.filter((reading) => reading !== undefined);
   }
 
@@ -305,25 +317,25 @@ export class Libp2pNetwork implements Network {
   /** Learns who has a bundle, and dials them. */
   async findBundle(bundle: Hash): Promise<readonly NodeId[]> {
     if (!this.#usesDht()) {
-      this.#meetSomebody();
+      this.#dialRandomPeer();
       return [];
     }
     // Allows one lookup per bundle at a time, because a node that lacks it asks repeatedly.
-    if (this.#finding.has(bundle)) return [];
-    this.#finding.add(bundle);
+    if (this.#bundlesInLookup.has(bundle)) return [];
+    this.#bundlesInLookup.add(bundle);
     const providers: NodeId[] = [];
     for await (const id of this.#dht.providersOf(bundle)) {
       if (id === this.id) continue;
       this.#peers.want(id);
       providers.push(id);
-      if (providers.filter((each) => this.#book.get(each)?.failures === 0).length >= PROVIDERS_DIALLED) break;
+      if (providers.filter((provider) => this.#book.get(provider)?.failures === 0).length >= PROVIDERS_DIALLED) break;
     }
-    this.#finding.delete(bundle);
+    this.#bundlesInLookup.delete(bundle);
     return providers;
   }
 
-  /** If all peers are already known, they are tried one at a time. */
-  #meetSomebody(): void {
+  /** In a small network all peers are known, so a bundle is found by trying them one at a time. */
+  #dialRandomPeer(): void {
     const strangers = this.#book.all().filter(({ id }) => !this.#peers.isConnected(id));
     const chosen = strangers[Math.floor(Math.random() * strangers.length)];
     if (chosen !== undefined) this.#peers.want(chosen.id);
@@ -336,10 +348,10 @@ export class Libp2pNetwork implements Network {
 
   /** How this node is connected and what stands in its way, for diagnostics. */
   connectivity(): Connectivity {
-    const found = this.#traversal.connectivity();
+    const connectivity = this.#traversal.connectivity();
     return this.#isSage && this.#peers.isFull
-      ? { ...found, trouble: troubleOfFullSage(lastingPlacesOf(this.#needs().places)) }
-      : found;
+      ? { ...connectivity, trouble: troubleOfFullSage(lastingPlacesOf(this.#needs().places)) }
+      : connectivity;
   }
 
   /** In Mbit/s. */
@@ -393,10 +405,12 @@ export class Libp2pNetwork implements Network {
     this.#handlers?.onPeerDisconnected(id);
   }
 
+  /** The peers to dial, because messages wait for them. */
   #wanted(): readonly NodeId[] {
     return this.#direct.wanted().filter((id) => (this.#callers.get(id) ?? 0) <= currentTime());
   }
 
+  /** In a crowd, the peer with the smaller id dials first, so that two nodes do not dial each other at once. */
   #awaitsCall(peer: NodeId): boolean {
     if (!this.#book.isCrowd || peer > this.id) return false;
     const nowMs = currentTime();
@@ -405,6 +419,7 @@ export class Libp2pNetwork implements Network {
     return (this.#callers.get(peer) ?? 0) > nowMs;
   }
 
+  /** How many connections this node may have, and how much it needs the one to each peer. */
   #needs(): Needs {
     const { partners, clusters } = this.#options.role?.() ?? NO_ROLE;
     const required = new Set([...partners, ...this.#traversal.relays()]);
@@ -435,6 +450,7 @@ export class Libp2pNetwork implements Network {
       this.#postponeAnnouncing(nowMs);
       void this.#dht.announceNext();
     }
+
     if (nowMs < this.#nextForgetMs) return;
     this.#nextForgetMs = nowMs + FORGET_EVERY_MS;
     const departed = this.#options.departed?.().filter((id) => !this.#peers.isConnected(id)) ?? [];
@@ -442,7 +458,7 @@ export class Libp2pNetwork implements Network {
   }
 
   /** A connected peer announces its own addresses, and hearsay about it may be outdated. */
-  #hear(id: NodeId, addresses: readonly string[], source: "itself" | "others"): void {
+  #learnUnlessHearsay(id: NodeId, addresses: readonly string[], source: "itself" | "others"): void {
     const isFirstHand = this.#peers.isConnected(id) && this.#book.get(id)?.addresses.length !== 0;
     if (source === "itself" || !isFirstHand) this.#learn(id, addresses, false, source);
   }
@@ -476,6 +492,8 @@ export async function createLibp2pNetwork(options: Libp2pNetworkOptions): Promis
   invariant(id !== undefined, "a secp256k1 key makes a node id");
   const topic = `/dikast/1/${options.contest}`;
   const { sharing = sharingOf(options.contest) } = options;
+
+  // The host and the network refer to each other.
   let network: Libp2pNetwork | undefined;
   const host = await createHost({
     privateKey,

@@ -1,6 +1,12 @@
 /**
- * Turns a contest folder into sealed bundles, their keys, the beacon's secret and the signed manifest. They are stored
- * in the data directory, so a restarted sage serves the same contest.
+ * Turns a contest folder into what its sage (the organizer's node) serves: an encrypted bundle for each problem, their
+ * keys, and the signed manifest with the rules. They are stored in the data directory, so a restarted sage serves the
+ * same contest.
+ *
+ * - The beacon is a hash chain whose tip is in the manifest. Revealing its links gives random values that no one can
+ *   choose.
+ * - A seat is one sage's authority, which can pass to another machine.
+ * - The recovery key lets the organizer appoint such a machine: a standby, or a successor after a loss.
  */
 import { randomBytes } from "node:crypto";
 import path from "node:path";
@@ -89,6 +95,8 @@ const CONTEST_FILE = stateFile("contest.json", savedContest, {
 const ATTEMPTS_MAX = 4;
 /** Far more changes than a round gets. The first contest always stays, because most people have its link. */
 const PREDECESSORS_MAX = 32;
+/** As many as the manifest takes for one sage. */
+const SAGE_ADDRESSES_MAX = 8;
 
 export interface OrganizedContest {
   readonly manifest: SignedMessage;
@@ -159,22 +167,26 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     throw new OrganizerError("DIKAST_CONTEST_LANGUAGES", "this sandbox has none of the languages of the contest");
   }
   if (!options.deterministic) await requireDockerContest(contest, options.dataDirectory);
+
   const listen = await Promise.all(options.listen.map(withFixedPort));
   const addresses = options.announce.length > 0 ? options.announce : listen.flatMap(reachableFrom);
-  const { problems, problemKeys } = await packed({ ...options, contest }, settings.evaluators);
+  const { problems, problemKeys } = await packProblems({ ...options, contest }, settings.evaluators);
   const packs = "packs" in options.profile ? await addPacks(contest, languages, options.profile, options.files) : [];
+
+  // A contest that replaces another keeps its token and its recovery key.
   const secret = new Uint8Array(randomBytes(32));
   const token = registration.policy === "token" ? (replaced?.token ?? toHex(new Uint8Array(randomBytes(12)))) : null;
   const previousRound = replaced?.previousRound ?? options.previousRound?.contest;
   const recoverySecret =
     (replaced ?? options.previousRound)?.recoverySecret ?? new Uint8Array(randomBytes(RECOVERY_SECRET_BYTES));
+
   const others = otherSages(contest, signer.id);
   const manifest: Manifest = {
     ...settings,
     protocol: PROTOCOL,
     organizer: signer.id,
     recoveryKey: publicIdOf(recoveryKeyFor(recoverySecret, "sign")),
-    problems: problems.map((problem) => narrowed(problem, languages)),
+    problems: problems.map((problem) => withCommonLanguages(problem, languages)),
     judgeProfile: options.profile.hash as Hash,
     ...(options.deterministic && "parts" in options.profile
       ? { sandbox: { kind: options.profile.sandbox, languages: languageProfilesOf(options.profile) } }
@@ -183,13 +195,13 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     deterministic: options.deterministic,
     attemptsMax: ATTEMPTS_MAX,
     sages: [
-      { id: signer.id, addresses: addresses.slice(0, 8) },
+      { id: signer.id, addresses: addresses.slice(0, SAGE_ADDRESSES_MAX) },
       ...others.map(({ id, addresses }) => ({ id, addresses })),
     ],
     registration: {
       ...registration,
       tokenHash: token === null ? null : hashOf(new TextEncoder().encode(token)),
-      allowed: registration.allowed.map(nodeId),
+      allowed: registration.allowed.map(requireNodeId),
       fillsClusters: true,
     },
     beacon: [
@@ -201,10 +213,11 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   };
   const fault = validateManifest(manifest);
   if (fault !== undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `the contest cannot be run: ${fault}`);
+
   const message = signManifest(signer, manifest);
   await keepAppearance(options.dataDirectory, contest);
   const parts: Record<string, ProblemParts> = {};
-  const files = await fingerprintsOf(contest, (id, each) => (parts[id] = each));
+  const files = await fingerprintsOf(contest, (id, fingerprints) => (parts[id] = fingerprints));
   return await keepOrganized(options.dataDirectory, {
     manifest: message,
     problemKeys,
@@ -231,34 +244,35 @@ export function predecessorsAfter({ predecessors = [], manifest }: OrganizedCont
 export async function moveSage(
   directory: string,
   { contest: _contest, chain: _chain, ...organized }: OrganizedContest,
-  wanted: { readonly listen: readonly string[] | undefined; readonly announce: readonly string[] | undefined },
+  changes: { readonly listen: readonly string[] | undefined; readonly announce: readonly string[] | undefined },
 ): Promise<OrganizedContest> {
-  const listen = wanted.listen === undefined ? organized.listen : await Promise.all(wanted.listen.map(withFixedPort));
-  const addresses = (wanted.announce ?? listen.flatMap(reachableFrom)).slice(0, 8);
+  const listen = changes.listen === undefined ? organized.listen : await Promise.all(changes.listen.map(withFixedPort));
+  const addresses = (changes.announce ?? listen.flatMap(reachableFrom)).slice(0, SAGE_ADDRESSES_MAX);
   return await keepOrganized(directory, { ...organized, listen, addresses });
 }
 
 /** The problem's languages that the contest also allows. Omitted if it accepts all of the contest's. */
-function narrowed(problem: ProblemEntry, languages: readonly Language[]): ProblemEntry {
-  const { languages: own, ...rest } = problem;
-  if (own === undefined || problem.outputOnly !== undefined) return problem;
-  const common = languages.filter((language) => own.includes(language));
+function withCommonLanguages(problem: ProblemEntry, languages: readonly Language[]): ProblemEntry {
+  const { languages: accepted, ...rest } = problem;
+  if (accepted === undefined || problem.outputOnly !== undefined) return problem;
+  const common = languages.filter((language) => accepted.includes(language));
   if (common.length === 0)
     throw new OrganizerError(
       "DIKAST_CONTEST_LANGUAGES",
-      `no one could solve ${problem.label}: its package accepts ${own.join(", ")}, the contest ${languages.join(", ")}`,
+      `no one could solve ${problem.label}: its package accepts ${accepted.join(", ")}, the contest ${languages.join(", ")}`,
     );
   return common.length === languages.length ? rest : { ...rest, languages: common };
 }
 
 /** Packs the problems into the node's own folder, and returns their manifest entries. */
-async function packed(
+async function packProblems(
   { contest, files, dataDirectory }: OrganizeOptions,
   evaluators: Manifest["evaluators"],
 ): Promise<{
   readonly problems: readonly ProblemEntry[];
   readonly problemKeys: OrganizedContest["problemKeys"];
 }> {
+  // A contest that was packed earlier brings its bundles and keys.
   if ("entries" in contest) {
     await adoptBundles(contest, path.join(dataDirectory, "bundles"));
     const keys = [...contest.keys].map(([problem, key]) => ({ problem, key }));
@@ -267,6 +281,7 @@ async function packed(
       problemKeys: keys.filter(({ problem }) => contest.entries.some(({ id }) => id === problem)),
     };
   }
+
   if (contest.problems.length === 0)
     throw new OrganizerError("DIKAST_CONTEST_EMPTY", `there is no problem package in ${contest.directory}`);
   const problemKeys: { problem: string; key: Uint8Array }[] = [];
@@ -290,23 +305,23 @@ function otherSages({ network }: ContestPlan, self: NodeId): readonly OtherSage[
   return (network.sages ?? [])
     .filter(({ id }) => id !== self)
     .map(({ id, addresses, beacon }) => ({
-      id: nodeId(id),
-      addresses: addresses.slice(0, 8),
-      beacon: beacon === undefined ? null : hash(beacon),
+      id: requireNodeId(id),
+      addresses: addresses.slice(0, SAGE_ADDRESSES_MAX),
+      beacon: beacon === undefined ? null : requireChainTip(beacon),
     }));
 }
 
-function nodeId(text: string): NodeId {
+function requireNodeId(text: string): NodeId {
   const id = parseNodeId(text);
   if (id === undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `"${text}" is not a node id`);
   return id;
 }
 
-function hash(text: string): Hash {
-  const found = parseHash(text);
-  if (found === undefined)
+function requireChainTip(text: string): Hash {
+  const tip = parseHash(text);
+  if (tip === undefined)
     throw new OrganizerError("DIKAST_CONTEST_INVALID", `"${text}" is not the tip of a beacon chain`);
-  return found;
+  return tip;
 }
 
 export type Organized = Omit<OrganizedContest, "contest" | "chain">;
@@ -314,10 +329,10 @@ export type Organized = Omit<OrganizedContest, "contest" | "chain">;
 /** Marks this data directory as a sage's. */
 export async function keepOrganized(directory: string, organized: Organized): Promise<OrganizedContest> {
   await save(directory, organized);
-  return completed(organized);
+  return withDerivedFields(organized);
 }
 
-function completed(organized: Organized): OrganizedContest {
+function withDerivedFields(organized: Organized): OrganizedContest {
   const { manifest, secret } = organized;
   const contest = contestIdOf(manifest);
   const opened = openManifest(nobleVerifier, contest, manifest);
@@ -360,5 +375,5 @@ export async function loadOrganized(directory: string): Promise<OrganizedContest
   const saved = CONTEST_FILE.read(directory);
   if (saved === undefined) return undefined;
   const { beaconSecret, seat, ...rest } = saved;
-  return completed({ ...rest, secret: beaconSecret, seat: parseNodeId(seat) ?? saved.manifest.signer });
+  return withDerivedFields({ ...rest, secret: beaconSecret, seat: parseNodeId(seat) ?? saved.manifest.signer });
 }

@@ -1,4 +1,10 @@
-/** Replaces a problem by sealing a corrected package, or a different one. */
+/**
+ * Prepares the replacement of a problem: it checks and encrypts a corrected package, or a different one (a swap), and
+ * builds the admin command that tells the contest about it.
+ *
+ * `running` is the contest's manifest, with its signed rules and problems. `organized` has the keys that the
+ * organizer's node has stored. Both are undefined without a data directory.
+ */
 import { randomBytes } from "node:crypto";
 import path from "node:path";
 import { currentTime } from "../../../system/clock/index.ts";
@@ -65,10 +71,10 @@ export interface Replacement {
   };
 }
 
-/** Reads the fixed package from the contest folder. `named` is its short name or label. @throws OrganizerError */
+/** Reads the fixed package from the contest folder. `problemName` is its short name or label. @throws OrganizerError */
 export async function replacementOf(
   directory: string,
-  named: string,
+  problemName: string,
   reason: string,
   files: BundleFiles,
   /** The sage's data directory. A contest with secret tests needs the root keys that are stored there. */
@@ -84,68 +90,89 @@ export async function replacementOf(
   const key = toHex(new Uint8Array(randomBytes(32)));
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
-  const signed = running?.problems.map((each) => ({ ...each, shortName: organized?.folderNames?.[each.id] }));
-  const unchecked = packageFor(named, await generatedContestIn(directory, running, check), signed);
+  const signed = running?.problems.map((candidate) => ({
+    ...candidate,
+    shortName: organized?.folderNames?.[candidate.id],
+  }));
+
+  // Checking may regenerate tests, so the folder is read again afterwards.
+  const unchecked = packageFor(problemName, await generatedContestIn(directory, running, check), signed);
   const { findings } = await check(unchecked.package.directory, running?.deterministic !== false);
   requireUsableCheckers(findings);
   const folder = await contestIn(directory, running);
-  const found = packageFor(named, folder, signed);
-  if (running?.deterministic === false) requireDockerProblem(found.package.problem);
-  const before = running?.problems.find(({ id }) => id === found.id);
-  const entry = before ?? { rootKeyHash: undefined };
+  const incoming = packageFor(problemName, folder, signed);
+  if (running?.deterministic === false) requireDockerProblem(incoming.package.problem);
+
+  // What the contest has signed about this problem, and whether this is still the same one.
+  const signedEntry = running?.problems.find(({ id }) => id === incoming.id);
+  const entry = signedEntry ?? { rootKeyHash: undefined };
   const hasSecrets = entry.rootKeyHash !== undefined;
-  const firstKey = organized?.problemKeys.find((each) => each.problem === found.id)?.key;
-  const signedName = (before && firstKey && openTitle(before, statementKeyOf(firstKey, before))) ?? before?.name;
-  const isSwap = found.package.problem.id !== (organized?.folderNames?.[found.id] ?? found.id);
+  const rootKey = organized?.problemKeys.find((candidate) => candidate.problem === incoming.id)?.key;
+  const signedName =
+    (signedEntry && rootKey && openTitle(signedEntry, statementKeyOf(rootKey, signedEntry))) ?? signedEntry?.name;
+  const isSwap = incoming.package.problem.id !== (organized?.folderNames?.[incoming.id] ?? incoming.id);
   if (isSwap && dataDirectory !== undefined) await refuseOtherRound(folder, dataDirectory);
+
   // A package that is given alone does not know the title that contest.yaml gave it.
-  const keepsName = !isSwap && found.package.directory === folder.directory;
-  const name = (keepsName ? signedName : undefined) ?? found.name.slice(0, 200);
+  const keepsName = !isSwap && incoming.package.directory === folder.directory;
+  const name = (keepsName ? signedName : undefined) ?? incoming.name.slice(0, 200);
   const newTitle = name === signedName ? undefined : name;
+
+  // A different problem needs its own time limit. A corrected one keeps the contest's.
   const measured =
     isSwap || (isBeforeStart && newTitle !== undefined)
       ? await measure?.(
-          { ...folder, problems: [{ ...found, id: found.package.problem.id }] },
+          { ...folder, problems: [{ ...incoming, id: incoming.package.problem.id }] },
           running?.deterministic !== false,
         )
       : undefined;
-  const limitMs = measured?.problems[0]?.package.problem.limits.timeMs ?? (isSwap ? undefined : before?.expectedCostMs);
-  const problem = withTimeLimit(withFeedback(found, running?.rules.feedback), limitMs);
-  const root = hasSecrets ? firstKey : undefined;
+  const limitMs =
+    measured?.problems[0]?.package.problem.limits.timeMs ?? (isSwap ? undefined : signedEntry?.expectedCostMs);
+  const problem = withTimeLimit(withFeedback(incoming, running?.rules.feedback), limitMs);
+
+  const root = hasSecrets ? rootKey : undefined;
   const isEarly = isBeforeStart && supports(running ?? {}, "facts");
   if (root === undefined && problem.finalTests !== undefined)
     throw new OrganizerError(
       "DIKAST_CONTEST_INVALID",
       `${problem.label} started without final tests, so it cannot get any now`,
     );
+
+  // Graders that were generated for the original package stay as they were.
   const { function: task, ignoresPrompts } = problem.package.problem;
   const original =
     (task ?? ignoresPrompts) && dataDirectory !== undefined
-      ? await originalOf(before, organized, dataDirectory)
+      ? await originalOf(signedEntry, organized, dataDirectory)
       : undefined;
-  const kept = withKeptGraders(problem, original, running === undefined || supports(running, "declaredFunctions"));
+  const withGraders = withKeptGraders(
+    problem,
+    original,
+    running === undefined || supports(running, "declaredFunctions"),
+  );
+
   // The running contest's level applies, even if the folder now has another.
-  const statementKey = revisedKeyOf(running ?? {}, fromHex(key), firstKey && statementKeyOf(firstKey, entry), isEarly);
+  const statementKey = revisedKeyOf(running ?? {}, fromHex(key), rootKey && statementKeyOf(rootKey, entry), isEarly);
   if (statementKey === undefined)
     throw new OrganizerError("DIKAST_NO_CONTEST", "this machine lacks the problem's key; use the organizer's machine");
-  const shortName = found.package.problem.id;
+  const shortName = incoming.package.problem.id;
   const titled = {
-    ...kept.package.problem,
-    id: kept.id,
-    ...(shortName !== kept.id && { shortName }),
+    ...withGraders.package.problem,
+    id: withGraders.id,
+    ...(shortName !== withGraders.id && { shortName }),
     ...(newTitle !== undefined && { newTitle }),
   };
-  const options = { evaluators: running?.evaluators, statementKey, hiddenTitle: before?.sealedTitle && name };
+  const options = { evaluators: running?.evaluators, statementKey, hiddenTitle: signedEntry?.sealedTitle && name };
   const packed = await packContestProblem(
-    { ...kept, package: { ...kept.package, problem: titled } },
+    { ...withGraders, package: { ...withGraders.package, problem: titled } },
     root ?? statementKey,
     files,
     options,
   );
   const { id, sealedBundle, package: content, secretTests, finalTests } = packed;
-  if (before !== undefined) checkSameKind(before, packed, isSwap || newTitle !== undefined);
+  if (signedEntry !== undefined) checkSameKind(signedEntry, packed, isSwap || newTitle !== undefined);
   if (sealedBundle === null) throw new OrganizerError("DIKAST_FAILURE", "the package could not be sealed");
-  const wish = {
+
+  const command = {
     type: "replace",
     problem: id,
     sealedBundle,
@@ -156,18 +183,21 @@ export async function replacementOf(
     ...(secretTests && { secretTests }),
     ...(finalTests && { finalTests }),
   } as const;
-  const plan = await planPackageBundle(found.package.directory);
+
+  // Comparing with the previous package gives the text of the announcement.
+  const plan = await planPackageBundle(incoming.package.directory);
   const [fingerprint, parts] = [plan.contentHash, partsOf(plan, problem.package.problem)];
-  const applied = dataDirectory === undefined ? undefined : REPLACED_FILE.read(dataDirectory)?.[id];
-  const isSameProblem = shortName === (applied?.shortName ?? organized?.folderNames?.[id] ?? id);
-  const earlierParts = applied === undefined ? organized?.parts?.[id] : applied.parts;
-  const told = isSameProblem ? correctionText(earlierParts, parts) : "Another problem has taken its place.";
-  const announcement = isBeforeStart || running === undefined ? undefined : told;
+  const lastReplacement = dataDirectory === undefined ? undefined : REPLACED_FILE.read(dataDirectory)?.[id];
+  const isSameProblem = shortName === (lastReplacement?.shortName ?? organized?.folderNames?.[id] ?? id);
+  const earlierParts = lastReplacement === undefined ? organized?.parts?.[id] : lastReplacement.parts;
+  const correction = isSameProblem ? correctionText(earlierParts, parts) : "Another problem has taken its place.";
+  const announcement = isBeforeStart || running === undefined ? undefined : correction;
+
   const remember = async (): Promise<void> => {
     if (dataDirectory === undefined) return;
     await REPLACED_FILE.write(dataDirectory, {
       ...REPLACED_FILE.read(dataDirectory),
-      [id]: { name, fingerprint, shortName, directory: found.package.directory, at: currentTime(), parts },
+      [id]: { name, fingerprint, shortName, directory: incoming.package.directory, at: currentTime(), parts },
     });
   };
   return {
@@ -178,7 +208,7 @@ export async function replacementOf(
     announcement,
     hasSameTests: differsOnlyInStatement(earlierParts, parts),
     remember,
-    wish,
+    wish: command,
   };
 }
 
@@ -199,7 +229,7 @@ async function originalOf(
 /** A slip of one digit would otherwise publish a problem of next week's round. */
 async function refuseOtherRound({ directory }: Contest, dataDirectory: string): Promise<void> {
   const owners = await contestsFrom(rootOf(dataDirectory), directory);
-  if (owners.length === 0 || owners.some((each) => each.directory === dataDirectory)) return;
+  if (owners.length === 0 || owners.some((candidate) => candidate.directory === dataDirectory)) return;
   throw new OrganizerError(
     "DIKAST_CONTEST_INVALID",
     `${directory} is the folder of another contest; to take one of its problems, give that package's own folder`,
@@ -241,14 +271,14 @@ async function contestIn(directory: string, running: Manifest | undefined): Prom
  * A package without a time limit keeps the one that was measured for the contest, which the manifest records as the
  * expected cost. Measuring again could change it.
  */
-function withTimeLimit(found: ContestProblem, measuredMs: number | undefined): ContestProblem {
-  const { problem, timeLimitSource } = found.package;
-  if (timeLimitSource === "package") return found;
+function withTimeLimit(incoming: ContestProblem, measuredMs: number | undefined): ContestProblem {
+  const { problem, timeLimitSource } = incoming.package;
+  if (timeLimitSource === "package") return incoming;
   if (measuredMs === undefined)
     throw new OrganizerError(
       "DIKAST_NO_TIME_LIMIT",
       `${problem.id} has no time limit, and none has been measured; state it in problem.yaml (limits: time_limit)`,
     );
   const limited = { ...problem, limits: { ...problem.limits, timeMs: measuredMs } };
-  return { ...found, package: { ...found.package, timeLimitSource: "package", problem: limited } };
+  return { ...incoming, package: { ...incoming.package, timeLimitSource: "package", problem: limited } };
 }

@@ -1,4 +1,10 @@
-/** One problem of a contest, packed, as the manifest names it. */
+/**
+ * Packs one problem of a contest into encrypted bundles, and returns its entry for the manifest (the signed rules).
+ *
+ * A problem has up to three parts: the shared one that every contestant opens at the start, the secret tests that only
+ * trusted judges get, and the final tests that run after the end. Their keys are derived from one root key. Points and
+ * scores are in millionths (micros), because nothing signed may hold a fraction.
+ */
 import type { Manifest, Problem, ProblemEntry } from "../../../protocol/model/index.ts";
 import { LANGUAGES } from "../../../protocol/model/language.ts";
 import { BALLOON_COLOUR } from "../../../protocol/model/messages/manifest.ts";
@@ -52,7 +58,7 @@ export async function packContestProblem(
   await checkFunctionTests(problem);
   const title = problem.name.slice(0, 200);
   const name = hidesTitle ? neutralTitle(label) : title;
-  const packing = async (part: ProblemPart): Promise<PackOptions> => ({
+  const packOptionsFor = async (part: ProblemPart): Promise<PackOptions> => ({
     ...options,
     id,
     name,
@@ -60,22 +66,25 @@ export async function packContestProblem(
     key,
     ...(await contentsOf(read.directory, part)),
   });
+
   const isSecret = isSecretLevel({ evaluators });
   const { shared, secret, final } = partsOf(problem, isSecret);
   const secrets = {
     ...(isSecret || finalTests.length > 0 ? { rootKeyHash: hashOf(key) } : {}),
     ...(isSecret ? namedSourceKeys(key) : {}),
-    ...(secret && { secretTests: await packLocked(await packing(secret), sink) }),
-    ...(final && { finalTests: await packLocked(await packing(final), sink) }),
+    ...(secret && { secretTests: await packLocked(await packOptionsFor(secret), sink) }),
+    ...(final && { finalTests: await packLocked(await packOptionsFor(final), sink) }),
   };
   const overhead = isSecret ? SEALING_OVERHEAD_BYTES : 0;
+
   // Nodes of 0.9.0 cannot open the manifest's title, but they show a bundle's.
   const newTitle = hidesTitle ? title : hiddenTitle;
-  const shown = await packing({
+  const sharedOptions = await packOptionsFor({
     ...shared,
     problem: { ...shared.problem, ...(newTitle !== undefined && { newTitle }) },
   });
-  const packed = await packProblem({ ...shown, key: statementKey ?? statementKeyOf(key, secrets) }, sink);
+  const packed = await packProblem({ ...sharedOptions, key: statementKey ?? statementKeyOf(key, secrets) }, sink);
+
   return {
     id,
     label,
@@ -125,18 +134,20 @@ function pointsOf({
     return { pointsMicros: pointsMicros ?? PASS_POINTS_MICROS, fullScoreMicros: null };
   if (problem.type === "pass-fail")
     return { pointsMicros: pointsMicros ?? PASS_POINTS_MICROS, fullScoreMicros: PASS_SCORE_MICROS };
+
   const { min, max } = scoreRangeMicros;
   if (objective === "min") {
     // Scores are clamped to the range, so that points are comparable between problems.
     if (min === undefined || max === undefined || max <= Math.max(0, min))
       throw new PackageError("DIKAST_PACKAGE_BAD_VALUE", NO_WORST_SCORE, { file: `${problem.id}/data/testdata.yaml` });
-    const between = max - Math.max(0, min);
-    return { pointsMicros: pointsMicros ?? between, fullScoreMicros: between, worstScoreMicros: max };
+    const rangeMicros = max - Math.max(0, min);
+    return { pointsMicros: pointsMicros ?? rangeMicros, fullScoreMicros: rangeMicros, worstScoreMicros: max };
   }
-  const full = max !== undefined && max > 0 ? max : null;
-  return { pointsMicros: pointsMicros ?? full ?? 0, fullScoreMicros: full };
+  const fullMicros = max !== undefined && max > 0 ? max : null;
+  return { pointsMicros: pointsMicros ?? fullMicros ?? 0, fullScoreMicros: fullMicros };
 }
 
+/** The files that this part's audience may have, and the two files that dikast adds. */
 async function contentsOf(
   directory: string,
   part: ProblemPart,
@@ -150,7 +161,7 @@ async function contentsOf(
   const problem = await withoutUnused(tree, part.problem);
   const extra: Record<string, Uint8Array> = {
     [AUDIENCE_FILE]: new TextEncoder().encode(part.audience),
-    [PROBLEM_FILE]: new TextEncoder().encode(describe(problem, new Set(judgingFiles(problem)))),
+    [PROBLEM_FILE]: new TextEncoder().encode(problemJson(problem, new Set(judgingFiles(problem)))),
   };
   for (const { path, bytes } of files) if (bytes !== undefined) extra[path.normalize("NFC")] = bytes;
   return { extra, needed: files.map(({ path }) => path), keeps: () => false };
@@ -160,7 +171,7 @@ async function contentsOf(
  * Names the files as the bundle does: with composed accents, whatever the disk has. Input validators run only at the
  * organizer's, so their arguments are left out.
  */
-function describe(problem: Problem, files: ReadonlySet<unknown>): string {
+function problemJson(problem: Problem, files: ReadonlySet<unknown>): string {
   return JSON.stringify(problem, (key, value: unknown) => {
     if (key === "inputValidatorArgs") return undefined;
     return files.has(value) ? (value as string).normalize("NFC") : value;

@@ -1,6 +1,12 @@
 /**
- * Transfers, accepts and reclaims a sage's authority at a running node (protocol.md §2). The machine does the signing,
- * and secrets are sent through `src/node/sages`.
+ * Transfers, accepts and reclaims a sage's authority at a running node (protocol.md §2). A sage is an organizer's node.
+ * The state machine does the signing, and secrets are sent through `src/node/sages`.
+ *
+ * - A seat is the authority of one sage of the manifest, and is named by that sage's id. Its holder has it now.
+ * - `seats.chain` has the signed transfers so far.
+ * - The recovery key lets the organizer appoint and remove holders, such as a standby, without their consent.
+ * - Credentials are what a holder needs to serve: the problems' keys, the token and the beacon's secret.
+ * - The desk is the organizers' private store, with logins and marks.
  */
 import { randomBytes } from "node:crypto";
 import { currentTime, delay, monotonicTime } from "../../../system/clock/index.ts";
@@ -89,10 +95,10 @@ export function speaksForContest(machine: Pick<NodeMachine, "manifest" | "seats"
 export class Authority implements SageSource {
   readonly #options: AuthorityOptions;
   #organized: OrganizedContest | undefined;
-  #takingOver = false;
+  #isTakingOver = false;
   #isReplacingKey = false;
   readonly #startedMs = monotonicTime();
-  #stopped = false;
+  #isStopped = false;
 
   constructor(options: AuthorityOptions, organized: OrganizedContest | undefined) {
     this.#options = options;
@@ -106,7 +112,7 @@ export class Authority implements SageSource {
   }
 
   stop(): void {
-    this.#stopped = true;
+    this.#isStopped = true;
   }
 
   /** Transfers this node's seats, and waits until the new holder is serving. This node may then stop. */
@@ -117,20 +123,23 @@ export class Authority implements SageSource {
         "that node competes, and a sage sees all hidden tests; hand over to a judge-only machine or a sage";
       return { type: "failed", code: "contestant", reason };
     }
+
     const reply = (await command({ type: "transfer", to, addresses: addressesOf(to) } as {
       readonly type: string;
     })) as AuthorityReply;
     // This can be repeated after a slow hand-over.
-    const holds = this.#options.machine.seats()?.holderOf(this.#options.signer.id) === to;
-    if (reply.type !== "transferred" && !holds) return reply;
-    const done: AuthorityReply = reply.type === "transferred" ? reply : { type: "transferred", to, seats: [] };
+    const hasPassedSeat = this.#options.machine.seats()?.holderOf(this.#options.signer.id) === to;
+    if (reply.type !== "transferred" && !hasPassedSeat) return reply;
+
+    const success: AuthorityReply = reply.type === "transferred" ? reply : { type: "transferred", to, seats: [] };
     for (
       const endMs = currentTime() + HAND_OVER_MS_MAX;
-      currentTime() < endMs && !this.#stopped;
+      currentTime() < endMs && !this.#isStopped;
       await delay(PAUSE_MS)
     ) {
       const status = await askForStatus(host, contest, to);
-      if (status?.serves === true && status.registered >= (this.#options.machine.sage()?.registered ?? 0)) return done;
+      if (status?.serves === true && status.registered >= (this.#options.machine.sage()?.registered ?? 0))
+        return success;
     }
     return {
       type: "failed",
@@ -140,6 +149,7 @@ export class Authority implements SageSource {
     };
   }
 
+  /** Whether the node competes, and would see tests that are hidden from contestants. */
   async #wouldLeakTo(node: NodeId): Promise<boolean> {
     const { machine, command } = this.#options;
     const manifest = machine.manifest();
@@ -149,7 +159,8 @@ export class Authority implements SageSource {
     if (member !== undefined) return member.role === "participant";
     const reply = (await command({ type: "registrations" })) as SageReply;
     return (
-      reply.type === "registrations" && reply.registrations.some((each) => each.node === node && each.role !== "juror")
+      reply.type === "registrations" &&
+      reply.registrations.some((registration) => registration.node === node && registration.role !== "juror")
     );
   }
 
@@ -161,8 +172,9 @@ export class Authority implements SageSource {
       return { type: "failed", code: "no-authority", reason: "this node is not one of the contest's sages" };
     if (holder === signer.id)
       return { type: "failed", code: "no-authority", reason: "this node already has its authority" };
+
     const waitMs = force ? ASKED_FIRST_MS : HAND_OVER_MS_MAX;
-    for (const endMs = currentTime() + waitMs; currentTime() < endMs && !this.#stopped; await delay(PAUSE_MS)) {
+    for (const endMs = currentTime() + waitMs; currentTime() < endMs && !this.#isStopped; await delay(PAUSE_MS)) {
       const chain = await askToGiveBack(host, contest, holder);
       if (chain !== undefined) this.#deliver(chain);
       // If the reply is lost, the holder cannot sign again, but the hand-over still arrives by gossip.
@@ -190,6 +202,7 @@ export class Authority implements SageSource {
     const { recoverySecret, seat } = this.#organized ?? {};
     const seats = machine.seats();
     if (recoverySecret === undefined || seat === undefined || seats?.heldBy(node).includes(seat) !== true) return false;
+
     const key = fastSigner(recoveryKeyFor(recoverySecret, "sign"));
     const appointment = { key, contest, seats, seat, addresses: [], now: currentTime(), ...this.#removal() };
     const takeover = seats.holderOf(seat) === node ? signTakeover({ ...appointment, to: signer.id }, null) : [];
@@ -200,6 +213,9 @@ export class Authority implements SageSource {
     return !seats.heldBy(node).includes(seat);
   }
 
+  /**
+   * What a removal records: the log's head, and the facts that still count although the removed machine signed them.
+   */
   #removal(): Pick<Appointment, "head" | "accepts"> {
     return { head: this.#head(), accepts: factsToAccept(this.#options.machine.participant) };
   }
@@ -215,13 +231,15 @@ export class Authority implements SageSource {
     const { machine, contest, signer, dataDirectory, ownAddresses } = this.#options;
     const [organized, seats] = [this.#organized, machine.seats()];
     if (organized?.recoverySecret === undefined || seats === null || this.#isReplacingKey) return false;
+
     const { seat, formerRecoveryKeys = [] } = organized;
-    const former = recoveryKeyFor(organized.recoverySecret, "sign");
+    const formerKey = recoveryKeyFor(organized.recoverySecret, "sign");
     const recoverySecret = new Uint8Array(randomBytes(RECOVERY_SECRET_BYTES));
-    const next = publicIdOf(recoveryKeyFor(recoverySecret, "sign"));
-    const appointment = { key: fastSigner(former), contest, seats, seat, to: signer.id, addresses: ownAddresses() };
-    const message = signKeyReplacement({ ...appointment, now: currentTime(), ...this.#removal() }, next);
+    const nextKeyId = publicIdOf(recoveryKeyFor(recoverySecret, "sign"));
+    const appointment = { key: fastSigner(formerKey), contest, seats, seat, to: signer.id, addresses: ownAddresses() };
+    const message = signKeyReplacement({ ...appointment, now: currentTime(), ...this.#removal() }, nextKeyId);
     if (!seats.awaits(message)) return false;
+
     this.#isReplacingKey = true;
     try {
       const { keepOrganized } = await import("../organizer/index.ts");
@@ -229,14 +247,14 @@ export class Authority implements SageSource {
       this.#organized = await keepOrganized(dataDirectory, {
         ...organized,
         recoverySecret,
-        formerRecoveryKeys: [...formerRecoveryKeys, former],
+        formerRecoveryKeys: [...formerRecoveryKeys, formerKey],
         authorities: [...seats.chain, message],
       });
       holdRecoverySecret(machine.participant, recoverySecret);
       this.#deliver([message]);
       for (const endMs = currentTime() + HAND_OVER_MS_MAX; currentTime() < endMs && seats.awaits(message); )
         await delay(PAUSE_MS);
-      return seats.recoveryKey === next;
+      return seats.recoveryKey === nextKeyId;
     } finally {
       this.#isReplacingKey = false;
     }
@@ -251,34 +269,35 @@ export class Authority implements SageSource {
   /** Takes over any seats that were transferred to this node. Called at start-up and after each transfer. */
   async takeOver(): Promise<void> {
     const { machine, signer, host, contest, logger, desk } = this.#options;
-    const mine = (): boolean => (machine.seats()?.heldBy(signer.id).length ?? 0) > 0;
-    if (this.#takingOver || machine.sage() !== null || !mine()) return;
-    this.#takingOver = true;
+    const holdsSeat = (): boolean => (machine.seats()?.heldBy(signer.id).length ?? 0) > 0;
+    if (this.#isTakingOver || machine.sage() !== null || !holdsSeat()) return;
+    this.#isTakingOver = true;
     try {
-      while (!this.#stopped && mine()) {
-        for (const peer of this.#whoMayHaveIt()) {
-          const found = await askForCredentials(host, contest, peer);
-          if (found === undefined) continue;
+      while (!this.#isStopped && holdsSeat()) {
+        for (const peer of this.#credentialHolders()) {
+          const credentials = await askForCredentials(host, contest, peer);
+          if (credentials === undefined) continue;
           // The former holder stops soon, and its desk has the logins and the forum's address.
           if (machine.seats()?.wasRemoved(peer) !== true) await new Follower({ host, contest, peer }, desk).catchUp();
-          return await this.#attach(found);
+          return await this.#attach(credentials);
         }
         await delay(PAUSE_MS);
       }
     } catch (error) {
       logger.error({ err: error }, "the authority could not be taken over");
     } finally {
-      this.#takingOver = false;
+      this.#isTakingOver = false;
     }
   }
 
   /** The manifest's sages, and everyone who has signed a transfer. */
-  #whoMayHaveIt(): readonly NodeId[] {
+  #credentialHolders(): readonly NodeId[] {
     const seats = this.#options.machine.seats();
     const signers = seats?.chain.map(({ signer }) => signer).toReversed() ?? [];
     return [...new Set([...signers, ...(seats?.seats ?? [])])].filter((id) => id !== this.#options.signer.id);
   }
 
+  /** Stores the credentials, and starts the sage's state machine. */
   async #attach({ manifest, keys, token, secret }: Credentials): Promise<void> {
     const { machine, signer, dataDirectory, command, logger } = this.#options;
     // Loads the readers of packages, which no other participant needs.
@@ -299,6 +318,7 @@ export class Authority implements SageSource {
     logger.info({ seats: machine.seats()?.heldBy(signer.id) }, "this node is a sage now");
   }
 
+  /** Null unless the requester holds a seat. */
   credentialsFor(requester: NodeId): Credentials | null {
     const organized = this.#organized;
     const seats = this.#options.machine.seats();
@@ -313,6 +333,7 @@ export class Authority implements SageSource {
     };
   }
 
+  /** Signs a seat back to its original sage. Returns all transfers, or null if this node does not hold it. */
   async giveBackTo(requester: NodeId): Promise<readonly ReturnType<typeof signMessage>[] | null> {
     const { machine, command, addressesOf, signer } = this.#options;
     if (machine.seats()?.holderOf(requester) !== signer.id || requester === signer.id) return null;
@@ -340,6 +361,7 @@ export class Authority implements SageSource {
     if (this.#organized?.authorities === undefined) return false;
     if (live === null) return monotonicTime() - this.#startedMs < ASKED_FIRST_MS;
     if (now < live.basis.startsAt) return false;
+
     const { catchUp, chain, ledger, uncollected } = live;
     if (catchUp.target > chain.committed.head.index + BLOCKS_BEHIND_MAX) return true;
     const startedAt = now - (monotonicTime() - this.#startedMs);

@@ -1,4 +1,12 @@
-/** A running node, assembled from its network, store, machines, sandbox and problems. */
+/**
+ * A running node: one machine's part in one contest. This class connects the parts and is their front for the API.
+ *
+ * - The `machine` is the protocol's pure state machine. The driver feeds it events, and carries out its effects.
+ * - A notice is an event that the machine or a part reports to listeners.
+ * - The library has the problems' files, and packs have the compilers. A slot judges one submission at a time.
+ * - A sage is an organizer's node, and `organized` has its keys. The escrow is an encrypted copy of those on other
+ *   nodes, from which a successor can take the contest over.
+ */
 import { currentTime, trackWork } from "../../../system/clock/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
 import type { SageConfig } from "../../../sage/index.ts";
@@ -103,6 +111,8 @@ export class RunningNode {
     this.#notices = new NoticeHub(options.logger);
     this.#machine = machine;
     this.#network = network;
+
+    // The problems and the compilers.
     const { dataDirectory } = options.settings;
     const { files } = this.archived;
     const emit = (notice: NodeNotice): void => this.emit(notice);
@@ -121,6 +131,8 @@ export class RunningNode {
     const { sandbox } = packs;
     this.damage = content.damage;
     this.practice = content.practice;
+
+    // Judging, and the driver.
     const results = new StoredResults(machine);
     this.#limits = new ResourceLimits(this, { ...options, network, sandbox });
     const judge = judgeWith(
@@ -131,6 +143,7 @@ export class RunningNode {
     );
     const onNotice = (notice: NodeNotice): void => this.#onNotice(notice);
     const driver = createDriver(options, { results, network, judge, onNotice });
+
     const disk = new DiskWatch({
       directory: options.settings.dataDirectory,
       onChange: (level, text) => {
@@ -141,6 +154,8 @@ export class RunningNode {
     const preparation = new Preparation(this, packs, slots, options.logger);
     this.languages = preparation.languages;
     this.battery = preparation.battery;
+
+    // What organizers need.
     const parts = { machine, network, signer, slots, sageConfig, problems, files };
     const services = organizerServices(options, { ...parts, driver, disk, emit });
     this.organizing = services.organizing;
@@ -166,6 +181,7 @@ export class RunningNode {
       sages: () => this.sages(),
       registered: () => machine.sage()?.everybody ?? 0,
     });
+
     const { authority } = services;
     const copies = new CopyWatch(network.host);
     const networkWatch = new NetworkWatch(() => this.connectivity());
@@ -299,8 +315,8 @@ export class RunningNode {
     return await this.#parts.content.access.statement(text);
   }
 
-  async testCount(...wanted: Parameters<ProblemAccess["testCount"]>): Promise<number> {
-    return await this.#parts.content.access.testCount(...wanted);
+  async testCount(...query: Parameters<ProblemAccess["testCount"]>): Promise<number> {
+    return await this.#parts.content.access.testCount(...query);
   }
 
   async withTests<T>(tests: TestsWanted, signal: AbortSignal, work: TestsWork<T>): Promise<T> {
@@ -316,6 +332,7 @@ export class RunningNode {
     return this.settings.guestsRun === "browser" ? this.#parts.content.access : undefined;
   }
 
+  /** The streams over which guests' requests are passed between the organizer's machines. */
   get guestPipes(): Libp2pNetwork["guestPipes"] {
     return this.#network.guestPipes;
   }
@@ -334,6 +351,7 @@ export class RunningNode {
     return this.#notices.subscribe(listener);
   }
 
+  /** Also gets the notices that the node's owner may not read. */
   subscribeUnfiltered(listener: NoticeListener): () => void {
     return this.#notices.subscribeUnfiltered(listener);
   }
@@ -425,6 +443,7 @@ export class RunningNode {
     if (notice.type === "registration-rejected")
       this.#rejection = (notice as { readonly reason?: string }).reason ?? "";
     updateParts(this, this.#parts, notice);
+
     const explained = notice.type === "submission-waits" ? this.explain(notice) : notice;
     this.#notices.fromMachine(notice, this.#machine.mayRead(notice) ? explained : undefined);
   }

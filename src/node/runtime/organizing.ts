@@ -1,4 +1,13 @@
-/** A node's services for organizers: the shared dashboard data, and the status of every machine. */
+/**
+ * Assembles a node's services for organizers, and says which machines are theirs (the sages). Every node has these
+ * services, because any may become a sage, and contestants' nodes pass logins on.
+ *
+ * - The desk is a private map that the organizers' machines share, in which the last write wins (LWW).
+ * - The roster has the teams with logins, and the class link ties it to a lasting list of people.
+ * - The venue has balloons and printing. Seasons are a club's standings over several rounds.
+ * - `machine` is the node's state machine. Its notice `roster` and its `rosterCertificate` are about the member list
+ *   that is signed at the start.
+ */
 import { hostname } from "node:os";
 import { logFailure, logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
@@ -45,7 +54,12 @@ export interface OrganizingOptions {
 const RECENT_BLOCK_MS = 5_000;
 
 /** After these notices, this node may be connected to an organizer's machine that it has not met. */
-const MEETINGS: ReadonlySet<string> = new Set(["registered", "authority-passed", "caught-up", "leader-elected"]);
+const MAY_MEET_SAGE_AFTER: ReadonlySet<string> = new Set([
+  "registered",
+  "authority-passed",
+  "caught-up",
+  "leader-elected",
+]);
 
 /** The key under which an organizer's display name is stored. */
 export function nameKeyOf(node: NodeId): string {
@@ -64,7 +78,7 @@ export class Organizing {
   readonly accountRouter: AccountRouter;
   readonly seasons: Seasons;
   readonly #options: OrganizingOptions;
-  readonly #sharing: LwwMapSync;
+  readonly #deskSync: LwwMapSync;
   readonly #machines: OtherMachines;
   /** Other machines have no desk, so they ask the organizer's for their names. Empty if there is none. */
   readonly #askedNames = new Map<NodeId, string>();
@@ -81,6 +95,7 @@ export class Organizing {
     const appearance = async (): ReturnType<typeof appearanceIn> => await appearanceIn(dataDirectory);
     const isOrganizer = (): boolean => this.isOrganizer;
     this.roster = new Roster({ machine, store, dataDirectory, command, appearance, isOrganizer, onError });
+
     const { desk, roster } = this;
     this.classLink = new ClassLink({ contest, dataDirectory, machine, desk, store, roster, isOrganizer, onError });
     this.divisionChoices = new DivisionChoices({ machine, command, desk, own: () => divisionChoicesIn(dataDirectory) });
@@ -93,6 +108,7 @@ export class Organizing {
       isOrganizer,
       organizers: () => this.organizers(),
     });
+
     this.logins = new Logins({
       contest,
       self: network.id,
@@ -104,9 +120,10 @@ export class Organizing {
       terms: () => ({ divisions: this.divisionChoices.names, hasMail: this.accounts.canSend }),
     });
     this.venue = new Venue({ contest, dataDirectory, network, desk, organizers: () => this.organizers() });
+
     const connected = (): readonly NodeId[] =>
       network.peers().flatMap((peer) => (peer.connected && peer.id !== network.id ? [peer.id] : []));
-    this.#sharing = new LwwMapSync({
+    this.#deskSync = new LwwMapSync({
       desk: this.desk,
       host: network.host,
       contest,
@@ -115,6 +132,7 @@ export class Organizing {
         return trusted.length === 0 ? [] : connected().filter((id) => trusted.includes(id));
       },
     });
+
     this.mail = new Mail({
       contest,
       self: network.id,
@@ -123,8 +141,8 @@ export class Organizing {
       store,
       connected,
       organizers: () => this.organizers(),
-      sharedRevision: () => this.#sharing.sharedRevision(),
-      watch: () => this.#sharing.watch(),
+      sharedRevision: () => this.#deskSync.sharedRevision(),
+      watch: () => this.#deskSync.watch(),
       onChanged: options.onNotesChanged,
     });
     this.accounts = new Accounts({
@@ -146,24 +164,25 @@ export class Organizing {
       organizers: () => this.organizers(),
       decide: async (box, client) => await this.accounts.answer(box, client),
     });
+
     this.#machines = new OtherMachines({
       contest,
       host: network.host,
       peers: connected,
       bundles: async () => {
         const chunks = new Map(options.problems().map(({ id, chunksTotal }) => [id, chunksTotal]));
-        const wanted = (machine.manifest()?.problems ?? []).flatMap(({ id, sealedBundle }) =>
+        const bundles = (machine.manifest()?.problems ?? []).flatMap(({ id, sealedBundle }) =>
           sealedBundle === null ? [] : [{ id: sealedBundle, chunks: chunks.get(id) ?? 0 }],
         );
         for (const { bundle } of machine.manifest()?.packs ?? [])
-          wanted.push({ id: bundle, chunks: (await options.files?.index(bundle))?.index.chunkHashes.length ?? 0 });
-        return wanted;
+          bundles.push({ id: bundle, chunks: (await options.files?.index(bundle))?.index.chunkHashes.length ?? 0 });
+        return bundles;
       },
     });
   }
 
   get presence(): Presence {
-    return this.#sharing.presence;
+    return this.#deskSync.presence;
   }
 
   /** The nodes that may issue admin commands, possibly including this one. */
@@ -202,12 +221,12 @@ export class Organizing {
     await this.accountRouter.serve();
     this.accounts.start();
     await this.seasons.serve();
-    await this.#sharing.serve((client) => speaksForContest(this.#options.machine, client));
-    this.#sharing.start();
+    await this.#deskSync.serve((client) => speaksForContest(this.#options.machine, client));
+    this.#deskSync.start();
   }
 
   stop(): void {
-    this.#sharing.stop();
+    this.#deskSync.stop();
     this.roster.stop();
     this.accounts.stop();
     this.classLink.stop();
@@ -228,7 +247,7 @@ export class Organizing {
     this.classLink.onNotice(notice);
     if (this.#isOnline && (notice.type === "desk-changed" || notice.type === "authority-passed"))
       setImmediate(() => void this.divisionChoices.offerToSage().catch(this.#options.onError));
-    if (MEETINGS.has(notice.type)) setImmediate(() => this.#askForNames());
+    if (MAY_MEET_SAGE_AFTER.has(notice.type)) setImmediate(() => this.#askForNames());
     const isAwaited = notice.type === "block-committed" && this.#moveAwaitsLog;
     // Deferred, because the machine is in the middle of a step.
     if (notice.type === "roster" || isAwaited) setImmediate(() => this.#moveToDueDate());
@@ -243,15 +262,20 @@ export class Organizing {
     return await classRoster(roster, classLink, record).reset(id, "");
   }
 
+  /** A homework has a due date but no fixed start, so its end is moved to that date once it has started. */
   #moveToDueDate(): void {
     const { machine, dataDirectory, command, onError } = this.#options;
     const ledger = machine.participant.live?.ledger;
     const byMs = ledger === undefined || !this.#isOnline ? 0 : takeMoveToDueDate(ledger, dataDirectory);
     this.#moveAwaitsLog = byMs !== 0 && this.#mayLackMove();
     if (this.#moveAwaitsLog) return;
-    const waiting = Array.from(machine.participant.requests.values(), ({ message }) => openOrder(message)?.action.type);
+
+    const pendingCommands = Array.from(
+      machine.participant.requests.values(),
+      ({ message }) => openOrder(message)?.action.type,
+    );
     // A command that was stored before a restart is still on its way, and a second one would move the end twice.
-    if (byMs === 0 || this.#hasMovedEnd || waiting.includes("extend")) return;
+    if (byMs === 0 || this.#hasMovedEnd || pendingCommands.includes("extend")) return;
     this.#hasMovedEnd = true;
     command(orderOf({ type: "extend", byMs }))
       .then(() => this.#moveToDueDate())
@@ -269,7 +293,7 @@ export class Organizing {
   /** Fetches other organizers' changes immediately, until the returned function is called. */
   watch(): () => void {
     void this.introduce();
-    return this.#sharing.watch();
+    return this.#deskSync.watch();
   }
 
   /** The name that one of the organizer's machines has been given, if any. */

@@ -1,7 +1,10 @@
 /**
- * This node's copy of the contest's problems. It fetches the sealed bundles in advance, opens them when the keys are
- * released, and gives the judge a problem with its directory. Its state survives a restart. Unpacked problems are an
- * LRU cache, and are reopened from their bundles when needed.
+ * This node's copy of the contest's problems. It fetches their bundles (sealed, which means encrypted, packages) in
+ * advance, opens them when the keys are released, and gives the judge a problem with its directory. Its state survives
+ * a restart. Unpacked problems are an LRU cache, and are reopened from their bundles when needed.
+ *
+ * An entry goes from `wanted` over `fetching` and `sealed` to `open`. A revision, which is a corrected package, has an
+ * entry of its own, with `@` in its name. Ending the pauses wakes every wait, which then checks its condition again.
  */
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -55,9 +58,9 @@ export interface VerifiableProblem extends ProblemInUse {
 }
 
 export type LibraryDamage =
-  /** They have been unpacked again. */
+  /** The unpacked tests were damaged, and have been unpacked again. */
   | { readonly type: "tests"; readonly bundle: Hash; readonly problem: string; readonly mayHaveBeenUsed: boolean }
-  /** It has to be fetched again. */
+  /** The bundle was damaged, and has to be fetched again. */
   | { readonly type: "bundle"; readonly bundle: Hash };
 
 export interface ProblemStatus {
@@ -89,9 +92,10 @@ interface Entry extends LibraryEntry {
   notifiedMs: number;
   newTitle?: string | undefined;
   shortName?: string | undefined;
-  /** Set while it is unpacked on disk, with its size and its number of users. */
+  /** Null unless it is unpacked on disk. */
   unpacked: Unpacked | null;
   users: number;
+  /** Orders the entries by their last use. It is a count, not a time. */
   usedAt: number;
   work: Promise<void> | null;
   /** Set from the moment its unpacked files are found damaged until they are replaced. */
@@ -109,7 +113,7 @@ export class ProblemLibrary {
   readonly #kept: KeptBundles;
   readonly #abort = new AbortController();
   #fetchFromMs = monotonicTime() + FIRST_FETCH_MS;
-  #clock = 0;
+  #useCount = 0;
 
   constructor(options: ProblemLibraryOptions) {
     this.#options = options;
@@ -118,10 +122,10 @@ export class ProblemLibrary {
 
   /** Starts fetching; entries are known from the manifest. Repeated calls are harmless. */
   expect(entries: readonly LibraryEntry[]): void {
-    for (const given of entries) {
-      if (this.#entries.has(given.problem)) continue;
+    for (const expected of entries) {
+      if (this.#entries.has(expected.problem)) continue;
       const entry: Entry = {
-        ...given,
+        ...expected,
         state: "wanted",
         chunksDone: 0,
         chunksTotal: 0,
@@ -133,8 +137,8 @@ export class ProblemLibrary {
         work: null,
         damage: null,
       };
-      this.#entries.set(given.problem, entry);
-      this.#open(entry).catch(handledElsewhere); // Told to the callers that wait for it.
+      this.#entries.set(expected.problem, entry);
+      this.#open(entry).catch(handledElsewhere); // The callers that wait for it get the error.
     }
   }
 
@@ -171,8 +175,8 @@ export class ProblemLibrary {
 
   /** Adds a revision. `supersedes` is the problem's short name, unless a newer revision is already known. */
   revise(revision: LibraryEntry, key: Uint8Array, supersedes: string | undefined): void {
-    const same = [...this.#entries.values()].find(({ bundle }) => bundle === revision.bundle);
-    const name = same?.problem ?? `${revision.problem}-${revision.bundle}`;
+    const existing = [...this.#entries.values()].find(({ bundle }) => bundle === revision.bundle);
+    const name = existing?.problem ?? `${revision.problem}-${revision.bundle}`;
     this.#aliases.set(revision.problem, name);
     if (supersedes !== undefined) this.#latest.set(supersedes, name);
     this.expect([{ ...revision, problem: name }]);
@@ -203,7 +207,7 @@ export class ProblemLibrary {
     return [...this.#entries.values()].map(statusOf);
   }
 
-  /** Waits until the problem is here and open. @throws when the signal fires or the problem is none of the contest. */
+  /** Waits until the problem is here and open. @throws when the signal fires or the contest has no such problem. */
   async use(problem: string, signal: AbortSignal, waitMs?: number): Promise<VerifiableProblem> {
     const entry = this.#entries.get(this.#aliases.get(problem) ?? problem);
     if (entry === undefined) throw new Error(`the problem ${problem} is not known at this node`);
@@ -218,12 +222,13 @@ export class ProblemLibrary {
       entry.users -= 1;
       throw error;
     }
-    this.#clock += 1;
-    entry.usedAt = this.#clock;
-    let held = true;
+
+    this.#useCount += 1;
+    entry.usedAt = this.#useCount;
+    let isHeld = true;
     const release = (): void => {
-      if (!held) return;
-      held = false;
+      if (!isHeld) return;
+      isHeld = false;
       entry.users -= 1;
     };
     const { unpacked } = entry;
@@ -267,6 +272,7 @@ export class ProblemLibrary {
     await entry.work;
   }
 
+  /** Fetches and unpacks the problem, and retries until that works or the library closes. */
   async #prepare(entry: Entry): Promise<void> {
     const { problem, bundle } = entry;
     const target = path.join(this.#options.directory, bundle);
@@ -281,16 +287,18 @@ export class ProblemLibrary {
         await this.#pauses.wait(backOff(failures));
       }
     }
-    this.#clock += 1;
-    entry.usedAt = this.#clock;
+
+    this.#useCount += 1;
+    entry.usedAt = this.#useCount;
     if (entry.damage !== null) {
       this.#options.onDamage?.({ type: "tests", bundle, problem: entry.unpacked.problem.id, ...entry.damage });
       entry.damage = null;
     }
     entry.newTitle = entry.unpacked.problem.newTitle;
     entry.shortName = entry.unpacked.problem.shortName;
+
     const wasOpen = entry.state === "open";
-    this.#change(entry, { state: "open", fault: null });
+    this.#update(entry, { state: "open", fault: null });
     if (!wasOpen) {
       this.#options.logger.info({ problem }, "problem is open");
       this.#options.onOpened?.(problem);
@@ -301,12 +309,12 @@ export class ProblemLibrary {
   /** The files that an earlier process unpacked, if they are intact. */
   async #reuse(entry: Entry, directory: string): Promise<Unpacked | undefined> {
     if (!existsSync(directory)) return undefined;
-    const found = await inspectUnpacked(directory);
-    if (found.state === "intact") {
+    const inspection = await inspectUnpacked(directory);
+    if (inspection.state === "intact") {
       const problem = readProblem(directory, entry.problem);
-      return { problem, directory, checksums: found.checksums, bytes: await bytesBelow(directory) };
+      return { problem, directory, checksums: inspection.checksums, bytes: await bytesBelow(directory) };
     }
-    if (found.state === "damaged") entry.damage ??= { mayHaveBeenUsed: found.mayHaveBeenUsed };
+    if (inspection.state === "damaged") entry.damage ??= { mayHaveBeenUsed: inspection.mayHaveBeenUsed };
     await rm(directory, { recursive: true, force: true });
     return undefined;
   }
@@ -315,7 +323,7 @@ export class ProblemLibrary {
     // A bundle that has been on the disk for a while, or that did not open, may be damaged too.
     if (entry.state === "open" || entry.state === "failed") await this.#verifyBundle(entry);
     await this.#fetch(entry);
-    const key = await this.#keyOf(entry);
+    const key = await this.#awaitKey(entry);
     const chunks = this.#options.files.chunks(entry.bundle);
     const { files } = await openSealed(chunks, key, directory, entry.content ?? undefined);
     const checksums = noteChecksum(directory, files);
@@ -349,8 +357,9 @@ export class ProblemLibrary {
     const { problem, bundle } = entry;
     const { signal } = this.#abort;
     const onProgress = (done: number, total: number): void =>
-      this.#change(entry, { state: "fetching", chunksDone: done, chunksTotal: total, fault: null });
+      this.#update(entry, { state: "fetching", chunksDone: done, chunksTotal: total, fault: null });
     const isSpare = (): boolean => entry.users === 0 && !this.#keys.has(problem) && entry.canWait?.() === true;
+
     await this.#untilFirstFetch(entry);
     for (let failures = 0; ; failures += 1) {
       if (await fetchBundle(bundle, { files, host, sources: peers, swarm, signal, onProgress, isSpare })) break;
@@ -363,13 +372,15 @@ export class ProblemLibrary {
       find?.(bundle);
       await this.#pauses.wait(backOff(failures));
     }
+
     const total = (await files.index(bundle))?.index.chunkHashes.length ?? 0;
     logger.info({ problem, bundle }, "bundle is here");
     if (entry.state !== "open")
-      this.#change(entry, { state: "sealed", chunksDone: total, chunksTotal: total, fault: null });
+      this.#update(entry, { state: "sealed", chunksDone: total, chunksTotal: total, fault: null });
     onFetched?.(problem, bundle);
   }
 
+  /** Waits between two attempts to fetch a bundle that is not needed yet. */
   async #restWhile(isSpare: () => boolean): Promise<void> {
     const untilMs = monotonicTime() + spareRetryMs(this.#options.swarm?.knownContestants ?? 0, Math.random());
     for (let nowMs = monotonicTime(); isSpare() && nowMs < untilMs; nowMs = monotonicTime()) {
@@ -378,7 +389,7 @@ export class ProblemLibrary {
     }
   }
 
-  /** A judge that needs it now does not wait. */
+  /** Holds downloads back during a node's first seconds, unless a judge needs the problem now. */
   async #untilFirstFetch(entry: Entry): Promise<void> {
     if (await this.#options.files.isComplete(entry.bundle)) return;
     for (;;) {
@@ -389,7 +400,7 @@ export class ProblemLibrary {
     }
   }
 
-  async #keyOf({ problem }: Entry): Promise<Uint8Array> {
+  async #awaitKey({ problem }: Entry): Promise<Uint8Array> {
     for (;;) {
       const key = this.#keys.get(problem);
       if (key !== undefined) return key;
@@ -404,10 +415,10 @@ export class ProblemLibrary {
     const isFull = code === "ENOSPC" || code === "EDQUOT";
     const fault = isFull ? "the disk is full; free some space, and the download resumes" : (message ?? String(error));
     this.#options.logger.error({ err: error, problem: entry.problem }, "problem is not ready");
-    this.#change(entry, { state: entry.state === "open" ? "open" : "failed", fault });
+    this.#update(entry, { state: entry.state === "open" ? "open" : "failed", fault });
   }
 
-  #change(entry: Entry, change: Partial<Pick<Entry, "state" | "chunksDone" | "chunksTotal" | "fault">>): void {
+  #update(entry: Entry, change: Partial<Pick<Entry, "state" | "chunksDone" | "chunksTotal" | "fault">>): void {
     const hasChanged = change.state !== entry.state || change.fault !== entry.fault;
     Object.assign(entry, change);
     const nowMs = currentTime();
@@ -427,13 +438,13 @@ export class ProblemLibrary {
   }
 
   /** Deletes the least recently used problems' folders until the rest fits. Their bundles are kept. */
-  async #makeRoom(kept?: Entry): Promise<void> {
+  async #makeRoom(spared?: Entry): Promise<void> {
     const unpacked = [...this.#entries.values()].filter((entry) => entry.unpacked !== null);
     let bytes = unpacked.reduce((sum, entry) => sum + (entry.unpacked?.bytes ?? 0), 0);
     for (const entry of unpacked.toSorted((a, b) => a.usedAt - b.usedAt)) {
       if (bytes <= this.#options.cacheBytesMax) return;
       const folder = entry.unpacked;
-      if (entry === kept || entry.users > 0 || folder === null) continue;
+      if (entry === spared || entry.users > 0 || folder === null) continue;
       entry.unpacked = null;
       bytes -= folder.bytes;
       await rm(folder.directory, { recursive: true, force: true });

@@ -1,4 +1,9 @@
-/** Puts a node together and starts it. */
+/**
+ * Puts a node together and starts it: the network, the state machine as it was stored, and the library of problems.
+ *
+ * Every node runs a participant's machine. A sage (an organizer's node) also runs a second one, and `organized` has its
+ * keys. A bundle is a problem's encrypted package. A slot judges one submission at a time.
+ */
 import { randomBytes } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import path from "node:path";
@@ -46,7 +51,9 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const appointed = organized?.authorities === undefined ? {} : { authorities: organized.authorities };
   const [sandbox, remembered] = await Promise.all([options.sandbox(), rememberedPeers(store)]);
   if (options.isReadOnly !== true) await storeJudgeRecord(section(store, "machine/"), sandbox.profile);
-  const replaced = [...(organized?.predecessors?.map(contestIdOf) ?? []), ...roundAliases(organized)];
+
+  // The network. Its callbacks use `machine` and `gate`, which exist by the time that it starts.
+  const formerContests = [...(organized?.predecessors?.map(contestIdOf) ?? []), ...roundAliases(organized)];
   const network = await createLibp2pNetwork({
     secretKey,
     contest: options.contest,
@@ -54,7 +61,10 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
       hasOlderNodes: (): boolean => versionOf(machine.manifest() ?? {}) <= UNNAMED_PROTOCOL_MAX,
       aliases: (): readonly string[] => {
         const recoveryKey = machine.seats()?.recoveryKey;
-        return [...replaced.map(successorNameOf), ...(recoveryKey === undefined ? [] : [recoveryNameOf(recoveryKey)])];
+        return [
+          ...formerContests.map(successorNameOf),
+          ...(recoveryKey === undefined ? [] : [recoveryNameOf(recoveryKey)]),
+        ];
       },
       ...(options.reach && { reach: options.reach }),
       enrolls: () => Boolean(settings.judgeSecretFile || settings.standbySecretFile),
@@ -79,20 +89,24 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     role: (): Role => roleOf(machine.participant),
     onPeerForgotten: (id) => void forgetPeer(store, id).catch(logFailure("forget a peer's address")),
   });
+
+  // What this node can judge.
   const signer = fastSigner(secretKey);
-  // A machine with the judges' invite does not register: an order of a sage makes it a trusted judge.
+  // A machine with the judges' invite does not register: a sage's command makes it a trusted judge.
   const isJudge = isJudgeToken(options.token) && options.role !== "sage";
   const role = isJudge ? "observer" : options.role;
   // An observer is never asked to judge, until its owner signs in as a team.
   const slots = slotsFor(settings, isJudge || role === "sage" || role === "juror", options.hardware);
   if (options.isReadOnly !== true) sandbox.resize?.(Math.max(1, slots));
   // The packs of a contest come with it, so a language counts whether or not its pack is installed here.
-  const judged = [...sandbox.profile.languages, ...packLanguagesOf(sandbox.profile)];
+  const judgeableLanguages = [...sandbox.profile.languages, ...packLanguagesOf(sandbox.profile)];
   const capabilities: Capabilities = {
-    languages: slots === 0 ? [] : LANGUAGES.filter((language) => judged.includes(language)),
+    languages: slots === 0 ? [] : LANGUAGES.filter((language) => judgeableLanguages.includes(language)),
     judgeProfile: sandbox.profile.hash as Hash,
     slots,
   };
+
+  // The state machines.
   const config: ParticipantConfig = {
     contest: options.contest,
     signer,
@@ -118,21 +132,21 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     ...(organized === undefined ? {} : { manifest: organized.manifest }),
     timing: options.timing ?? testTiming(),
   };
-  const sageConfig = (held: OrganizedContest): SageConfig => ({
+  const sageConfig = (contest: OrganizedContest): SageConfig => ({
     signer,
     verifier: fastVerifier,
     seed: randomBytes(8).readBigUInt64BE(),
-    manifest: held.manifest,
-    addresses: held.listen,
-    chain: held.chain,
-    seat: held.seat,
+    manifest: contest.manifest,
+    addresses: contest.listen,
+    chain: contest.chain,
+    seat: contest.seat,
     ...appointed,
-    token: held.token,
+    token: contest.token,
     isReader: (peer): boolean => gate.checkReader(peer),
     openAtRegistered: options.openAtRegistered ?? null,
     leadMs: options.leadMs ?? 3_000,
-    problemKeys: held.problemKeys,
-    seatSecret: held.secret,
+    problemKeys: contest.problemKeys,
+    seatSecret: contest.secret,
     divisionChoices: divisionChoicesIn(settings.dataDirectory),
     judge: { sandbox: sandbox.profile.sandbox, hash: sandbox.profile.hash },
   });
@@ -140,14 +154,18 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     nodeRestoring(config, organized === undefined ? null : sageConfig(organized)),
     section(store, "machine/"),
   );
+
+  // The gate decides which peers may read the contest.
   const gate: ReaderGate = new ReaderGate(network.host, machine, () => node.organized?.token);
   await gate.serve();
+
+  // The problems, with the keys that were released before a restart.
   const files = new BundleFiles(path.join(settings.dataDirectory, "bundles"));
   await mkdir(path.join(settings.dataDirectory, "problems"), { recursive: true });
   const isLocked = (id: string): boolean => lockedBundlesOf(machine.participant).some(({ bundle }) => bundle === id);
   await serveBundles(network.host, files, () => network.isSage(network.id), isLocked);
   const contestants = (): readonly NodeId[] => network.connectedPeers().filter((id) => !network.isSage(id));
-  const onProblem: ((status: ProblemStatus) => void)[] = [];
+  const problemListeners: ((status: ProblemStatus) => void)[] = [];
   const library = new ProblemLibrary({
     files,
     host: network.host,
@@ -159,15 +177,16 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     logger: options.logger,
     onFetched: (_problem, bundle) =>
       network.announceBundle(bundle, async () => await isHeldAmong(network.host, contestants(), bundle)),
-    onChanged: (status) => onProblem.forEach((listener) => listener(status)),
+    onChanged: (status) => problemListeners.forEach((listener) => listener(status)),
     onDamage: (damage): void => node.problemDamaged(damage),
   });
   for (const { key, value } of await section(store, "library/").read({ from: "", to: KEY_END }))
     library.release(key, value);
+
   const node = new RunningNode(options, network, machine, library, slots, sandbox.profile, signer, sageConfig);
-  onProblem.push((status) => node.problemChanged(status));
+  problemListeners.push((status) => node.problemChanged(status));
   await serveSages(network.host, options.contest, node.sageSource);
-  if (replaced.length > 0) await serveAsSuccessor(network.host, options.contest, replaced);
+  if (formerContests.length > 0) await serveAsSuccessor(network.host, options.contest, formerContests);
   await node.tracing.serve();
   try {
     await node.start(options.sages);
@@ -189,13 +208,16 @@ function listenOf({ organized, role, settings }: NodeOptions): readonly string[]
 /** A standby or a successor also reads what was encrypted for the machines before it. */
 function letterBoxOf({ secretKey, organized }: NodeOptions): SealingBox {
   const { nodeKeys = [], formerRecoveryKeys = [], recoverySecret } = organized ?? {};
-  const own = sealedBox(secretKey);
-  const others = [
+  const ownBox = sealedBox(secretKey);
+  const inheritedBoxes = [
     ...nodeKeys,
     ...formerRecoveryKeys,
     ...(recoverySecret ? [recoveryKeyFor(recoverySecret, "sign")] : []),
   ].map(sealedBox);
-  return { ...own, open: (box) => others.reduce((plain, other) => plain ?? other.open(box), own.open(box)) };
+  return {
+    ...ownBox,
+    open: (box) => inheritedBoxes.reduce((plain, inherited) => plain ?? inherited.open(box), ownBox.open(box)),
+  };
 }
 
 export async function rememberPeer(store: Store, id: NodeId, addresses: readonly string[]): Promise<void> {

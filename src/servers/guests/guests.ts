@@ -1,4 +1,10 @@
-/** Starts and stops the guests' server, as the command line or the stored switch on the organizer's page says. */
+/**
+ * Starts and stops the server for one contest's guests (contestants in a browser), as the command line or the stored
+ * switch on the organizer's page says.
+ *
+ * The organizer chooses where guests are: in the room, which is this network, or elsewhere, which needs a public
+ * address or a port that the router forwards. The link's keeper asks the router, and tests the link from outside.
+ */
 import { createSecureContext } from "node:tls";
 import { delay, setInterval } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
@@ -78,23 +84,26 @@ export class Guests extends OrganizerBackend {
       return { type: "link" as const, ...this.link };
     },
     "serve-guests": async (_, request) => {
-      const { isOn, publicAddress: entered, tls: given, isElsewhere } = this.#likeLastRound(request);
+      const { isOn, publicAddress: entered, tls: enteredTls, isElsewhere } = this.#likeLastRound(request);
       const isNew = this.#previous !== undefined;
       const kept = isNew && isElsewhere === false ? null : this.#saved.publicAddress;
       const publicAddress = entered === undefined ? kept : readPublicAddress(entered);
       // A lesson that follows a homework takes after the last lesson, and the other way round.
-      if (isNew) this.#previous = this.#options.earlier?.find((each) => each.publicAddress === publicAddress);
-      const tls = given === undefined ? ((isNew ? this.#previous : this.#saved)?.tls ?? null) : given;
+      if (isNew) this.#previous = this.#options.earlier?.find((candidate) => candidate.publicAddress === publicAddress);
+
+      const tls = enteredTls === undefined ? ((isNew ? this.#previous : this.#saved)?.tls ?? null) : enteredTls;
       if (tls !== null) checkCertificate(tls);
-      if (tls?.cert !== this.#saved.tls?.cert) await this.#end();
+      if (tls?.cert !== this.#saved.tls?.cert) await this.#stopServing();
+
       this.#saved = { ...this.#saved, isOn, isRefused: !isOn, publicAddress, tls };
       if (entered !== undefined) this.#saved.replacedUrl = this.#options.url ?? "";
       if (isElsewhere !== undefined) [this.#saved.isElsewhere, this.#isElsewhere] = [isElsewhere, isElsewhere];
       const opens = isElsewhere === true || publicAddress !== null;
       if (opens || isElsewhere === false) this.#saved.isRoomChosen = !opens;
-      await this.#turn(isOn);
+
+      await this.#setServing(isOn);
       // A silent router takes seconds, and meanwhile the link says that it is being tested.
-      this.#place().catch(logFailure("ask the router for the contest's ports"));
+      this.#updateKeeper().catch(logFailure("ask the router for the contest's ports"));
       this.#previous = undefined;
       await this.#save();
       return this.#reply();
@@ -114,26 +123,31 @@ export class Guests extends OrganizerBackend {
   static async open(options: GuestsOptions): Promise<Guests> {
     const guests = new Guests(options);
     const saved = await loadGuests(options.directory, options.onWarning);
+
+    // A contest that has never had a port takes over the address of an earlier one.
     guests.#previous = saved.port === 0 ? options.earlier?.[0] : undefined;
-    const model = options.staysInRoom ? options.earlier?.find((each) => each.publicAddress === null) : guests.#previous;
-    const { publicAddress = null, tls = null } = model ?? {};
+    const template = options.staysInRoom
+      ? options.earlier?.find((candidate) => candidate.publicAddress === null)
+      : guests.#previous;
+    const { publicAddress = null, tls = null } = template ?? {};
     const inherits = saved.port === 0 && !saved.isRoomChosen;
     guests.#saved = inherits ? { ...saved, publicAddress, tls } : saved;
     if (inherits) guests.#inherited = publicAddress;
+
     if (options.isReadOnly === true) return guests;
     guests.#isElsewhere = !saved.isRoomChosen && (saved.isElsewhere || options.linked?.settings.internet === "on");
-    if (options.isAsked) await guests.#start();
+    if (options.isAsked) await guests.#startServing();
     // If the stored switch cannot be honoured, the node still starts.
-    else if (guests.#saved.isOn) await guests.#turn(true);
-    if (guests.#attachment !== undefined) await guests.#place();
+    else if (guests.#saved.isOn) await guests.#setServing(true);
+    if (guests.#attachment !== undefined) await guests.#updateKeeper();
     return guests;
   }
 
   /** The URLs that guests open, best first. Empty while the server is off. */
   get addresses(): readonly string[] {
     const { token } = this.#options;
-    return this.#service.addresses.map((each) =>
-      token === null ? each : `${each}/#token=${encodeURIComponent(token)}`,
+    return this.#service.addresses.map((candidate) =>
+      token === null ? candidate : `${candidate}/#token=${encodeURIComponent(token)}`,
     );
   }
 
@@ -143,16 +157,20 @@ export class Guests extends OrganizerBackend {
     const [address] = this.#service.addresses;
     const host = place.address === null || ["0.0.0.0", "::"].includes(place.address) ? "127.0.0.1" : place.address;
     const target = `${this.#scheme}://${host.includes(":") ? `[${host}]` : host}:${this.#saved.port}`;
+
     const isInherited =
-      this.#inherited !== null && this.#inherited === this.#saved.publicAddress && this.#named !== this.#options.url;
+      this.#inherited !== null &&
+      this.#inherited === this.#saved.publicAddress &&
+      this.#namedAddress !== this.#options.url;
     const view = {
       isElsewhere: this.#isElsewhere,
       needsTest: this.#needsTest,
       target,
       audience: this.#service.isForMembersOnly ? "members" : "anyone",
       ...(this.#options.isOptionShared === true && { isOptionShared: true }),
-      ...(isInherited && { inheritedAddress: this.#named }),
+      ...(isInherited && { inheritedAddress: this.#namedAddress }),
     } as const;
+
     if (address === undefined) return { ...view, link: { state: "off" } };
     const url = contestLink(address, this.#service.contest, token);
     const plain = { state: "ready", url, address, route: "network", proof: "untested", takesNodes: true } as const;
@@ -180,10 +198,11 @@ export class Guests extends OrganizerBackend {
 
   async close(): Promise<void> {
     await this.idle();
-    await this.#end();
+    await this.#stopServing();
     await this.#keeper?.close();
   }
 
+  /** In a club's new round, a request that chooses nothing repeats the last round's choice. */
   #likeLastRound<Request extends { readonly publicAddress?: unknown; readonly isElsewhere?: unknown }>(
     request: Request,
   ): Request {
@@ -209,7 +228,7 @@ export class Guests extends OrganizerBackend {
   }
 
   /** The address that the organizer has named last, in the page or on the command line. */
-  get #named(): string | undefined {
+  get #namedAddress(): string | undefined {
     const url = this.#url;
     return url === undefined || url === this.#saved.replacedUrl ? (this.#givenOrigin() ?? url) : url;
   }
@@ -218,19 +237,19 @@ export class Guests extends OrganizerBackend {
   get #isPublic(): boolean {
     if (this.#saved.isRoomChosen) return false;
     const { trustedProxies = "" } = this.#options;
-    return this.#isElsewhere || this.#named !== undefined || !["", "none"].includes(trustedProxies);
+    return this.#isElsewhere || this.#namedAddress !== undefined || !["", "none"].includes(trustedProxies);
   }
 
   get #needsTest(): boolean {
-    return this.#keeper !== undefined && (this.#isElsewhere || this.#named !== undefined);
+    return this.#keeper !== undefined && (this.#isElsewhere || this.#namedAddress !== undefined);
   }
 
   /** Tells the link's keeper where the server is now. Resolves when the router has answered. */
-  async #place(): Promise<void> {
+  async #updateKeeper(): Promise<void> {
     const { place } = this.#options;
     const port = this.#attachment?.port;
     const isLocal = place.address !== null && scopeOf(place.address) === "local";
-    const setting = { scheme: this.#scheme, isLocal, isElsewhere: this.#isElsewhere, given: this.#named };
+    const setting = { scheme: this.#scheme, isLocal, isElsewhere: this.#isElsewhere, given: this.#namedAddress };
     await this.#keeper?.setPlace(port === undefined ? undefined : { ...setting, port });
     this.#announce();
   }
@@ -265,24 +284,27 @@ export class Guests extends OrganizerBackend {
     };
   }
 
-  async #turn(isOn: boolean): Promise<void> {
+  async #setServing(isOn: boolean): Promise<void> {
     this.#fault = null;
-    if (!isOn) return await this.#end();
+    if (!isOn) return await this.#stopServing();
     try {
-      await this.#start();
+      await this.#startServing();
     } catch (error) {
       this.#fault = error instanceof Error ? error.message : String(error);
     }
   }
 
-  async #start(): Promise<void> {
+  async #startServing(): Promise<void> {
     if (this.#attachment !== undefined) return;
     const { client, isReadOnly, limits, place, token, url } = this.#options;
     if (isReadOnly === true) throw new ApiError("DIKAST_READ_ONLY", "this contest is open only for reading");
+
     // A proxy forwards to one port, so there is no falling back to another.
     const port = place.port ?? (url === undefined ? null : GUESTS_PORT);
-    const known = [this.#saved.port, "shared" as const, this.#previous?.port ?? 0].filter((each) => each !== 0);
-    const ports = [...known, GUESTS_PORT, 0];
+    const preferredPorts = [this.#saved.port, "shared" as const, this.#previous?.port ?? 0].filter(
+      (candidate) => candidate !== 0,
+    );
+    const ports = [...preferredPorts, GUESTS_PORT, 0];
     const listening = {
       address: place.address ?? undefined,
       client,
@@ -291,6 +313,7 @@ export class Guests extends OrganizerBackend {
       trustedProxies: this.#options.trustedProxies,
       downloads: this.#options.downloads,
     };
+
     const reach = (): Reach => ({ isPublic: this.#isPublic, addresses: this.#service.addresses });
     this.#attachment = await this.#servers.attach(
       {
@@ -319,17 +342,18 @@ export class Guests extends OrganizerBackend {
     return publicAddress === null ? undefined : publicOriginOf(publicAddress, port, this.#tls !== undefined);
   }
 
+  /** Tells the service, and through it the other hosts, at which addresses guests reach this node. */
   #announce(): void {
     if (this.#attachment === undefined) return;
     const { place } = this.#options;
     const url = this.#url;
     const own = url === undefined ? addressesOf(place.address, this.#attachment.port, this.#tls?.cert) : [url];
-    const best = this.#named ?? this.#keeper?.publicAddress ?? [];
+    const best = this.#namedAddress ?? this.#keeper?.publicAddress ?? [];
     const addresses = [...new Set([best, own].flat())].slice(0, PAGES_MAX);
-    if (addresses.join() !== this.#service.addresses.join()) this.#service.open(addresses, this.#named);
+    if (addresses.join() !== this.#service.addresses.join()) this.#service.open(addresses, this.#namedAddress);
   }
 
-  async #end(): Promise<void> {
+  async #stopServing(): Promise<void> {
     const attachment = this.#attachment;
     this.#attachment = undefined;
     clearInterval(this.#timer);

@@ -14,6 +14,7 @@
  *
  * `src/api/operations/access.ts` says what each of these needs, and `reach.ts` which contests a request can reach.
  * Behind a load balancer, `forwarding.ts` brings a request to the machine that has its session.
+ * Those machines are partners, the one with the session is its home, and a pipe is the stream between two of them.
  * A request names its contest with a path such as `/c/5f0c19a2e7b4`, or with `?contest=ID`.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
@@ -88,7 +89,7 @@ export class GuestServer {
   readonly #proxies: TrustedProxies;
   readonly #admission: Admission;
   readonly #streams: Streams;
-  readonly #learning = setInterval(() => this.#learnOrigins(), LEARN_ORIGINS_MS).unref();
+  readonly #originTimer = setInterval(() => this.#learnOrigins(), LEARN_ORIGINS_MS).unref();
 
   /** Call `listen` next, or use `serveGuests`. */
   constructor(options: GuestServerOptions) {
@@ -191,7 +192,7 @@ export class GuestServer {
   }
 
   async close(): Promise<void> {
-    clearInterval(this.#learning);
+    clearInterval(this.#originTimer);
     for (const served of this.#contests) this.#disconnect(served);
     await this.#http.close();
   }
@@ -200,8 +201,8 @@ export class GuestServer {
     if (this.#pipes.has(request.socket)) this.#admitForwarded(request);
     const visitor = this.#visitorOf(request);
     const [base, pathname] = splitPath(this.#url?.withoutBase(url.pathname) ?? url.pathname);
-    const named = url.searchParams.get("contest");
-    const path = pathOf(base, named);
+    const contestId = url.searchParams.get("contest");
+    const path = pathOf(base, contestId);
     const contests = this.#reachedBy(request);
     // Only the home knows whether the session is a team's, and so which limits apply.
     if (await this.#forwardToHome(contests, path, visitor, request, response)) return;
@@ -215,7 +216,7 @@ export class GuestServer {
     const [, operation] = /^\/guest\/([a-z-]{1,40})$/.exec(pathname) ?? [];
     if (operation === undefined) return await this.#reads.answer(target, visitor, request, response);
 
-    this.#allowOrigin(served, named, request, response);
+    this.#allowOrigin(served, contestId, request, response);
     if (operation === "contests") return await this.#operations.list(contests, visitor, request, response);
     if (served === undefined && base.length > path.length)
       return this.#operations.answerOldLink(target, operation, request, response);
@@ -247,8 +248,8 @@ export class GuestServer {
 
   #reachedBy(request: IncomingMessage): ReachedContests {
     const { url, closed, trustedProxies } = this.#options;
-    const given = [url ?? [], this.#publicOrigins()].flat();
-    const arrival = new Arrival(request, given, trustedProxies === "none");
+    const givenAddresses = [url ?? [], this.#publicOrigins()].flat();
+    const arrival = new Arrival(request, givenAddresses, trustedProxies === "none");
     const pipe = this.#pipes.get(request.socket);
     if (pipe === undefined) return new ReachedContests(this.#contests, closed, arrival);
     // One contest's standby has no say in the others on this server.
@@ -262,8 +263,8 @@ export class GuestServer {
   /** The visitor is told nothing, but the organizer may have forgotten to open her contest. */
   #noteOutOfReach({ open }: ReachedContests, path: string): void {
     for (const served of this.#contests) {
-      const isWanted = path === "" ? open.length === 0 : path === contestPath(served.service.contest);
-      if (isWanted && !open.includes(served)) served.service.noteTurnedAway?.(OUT_OF_REACH);
+      const isAddressed = path === "" ? open.length === 0 : path === contestPath(served.service.contest);
+      if (isAddressed && !open.includes(served)) served.service.noteTurnedAway?.(OUT_OF_REACH);
     }
   }
 
@@ -271,13 +272,12 @@ export class GuestServer {
   #joinedBy(request: IncomingMessage): ServedContest | undefined {
     const { url = "", headers } = request;
     if (headers.origin !== undefined) return undefined;
-    return this.#reachedBy(request).open.find(
-      ({ service, link, replaced }) =>
-        link !== undefined &&
-        [nodesPath(service.contest), ...[...replaced.keys(), ...(service.roundAliases ?? [])].map(successorPath)].some(
-          (end) => url.endsWith(end),
-        ),
-    );
+    return this.#reachedBy(request).open.find(({ service, link, replaced }) => {
+      if (link === undefined) return false;
+      // Nodes of a contest that this one has replaced ask for its successor.
+      const formerIds = [...replaced.keys(), ...(service.roundAliases ?? [])];
+      return [nodesPath(service.contest), ...formerIds.map(successorPath)].some((path) => url.endsWith(path));
+    });
   }
 
   #takeNode(request: IncomingMessage, socket: Duplex, head: Buffer): void {
@@ -314,8 +314,10 @@ export class GuestServer {
   /** A request for an HTTPS address that arrives as plain HTTP has passed a proxy, even if no header says so. */
   #wasDecrypted({ headers: { host, origin } }: IncomingMessage): boolean {
     if (this.#options.tls !== undefined) return false;
-    const secure = [this.#url?.origin ?? "", ...this.#publicOrigins()].filter((each) => each.startsWith("https:"));
-    return secure.some((each) => each === origin || new PublicUrl(each).isHost(host));
+    const secure = [this.#url?.origin ?? "", ...this.#publicOrigins()].filter((address) =>
+      address.startsWith("https:"),
+    );
+    return secure.some((address) => address === origin || new PublicUrl(address).isHost(host));
   }
 
   /** Stops DNS rebinding. */
@@ -333,7 +335,7 @@ export class GuestServer {
    */
   #allowOrigin(
     served: ServedContest | undefined,
-    named: string | null,
+    contestId: string | null,
     request: IncomingMessage,
     response: ServerResponse,
   ): void {
@@ -342,7 +344,7 @@ export class GuestServer {
     if (origin === undefined || origin === `${this.#options.tls === undefined ? "http" : "https"}://${host}`) return;
     if (origin === this.#url?.origin || this.#publicOrigins().includes(origin)) return;
     this.#learnOrigins();
-    if (served === undefined || (!served.origins.has(origin) && named !== served.service.contest))
+    if (served === undefined || (!served.origins.has(origin) && contestId !== served.service.contest))
       throw foreignOrigin("only pages of this contest's hosts may send requests; behind a proxy, use --guests-url");
     response.setHeader("access-control-allow-origin", origin);
   }
@@ -351,6 +353,7 @@ export class GuestServer {
     return [...this.#contests].flatMap(({ publicOrigin }) => publicOrigin() ?? []);
   }
 
+  /** Remembers the other hosts' origins, because their pages come here once those hosts are gone. */
   #learnOrigins(): void {
     for (const { service, origins } of this.#contests)
       for (const address of service.others().flatMap(({ addresses }) => addresses))
@@ -359,8 +362,8 @@ export class GuestServer {
 }
 
 /** The path of the contest that a request names. A link's own path has more of the id's digits. */
-function pathOf(base: string, named: string | null): string {
-  if (named !== null) return contestPath(named);
+function pathOf(base: string, contestId: string | null): string {
+  if (contestId !== null) return contestPath(contestId);
   return base.startsWith("/c/") ? contestPath(base.slice(3)) : base;
 }
 

@@ -1,3 +1,10 @@
+/**
+ * Serves a node's operations on its local socket, for commands such as `dikast submit`. Requests and responses are JSON
+ * Lines (`src/api/client/wire.ts`), and several requests can be open on one connection.
+ *
+ * `begin(id)` registers a request and returns the signal that cancels it. The role `socket` gives a caller the rights
+ * of a command, which exceed those of the node's page.
+ */
 import { currentTime } from "../../../system/clock/index.ts";
 import {
   type ApiResponse,
@@ -70,11 +77,13 @@ function serve(
   const call = async (id: number, operation: string, request: unknown, role?: "socket"): Promise<void> => {
     const signal = begin(id);
     const onProgress = (body: unknown): void => send({ id, final: false, body });
-    const isOfLink = Object.hasOwn(GUEST_SERVING_OPERATIONS, operation);
-    const [server, missing] = isOfLink ? [options.guests, NO_LINK] : [options.helpers, NO_PAGE];
+
+    // The servers for guests and for helpers answer their own operations, and the node all others.
+    const isAboutGuestLink = Object.hasOwn(GUEST_SERVING_OPERATIONS, operation);
+    const [server, whyMissing] = isAboutGuestLink ? [options.guests, NO_LINK] : [options.helpers, NO_PAGE];
     const reply =
-      isOfLink || Object.hasOwn(HELPER_OPERATIONS, operation)
-        ? (server?.()?.call(operation, request, { signal }) ?? Promise.reject(malformed(missing)))
+      isAboutGuestLink || Object.hasOwn(HELPER_OPERATIONS, operation)
+        ? (server?.()?.call(operation, request, { signal }) ?? Promise.reject(malformed(whyMissing)))
         : service.call(operation, request, { signal, onProgress }, role);
     await respond(id, signal, reply, role);
   };
@@ -83,7 +92,7 @@ function serve(
     const result = await reply.then(
       (body) => ({ body }),
       (error: unknown) => {
-        // A command gets a machine's refusal as its reply, and `call` gets it as an error.
+        // A command gets a state machine's refusal as its reply, and `call` gets it as an error.
         const cause = (error as { readonly cause?: Partial<Failed> } | null)?.cause;
         return role === "socket" && cause?.type === "failed" ? { body: cause } : { error: errorBody(error) };
       },
@@ -94,16 +103,18 @@ function serve(
   };
 
   const onCommand = (id: number, command: Fields): void => {
-    const update = (body: unknown): void => send({ id, final: false, body });
+    const sendUpdate = (body: unknown): void => send({ id, final: false, body });
     const type = stringOrEmpty(command["type"]);
     switch (type) {
       case "subscribe": {
-        const unsubscribe = options.node.subscribe((notice) => update({ type: "notice", at: currentTime(), notice }));
+        const unsubscribe = options.node.subscribe((notice) =>
+          sendUpdate({ type: "notice", at: currentTime(), notice }),
+        );
         begin(id).addEventListener("abort", unsubscribe);
-        return update({ type: "subscribed" });
+        return sendUpdate({ type: "subscribed" });
       }
       case "events":
-        return begin(id).addEventListener("abort", service.listen(update));
+        return begin(id).addEventListener("abort", service.listen(sendUpdate));
       case "page":
         return send({ id, final: true, body: { type: "page", address: options.pageAddress?.() ?? null } });
       case "overview": {

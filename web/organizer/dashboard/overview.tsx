@@ -1,4 +1,8 @@
-/** Pending requests and warnings, and below them the state of the contest or of the class. */
+/**
+ * The dashboard's first tab: pending requests and warnings, and below them the state of the contest or of the class.
+ * `life` has the contest's timeline, and is null before the start. `nodes` are the machines that run dikast, and guests
+ * are the contestants in browsers.
+ */
 import type { ComponentChildren } from "preact";
 import { connectionTexts } from "../../texts/en/connections.ts";
 import { lazy } from "../../parts/lazy.tsx";
@@ -59,17 +63,17 @@ export function Overview() {
 }
 
 function Activity() {
-  const isBefore = life.value === null;
+  const isBeforeStart = life.value === null;
   return (
     <div class="dashboard-columns">
       <section>
-        {isBefore ? <Registered /> : <LatestSubmissions />}
-        {isBefore ? <LastSage /> : <TeamTimes />}
+        {isBeforeStart ? <Registered /> : <LatestSubmissions />}
+        {isBeforeStart ? <LastSage /> : <TeamTimes />}
       </section>
       <aside>
         <Facts />
         <Standbys />
-        {!isBefore && <Progress />}
+        {!isBeforeStart && <Progress />}
       </aside>
     </div>
   );
@@ -85,9 +89,9 @@ function Warnings() {
           <BackupState kept={backup} />
         </li>
       )}
-      {warnings.value.map((each, index) => (
-        <li key={index} class={`message tone-${toneOf(each)}`}>
-          {warningText(each)}
+      {warnings.value.map((warning, index) => (
+        <li key={index} class={`message tone-${toneOf(warning)}`}>
+          {warningText(warning)}
         </li>
       ))}
     </ul>
@@ -134,12 +138,13 @@ function Waiting() {
 
 function Registered() {
   const words = dashboardTexts().opening;
-  const own = nodes.value?.filter(({ removed }) => removed === null) ?? [];
-  const ready = own.filter(({ connected, problems }) => connected && problems === 1).length;
+  const activeNodes = nodes.value?.filter(({ removed }) => removed === null) ?? [];
+  // `problems` is the share of the problems that a node has downloaded.
+  const ready = activeNodes.filter(({ connected, problems }) => connected && problems === 1).length;
   return (
     <div class="card padded dashboard-form">
-      <p class="dashboard-large">{words.registered(own.length + guestCounts.value.count)}</p>
-      <p>{own.length === 0 ? attendance().judging : words.ready(ready, own.length)}</p>
+      <p class="dashboard-large">{words.registered(activeNodes.length + guestCounts.value.count)}</p>
+      <p>{activeNodes.length === 0 ? attendance().judging : words.ready(ready, activeNodes.length)}</p>
     </div>
   );
 }
@@ -148,7 +153,7 @@ function Facts() {
   const words = dashboardTexts().now;
   const state = status.value;
   if (state === null || life.value === null) return null;
-  const connected = nodes.value?.filter((each) => each.connected).length ?? 0;
+  const connected = nodes.value?.filter((node) => node.connected).length ?? 0;
   const facts: readonly (readonly [string, ComponentChildren])[] = [
     [words.judged, state.judged],
     [words.pending, state.pending],
@@ -176,47 +181,49 @@ function toneOf({ type }: Warning): Tone {
 
 const NAMES_MAX = 6;
 
-function listed(names: readonly string[]): string {
+function shortList(names: readonly string[]): string {
   const rest = names.length - NAMES_MAX;
   return names.slice(0, NAMES_MAX).join(", ") + (rest > 0 ? ` +${rest}` : "");
 }
 
-function warningText(each: Warning): string {
+function warningText(warning: Warning): string {
   const words = dashboardTexts().warnings;
-  switch (each.type) {
+  switch (warning.type) {
     case "leaderless":
       return words.leaderless;
     case "disk":
     case "battery":
     case "load":
     case "setting":
-      return each.text;
+      return warning.text;
     case "minority":
-      return words.minority(each.cluster + 1, each.there, each.members);
+      return words.minority(warning.cluster + 1, warning.there, warning.members);
     case "silent-leader":
-      return each.cluster === null ? words.silentLeader(each.name) : words.silentHead(each.name, each.cluster + 1);
+      return warning.cluster === null
+        ? words.silentLeader(warning.name)
+        : words.silentHead(warning.name, warning.cluster + 1);
     case "slow":
-      return words.slow(duration(each.waitsMs));
+      return words.slow(duration(warning.waitsMs));
     case "clock":
-      return words.clock(each.name, milliseconds(Math.abs(each.offMs)), each.offMs > 0);
+      return words.clock(warning.name, milliseconds(Math.abs(warning.offMs)), warning.offMs > 0);
     case "own-clock":
-      return dashboardTexts().clockDispute[each.warning.cause](
-        duration(Math.abs(each.warning.aheadMs)),
-        each.warning.aheadMs > 0,
+      return dashboardTexts().clockDispute[warning.warning.cause](
+        duration(Math.abs(warning.warning.aheadMs)),
+        warning.warning.aheadMs > 0,
       );
     case "full-disks":
-      return words.fullDisks(listed(each.names));
+      return words.fullDisks(shortList(warning.names));
     case "upgrade":
-      return words.upgrade(each.upgraded, each.all, each.needsAll);
+      return words.upgrade(warning.upgraded, warning.all, warning.needsAll);
     case "other-judge":
-      return words.otherJudge(listed(each.names));
+      return words.otherJudge(shortList(warning.names));
     case "dependents":
-      return connectionTexts().dependents(each.count);
+      return connectionTexts().dependents(warning.count);
     case "unreached":
-      return words.unreached(listed(each.names));
+      return words.unreached(shortList(warning.names));
     case "liar":
-      return each.isExcluded ? words.excluded(each.name) : words.quarantined(each.name);
+      return warning.isExcluded ? words.excluded(warning.name) : words.quarantined(warning.name);
     case "away":
-      return words.away(each.names.length, listed(each.names));
+      return words.away(warning.names.length, shortList(warning.names));
   }
 }

@@ -1,4 +1,10 @@
-/** `/results`: the steps after the contest, from finalizing to the closing page. */
+/**
+ * `/results`: the steps after the contest, from finalizing to the closing page.
+ *
+ * Finalizing signs the result, and normally publishes the keys of the tests. Open items are what the organizer has yet
+ * to decide. Doubts are the reasons why this machine may lack work that was accepted elsewhere, and confirmations are
+ * second judgings of verdicts. `order` sends an admin command.
+ */
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import { Icon } from "../../parts/icon.tsx";
@@ -70,7 +76,7 @@ export function ResultsView() {
 function Steps() {
   const words = endTexts();
   const isFinal = status.value?.final === true;
-  const isShown = isFinal && life.value?.frozenFrom === null;
+  const isRevealed = isFinal && life.value?.frozenFrom === null;
   return (
     <ol class="end-steps">
       <Step title={words.steps.finalize} isDone={isFinal && !hasLateWork()}>
@@ -78,11 +84,11 @@ function Steps() {
         <TimeRecords />
         <Finalize />
       </Step>
-      <Step title={words.steps.reveal} isDone={isShown}>
+      <Step title={words.steps.reveal} isDone={isRevealed}>
         <Reveal />
       </Step>
       <Step title={words.steps.files}>
-        <Files isNext={isShown}>{!isClass.value && life.value !== null && <Grades />}</Files>
+        <Files isNext={isRevealed}>{!isClass.value && life.value !== null && <Grades />}</Files>
       </Step>
       <Step title={websiteTexts().step}>
         <Website />
@@ -122,35 +128,38 @@ function hasLateWork(): boolean {
 
 function Finalize() {
   const words = endTexts().finalize;
-  const isAgain = status.value?.final === true;
-  if (isAgain && !hasLateWork())
+  const isRevision = status.value?.final === true;
+  if (isRevision && !hasLateWork())
     return (
       <>
         <p>{words.done}</p>
         <PublishSolutions />
       </>
     );
-  const button = isAgain ? reviewTexts().finalizeAgain : words.button;
+  const button = isRevision ? reviewTexts().finalizeAgain : words.button;
   // From protocol 7 on, work that is missing can be included later.
   const canRevise = timeRecords.value?.records != null;
+
   const [withholdKeys, setWithholdKeys] = useState(false);
   const [skipConfirmations, setSkipConfirmations] = useState(false);
   // A teacher may set the same exercises again.
   const [wantsSolutions, setWantsSolutions] = useState(!isClass.value);
-  const offersSolutions = !isAgain && !withholdKeys && status.value?.isExam !== true;
+  const offersSolutions = !isRevision && !withholdKeys && status.value?.isExam !== true;
   const publishesSolutions = offersSolutions && wantsSolutions;
   const request = useRef<AbortController | null>(null);
   const level = status.value?.secrecy?.level;
   const doubts = usePolled(doubtsReply)?.doubts ?? [];
   if (openItems.value === null) return null;
+
   const canFinalize = openReply.value?.canFinalize === true;
-  // Finalizing settles the first two, and the warning below has the third.
-  const left = openItems.value.filter(({ kind }) => !["late-facts", "vouched-times", "machines"].includes(kind));
+  // Finalizing settles late work and vouched times, and the warning below is about the machines.
+  const stillOpen = openItems.value.filter(({ kind }) => !["late-facts", "vouched-times", "machines"].includes(kind));
   const warning = doubts.length > 0 && (
     <p class={`message ${canRevise ? "tone-slow" : "tone-bad"} end-warning`} role="alert">
       {doubtsText(doubts)} {canRevise ? reviewTexts().canRevise : mergeTexts().losses.finalize}
     </p>
   );
+
   // The results are final whatever happens here, and the page then offers to publish again.
   const publish = async (): Promise<void> => {
     if (publishesSolutions) await publishSolutions().catch(toastError);
@@ -174,17 +183,18 @@ function Finalize() {
       return status.peek()?.final === true ? await publish() : undefined;
     }
   };
+
   const { waiting = 0, stuck = [] } = confirmations.value ?? {};
   const consequences = [
-    isAgain ? reviewTexts().finalizeAgainMore : canRevise ? reviewTexts().finalizeMore : words.more,
+    isRevision ? reviewTexts().finalizeAgainMore : canRevise ? reviewTexts().finalizeMore : words.more,
     status.value?.isExam === true ? gradeTexts().noLaterSitting : "",
-    isAgain ? "" : finalizingPublishes(withholdKeys),
+    isRevision ? "" : finalizingPublishes(withholdKeys),
     publishesSolutions ? endTexts().solutions.withResults : "",
   ];
   return (
     <>
       {!canFinalize && <p>{openTexts().blocked}</p>}
-      {!isAgain && (level === "solvers" || level === "organizers") && (
+      {!isRevision && (level === "solvers" || level === "organizers") && (
         <label>
           <input
             type="checkbox"
@@ -222,10 +232,10 @@ function Finalize() {
           text: (
             <>
               {warning}
-              {left.length > 0 && (
+              {stillOpen.length > 0 && (
                 <div class="message tone-slow end-warning">
                   <strong>{openTexts().stayOpen}</strong>
-                  <Sentences items={left} />
+                  <Sentences items={stillOpen} />
                 </div>
               )}
               {consequences.join(" ")}

@@ -1,4 +1,7 @@
-/** The link for browsers, also for a projector or a poster, and the switch that turns it off. */
+/**
+ * The link for guests (contestants in a browser), also for a projector or a poster, and the switch that turns it off.
+ * `guests` is the node's reply about its server, and `link` says whether the link is ready and from where it works.
+ */
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { BROWSER_ERRORS, logFailure, logRoutine } from "../../../system/errors/index.ts";
@@ -31,36 +34,39 @@ function accessTexts() {
 }
 
 /** An empty `address` removes the public one, and undefined keeps it. */
-async function turn(isOn: boolean, address?: string): Promise<void> {
+async function setServing(isOn: boolean, address?: string): Promise<void> {
   await call("serve-guests", { isOn, ...(address === undefined ? {} : { publicAddress: address || null }) });
   await Promise.all([guests.reload(), link.reload()]);
 }
 
 /** The link without the contest's name, which makes a smaller QR code. Undefined until the link is ready. */
 function shortLink(): string | undefined {
-  const now = link.value?.link;
-  return now?.state === "ready" ? `${now.address}${new URL(now.url).hash.replace("#", "/#")}` : undefined;
+  const current = link.value?.link;
+  return current?.state === "ready" ? `${current.address}${new URL(current.url).hash.replace("#", "/#")}` : undefined;
 }
 
 function isForOutside(): boolean {
-  const now = link.value?.link;
-  return now?.state === "ready" && now.route !== "network";
+  const current = link.value?.link;
+  return current?.state === "ready" && current.route !== "network";
 }
 
 async function turnOffIfOn(): Promise<void> {
-  if ((await call("guests", {})).isOn) await turn(false);
+  if ((await call("guests", {})).isOn) await setServing(false);
 }
 
-/** Follows the guests' address, and switches their access as the page's own address asks. True while turning it on. */
+/**
+ * Keeps the guests' address up to date. If the fragment of this page's URL asks for it, as after the setup, it also
+ * switches their access on or off. Returns true while turning it on.
+ */
 export function useGuestAccess(): boolean {
   useGuests();
-  const [wanted, given] = location.hash.split("=");
-  const [isTurningOn, setTurningOn] = useState(wanted === WANTS_GUESTS);
+  const [request, publicAddress] = location.hash.split("=");
+  const [isTurningOn, setTurningOn] = useState(request === WANTS_GUESTS);
   useEffect(() => {
-    if (!isTurningOn && wanted !== REFUSES_GUESTS) return;
+    if (!isTurningOn && request !== REFUSES_GUESTS) return;
     history.replaceState(null, "", location.pathname);
     // If this fails, the button is still there.
-    void (isTurningOn ? turn(true, given && decodeURIComponent(given)) : turnOffIfOn())
+    void (isTurningOn ? setServing(true, publicAddress && decodeURIComponent(publicAddress)) : turnOffIfOn())
       .catch(logFailure("switch the address for browsers"))
       .finally(() => setTurningOn(false));
   }, []);
@@ -84,7 +90,7 @@ export function GuestLink({ onPrint }: { readonly onPrint: (address: string) => 
             <AddressWarning />
             <div class="invite-typed">
               {text.typed}
-              <WayIn address={address} />
+              <TypedAddress address={address} />
             </div>
             {LOOPBACK.test(address) && <p class="message tone-slow">{text.onlyHere}</p>}
             {isHomework() && !isForOutside() && <p class="message tone-slow">{teachingTexts().onlyAtSchool}</p>}
@@ -96,14 +102,14 @@ export function GuestLink({ onPrint }: { readonly onPrint: (address: string) => 
         )}
         <div class="setup-buttons">
           {!reply.isOn && (
-            <ActionButton class="primary" onAction={async () => await turn(true)}>
+            <ActionButton class="primary" onAction={async () => await setServing(true)}>
               {text.open}
             </ActionButton>
           )}
           <PrintCards />
           {address !== undefined && (
             <>
-              <button type="button" class="button" onClick={() => (isLarge.value = true)}>
+              <button type="button" class="button" onClick={() => (isFullScreen.value = true)}>
                 {text.large}
               </button>
               <button type="button" class="button" onClick={() => onPrint(address)}>
@@ -116,7 +122,7 @@ export function GuestLink({ onPrint }: { readonly onPrint: (address: string) => 
         </div>
       </div>
       {address !== undefined && <QrCode text={address} label={text.code} />}
-      {isLarge.value && address !== undefined && <Wall address={address} />}
+      {isFullScreen.value && address !== undefined && <FullScreenLink address={address} />}
     </section>
   );
 }
@@ -141,14 +147,14 @@ export function GuestOptions() {
       <h2>{text.title}</h2>
       <p>
         <strong>{text.count(reply.count)}.</strong>{" "}
-        {others.length > 0 && text.also(others.map((each) => each.split("/#")[0]).join(", "))}
+        {others.length > 0 && text.also(others.map((address) => address.split("/#")[0]).join(", "))}
       </p>
       {shortLink()?.startsWith("http:") && !isForOutside() && <p class="muted small">{text.plain}</p>}
       <div class="setup-buttons">
         {!isHomework() && <GuestAccess />}
         <ActionButton
           confirm={{ title: text.close, text: text.closeMore, yes: text.close }}
-          onAction={async () => await turn(false)}
+          onAction={async () => await setServing(false)}
         >
           {text.close}
         </ActionButton>
@@ -157,10 +163,10 @@ export function GuestOptions() {
   );
 }
 
-const isLarge = signal(false);
+const isFullScreen = signal(false);
 
 /** Shows the address and QR code full screen. */
-function Wall({ address }: { readonly address: string }) {
+function FullScreenLink({ address }: { readonly address: string }) {
   const element = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     element.current?.showModal();
@@ -168,7 +174,12 @@ function Wall({ address }: { readonly address: string }) {
     void element.current?.requestFullscreen?.().catch(logRoutine(BROWSER_ERRORS, "enter full screen"));
   }, []);
   return (
-    <dialog class="guests-wall" ref={element} aria-label={accessTexts().title} onClose={() => (isLarge.value = false)}>
+    <dialog
+      class="guests-wall"
+      ref={element}
+      aria-label={accessTexts().title}
+      onClose={() => (isFullScreen.value = false)}
+    >
       <GuestsPoster address={address} />
       <button type="button" class="button plain" onClick={() => element.current?.close()}>
         {t().common.close}
@@ -178,7 +189,7 @@ function Wall({ address }: { readonly address: string }) {
 }
 
 /** Shows the address and the entry code separately, for typing. */
-function WayIn({ address }: { readonly address: string }) {
+function TypedAddress({ address }: { readonly address: string }) {
   const [typed] = address.split("/#token=");
   const code = guests.value?.code ?? null;
   const isForLoginsOnly = status.value?.isExam === true && hasLogins.value !== false;
@@ -201,7 +212,7 @@ export function GuestsPoster({ address }: { readonly address: string }) {
     <>
       <h1>{status.value?.name ?? "dikast"}</h1>
       <QrCode text={address} label={text.code} />
-      <WayIn address={address} />
+      <TypedAddress address={address} />
       <ol>
         {text.steps.map((step) => (
           <li key={step}>{step}</li>
