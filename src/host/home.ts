@@ -55,11 +55,11 @@ const OWN_ROUTES: Routes<{ readonly host: PageHost }> = implement(HOME_OPERATION
     host.keep();
     return { type: "draft", folder: await backToDraft(host, knownAt(host, contest)) };
   },
-  "next-round": async ({ host }, { contest, ...wish }) => {
+  "next-round": async ({ host }, { contest, ...choices }) => {
     const known = knownAt(host, contest);
     host.keep();
     await host.runIn(known.directory)?.saveSummary();
-    return { type: "draft", folder: await (await import("./next-round.ts")).draftNextRound(host, known, wish) };
+    return { type: "draft", folder: await (await import("./next-round.ts")).draftNextRound(host, known, choices) };
   },
   "delete-contest": async ({ host }, { contest }) => {
     const known = knownAt(host, contest);

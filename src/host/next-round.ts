@@ -22,7 +22,7 @@ export interface NextRound {
 }
 
 /** Returns the draft's folder. @throws ApiError, TeamError or SetupError */
-export async function draftNextRound(host: ClassHost, round: KnownContest, wish: NextRound): Promise<string> {
+export async function draftNextRound(host: ClassHost, round: KnownContest, choices: NextRound): Promise<string> {
   const { root } = host.options;
   const source = round.role === "sage" ? await ownSourceOf(round.directory) : null;
   if (source === null || !(await isFolder(source)))
@@ -34,12 +34,12 @@ export async function draftNextRound(host: ClassHost, round: KnownContest, wish:
 
   const hosted = contestsIn(root);
   const drafts = (await draftsIn(root)).filter(({ folder }) => !hosted.some((contest) => contest.source === folder));
-  let name = wish.name ?? nextName(round.name ?? "");
-  while (wish.name === undefined && hosted.some((contest) => contest.name === name)) name = nextName(name);
+  let name = choices.name ?? nextName(round.name ?? "");
+  while (choices.name === undefined && hosted.some((contest) => contest.name === name)) name = nextName(name);
   // Pressing the button again leads back to the same draft.
   const begun =
-    wish.name === undefined ? drafts.find((draft) => draft.class === classId && draft.name === name) : undefined;
-  return begun?.folder ?? (await copiedFolder(root, source, { ...wish, name, classId, roster: undefined }));
+    choices.name === undefined ? drafts.find((draft) => draft.class === classId && draft.name === name) : undefined;
+  return begun?.folder ?? (await copiedFolder(root, source, { ...choices, name, classId, roster: undefined }));
 }
 
 async function foundClub({ options, opener }: ClassHost, round: KnownContest): Promise<string> {

@@ -12,7 +12,7 @@ const LOGGED_MS = 4_000;
  * `onSent` receives the id of the signed command. `decision` overrules the reasons that a person has seen.
  * Returns `kept` if it is still queued. @throws NodeError if invalid
  */
-export async function order(
+export async function issueCommand(
   command: AdminCommand,
   onSent?: (id: Hash) => void,
   decision: Overruling = {},

@@ -115,7 +115,7 @@ export function ProblemList({ Tools, children }: ListProps) {
   const words = t().problems;
   const all = problems.value ?? [];
   // The problems may load before the clock. A countdown that then vanished would move the list under the pointer.
-  const isBeforeStart =
+  const isBefore =
     clock.value.type === "before" || (clock.value.type === "unknown" && all.every(({ state }) => state !== "open"));
   const grade = useOwnGrade();
   const total = totalOf(grade);
@@ -123,8 +123,8 @@ export function ProblemList({ Tools, children }: ListProps) {
   const hasSummary = clock.value.type === "over" && !isArchived.value && ownRow.value !== undefined;
   return (
     <div class="sheet">
-      {isBeforeStart && <Countdown all={all} />}
-      {!isBeforeStart && (
+      {isBefore && <Countdown all={all} />}
+      {!isBefore && (
         <div class="sheet-head">
           <h1>{words.title}</h1>
           {!arePointsUnknown.value && !hasSummary && total !== null && <strong>{words.total(total)}</strong>}
@@ -146,12 +146,12 @@ export function ProblemList({ Tools, children }: ListProps) {
             caption={words.title}
             columns={[
               { label: words.columns.problem },
-              ...(isBeforeStart || isHidden.value ? [] : [{ label: words.columns.solvedBy, isNumber: true }]),
-              { label: words.columns.mine, isQuiet: isBeforeStart || status.value?.role === "sage" },
+              ...(isBefore || isHidden.value ? [] : [{ label: words.columns.solvedBy, isNumber: true }]),
+              { label: words.columns.mine, isQuiet: isBefore || status.value?.role === "sage" },
             ]}
           >
             {all.map((problem) => (
-              <Row key={problem.id} problem={problem} isBeforeStart={isBeforeStart} grade={grade} Tools={Tools} />
+              <Row key={problem.id} problem={problem} isBefore={isBefore} grade={grade} Tools={Tools} />
             ))}
             {adjustment !== undefined && (
               <tr>
@@ -219,11 +219,11 @@ function Countdown({ all }: { readonly all: readonly ProblemView[] }) {
 
 interface RowProps extends Pick<ListProps, "Tools"> {
   readonly problem: ProblemView;
-  readonly isBeforeStart: boolean;
+  readonly isBefore: boolean;
   readonly grade: OwnGrade | undefined;
 }
 
-function Row({ problem, isBeforeStart, grade, Tools }: RowProps) {
+function Row({ problem, isBefore, grade, Tools }: RowProps) {
   const words = t().problems;
   const { id, label, name, state, balloon } = problem;
   const fate = resultOf(id);
@@ -231,7 +231,7 @@ function Row({ problem, isBeforeStart, grade, Tools }: RowProps) {
   const isSage = status.value?.role === "sage";
   const result = results.value.get(id);
   const { limits, isOutputOnly } =
-    (isBeforeStart || isArchived.value ? null : rules.value?.problems.find((entry) => entry.id === id)) ?? {};
+    (isBefore || isArchived.value ? null : rules.value?.problems.find((entry) => entry.id === id)) ?? {};
   const { attempts = 0, pending = 0 } = result?.mine ?? {};
   const isSubmitted = arePointsUnknown.value && !isOutputOnly && fate !== "unsent" && attempts + pending > 0;
 
@@ -293,7 +293,7 @@ function Row({ problem, isBeforeStart, grade, Tools }: RowProps) {
           </span>
         </span>
       </td>
-      {!isBeforeStart && !isHidden.value && (
+      {!isBefore && !isHidden.value && (
         <td class="number">{result && (isClass.value ? result.solvedBy : words.solvedBy(result.solvedBy))}</td>
       )}
       <td>

@@ -32,7 +32,7 @@ export interface Caller {
 }
 
 /** @throws ApiError */
-export async function giveOrder(
+export async function issueCommand(
   context: Caller,
   command: AdminCommand,
   decision: Overruling,

@@ -32,7 +32,13 @@ export async function replaceProblem(
   request: { readonly problem: string; readonly folder: string; readonly reason: string; readonly keepsTests: boolean },
 ): Promise<ReplacedProblem> {
   const { node, dataDirectory } = options;
-  const { wish, announcement, remember, findings, judging } = await replacementOf(
+  const {
+    wish: command,
+    announcement,
+    remember,
+    findings,
+    judging,
+  } = await replacementOf(
     request.folder,
     problemId(node, request.problem),
     request.reason,
@@ -42,9 +48,9 @@ export async function replaceProblem(
     undefined,
     async (folder, isDeterministic) => await check(options, folder, isDeterministic, request.keepsTests),
   );
-  await sendToLog(node, orderOf(wish));
+  await sendToLog(node, orderOf(command));
   await remember();
-  if (announcement !== undefined) await announce(node, wish.problem, announcement);
+  if (announcement !== undefined) await announce(node, command.problem, announcement);
   const mistakes = withoutRepeats(byImportance(findings))
     .filter((finding) => !isAdvice(finding))
     .map((finding) => ({ isError: finding.severity === "error", text: formatFinding(finding) }));

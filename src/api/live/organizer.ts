@@ -29,7 +29,7 @@ import type { Context } from "./context.ts";
 import { announce } from "../handlers/announcing.ts";
 import { auditLogOf } from "../handlers/authors.ts";
 import { namedDoubts } from "../handlers/guarded.ts";
-import { giveOrder } from "../handlers/ordering.ts";
+import { issueCommand } from "../handlers/ordering.ts";
 import { timeRecordsAt } from "../handlers/time-records.ts";
 import { startContest } from "../handlers/starting.ts";
 
@@ -78,7 +78,7 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
     }),
   order: async (context, { wish: requested, announcement, force, despite }) => {
     const command = withProblemIds(context.node, requested);
-    const reply = await giveOrder(context, command, { force, ...(despite && { despite }) });
+    const reply = await issueCommand(context, command, { force, ...(despite && { despite }) });
     if (command.type === "replace" && announcement) await announce(context.node, command.problem, announcement);
     return reply;
   },

@@ -1,7 +1,12 @@
 /**
- * The operations that only guests use (guests.md, "Guests"). A guest's browser signs, and a node, its host, relays.
- * `sealed` is base64, encrypted for a single reader: the host or the guest (`sealPayload`). Guests may also call every
- * row of `table.ts` that allows them.
+ * The operations that only guests use (guests.md, "Guests"). A guest is a contestant whose browser signs, and a node,
+ * its host, relays. Guests may also call every row of `table.ts` that allows them.
+ *
+ * - `allow` says who may call a row: any visitor, or only a guest with a session. `when` is what the node's state must
+ *   be. `window-open` means that the caller's own time has started.
+ * - `sealed` is base64, encrypted for a single reader: the host or the guest (`sealPayload`).
+ * - A sage is an organizer's node. A channel is a WebRTC connection to another machine, which is called a carrier.
+ * - A copy is a submission that the browser keeps with its receipt, in case the log loses it.
  */
 import * as v from "valibot";
 import type { Hash, Instant, NodeId, Problem } from "../../../protocol/model/index.ts";
@@ -27,6 +32,7 @@ interface Hosts {
   readonly others: readonly GuestHost[];
   /** The contest's time, because a browser's clock can be hours off. */
   readonly at: Instant;
+  /** Why no one can register now. Null while registration is open. */
   readonly closed: string | null;
   /** The number of machines that take channels. It is left out if there are none. */
   readonly carriers?: number;
@@ -60,6 +66,7 @@ interface Invitation extends Hosts {
   readonly replaces?: readonly string[];
 }
 
+/** What a browser needs to run a problem's samples as the judges would. */
 interface RunKit {
   readonly problem: Problem;
   readonly profile: string;

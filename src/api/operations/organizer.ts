@@ -1,4 +1,12 @@
-/** Operations for running the contest: registration, admin commands, rejudging, authority and trusted judges. */
+/**
+ * Operations for running the contest: registration, admin commands, rejudging, authority and trusted judges. A sage is
+ * an organizer's node, and its authority is the right to act for the contest.
+ *
+ * Each row is a contract (`operation.ts`): `allow` lists the roles that may call it, `when` is what the node's state
+ * must be, and `invalidatedBy` lists the events after which a page reads it again. `MachineReply` is a reply of the
+ * node's state machine. `order` and `wish` are released spellings of an admin command, and the event `roster` announces
+ * the member list.
+ */
 import * as v from "valibot";
 import type {
   AdminCommand,
@@ -32,6 +40,10 @@ function isAction(command: { readonly type: string; readonly key?: unknown }): b
   return typeof key === "string" && /^[0-9a-f]{64}$/.test(key) && action.accepts({ ...command, key: fromHex(key) });
 }
 
+/**
+ * Commands that differ from their action in the log have a schema of their own. All others pass as they are, except
+ * `open-verdicts`, `final-tests` and `switch-sandbox`, which a caller may not issue here.
+ */
 const adminCommand = v.variant("type", [
   v.object({
     type: v.literal("finalize"),
@@ -219,7 +231,7 @@ export const ORGANIZER_OPERATIONS = {
   "hand-over": { request: v.object({ to: nodeId }), allow: ["organizer"], when: "online" },
   /** A node that has handed over is no longer an organizer. `isForced` works even if the holder does not answer. */
   "take-back": { request: v.object({ isForced: flag }), allow: ["owner"], when: "online" },
-  /** Either of the two above, with a detailed reply. `invite` leads to the machine that is in charge now. */
+  /** `hand-over`, or `take-back` if `to` is null, with a detailed reply. `invite` leads to the machine that is in charge now. */
   "transfer-authority": {
     request: v.object({ to: v.nullable(nodeId), force: flag }),
     reply: typed<Exclude<AuthorityReply, { type: "failed" }> & { readonly invite: string | null }>(),

@@ -1,4 +1,9 @@
-/** What the page sees of a contest that is being set up. The operations are in `draft.ts` and `editor.ts`. */
+/**
+ * What the page sees of a contest that is being set up. The operations are in `draft.ts` and `editor.ts`.
+ *
+ * A contest is a folder with contest.yaml and a package for each problem. A finding is an error or a warning about it.
+ * Reference solutions come with a package, and the model solution is the one that produces the answers.
+ */
 
 import type { Verdict } from "../../../protocol/model/verdict.ts";
 import type { ImportSummary } from "../../../protocol/model/problem-summary.ts";
@@ -75,6 +80,7 @@ export interface SetupProblem {
   };
 }
 
+/** A trial run of the contest on this machine, with simulated participants who submit the reference solutions. */
 export interface Rehearsal {
   readonly state: "running" | "good" | "bad" | "stopped";
   /** Recent events, newest last. */
@@ -86,7 +92,7 @@ export interface Rehearsal {
 
 export interface SetupLanguage {
   readonly language: Language;
-  /** `addable`: its pack can be built. `docker`: only the Docker sandbox has it. */
+  /** `addable`: its compiler's pack can be built. `docker`: only the Docker sandbox has it. */
   readonly state: "ready" | "addable" | "adding" | "docker";
   /** How much of the build is done, from 0 to 1. */
   readonly share: number;
@@ -94,6 +100,7 @@ export interface SetupLanguage {
   readonly fault: string | null;
 }
 
+/** The whole state of the setup page. */
 export interface Setup {
   /** Absolute. */
   readonly folder: string;
@@ -114,7 +121,7 @@ export interface Setup {
   /** Something is being read or judged. */
   readonly isBusy: boolean;
   readonly rehearsal: Rehearsal | null;
-  /** For the estimate of the line and the cores. Absent while the contest cannot be read. */
+  /** For the estimate of the bandwidth and the cores that it needs. Absent while the contest cannot be read. */
   readonly load?: ContestLoad;
   readonly languages: readonly SetupLanguage[];
   /** The name of the contest that this data directory opened from the folder earlier. */
@@ -166,6 +173,7 @@ export type ProblemChange =
   | { readonly type: "leave-out" }
   | { readonly type: "take-in" };
 
+/** A program's source. Generators, checkers and validators have this shape too. */
 export interface ModelSolution {
   readonly language: Language;
   readonly source: string;
@@ -253,7 +261,7 @@ export interface Invocations {
   readonly tests: readonly {
     /** Its position in the form, from 1. */
     readonly number: number;
-    /** Their beginnings. */
+    /** The beginnings of the input and of the answer. */
     readonly input: string;
     readonly answer: string;
     /** Why an input validator refuses it. */
@@ -273,7 +281,7 @@ export interface Invocations {
     /** One for each of `tests`. Null where it did not run. */
     readonly runs: readonly (Invocation | null)[];
   }[];
-  /** The limit that they ran with. */
+  /** The time limit that the solutions ran with. */
   readonly timeMs: number;
   /** Null if no solution could be measured. */
   readonly suggestion: { readonly timeMs: number; readonly slowestMs: number } | null;
@@ -291,7 +299,7 @@ export interface StoredTest {
 
 /** What the page can edit of any package. */
 export interface ProblemBasics {
-  /** Those that are text, by their path in the package. */
+  /** The statements that are text, by their path in the package. */
   readonly statements: readonly { readonly file: string; readonly text: string }[];
   readonly timeMs: number | null;
   readonly memoryMiB: number;

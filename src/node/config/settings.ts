@@ -1,4 +1,10 @@
-/** The settings of a node. This one table defines how each is read, and configuration.md is generated from it. */
+/**
+ * The settings of a node. This one table defines how each is read, and configuration.md is generated from it. The
+ * functions before it read a setting's text, and return undefined if that is invalid.
+ *
+ * A multiaddr is libp2p's form of an address, such as `/ip4/192.0.2.7/tcp/9000`. A sage is an organizer's node, and a
+ * guest is a contestant in a browser.
+ */
 import { isIP } from "node:net";
 import { readDisplayName } from "../../../protocol/model/display-name.ts";
 import { expandHome } from "../../../system/platform/index.ts";
@@ -113,20 +119,23 @@ export interface Setting<T> {
   readonly fallbackText?: string;
 }
 
-const listIn = (text: string): readonly string[] =>
+const splitList = (text: string): readonly string[] =>
   text
     .split(",")
     .map((entry) => entry.trim())
     .filter((entry) => entry !== "");
+
 const multiaddrs = (text: string): readonly string[] | undefined => {
   // Such a node dials others, and is reached through relays.
   if (text.trim() === "none") return [];
-  const addresses = listIn(text);
+  const addresses = splitList(text);
   return addresses.every(isNodeAddress) ? addresses : undefined;
 };
+
 /** A bare port means all of this machine's addresses. */
 const listenAt = (text: string): readonly string[] | undefined =>
   isPort(text.trim()) ? [`/ip4/0.0.0.0/tcp/${Number(text)}`] : multiaddrs(text);
+
 const oneOf =
   <const L extends readonly string[]>(choices: L) =>
   (text: string): L[number] | undefined =>
@@ -140,17 +149,17 @@ function hostAndPort(text: string): HostAndPort | undefined {
 }
 
 function announced(text: string): readonly string[] | undefined {
-  const addresses = listIn(text).map((entry) => {
-    const at = hostAndPort(entry);
-    return at === undefined || at.port === 0 ? entry : `${hostAddress(at.host)}/tcp/${at.port}`;
+  const addresses = splitList(text).map((entry) => {
+    const endpoint = hostAndPort(entry);
+    return endpoint === undefined || endpoint.port === 0 ? entry : `${hostAddress(endpoint.host)}/tcp/${endpoint.port}`;
   });
   return multiaddrs(addresses.join());
 }
 
 function websocketPlace(text: string): HostAndPort | "off" | undefined {
   if (text === "off") return "off";
-  const at = isPort(text) ? { host: "0.0.0.0", port: Number(text) } : hostAndPort(text);
-  return at !== undefined && isIP(at.host) !== 0 ? at : undefined;
+  const endpoint = isPort(text) ? { host: "0.0.0.0", port: Number(text) } : hostAndPort(text);
+  return endpoint !== undefined && isIP(endpoint.host) !== 0 ? endpoint : undefined;
 }
 
 function websocketUrl(text: string): string | undefined {
@@ -159,7 +168,7 @@ function websocketUrl(text: string): string | undefined {
 }
 
 function stunServers(text: string): readonly HostAndPort[] | undefined {
-  const servers = listIn(text).map((entry) => hostAndPort(entry.replace(/^stun:/, "")));
+  const servers = splitList(text).map((entry) => hostAndPort(entry.replace(/^stun:/, "")));
   return servers.every((server) => server !== undefined && server.port > 0) ? (servers as HostAndPort[]) : undefined;
 }
 
@@ -196,7 +205,9 @@ function guestsPlace(text: string): GuestsAddress | "off" | undefined {
   if (text === "on") return { address: null, port: null };
   // A URL cannot contain an IPv6 address's zone, as in `fe80::1%eth0`.
   const place = text.includes("%") ? undefined : toolsAddress(text);
-  return place === undefined || place === "off" || !isPort(text) ? place : { address: null, port: place.port };
+  if (place === undefined || place === "off") return place;
+  // Guests come from other machines, so a bare port means all addresses, and not loopback as it does for tools.
+  return isPort(text) ? { address: null, port: place.port } : place;
 }
 
 export type Table = {
@@ -474,7 +485,7 @@ export const SETTINGS: Table = {
   editorPorts: {
     variable: "DIKAST_EDITOR_PORTS",
     help: 'the ports on this machine that "Open in my editor" sends a problem to',
-    read: (text) => (listIn(text).every(isPort) ? listIn(text).map(Number) : undefined),
+    read: (text) => (splitList(text).every(isPort) ? splitList(text).map(Number) : undefined),
     expected: "ports separated by commas",
     fallback: [1327, 4244, 6174, 10042, 10043, 10045, 27121],
     fallbackText: "those of Competitive Companion",

@@ -262,7 +262,7 @@ export class Organizing {
     return await classRoster(roster, classLink, record).reset(id, "");
   }
 
-  /** A homework has a due date but no fixed start, so its end is moved to that date once it has started. */
+  /** A manifest has only a duration, so a contest with a due date that was started by hand moves its end once. */
   #moveToDueDate(): void {
     const { machine, dataDirectory, command, onError } = this.#options;
     const ledger = machine.participant.live?.ledger;

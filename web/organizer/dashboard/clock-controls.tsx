@@ -11,7 +11,7 @@ import { clock } from "../../state/time.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { revealingPublishes } from "../end/publishing.ts";
 import { Reschedule } from "./reschedule.tsx";
 import { StartContest } from "./start.tsx";
@@ -52,9 +52,9 @@ async function end(): Promise<unknown> {
   const state = clock.peek();
   const leftMs = "leftMs" in state ? Math.round(state.leftMs) : 0;
   const wasFrozen = life.peek()?.frozenFrom !== null;
-  const result = leftMs > END_DELAY_MS ? await order({ type: "end" }) : "done";
+  const result = leftMs > END_DELAY_MS ? await issueCommand({ type: "end" }) : "done";
   if (!wasFrozen && leftMs > END_DELAY_MS) unfreezeAtEnd();
-  return state.type === "paused" ? await order({ type: "resume" }) : result;
+  return state.type === "paused" ? await issueCommand({ type: "resume" }) : result;
 }
 
 /** Longer than "End now" takes, and too short to outlast an extension that follows it. */
@@ -67,7 +67,7 @@ function unfreezeAtEnd(): void {
     queueMicrotask(() => stop());
     // If the node refuses, the Unfreeze button is still there.
     if (life.value.frozenFrom !== null)
-      untracked(() => void order({ type: "unfreeze" }).catch(logFailure("unfreeze the scoreboard")));
+      untracked(() => void issueCommand({ type: "unfreeze" }).catch(logFailure("unfreeze the scoreboard")));
   });
   setTimeout(stop, UNFREEZE_WAIT_MS);
 }
@@ -95,7 +95,7 @@ function Pause() {
   const words = dashboardTexts().clock;
   if (status.value?.paused === true)
     return (
-      <ActionButton class="primary" onAction={async () => await order({ type: "resume" })}>
+      <ActionButton class="primary" onAction={async () => await issueCommand({ type: "resume" })}>
         {words.resume}
       </ActionButton>
     );
@@ -104,7 +104,7 @@ function Pause() {
       label={words.pause}
       title={words.pause}
       submit={words.pause}
-      onSubmit={async (field) => await order({ type: "pause", reason: field("reason") })}
+      onSubmit={async (field) => await issueCommand({ type: "pause", reason: field("reason") })}
     >
       <p>{words.pauseMore}</p>
       <label class="field">
@@ -122,7 +122,7 @@ function Extension() {
   const [isOpen, setOpen] = useState(false);
   const [own, setOwn] = useState(0);
   const extend = async (minutes: number): Promise<unknown> => {
-    const given = await order({ type: "extend", byMs: Math.round(minutes * MINUTE_MS) });
+    const given = await issueCommand({ type: "extend", byMs: Math.round(minutes * MINUTE_MS) });
     setOpen(false);
     return given;
   };
@@ -200,7 +200,7 @@ function Freeze() {
   if (state.frozenFrom === null) {
     // After the end, a new freeze would hide results that are already public.
     if (state.over || isClass.value) return null;
-    return <ActionButton onAction={async () => await order({ type: "freeze" })}>{words.freeze}</ActionButton>;
+    return <ActionButton onAction={async () => await issueCommand({ type: "freeze" })}>{words.freeze}</ActionButton>;
   }
   // A scheduled freeze can be lifted only after the contest.
   if (state.freeze === "auto" && state.unfinished.isRunning) return null;
@@ -215,7 +215,7 @@ export function Unfreeze({ isPrimary = false }: { readonly isPrimary?: boolean }
     <ActionButton
       class={isPrimary ? "primary" : ""}
       confirm={{ title, text: `${more} ${revealingPublishes()}`, yes: title }}
-      onAction={async (decision) => await order({ type: "unfreeze" }, undefined, decision)}
+      onAction={async (decision) => await issueCommand({ type: "unfreeze" }, undefined, decision)}
     >
       {title}
     </ActionButton>

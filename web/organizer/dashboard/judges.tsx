@@ -4,7 +4,7 @@ import { resource } from "../../resource.ts";
 import { life, status } from "../../state/contest.ts";
 import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { CopyField } from "../parts.tsx";
 
 const judges = resource("judges", {});
@@ -49,7 +49,7 @@ function Judge({ judge: { node, name, state, slots } }: { readonly judge: JudgeV
         <ActionButton
           confirm={{ title: action, text: asks(name), yes: action }}
           onAction={async () => {
-            await order({ type: "judge", node, trusted, name });
+            await issueCommand({ type: "judge", node, trusted, name });
             await judges.reload();
           }}
         >

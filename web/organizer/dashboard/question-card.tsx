@@ -9,7 +9,7 @@ import { labelOf } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { useListFocus } from "./list-focus.ts";
 import { draftOf, saveDraft, openQuestions, organizerName } from "./state.ts";
 
@@ -66,7 +66,7 @@ function Answering({ id, onDone }: { readonly id: QuestionView["id"]; readonly o
   const [toAll, setToAll] = useState(false);
   const [quote, setQuote] = useState(true);
   const answer = async (given: string): Promise<unknown> => {
-    const done = await order({ type: "answer", question: id, toAll, quote: toAll && quote, text: given });
+    const done = await issueCommand({ type: "answer", question: id, toAll, quote: toAll && quote, text: given });
     saveDraft(id, "");
     onDone();
     return done;

@@ -10,7 +10,7 @@ import { ANSWERED_MAX, clarifications, labelOf, problems, isJuryLink, status } f
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { type Audience, AudienceField } from "./audience-field.tsx";
 import { OpenQuestions, QuestionCard } from "./question-card.tsx";
 import { juryQuestions, openQuestions, organizerName, questions } from "./state.ts";
@@ -149,7 +149,7 @@ function NoticeForm() {
             await call("send-message", { ...audience.recipients, ...message });
             return setText("");
           }
-          const given = await order({ type: "notice", ...message });
+          const given = await issueCommand({ type: "notice", ...message });
           setText("");
           return given;
         }}

@@ -4,7 +4,7 @@ import { Dialog } from "../../parts/dialog.tsx";
 import { status } from "../../state/contest.ts";
 import { roundTexts } from "../../texts/en/organizer/round.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { localOf } from "../local-time.ts";
 
 const MINUTE_MS = 60_000;
@@ -32,13 +32,13 @@ function ScheduleDialog({ onClose }: { readonly onClose: () => void }) {
   const [minutes, setMinutes] = useState<string | null>(null);
   const isValid = start !== "" && (minutes === null || Number(minutes) > 0);
   const postpone = async (to: number): Promise<void> => {
-    await order({ type: "schedule", startsAt: to });
+    await issueCommand({ type: "schedule", startsAt: to });
     onClose();
   };
   const save = async (): Promise<void> => {
     const byMs = minutes === null ? 0 : Math.round(Number(minutes) * MINUTE_MS) - durationMs;
-    if (start !== null) await order({ type: "schedule", startsAt: new Date(start).getTime() });
-    if (byMs !== 0) await order({ type: "extend", byMs });
+    if (start !== null) await issueCommand({ type: "schedule", startsAt: new Date(start).getTime() });
+    if (byMs !== 0) await issueCommand({ type: "extend", byMs });
     onClose();
   };
   return (

@@ -5,7 +5,7 @@ import { resource } from "../../resource.ts";
 import { hasLobby, life, problems, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { now } from "../../state/time.ts";
 import { startTexts } from "../../texts/en/organizer/start.ts";
 import { guestCounts, nodes as nodeList } from "./state.ts";
@@ -45,7 +45,7 @@ export function attendance() {
 async function startIn(minutes: number): Promise<void> {
   const inMs = minutes * MINUTE_MS;
   if (status.value?.startsAt != null) await call("open-contest", { inMs: inMs || LEAD_MS });
-  else if (inMs > 0 && hasLobby.value) await order({ type: "schedule", startsAt: Math.round(now.value + inMs) });
+  else if (inMs > 0 && hasLobby.value) await issueCommand({ type: "schedule", startsAt: Math.round(now.value + inMs) });
   else await call("open-contest", { inMs: inMs || null });
 }
 

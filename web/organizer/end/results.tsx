@@ -3,7 +3,7 @@
  *
  * Finalizing signs the result, and normally publishes the keys of the tests. Open items are what the organizer has yet
  * to decide. Doubts are the reasons why this machine may lack work that was accepted elsewhere, and confirmations are
- * second judgings of verdicts. `order` sends an admin command.
+ * second judgings of verdicts.
  */
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
@@ -17,7 +17,7 @@ import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
 import { thanksTexts } from "../../texts/en/thanks.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { Unfreeze } from "../dashboard/clock-controls.tsx";
 import { NextContest } from "../setup/copy.tsx";
 import { NextRound } from "../setup/next-round.tsx";
@@ -168,7 +168,7 @@ function Finalize() {
     request.current = new AbortController();
     const { signal } = request.current;
     try {
-      const outcome = await order(
+      const outcome = await issueCommand(
         { type: "finalize", withholdKeys, skipConfirmations },
         undefined,
         // Overruling the guard would also release the keys, which a later finalization cannot take back.

@@ -8,7 +8,7 @@ import { labelOf } from "../../state/contest.ts";
 import { reviewTexts } from "../../texts/en/organizer/review.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { juryPath } from "../jury/paths.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 
@@ -53,7 +53,9 @@ function Times({
           <ActionButton
             class="compact"
             {...(!isRejected && { confirm: { title: words.reject, text: words.rejectMore, yes: words.reject } })}
-            onAction={async () => await order({ type: "reject-outage", machine, from, out: !isRejected, reason })}
+            onAction={async () =>
+              await issueCommand({ type: "reject-outage", machine, from, out: !isRejected, reason })
+            }
           >
             {isRejected ? words.undo : words.reject}
           </ActionButton>
@@ -68,7 +70,7 @@ function Times({
           <ActionButton
             class="compact"
             confirm={{ title: words.correct, text: words.correctMore, yes: words.correct }}
-            onAction={async () => await order({ type: "correct-clock", machine, from, until, byMs, reason })}
+            onAction={async () => await issueCommand({ type: "correct-clock", machine, from, until, byMs, reason })}
           >
             {words.correct}
           </ActionButton>
@@ -79,7 +81,7 @@ function Times({
           <span>{words.corrected(machineName(machine), duration(Math.abs(byMs), true), byMs < 0)}</span>
           <ActionButton
             class="compact"
-            onAction={async () => await order({ type: "correct-clock", machine, from, until, byMs: 0, reason })}
+            onAction={async () => await issueCommand({ type: "correct-clock", machine, from, until, byMs: 0, reason })}
           >
             {words.undo}
           </ActionButton>

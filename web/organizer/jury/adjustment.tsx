@@ -2,7 +2,7 @@
 import type { ReplyOf } from "../../node.ts";
 import { status } from "../../state/contest.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { type Field, FormButton } from "./form-dialog.tsx";
 
 const MICROS = 1_000_000;
@@ -16,7 +16,7 @@ export function AdjustButton({ of: { team, displayName, row, rules } }: { readon
   const send = async (field: Field): Promise<"done" | "kept"> => {
     const amount = Number(field("amount"));
     const amounts = { pointsMicros: isScored ? Math.round(amount * MICROS) : 0, penaltyMinutes: isScored ? 0 : amount };
-    return await order({ type: "adjust", node: team, ...amounts, reason: field("reason") });
+    return await issueCommand({ type: "adjust", node: team, ...amounts, reason: field("reason") });
   };
   return (
     <FormButton label={words.adjust} title={`${words.adjust}: ${displayName}`} submit={words.adjust} onSubmit={send}>

@@ -2,13 +2,13 @@
 import type { Hash } from "../../../protocol/model/index.ts";
 import { status } from "../../state/contest.ts";
 import { classTexts } from "../../texts/en/organizer/classroom.ts";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { FormButton } from "./form-dialog.tsx";
 
 export const COMMENT_CHARACTERS_MAX = 2_000;
 
 export async function sendComment(submission: Hash, text: string): Promise<"done" | "kept"> {
-  return await order({ type: "answer", question: submission, toAll: false, quote: false, text });
+  return await issueCommand({ type: "answer", question: submission, toAll: false, quote: false, text });
 }
 
 export function CommentButton({ submission, name }: { readonly submission: Hash; readonly name: string }) {

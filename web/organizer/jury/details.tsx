@@ -21,7 +21,7 @@ import { OverrideNote } from "../../submissions/override.tsx";
 import { Source } from "../../submissions/source.tsx";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { Editing, OwnProblemTools } from "../problems/tools.tsx";
 import { CommentButton } from "./comment.tsx";
 import { OverrideButton } from "./override.tsx";
@@ -113,7 +113,7 @@ function SubmissionDetails({ id }: { readonly id: string }) {
 }
 
 async function rejudge({ submission }: Submission): Promise<unknown> {
-  const result = await order({
+  const result = await issueCommand({
     type: "rejudge",
     selection: { submission, problem: null, language: null, verdict: null },
     reason: "",

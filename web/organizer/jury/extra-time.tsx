@@ -5,7 +5,7 @@ import { duration } from "../../parts/time.tsx";
 import { contestNow, life, status } from "../../state/contest.ts";
 import { now } from "../../state/time.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { type Field, FormDialog } from "./form-dialog.tsx";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 
@@ -62,7 +62,9 @@ function ExtraTimeDialog({ of, isTotal, onClose }: DialogProps & { readonly isTo
   const send = async (field: Field): Promise<"done" | "kept"> => {
     const [extraMs, reason] = [Number(field("minutes")) * MINUTE_MS, field("reason")];
     if (isTotal)
-      return extraMs === of.extraMs ? "done" : await order({ type: "extra-time", node: of.team, extraMs, reason });
+      return extraMs === of.extraMs
+        ? "done"
+        : await issueCommand({ type: "extra-time", node: of.team, extraMs, reason });
     if (extraMs === 0) throw new Error(words.needsMinutes);
     await call("reopen-time", { team: of.team, fromNowMs: extraMs, reason });
     return "done";
@@ -87,8 +89,8 @@ function RestartDialog({ of, onClose }: DialogProps) {
   const words = juryTexts();
   const send = async (field: Field): Promise<"done" | "kept"> => {
     const [extraMs, reason] = [Number(field("minutes")) * MINUTE_MS, field("reason")];
-    const result = await order({ type: "restart-window", node: of.team, reason });
-    return extraMs === of.extraMs ? result : await order({ type: "extra-time", node: of.team, extraMs, reason });
+    const result = await issueCommand({ type: "restart-window", node: of.team, reason });
+    return extraMs === of.extraMs ? result : await issueCommand({ type: "extra-time", node: of.team, extraMs, reason });
   };
   return (
     <FormDialog title={`${words.restart}: ${of.displayName}`} submit={words.restart} onSubmit={send} onClose={onClose}>

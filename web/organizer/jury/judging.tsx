@@ -5,7 +5,7 @@ import { labelOf, life } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { Corrections } from "../end/confirmations.tsx";
 import { Merges } from "./merges.tsx";
 
@@ -19,7 +19,7 @@ export function Judging() {
           <div class="dashboard-bar">
             <h2>{words.deadLetters}</h2>
             {letters.length > 1 && (
-              <ActionButton onAction={async () => await order({ type: "replay", submission: null })}>
+              <ActionButton onAction={async () => await issueCommand({ type: "replay", submission: null })}>
                 {words.replayAll}
               </ActionButton>
             )}
@@ -50,12 +50,12 @@ function DeadLetter({ letter }: { readonly letter: AdministrationView["deadLette
       </p>
       <p class="said">{reason === "" ? words.noReason(attempts) : reason}</p>
       <div class="setup-buttons">
-        <ActionButton class="primary" onAction={async () => await order({ type: "replay", submission })}>
+        <ActionButton class="primary" onAction={async () => await issueCommand({ type: "replay", submission })}>
           {words.replay}
         </ActionButton>
         <ActionButton
           confirm={{ title: words.dismiss, text: words.dismissMore, yes: words.dismiss }}
-          onAction={async () => await order({ type: "dismiss", submission, reason: words.dismissReason })}
+          onAction={async () => await issueCommand({ type: "dismiss", submission, reason: words.dismissReason })}
         >
           {words.dismiss}
         </ActionButton>

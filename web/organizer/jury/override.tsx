@@ -6,7 +6,7 @@ import { type Verdict, VERDICTS } from "../../../protocol/model/verdict.ts";
 import { status } from "../../state/contest.ts";
 import { ownStandings } from "../../state/standings.ts";
 import { t } from "../../texts/index.ts";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { type Field, FormDialog } from "./form-dialog.tsx";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { peopleTexts } from "../../texts/en/organizer/people.ts";
@@ -59,7 +59,7 @@ function OverrideDialog({
     const pointsMicros = problem === undefined ? null : Math.round(Number(points) * MICROS);
     const ruling = field("other") === "" ? { verdict, pointsMicros } : {};
     const { submission: id, submitter: team } = submission;
-    const result = await order({ type: "override", submission: id, reason: field("reason"), ...ruling });
+    const result = await issueCommand({ type: "override", submission: id, reason: field("reason"), ...ruling });
     if (field("isMark") !== "" && field("other") === "")
       await call("mark", { team, problem: submission.problem, decision: { type: "override", submission: id } });
     return result;

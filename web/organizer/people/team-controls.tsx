@@ -6,7 +6,7 @@ import { life, status } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { juryTexts } from "../../texts/en/organizer/jury.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { machinesReply } from "../dashboard/state.ts";
 import { reloadPeople } from "../roster/state.ts";
 import { toastError } from "../../error-text.ts";
@@ -67,7 +67,7 @@ export function Removal({ machine }: { readonly machine: MachineView }) {
       <ActionButton
         class="compact"
         onAction={async () =>
-          await order({ type: "disqualify", node, out: false, reason: "" }).finally(() => void reload())
+          await issueCommand({ type: "disqualify", node, out: false, reason: "" }).finally(() => void reload())
         }
       >
         {words.back}
@@ -76,7 +76,7 @@ export function Removal({ machine }: { readonly machine: MachineView }) {
   const remove = async (field: Field): Promise<unknown> => {
     const given = isBefore
       ? await call("ban", { node, reason: field("reason") })
-      : await order({ type: "disqualify", node, out: true, reason: field("reason") });
+      : await issueCommand({ type: "disqualify", node, out: true, reason: field("reason") });
     await reload();
     return given;
   };

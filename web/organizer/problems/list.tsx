@@ -6,7 +6,7 @@ import { editorTexts } from "../../texts/en/organizer/editor.ts";
 import { gradeTexts } from "../../texts/en/organizer/grades.ts";
 import { roundTexts } from "../../texts/en/organizer/round.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { BackToDraft } from "../setup/back-to-draft.tsx";
 import { ReplacePackage } from "./replace-package.tsx";
 import { Editing, ProblemTools } from "./tools.tsx";
@@ -43,7 +43,7 @@ function Tools({ problem }: { readonly problem: string }) {
         <ActionButton
           class="compact"
           {...(out && { confirm })}
-          onAction={async () => await order({ type: "withdraw", problem, out, reason: "" })}
+          onAction={async () => await issueCommand({ type: "withdraw", problem, out, reason: "" })}
         >
           {out ? words.withdraw : words.restore}
         </ActionButton>

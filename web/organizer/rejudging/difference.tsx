@@ -13,7 +13,7 @@ import { labelOf } from "../../state/contest.ts";
 import { ownStandings } from "../../state/standings.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { Matrix, type Way } from "./matrix.tsx";
 import { RejudgingState, selectionWords } from "./overview.tsx";
 import { rejudgingTexts } from "../../texts/en/organizer/rejudging.ts";
@@ -112,7 +112,7 @@ function Preview({ preview, movements: { gained, lost }, onAll }: PreviewProps) 
 /** A rejudging that changes nothing needs no confirmation. */
 function Decision({ preview: { id, status, changed } }: { readonly preview: RejudgingPreview }) {
   const words = rejudgingTexts();
-  const apply = async (): Promise<unknown> => await order({ type: "rejudge-apply", rejudging: id });
+  const apply = async (): Promise<unknown> => await issueCommand({ type: "rejudge-apply", rejudging: id });
   if (status !== "judging" && status !== "judged") return null;
   if (status === "judged" && changed === 0)
     return (
@@ -124,7 +124,7 @@ function Decision({ preview: { id, status, changed } }: { readonly preview: Reju
     <>
       <ActionButton
         confirm={{ title: words.cancel, text: words.cancelMore, yes: words.cancel }}
-        onAction={async () => await order({ type: "rejudge-cancel", rejudging: id })}
+        onAction={async () => await issueCommand({ type: "rejudge-cancel", rejudging: id })}
       >
         {words.cancel}
       </ActionButton>

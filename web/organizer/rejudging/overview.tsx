@@ -10,7 +10,7 @@ import { labelOf, problems } from "../../state/contest.ts";
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 import { juryPath } from "../jury/paths.ts";
 import { SubPage } from "../sub-page.tsx";
 import { rejudgingTexts } from "../../texts/en/organizer/rejudging.ts";
@@ -78,7 +78,7 @@ function NewRejudging() {
   const count = countOf(choice);
   const start = async (): Promise<unknown> => {
     const selection = { ...choice, submission: null };
-    const given = await order({ type: "rejudge", selection, reason: reason.trim() }, (id) => {
+    const given = await issueCommand({ type: "rejudge", selection, reason: reason.trim() }, (id) => {
       void rejudgings.reload();
       go(`/rejudging/${id}`);
     });

@@ -5,14 +5,14 @@ import { go } from "../../router.ts";
 import { hasLobby } from "../../state/contest.ts";
 import { roundTexts } from "../../texts/en/organizer/round.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
-import { order } from "../commands.ts";
+import { issueCommand } from "../commands.ts";
 
 /** `done` says what was saved. @throws NodeError */
 export async function previewCorrection(problem: string, done: string, reason = ""): Promise<void> {
   const { groups } = await call("rejudgeable", {});
   if (!groups.some((group) => group.problem === problem)) return toast(done, { tone: "good" });
   const selection = { problem, submission: null, language: null, verdict: null };
-  await order({ type: "rejudge", selection, reason }, (id) => go(`/rejudging/${id}`));
+  await issueCommand({ type: "rejudge", selection, reason }, (id) => go(`/rejudging/${id}`));
   toast(`${done} ${editorTexts().review}`, { tone: "good" });
 }
 

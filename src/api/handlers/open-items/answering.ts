@@ -11,7 +11,7 @@ import { pointsAt } from "../grades.ts";
 import { askMachine, assertComplete, assertOnline, sendToLog, startedContest } from "../machine.ts";
 import { setMark } from "../marks.ts";
 import type { ServiceNode } from "../node-info.ts";
-import { type Caller, giveOrder, settle } from "../ordering.ts";
+import { type Caller, issueCommand, settle } from "../ordering.ts";
 import { answerOutages } from "../outages.ts";
 import { writeOffVisits } from "../presence.ts";
 import { rejudgeAndApply } from "../rejudging.ts";
@@ -125,7 +125,7 @@ export async function answerItems(
   // An accepted submission may lack its verdict. The list then says so, and offers to finalize afterwards.
   const canWait = steps.length > 1 && openWork(live.ledger, state.now).length > 0;
   if (!canWait && (await mayFinalizeAgain(live.ledger)))
-    await giveOrder({ node, signal }, { type: "finalize" }, overruling);
+    await issueCommand({ node, signal }, { type: "finalize" }, overruling);
 }
 
 async function take(caller: Caller, step: Step, overruling: Overruling): Promise<unknown> {
@@ -134,7 +134,7 @@ async function take(caller: Caller, step: Step, overruling: Overruling): Promise
     case "order": {
       const { command } = step;
       if (command.type === "unfreeze" || command.type === "publish-keys")
-        return await giveOrder(caller, command, overruling);
+        return await issueCommand(caller, command, overruling);
       const { state } = node;
       // An earlier step may have accepted the same claim, or used up the team's last attempt.
       const fault =
