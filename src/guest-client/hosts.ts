@@ -67,7 +67,9 @@ export class Hosts {
   #typedAddress: string | undefined;
   /** True after leaving a host on purpose, which the page then does not return to. */
   #hasChosen = false;
-  /** The host that the page has left because it had no room. Behind a load balancer, the others have the same address. */
+  /**
+   * The host that the page has left because it had no room. Behind a load balancer, the others have the same address.
+   */
   #fullHost: NodeId | undefined;
   #returnTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #onReplaced = new Set<() => void>();

@@ -231,7 +231,10 @@ export const ORGANIZER_OPERATIONS = {
   "hand-over": { request: v.object({ to: nodeId }), allow: ["organizer"], when: "online" },
   /** A node that has handed over is no longer an organizer. `isForced` works even if the holder does not answer. */
   "take-back": { request: v.object({ isForced: flag }), allow: ["owner"], when: "online" },
-  /** `hand-over`, or `take-back` if `to` is null, with a detailed reply. `invite` leads to the machine that is in charge now. */
+  /**
+   * `hand-over`, or `take-back` if `to` is null, with a detailed reply. `invite` leads to the machine that is in charge
+   * now.
+   */
   "transfer-authority": {
     request: v.object({ to: v.nullable(nodeId), force: flag }),
     reply: typed<Exclude<AuthorityReply, { type: "failed" }> & { readonly invite: string | null }>(),
