@@ -51,7 +51,8 @@ for (const asset of assets) {
   cpSync(path.join(ROOT, asset), path.join(DIST, asset));
 }
 writePackageForwarders(DIST);
-for (const extra of ["README.md", "LICENSE", "CHANGELOG.md", "examples"]) {
+// `src/manual` reads the Markdown files from here.
+for (const extra of ["README.md", "LICENSE", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "docs", "examples"]) {
   if (existsSync(path.join(ROOT, extra))) cpSync(path.join(ROOT, extra), path.join(DIST, extra), { recursive: true });
 }
 writeLicenses(path.join(DIST, "licenses"), []);

@@ -270,9 +270,11 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
     packages: ["node:*"],
     pure: false,
   },
+  "src/manual": { folders: ["system/files"], packages: ["node:*", "markdown-it"], pure: false },
   // The listeners that carry the API: the local socket, and HTTP for pages, guests, helpers and other tools.
   "src/servers": {
     folders: [
+      "src/manual",
       "src/classroom/rules",
       "protocol/model",
       "protocol/contest",
@@ -397,6 +399,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
   },
   bin: {
     folders: [
+      "src/manual",
       "src/classroom/operations",
       "src/classroom/store",
       "src/classroom/lists",

@@ -4,6 +4,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { GUEST_CONTEST, urlAt } from "./base.ts";
 import { statusLineOf } from "../protocol/model/status-line.ts";
+import { manualPath } from "./manual-path.ts";
 import { organizerTabs, PARENT_TABS } from "./organizer/navigation.ts";
 import { Announcements } from "./parts/announce.tsx";
 import { Icon, type IconName, Mark } from "./parts/icon.tsx";
@@ -134,6 +135,17 @@ export function Frame({ view }: { readonly view?: ComponentChildren }) {
           {(import.meta.site ? hasContest && siteKind() === "archive" : hasContest) && <ContestClock />}
           {(hasContest || guest.value?.refusal.value != null) && !isArchived.value && <AccountButton />}
           <SettingsButton />
+          {!import.meta.site && (
+            <a
+              class="button plain icon to-manual"
+              href={manualPath()}
+              target="_blank"
+              aria-label={t().frame.help}
+              title={t().frame.help}
+            >
+              ?
+            </a>
+          )}
           {!import.meta.site && <QuitButton hasLabel={!hasContest} />}
         </div>
         {import.meta.site ? <siteParts.Banner /> : <Connection />}

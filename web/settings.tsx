@@ -1,6 +1,7 @@
 /** Appearance, language, editor and notifications. */
 import type { ComponentChildren } from "preact";
 import { EditorSettings } from "./editor/settings.tsx";
+import { manualPath } from "./manual-path.ts";
 import { Choices } from "./parts/choices.tsx";
 import { Dialog } from "./parts/dialog.tsx";
 import { permission, type Permission } from "./state/alerts.ts";
@@ -66,6 +67,13 @@ export function Settings({ onClose }: { readonly onClose: () => void }) {
           ))}
         </dl>
       </div>
+      {!import.meta.site && (
+        <p>
+          <a class="button" href={manualPath()} target="_blank">
+            {words.help}
+          </a>
+        </p>
+      )}
     </Dialog>
   );
 }

@@ -8,11 +8,8 @@ import { registerPack } from "./contest/pack.ts";
 import { registerReplace } from "./contest/replace.ts";
 import { registerStored } from "./contest/stored.ts";
 import { registerKeys } from "./contest/secrecy.ts";
-import { preferredNameOf } from "../support/preferred-names.ts";
+import { preferredNameOf, REPLACED_BY_DECIDE } from "../support/preferred-names.ts";
 import { registerRunning } from "./contest/running.ts";
-
-/** `dikast decide` does what these did. They keep working, and have their own help. */
-const OLDER = ["state", "settle", "held", "times", "outage", "clock", "accept-time"];
 
 export function registerContest(program: Command): void {
   const contest = program.command("contest").description("create, check and pack a contest, or manage the running one");
@@ -33,14 +30,14 @@ export function registerContest(program: Command): void {
     visibleCommands: (command) =>
       new Help()
         .visibleCommands(command)
-        .filter((each) => !OLDER.includes(each.name()) && preferredNameOf(each) === undefined),
+        .filter((each) => !REPLACED_BY_DECIDE.includes(each.name()) && preferredNameOf(each) === undefined),
   });
   contest.addHelpText(
     "after",
     `
 A contest is a folder with contest.yaml and a folder for each problem package. Host it with \`dikast sage\`, and run the
 commands that manage it on that machine. \`dikast decide\` lists what is still open. It replaces these, which keep
-working: ${OLDER.join(", ")}.
+working: ${REPLACED_BY_DECIDE.join(", ")}.
 
 Examples:
   dikast contest new spring

@@ -8,6 +8,7 @@ Examples:
   dikast submit sum.cpp --problem A --watch
 
 More help:
+  dikast help manual                    the guides; or help --search WORDS
   dikast help --all                     every command
   dikast help conventions               words and flags that commands share
   dikast help exit-codes                exit codes and --json, for scripts

@@ -152,9 +152,13 @@ export async function loadCommands(program: Command, args: readonly string[]): P
   const typedName = first === "help" ? second : first;
   const commandName = typedName === "host" ? "sage" : typedName;
   const topic = first === "help" ? HELP_TOPICS.get(second ?? "") : undefined;
-  const isCommand = Object.values(GROUPS).some((rows) => Object.hasOwn(rows, commandName ?? ""));
+  const isCommand = isCommandName(commandName ?? "");
+  const [, word = "-"] = args;
+  const wantsManual = args[0] === "help" && (word === "--search" || !(word.startsWith("-") || hasOwnHelp(word)));
 
-  if (first === "help" && second === "contest.yaml") {
+  if (wantsManual) {
+    (await import("./help-manual.ts")).registerManualHelp(program, hasOwnHelp);
+  } else if (first === "help" && second === "contest.yaml") {
     (await import("./help-contest-yaml.ts")).registerContestYamlHelp(program);
   } else if (topic !== undefined) {
     program.command("help <topic>").action(() => void process.stdout.write(fitParagraphs(topic, helpColumns())));
@@ -171,6 +175,15 @@ export async function loadCommands(program: Command, args: readonly string[]): P
         .option("--all")
         .action(() => program.help());
   }
+}
+
+function isCommandName(word: string): boolean {
+  return Object.values(GROUPS).some((rows) => Object.hasOwn(rows, word));
+}
+
+/** These words keep their meaning, even if a guide has the same name. */
+function hasOwnHelp(word: string): boolean {
+  return isCommandName(word) || HELP_TOPICS.has(word) || word === "host" || word === "contest.yaml";
 }
 
 /** For the reference page and for shell completion. */

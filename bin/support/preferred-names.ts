@@ -12,6 +12,17 @@ export const PREFERRED_NAMES: ReadonlyMap<string, string> = new Map([
   ["contest restart-window", "team restart-window"],
 ]);
 
+/** `dikast decide` does what these subcommands of `contest` did. They keep working, and have their own help. */
+export const REPLACED_BY_DECIDE: readonly string[] = [
+  "state",
+  "settle",
+  "held",
+  "times",
+  "outage",
+  "clock",
+  "accept-time",
+];
+
 export function preferredNameOf(command: Command): string | undefined {
   return PREFERRED_NAMES.get(`${command.parent?.name()} ${command.name()}`.replace(/^dikast /, ""));
 }

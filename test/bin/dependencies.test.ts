@@ -26,7 +26,7 @@ test("dependencies: this system's bundler is required, so that npm cannot skip i
 });
 
 test("dependencies: every locked package has a hash", () => {
-  for (const project of [".", "scripts/test-tools", "scripts/manual-site"])
+  for (const project of [".", "scripts/test-tools"])
     for (const [key, { integrity }] of Object.entries(readLock(path.join(ROOT, project))))
       assert.match(integrity ?? "", /^sha512-/, key);
   for (const list of globSync(["test/install/nodes/*.txt", "scripts/engines/*.txt"], { cwd: ROOT }))

@@ -15,7 +15,10 @@ function sectionOf(name: string): string {
 }
 
 test("command reference: docs/reference/cli.md matches the commands", () => {
-  assert.ok(readFileSync(REFERENCE_FILE, "utf8") === reference, "out of date: run `node scripts/cli-reference.ts`");
+  assert.ok(
+    readFileSync(REFERENCE_FILE, "utf8") === reference,
+    "out of date: run `npm run tool -- scripts/cli-reference.ts`",
+  );
 });
 
 test("command reference: contestants' commands avoid the protocol's terms", () => {

@@ -34,6 +34,8 @@ export async function checkPage(cwd: string, environment: NodeJS.ProcessEnv): Pr
       assert.equal(answer.status, 200, asset);
       assert.ok((await answer.text()).length > 0, asset);
     }
+    const manual = await fetch(new URL("/manual/?role=organizer", address), { headers: { cookie } });
+    assert.match(await manual.text(), /<h1 id="during-the-contest">/);
   } finally {
     demo.kill();
     await ended;

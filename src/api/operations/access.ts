@@ -38,6 +38,8 @@ export const ROUTE_ACCESS = {
   page: "nothing",
   "/assets/": "nothing",
   "/install/": "nothing",
+  /** Only the contestant's part. */
+  "/manual/": "nothing",
   "service worker": "nothing",
   "/guest/contests": "nothing",
   "/guest/entry-code": "address",

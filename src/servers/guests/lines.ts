@@ -84,6 +84,7 @@ export function laneOfPath(pathname: string): Lane {
   }
   // A PDF may be the statement itself. Its viewer is as large as the page, and must not keep a newcomer waiting.
   if (/^\/assets\/pdf(js)?-|^\/files\/.*\.pdf$/i.test(pathname)) return "documents";
+  if (pathname.startsWith("/manual/")) return pathname.endsWith(".webp") ? "pictures" : "extras";
   if (pathname.endsWith(".woff2")) return "extras";
   return pathname.startsWith("/files/") ? "pictures" : "page";
 }

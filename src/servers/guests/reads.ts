@@ -11,6 +11,7 @@ import { acceptsGzip, methodNotAllowed, notFound, send } from "../http/responses
 import { Assets } from "../page/assets.ts";
 import type { Client } from "../page/client-build.ts";
 import { sendFile } from "../page/files.ts";
+import { sendManual } from "../page/manual.ts";
 import { HTML_TYPE, pageHtml, typeOf } from "../page/page-html.ts";
 import type { Visitor } from "./admission.ts";
 import { type ContestService, notOnline, type Target } from "./contests.ts";
@@ -97,6 +98,8 @@ export class Reads {
         return await this.#assets.send(name, response, acceptsGzip(response) && !/\.(woff2|webp|png)$/.test(name));
       case "/install/":
         return await this.#downloads.answer(name, visitor.address, response);
+      case "/manual/":
+        return await sendManual("contestants", name, response);
       case "/toolchains/":
         checkRead(request);
         return await this.#toolchains.answer(served?.service, name, response);

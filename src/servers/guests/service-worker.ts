@@ -17,7 +17,7 @@ self.addEventListener("fetch", (event) => {
   const [, base = "", linkDigits, rest] = /^(c\\/[0-9a-f]{12})?([0-9a-f]{20})?\\/?([^?#]*)/.exec(url.slice(ROOT.length));
   // The copy works only at the page's own address, to which the host would send the link too.
   if (destination === "document" && linkDigits !== undefined) event.respondWith(Response.redirect(ROOT + base + "/" + rest));
-  else if (destination === "document" && !/^(home|files|install|unsubscribe)\\b|\\./.test(rest))
+  else if (destination === "document" && !/^(home|files|install|manual|unsubscribe)\\b|\\./.test(rest))
     event.respondWith(pageFor(event.request, ROOT + base));
   else if (isOffline && rest.startsWith("assets/")) event.respondWith(fetch(url, { cache: "force-cache" }));
 });

@@ -38,6 +38,14 @@ export function pageHeaders(nonce?: string, connect = "'self'"): Headers {
   return { ...COMMON, "content-security-policy": policy.join("; "), "x-frame-options": "DENY" };
 }
 
+/** For the manual, which has no script, and a form for its search. */
+export const MANUAL_HEADERS: Headers = {
+  "x-content-type-options": "nosniff",
+  "referrer-policy": "no-referrer",
+  "content-security-policy":
+    "default-src 'none'; style-src 'self'; img-src 'self' data:; form-action 'self'; frame-ancestors 'none'; base-uri 'none'",
+};
+
 /** For a package's files. The page can show them, but they can never run a script, even when opened directly. */
 export function fileHeaders(type: string): Headers {
   // A sandboxed document cannot display a PDF.

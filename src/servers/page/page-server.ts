@@ -6,6 +6,7 @@
  * - `GET /node/events` streams a `PageEvent` in each `data:` line.
  * - `GET /files/PROBLEM/PATH` serves the images, PDFs and attachments of an open problem.
  * - `GET /downloads/FILE` serves what the operation `download` has written.
+ * - `GET /manual/…` serves the manual.
  * - `GET /assets/…` serves the built client. Any other `GET` serves the page, which has routes of its own.
  *
  * With a `site`, all of these also exist below `/home` and below each contest's path, such as `/c/5f0c19a2e7b4`.
@@ -30,6 +31,7 @@ import { sendDownload } from "./downloads.ts";
 import { sendErrorOrPage, sendErrorPage } from "./error-page.ts";
 import { EventStreams } from "./event-streams.ts";
 import { sendFile } from "./files.ts";
+import { sendManual } from "./manual.ts";
 import { HTML_TYPE, pageHtml } from "./page-html.ts";
 import { ANSWERS_REQUEST_BYTES_MAX } from "../http/request-body.ts";
 
@@ -188,6 +190,7 @@ export class PageServer {
     const backend = async (): Promise<PageBackend> => await this.#backendOf(visitor, base);
     if (pathname === "/node/events") return this.#streams.add(response, { ...visitor, backend: await backend() });
     if (pathname.startsWith("/files/")) return await sendFile(await backend(), pathname.slice(7), response);
+    if (pathname.startsWith("/manual/")) return await sendManual("everyone", pathname.slice(8), response);
     if (pathname.startsWith("/downloads/"))
       return await sendDownload(await (await backend()).download?.(decoded(pathname.slice(11))), request, response);
     if (/\.\w+$/.test(pathname) || pathname.startsWith("/node/")) throw notFound();

@@ -79,6 +79,7 @@ function routeRequests({ contest, code = "WRONG", folder = "sum" }) {
     page: [`${place}/problems/A`],
     "/assets/": [`${place}/assets/main.js`],
     "/install/": [`${place}/install/files.json`],
+    "/manual/": [`${place}/manual/search.html?q=marker`],
     "service worker": ["/service-worker.js"],
     "/guest/contests": ["/guest/contests", { body: { known: [contest], code } }],
     "/guest/entry-code": [`/guest/entry-code${query}`, { body: { code } }],

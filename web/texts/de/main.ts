@@ -17,6 +17,7 @@ export const main: Translation<typeof t> = {
     readOnly: "Dieser Wettbewerb ist nur zum Lesen geöffnet. Nichts kann eingesendet oder geändert werden.",
     skip: "Zum Inhalt springen",
     settings: "Einstellungen",
+    help: "Hilfe",
     quit: "Beenden",
     theme: "Darstellung",
     themes: {

@@ -23,6 +23,7 @@ export const t = translated("main", {
     readOnly: "This contest is open only for reading. Nothing can be submitted to it or changed.",
     skip: "Skip to content",
     settings: "Settings",
+    help: "Help",
     quit: "Quit",
     theme: "Appearance",
     themes: { system: "System", light: "Light", dark: "Dark" },

@@ -23,6 +23,7 @@ export const main: Translation<typeof t> = {
     readOnly: "Este concurso está abierto solo para lectura. No se puede enviar ni cambiar nada.",
     skip: "Ir al contenido",
     settings: "Ajustes",
+    help: "Ayuda",
     quit: "Salir",
     theme: "Apariencia",
     themes: { system: "Sistema", light: "Clara", dark: "Oscura" },

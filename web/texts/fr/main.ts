@@ -17,6 +17,7 @@ export const main: Translation<typeof t> = {
     readOnly: "Ce concours est en lecture seule. Rien ne peut être soumis ni modifié.",
     skip: "Aller au contenu",
     settings: "Paramètres",
+    help: "Aide",
     quit: "Quitter",
     theme: "Apparence",
     themes: {

@@ -14,6 +14,7 @@ export const main: Translation<typeof t> = {
     readOnly: "このコンテストは閲覧専用です。提出や変更はできません。",
     skip: "本文へ移動",
     settings: "設定",
+    help: "ヘルプ",
     quit: "終了",
     theme: "外観",
     themes: {

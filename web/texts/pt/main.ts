@@ -17,6 +17,7 @@ export const main: Translation<typeof t> = {
     readOnly: "Esta competição está aberta só para leitura. Nada pode ser enviado ou alterado.",
     skip: "Ir para o conteúdo",
     settings: "Configurações",
+    help: "Ajuda",
     quit: "Sair",
     theme: "Aparência",
     themes: {

@@ -17,6 +17,7 @@ export const main: Translation<typeof t> = {
     readOnly: "Соревнование открыто только для чтения. Ничего нельзя отправить или изменить.",
     skip: "Перейти к содержимому",
     settings: "Настройки",
+    help: "Справка",
     quit: "Выйти",
     theme: "Оформление",
     themes: {

@@ -14,6 +14,7 @@ export const main: Translation<typeof t> = {
     readOnly: "本场比赛为只读，不能提交或修改。",
     skip: "跳到正文",
     settings: "设置",
+    help: "帮助",
     quit: "退出",
     theme: "外观",
     themes: {

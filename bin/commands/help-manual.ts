@@ -1,0 +1,91 @@
+/** `dikast help TOPIC` and `dikast help --search WORDS`: the manual in a terminal. */
+import process from "node:process";
+import type { Command } from "commander";
+import { loadManual, type Manual, type Page, replaceLinks, sectionText, targetOf } from "../../src/manual/index.ts";
+
+const SUGGESTIONS_MAX = 3;
+
+/** `isTaken` is true for a word that `dikast help` already understands, such as a command. */
+export function registerManualHelp(program: Command, isTaken: (word: string) => boolean): void {
+  const command = program.command("help <words...>").option("--search").allowUnknownOption().showHelpAfterError(false);
+  command.action(async (given: readonly string[], { search }: { readonly search?: boolean }) => {
+    const words = given.filter((word) => search === true || !word.startsWith("-"));
+    const reader = new Reader(await loadManual("everyone"), isTaken);
+    const query = words.join(" ");
+
+    if (search === true) {
+      const matches = reader.search(query);
+      return write(
+        matches.length === 0 ? "Nothing was found. `dikast help manual` lists the guides." : matches.join("\n\n"),
+      );
+    }
+    const text = query === "manual" ? reader.contents() : reader.read(words);
+    if (text !== undefined) return write(text);
+
+    const suggestions = reader.search(query).slice(0, SUGGESTIONS_MAX);
+    const advice = suggestions.length === 0 ? [] : ["The manual mentions it here:", ...suggestions];
+    const lists = "`dikast help --all` lists the commands, and `dikast help manual` the guides.";
+    command.error(
+      [`error: there is no command or guide called ${JSON.stringify(query)}`, ...advice, lists].join("\n\n"),
+    );
+  });
+}
+
+function write(text: string): void {
+  process.stdout.write(`${text.trim()}\n`);
+}
+
+class Reader {
+  readonly #manual: Manual;
+  /** By every name: `guides/mail`, and `mail` too if no command or earlier page has that name. */
+  readonly #pages = new Map<string, Page>();
+  /** The shortest name of each file. */
+  readonly #topics = new Map<string, string>();
+
+  constructor(manual: Manual, isTaken: (word: string) => boolean) {
+    this.#manual = manual;
+    for (const page of manual.pages.values()) {
+      const full = page.file.replaceAll(/^docs\/|\.md$/g, "").toLowerCase();
+      const short = full.replace(/.*\//, "");
+      const topic = isTaken(short) || this.#pages.has(short) ? full : short;
+      this.#pages.set(full, page).set(topic, page);
+      this.#topics.set(page.file, topic);
+    }
+  }
+
+  contents(): string {
+    const chapters = this.#manual.contents.map(({ title, pages }) => {
+      const rows = pages.map(({ file, title: name }) => `  ${(this.#topics.get(file) ?? "").padEnd(22)}${name}`);
+      return [`${title}:`, ...rows].join("\n");
+    });
+    const usage = `Read a page with \`dikast help networking\`, or search with \`dikast help --search WORDS\`.
+For the manual with its pictures, run \`dikast web\` and press Help.`;
+    return [...chapters, usage].join("\n\n");
+  }
+
+  /** The first word names a page, and any others one of its sections. */
+  read([topic = "", ...heading]: readonly string[]): string | undefined {
+    const page = this.#pages.get(topic.toLowerCase());
+    if (page === undefined) return undefined;
+    const markdown = heading.length === 0 ? page.markdown : sectionText(page, heading.join("-").toLowerCase());
+    if (markdown === undefined) return undefined;
+
+    return replaceLinks(markdown, (text, href, isPicture) => {
+      if (isPicture) return `(Picture: ${text})`;
+      const target = targetOf(page.file, href);
+      if (target === undefined) return `${text} (${href})`;
+      return this.#topics.has(target.file) ? `${text} (${this.#commandFor(target.file, target.anchor)})` : text;
+    });
+  }
+
+  search(query: string): readonly string[] {
+    return this.#manual.search(query).map(({ page, section, excerpt }) => {
+      const command = this.#commandFor(page.file, section.level === 1 ? undefined : section.anchor);
+      return `${section.heading}\n  ${excerpt}\n  ${command}`;
+    });
+  }
+
+  #commandFor(file: string, anchor: string | undefined): string {
+    return ["dikast help", this.#topics.get(file), anchor ?? []].flat().join(" ");
+  }
+}

@@ -1,0 +1,49 @@
+/** The part of the manual that Help opens, by the reader's role and the first segment of the page's path. */
+
+type Parts = { readonly usual: string } & Readonly<Record<string, string>>;
+
+const CONTESTANT = {
+  usual: "participants.md",
+  problems: "participants.md#the-page",
+  questions: "participants.md#the-page",
+  submissions: "participants.md#finding-a-mistake",
+  board: "../reference/scoring.md",
+  rules: "../reference/scoring.md",
+  network: "participants.md#disputing-a-verdict",
+  account: "participants.md#guests-keep-your-password",
+  practice: "practice.md",
+};
+
+const ORGANIZER = {
+  usual: "running.md",
+  make: "organizers.md",
+  people: "rosters.md",
+  problems: "writing-problems.md",
+  submissions: "jury.md",
+  jury: "jury.md",
+  rejudging: "running.md#rejudging",
+  board: "../reference/scoring.md",
+  rules: "../reference/scoring.md",
+  network: "networking.md",
+  results: "finalizing.md",
+  ceremony: "finalizing.md#the-ceremony",
+  practice: "practice.md",
+  season: "clubs.md#the-seasons-standings",
+};
+
+/** Relative to `docs/guides/`. The last two roles are states of the page, which has no contest of its own then. */
+export const SCREENS: Readonly<Record<string, Parts>> = {
+  contestant: CONTESTANT,
+  organizer: ORGANIZER,
+  teacher: { ...ORGANIZER, usual: "classroom.md", make: "classroom.md", people: "classes.md", results: "grades.md" },
+  helper: { usual: "jury.md" },
+  "first-page": { usual: "../../README.md#documentation", make: "organizers.md", classes: "classes.md" },
+};
+
+/** Such as `docs/guides/running.md#rejudging`. An unknown role is a contestant's. */
+export function partFor(role: string, screen: string): string {
+  const parts: Parts = (Object.hasOwn(SCREENS, role) ? SCREENS[role] : undefined) ?? CONTESTANT;
+  const part = (Object.hasOwn(parts, screen) ? parts[screen] : undefined) ?? parts.usual;
+  const { pathname, hash } = new URL(part, "file:///docs/guides/");
+  return pathname.slice(1) + hash;
+}

@@ -1,0 +1,126 @@
+/**
+ * Full-text search, ranked with BM25. It scores passages (a paragraph, a list item or a table's row), because one row
+ * of a long table is often the whole answer. A section appears once, with its best passage.
+ */
+import { type Page, plainText, type Section } from "./page.ts";
+
+export interface Match {
+  readonly page: Page;
+  readonly section: Section;
+  readonly excerpt: string;
+}
+
+interface Passage {
+  readonly text: string;
+  readonly terms: readonly string[];
+}
+
+interface Entry {
+  readonly page: Page;
+  readonly section: Section;
+  readonly passages: readonly Passage[];
+  /** How much each term of the section counts in all of its passages. */
+  readonly context: ReadonlyMap<string, number>;
+}
+
+/** Anyone may search the guests' address, so a query's cost is bounded. */
+const QUERY_LENGTH_MAX = 300;
+const TERMS_MAX = 16;
+const MATCHES_MAX = 10;
+const EXCERPT_LENGTH_MAX = 260;
+
+/** What a term is worth outside the passage, where one occurrence is worth 1. */
+const WEIGHTS = { heading: 3, title: 0.7, section: 0.3 } as const;
+const SATURATION = 1.2;
+const USUAL_PASSAGE_TERMS = 20;
+
+const STOP_WORDS: ReadonlySet<string> = new Set(
+  `a an and are as at be but by can do does for from how i if in is it its me my of on or our s so that the their there
+   they this to we what when where which why will with you your`.split(/\s+/),
+);
+
+export class SearchIndex {
+  readonly #entries: Entry[] = [];
+
+  add(page: Page): void {
+    for (const section of page.sections) {
+      const passages = passagesOf(section.body).map((text) => ({ text, terms: termsOf(text) }));
+      const context = new Map<string, number>();
+      for (const term of passages.flatMap(({ terms }) => terms)) context.set(term, WEIGHTS.section);
+      for (const term of termsOf(page.title)) context.set(term, WEIGHTS.title);
+      for (const term of termsOf(section.heading)) context.set(term, WEIGHTS.heading);
+      this.#entries.push({ page, section, passages, context });
+    }
+  }
+
+  search(query: string): readonly Match[] {
+    const terms = [...new Set(termsOf(query.slice(0, QUERY_LENGTH_MAX)))].slice(0, TERMS_MAX);
+    const rarities = new Map(terms.map((term) => [term, this.#rarityOf(term)]));
+
+    const scored = this.#entries
+      .filter(({ context }) => terms.some((term) => context.has(term)))
+      .map((entry) => {
+        const scores = entry.passages.map((passage) => scoreOf(passage, entry, rarities));
+        const best = Math.max(0, ...scores);
+        return { entry, text: entry.passages[scores.indexOf(best)]?.text ?? "", score: best * weightOf(entry.page) };
+      });
+
+    return scored
+      .filter(({ score }) => score > 0)
+      .sort((a, b) => b.score - a.score)
+      .slice(0, MATCHES_MAX)
+      .map(({ entry: { page, section }, text }) => ({ page, section, excerpt: shortened(text) }));
+  }
+
+  #rarityOf(term: string): number {
+    const count = this.#entries.filter(({ context }) => context.has(term)).length;
+    return Math.log(1 + (this.#entries.length - count + 0.5) / (count + 0.5));
+  }
+}
+
+function scoreOf({ terms }: Passage, { context }: Entry, rarities: ReadonlyMap<string, number>): number {
+  // A passage of three words is no better an answer than one of twenty.
+  const dilution = 0.5 + 0.5 * Math.max(1, terms.length / USUAL_PASSAGE_TERMS);
+  let score = 0;
+  for (const [wanted, rarity] of rarities) {
+    const frequency = terms.filter((term) => term === wanted).length / dilution + (context.get(wanted) ?? 0);
+    score += (rarity * frequency) / (frequency + SATURATION);
+  }
+  return score;
+}
+
+/** Most readers want the guide, although the internals and the history repeat a term more often. */
+function weightOf({ file }: Page): number {
+  if (/\/(?:guides|tutorials)\//.test(file)) return 1.15;
+  return /\/internals\/|\/releases|\/performance|ARCHITECTURE|CHANGELOG|CONTRIBUTING/.test(file) ? 0.6 : 1;
+}
+
+function passagesOf(markdown: string): readonly string[] {
+  return markdown
+    .replaceAll(/^\|.*\n\|[-|: ]+\|$/gm, "")
+    .split(/\n\n|\n(?=\| |- |\d+\. )/)
+    .map((block) => plainText(block.trim().replaceAll(/^[|-] | \|$/g, "")).replaceAll(" | ", " — "))
+    .filter((text) => text !== "");
+}
+
+/** "Wi-Fi" is found as "wifi" too, and "C++" is not "C". */
+function termsOf(text: string): readonly string[] {
+  const words = text.toLowerCase().match(/[\p{L}\p{N}]+(?:-[\p{L}\p{N}]+)*(?:\+\+)?/gu) ?? [];
+  return words
+    .flatMap((word) => (word.includes("-") ? [...word.split("-"), word.replaceAll("-", "")] : word))
+    .filter((word) => !STOP_WORDS.has(word))
+    .map(stemOf);
+}
+
+/** Removes the regular English endings, so that "submitting" finds "submits". */
+function stemOf(word: string): string {
+  return word
+    .replace(/(?<=..)ie[sd]$/, "y")
+    .replace(/(?<=..[^su])s$/, "")
+    .replace(/(?<=...)(?:ing|ed|e)$/, "")
+    .replace(/(?<=..)([b-df-hj-np-tv-z])\1$/, "$1");
+}
+
+function shortened(text: string): string {
+  return text.length <= EXCERPT_LENGTH_MAX ? text : `${text.slice(0, EXCERPT_LENGTH_MAX).replace(/ \S*$/, "")} …`;
+}

@@ -1,0 +1,101 @@
+import assert from "node:assert/strict";
+import path from "node:path/posix";
+import { test } from "node:test";
+import { gunzipSync } from "node:zlib";
+import { htmlPathOf, loadManual, pageHtml, partFor } from "../../../src/manual/index.ts";
+import { SCREENS } from "../../../src/manual/screens.ts";
+import { newAccess, servePage, StartingBackend } from "../../../src/servers/page/index.ts";
+import { run } from "../../support/in-process.ts";
+import { NO_RATE_LIMITS, overHttp, unboundServer, WAYS } from "../../support/visitors.ts";
+
+const manuals = { everyone: await loadManual("everyone"), contestants: await loadManual("contestants") };
+
+for (const [audience, manual] of Object.entries(manuals))
+  test(`manual: for ${audience}: every link, picture and Help button leads somewhere`, async () => {
+    const pages = new Map();
+    for (const page of manual.pages.values()) pages.set(htmlPathOf(page.file), await pageHtml(manual, page));
+    const exists = (target) => {
+      const [file, anchor] = target.split("#");
+      if (anchor !== undefined) return pages.get(file)?.includes(` id="${decodeURIComponent(anchor)}"`) === true;
+      return pages.has(file) || manual.pictures.has(file) || ["./", "style.css"].includes(file);
+    };
+
+    const links = [...pages].flatMap(([file, html]) =>
+      Array.from(html.matchAll(/ (?:href|src)="(?!\w+:)([^"]*)"/g), ([, href]) =>
+        href.startsWith("#") ? file + href : path.join(path.dirname(file), href),
+      ),
+    );
+    const roles = audience === "everyone" ? Object.keys(SCREENS) : ["contestant"];
+    const parts = roles.flatMap((role) => Object.keys(SCREENS[role]).map((screen) => partFor(role, screen)));
+    assert.ok(links.length > 100);
+    assert.deepEqual(
+      [...links, ...parts.map((part) => part.replace(".md", ".html"))].filter((target) => !exists(target)),
+      [],
+    );
+  });
+
+for (const [query, expected] of Object.entries({
+  plagiarism: "troubleshooting.md#how-do-i-check-for-plagiarism",
+  "students cannot open the link": "troubleshooting.md#pupils-cannot-open-the-link",
+  "lost passwords": "troubleshooting.md#i-forgot-my-password-or-it-does-not-work",
+  wifi: "troubleshooting.md#pupils-cannot-open-the-link",
+  "Which ports do I open in the firewall?": "networking.md#ports-and-firewalls",
+}))
+  test(`manual: a search for "${query}": the answer is among the first five`, () => {
+    const matches = manuals.everyone.search(query).slice(0, 5);
+    const found = matches.map(({ page, section }) => `${path.basename(page.file)}#${section.anchor}`);
+    assert.ok(found.includes(expected), found.join(" "));
+  });
+
+test("manual: a guest gets only the contestant's part, whichever contest or role she names", async (t) => {
+  const send = overHttp(unboundServer(t, { limits: NO_RATE_LIMITS }), WAYS.room);
+  const help = await send("/c/5f0c19a2e7b4/manual/?role=organizer&screen=submissions");
+  assert.equal(help.headers.location, "docs/guides/participants.html#finding-a-mistake");
+
+  const { text } = await send("/manual/docs/guides/troubleshooting.html");
+  assert.match(text, /It works on my machine/);
+  assert.doesNotMatch(text, /plagiarism/);
+  assert.match((await send("/manual/search.html?q=plagiarism")).text, /Nothing was found/);
+  assert.equal((await send("/manual/docs/images/problem.webp")).headers["content-type"], "image/webp");
+  for (const name of ["docs/guides/exams.html", "docs/images/demo.webp", "package.json", "docs/guides/terminal.md"])
+    assert.equal((await send(`/manual/${name}`)).status, 404, name);
+
+  const headers = { "accept-encoding": "gzip" };
+  const search = await send(`/manual/search.html?q=${encodeURIComponent('"><b>numpy')}`, { headers });
+  const html = gunzipSync(Buffer.from(search.text, "latin1")).toString();
+  assert.match(html, /troubleshooting\.html#can-i-use-numpy/);
+  assert.doesNotMatch(html, /<b>/);
+});
+
+test("manual: the owner's page has all of it, and Help opens the part for the role and the screen", async (t) => {
+  const server = await servePage({ access: newAccess(), port: 0, client: {}, backend: new StartingBackend() });
+  t.after(async () => await server.close());
+  const entered = await fetch(server.addressWithToken, { redirect: "manual" });
+  const headers = { cookie: entered.headers.get("set-cookie").split(";")[0] };
+
+  for (const [query, title] of [
+    ["role=teacher&screen=results", "Marks and the grade book"],
+    ["role=organizer&screen=results", "Finalizing and exporting"],
+    ["role=constructor&screen=constructor", "Taking part"],
+  ]) {
+    const response = await fetch(`${server.address}manual/?${query}`, { headers });
+    assert.match(await response.text(), new RegExp(`<h1[^>]*>${title}</h1>`));
+  }
+});
+
+test("help: a guide's name prints it, and a command of the same name keeps its own help", async () => {
+  const guide = await run("help", "networking");
+  assert.equal(guide.code, 0);
+  assert.match(guide.stdout, /^# Networking\n[\s\S]*\(dikast help limits networks\)/);
+  assert.match((await run("help", "limits", "networks")).stdout, /^## Networks\n(?![\s\S]*\n## )/);
+  assert.match((await run("help", "mail")).stdout, /^Usage: dikast mail/);
+  assert.match((await run("help", "manual")).stdout, /^ {2}guides\/mail +Sending mail$/m);
+  assert.match((await run("help", "--search", "submit", "plagiarism")).stdout, /dikast help troubleshooting how-do-i/);
+});
+
+test("help: an unknown topic: it says so, with exit code 2", async () => {
+  const { code, stdout, stderr } = await run("help", "plagiarism");
+  assert.deepEqual([code, stdout], [2, ""]);
+  assert.match(stderr, /no command or guide called "plagiarism"[\s\S]*How do I check for plagiarism/);
+  assert.equal((await run("help", "nonsense", "--json")).lines[0].code, "DIKAST_USAGE");
+});

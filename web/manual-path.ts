@@ -1,0 +1,9 @@
+/** Where Help leads. The server chooses the part of the manual (`src/manual/screens.ts`). */
+import { route } from "./router.ts";
+import { isClass } from "./state/classroom.ts";
+import { hello } from "./state/contest.ts";
+
+export function manualPath(): string {
+  const role = hello.value?.organizes === true ? (isClass.value ? "teacher" : "organizer") : hello.value?.state;
+  return `/manual/?role=${role}&screen=${route.value[0] ?? ""}`;
+}
