@@ -1,4 +1,9 @@
-/** The layout around every view: navigation, clock, settings and connection banners. */
+/**
+ * The layout around every view: navigation, clock, settings and connection banners.
+ *
+ * The same page serves a node's owner, a guest (a contestant in a browser), and with `import.meta.site` a static
+ * website. `hello` is the node's first event, which says what kind of page this is. A sage is an organizer's node.
+ */
 import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -35,11 +40,14 @@ const WaitingCount = lazy(async () => (await import("./organizer/dashboard/waiti
 
 const ClubBar = lazy(async () => (await import("./club/bar.tsx")).ClubBar, { isQuiet: true });
 
-/** A node's page must ask whether its contest has a club, and so must a browser once the contest could have got one. */
+/**
+ * Whether to load the bar of a club, which is a lasting group with a season's standings. A guest's page knows whether
+ * there is one, but the contest can still be added to a club after its end. A node's page always has to ask.
+ */
 const mayHaveClub = computed(() => {
   if (hello.value?.state !== "contest" || hello.value.organizes === true || isArchived.value) return false;
-  const isFront = route.value.length < 2 && ["problems", "board", "season"].includes(route.value[0] ?? "problems");
-  return isFront && (guest.value?.hasClub.value !== false || (status.value?.phase === "ended" && !isClass.value));
+  const isFrontView = route.value.length < 2 && ["problems", "board", "season"].includes(route.value[0] ?? "problems");
+  return isFrontView && (guest.value?.hasClub.value !== false || (status.value?.phase === "ended" && !isClass.value));
 });
 
 const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
@@ -49,9 +57,9 @@ const isOneMachine = computed(() => guest.value !== null && status.value?.regist
 
 const navigation = computed(() => {
   if (import.meta.site && siteKind() === "problems") return ["practice", "problems", "submissions"] as const;
-  if (isArchived.value) return ["practice", ...NAVIGATION.filter((each) => each !== "network")] as const;
+  if (isArchived.value) return ["practice", ...NAVIGATION.filter((tab) => tab !== "network")] as const;
   if (hello.value?.organizes === true) return organizerTabs();
-  return NAVIGATION.filter((each) => each !== "network" || isJudge.value || (!isClass.value && !isOneMachine.value));
+  return NAVIGATION.filter((tab) => tab !== "network" || isJudge.value || (!isClass.value && !isOneMachine.value));
 });
 
 function nameOf(view: (typeof navigation.value)[number]): string {
@@ -76,19 +84,22 @@ export function Frame({ view }: { readonly view?: ComponentChildren }) {
     : GUEST_CONTEST !== undefined || (base !== undefined && hello.value?.state !== "first-page");
   const main = useRef<HTMLElement>(null);
   const current = route.value[0] ?? home.value;
-  const currentTab = navigation.value.some((each) => each === current) ? current : PARENT_TABS[current];
+  const currentTab = navigation.value.some((tab) => tab === current) ? current : PARENT_TABS[current];
   const organizes = hello.value?.organizes === true && !isArchived.value;
+
   const title = current in t().frame ? nameOf(current as "problems") : undefined;
   useEffect(() => {
-    const postedAt = unseen.value === 0 ? "" : `(${unseen.value}) `;
-    document.title = postedAt + (title === undefined || !hasContest ? name : `${title} · ${name}`);
+    const unseenPrefix = unseen.value === 0 ? "" : `(${unseen.value}) `;
+    document.title = unseenPrefix + (title === undefined || !hasContest ? name : `${title} · ${name}`);
   }, [title, name, hasContest, unseen.value]);
+
   // The link that was followed is gone with its view, and the focus would start again at the top of the page.
   const firstRoute = useRef(route.value);
   useEffect(() => {
     if (route.value !== firstRoute.current && document.activeElement === document.body)
       main.current?.focus({ preventScroll: true });
   }, [route.value]);
+
   return (
     <>
       <a
@@ -123,12 +134,12 @@ export function Frame({ view }: { readonly view?: ComponentChildren }) {
             aria-label={t().frame.navigation}
             hidden={!hasContest}
           >
-            {navigation.value.map((each) => (
-              <a key={each} href={`/${each}`} aria-current={each === currentTab ? "page" : undefined}>
-                <Icon name={each} />
-                {nameOf(each)}
-                {each === "questions" && status.value?.role !== "sage" && <Unread isHere={current === each} />}
-                {organizes && <WaitingCount tab={each} />}
+            {navigation.value.map((tab) => (
+              <a key={tab} href={`/${tab}`} aria-current={tab === currentTab ? "page" : undefined}>
+                <Icon name={tab} />
+                {nameOf(tab)}
+                {tab === "questions" && status.value?.role !== "sage" && <Unread isHere={current === tab} />}
+                {organizes && <WaitingCount tab={tab} />}
               </a>
             ))}
           </nav>
@@ -159,6 +170,7 @@ export function Frame({ view }: { readonly view?: ComponentChildren }) {
   );
 }
 
+/** When each announcement and answer was posted. */
 const postedAt = computed<readonly number[]>(() => {
   const { notices = [], questions = [] } = clarifications.value ?? {};
   const answers = questions.flatMap((question) => question.answers.filter(({ text }) => text !== null));
@@ -213,8 +225,8 @@ function ContestClock() {
 
 function AccountButton() {
   const [isOpen, setOpen] = useState(false);
-  const own = status.value?.role === "sage" ? t().account.organizer : nodeInfo.value?.displayName;
-  const name = guest.value === null ? own : guest.value.name.value;
+  const ownerName = status.value?.role === "sage" ? t().account.organizer : nodeInfo.value?.displayName;
+  const name = guest.value === null ? ownerName : guest.value.name.value;
   if (name == null) return null;
   return (
     <>

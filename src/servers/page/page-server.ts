@@ -9,6 +9,7 @@
  * - `GET /manual/…` serves the manual.
  * - `GET /assets/…` serves the built client. Any other `GET` serves the page, which has routes of its own.
  *
+ * A visitor is the owner or a helper, each with a token. A backend answers the operations of one contest for her.
  * With a `site`, all of these also exist below `/home` and below each contest's path, such as `/c/5f0c19a2e7b4`.
  */
 import { randomBytes } from "node:crypto";
@@ -97,8 +98,9 @@ export class PageServer {
         if (!this.#isPublic(request)) checkHost(request, options.place);
         const [base, pathname] = options.site === undefined ? ["", url.pathname] : splitPath(url.pathname);
         const target = { base, pathname, query: url.searchParams };
-        if (request.method === "POST") await this.#write(target, request, response);
-        else if (request.method === "GET" || request.method === "HEAD") await this.#read(target, request, response);
+        if (request.method === "POST") await this.#answerPost(target, request, response);
+        else if (request.method === "GET" || request.method === "HEAD")
+          await this.#answerGet(target, request, response);
         else throw methodNotAllowed("GET, POST");
       },
     });
@@ -151,13 +153,14 @@ export class PageServer {
     await this.#http.close();
   }
 
-  async #write({ base, pathname }: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #answerPost({ base, pathname }: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
     checkWrite(request, this.#options.place, this.#options.origin);
     const visitor = this.#visitorOf(request);
     if (visitor === undefined || !isEqual(String(request.headers[OWN_HEADER]), pageKeyOf(visitor.token)))
       throw unknownBrowser();
     const [, operation] = /^\/node\/([a-z-]{1,40})$/.exec(pathname) ?? [];
     if (operation === undefined) throw notFound();
+
     if (operation === "sign-out")
       return sendJson(
         response,
@@ -170,6 +173,7 @@ export class PageServer {
       response.once("close", onQuit);
       return sendJson(response, 200, { type: "stopping" });
     }
+
     const backend = await this.#backendOf(visitor, base);
     await answerOperation(
       async (body, hooks) => await backend.call(operation, body, hooks),
@@ -179,44 +183,60 @@ export class PageServer {
     );
   }
 
-  async #read(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #answerGet(target: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { base, pathname } = target;
     // Any site may link to the page, because it cannot read what the page shows.
-    if (pathname === "/") return await this.#page(target, request, response);
+    if (pathname === "/") return await this.#sendPage(target, request, response);
     checkRead(request);
-    if (pathname.startsWith("/assets/")) return await this.#assets.send(pathname.slice(8), response);
+    if (pathname.startsWith("/assets/")) return await this.#assets.send(pathname.slice("/assets/".length), response);
     const visitor = this.#visitorOf(request);
     if (visitor === undefined) throw unknownBrowser();
+
     const backend = async (): Promise<PageBackend> => await this.#backendOf(visitor, base);
     if (pathname === "/node/events") return this.#streams.add(response, { ...visitor, backend: await backend() });
-    if (pathname.startsWith("/files/")) return await sendFile(await backend(), pathname.slice(7), response);
-    if (pathname.startsWith("/manual/")) return await sendManual("everyone", pathname.slice(8), response);
+    if (pathname.startsWith("/files/"))
+      return await sendFile(await backend(), pathname.slice("/files/".length), response);
+    if (pathname.startsWith("/manual/"))
+      return await sendManual("everyone", pathname.slice("/manual/".length), response);
     if (pathname.startsWith("/downloads/"))
-      return await sendDownload(await (await backend()).download?.(decoded(pathname.slice(11))), request, response);
+      return await sendDownload(
+        await (await backend()).download?.(decoded(pathname.slice("/downloads/".length))),
+        request,
+        response,
+      );
     if (/\.\w+$/.test(pathname) || pathname.startsWith("/node/")) throw notFound();
-    await this.#page(target, request, response);
+    await this.#sendPage(target, request, response);
   }
 
-  async #page({ base, pathname, query }: Target, request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const [given, invite] = [query.get("token"), query.get("invite")];
-    const known = given === null ? undefined : this.#visitors().find(({ token }) => isEqual(given, token));
-    const redirect = { ...pageHeaders(), "cache-control": "no-store" };
-    const front = base === "" ? this.#options.site?.frontBase() : undefined;
-    if (known !== undefined) {
+  async #sendPage(
+    { base, pathname, query }: Target,
+    request: IncomingMessage,
+    response: ServerResponse,
+  ): Promise<void> {
+    const [tokenInUrl, invite] = [query.get("token"), query.get("invite")];
+    const invited = tokenInUrl === null ? undefined : this.#visitors().find(({ token }) => isEqual(tokenInUrl, token));
+    const redirectHeaders = { ...pageHeaders(), "cache-control": "no-store" };
+    const frontBase = base === "" ? this.#options.site?.frontBase() : undefined;
+
+    // A link with a token sets the cookie, and redirects so that the token leaves the address bar.
+    if (invited !== undefined) {
       const search = invite === null ? "" : `?invite=${encodeURIComponent(invite)}`;
-      const fragment = known.hasFragment ? "" : `#key=${pageKeyOf(known.token)}`;
+      const fragment = invited.hasFragment ? "" : `#key=${pageKeyOf(invited.token)}`;
       // The demo links to the form for a new contest. Another origin may open only the root, so the page goes there.
-      const start = query.get("view") === "make" ? `${HOME_PATH}/?view=make` : `${front ?? base}/${search}`;
+      const start = query.get("view") === "make" ? `${HOME_PATH}/?view=make` : `${frontBase ?? base}/${search}`;
       const location = `${start}${fragment}`;
       const isSecure = this.#isPublic(request) && this.#options.origin?.startsWith("https:") === true;
-      const cookie = cookieOf(this.#cookiePort(request), known.token) + (isSecure ? "; Secure" : "");
-      response.writeHead(303, { ...redirect, location, "set-cookie": cookie }).end();
+      const cookie = cookieOf(this.#cookiePort(request), invited.token) + (isSecure ? "; Secure" : "");
+      response.writeHead(303, { ...redirectHeaders, location, "set-cookie": cookie }).end();
       return;
     }
+
     const visitor = this.#visitorOf(request);
     if (visitor === undefined) return sendErrorPage(response, unknownBrowser(403));
-    if (front !== undefined) return void response.writeHead(302, { ...redirect, location: front + pathname }).end();
+    if (frontBase !== undefined)
+      return void response.writeHead(302, { ...redirectHeaders, location: frontBase + pathname }).end();
     await this.#backendOf(visitor, base, true);
+
     const nonce = randomBytes(16).toString("base64url");
     const html = pageHtml(await this.#assets.files(), nonce, pathname, false, base);
     send(response, 200, HTML_TYPE, html, pageHeaders(nonce));
@@ -254,10 +274,10 @@ export class PageServer {
 
 export async function servePage(options: PageServerOptions): Promise<PageServer> {
   const { access, port } = options;
-  const remembered = new PageServer({ ...options, port: port === 0 ? access.port : port });
+  const onKnownPort = new PageServer({ ...options, port: port === 0 ? access.port : port });
   try {
-    await remembered.listen();
-    return remembered;
+    await onKnownPort.listen();
+    return onKnownPort;
   } catch (error) {
     if (port !== 0 || access.port === 0) throw error;
   }
