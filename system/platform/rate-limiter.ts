@@ -23,8 +23,9 @@ export class RateLimiter {
     const [tokens, seconds] = [this.#tokensOf(client, nowMs), this.waitOf(client, nowMs)];
     this.#buckets.delete(client);
     this.#buckets.set(client, { tokens: tokens < 1 ? tokens : tokens - cost, atMs: nowMs });
-    const [oldest] = this.#buckets.keys();
-    if (this.#buckets.size > CLIENTS_MAX && oldest !== undefined) this.#buckets.delete(oldest);
+    // Finding the first key steps over all that were deleted before it, and each request deletes one.
+    const [oldest] = this.#buckets.size > CLIENTS_MAX ? this.#buckets.keys() : [];
+    if (oldest !== undefined) this.#buckets.delete(oldest);
     return seconds;
   }
 

@@ -379,7 +379,7 @@ export class GuestService {
     );
     this.#noteVisit(guest, origin);
 
-    const deliver = isPaged ? (event: PageEvent): void => this.#paged.deliver(guest, send, event) : send;
+    const deliver = isPaged ? this.#paged.open(guest, send) : send;
     const stop = this.#events.listen(guest, deliver, takesSummaries);
     const leave = this.#options.activity?.begin();
     const closePage = this.#options.node.organizing.presence.keep(guest);

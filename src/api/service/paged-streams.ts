@@ -12,6 +12,7 @@ import { PacedQueue } from "./paced-queue.ts";
 import { fingerprintOf } from "./reply-versions.ts";
 
 type Listener = (event: PageEvent) => void;
+type StandingsEvent = Extract<PageEvent, { readonly type: "standings" }>;
 type Name = Extract<PageEvent, { readonly type: "changed" }>["what"][number];
 /** Returns the reply that the guest would get now. */
 type Reread = () => Promise<object>;
@@ -53,6 +54,8 @@ interface Page {
   readonly toldMs: Map<string, number>;
   /** For the operations that have changed again since then. */
   readonly reminders: Map<string, NodeJS.Timeout>;
+  /** Whether `reminders` has the scoreboard. Each block asks this of every page. */
+  hasBoardReminder: boolean;
   showsRows: boolean;
 }
 
@@ -63,29 +66,39 @@ export class PagedStreams {
   readonly #totals = new PacedQueue<Page>(RATES.totals, async (page) => await this.#tell(page, true));
   readonly #others = new PacedQueue<Page>(RATES.others, async (page) => await this.#tell(page, false));
   /** One event goes to all guests, so it is split only once. */
-  readonly #byTeam = new WeakMap<PageEvent, ReadonlyMap<NodeId, readonly JudgedSubmission[]>>();
+  #split: { readonly event: StandingsEvent; readonly byTeam: Map<NodeId, JudgedSubmission[]> } | undefined;
 
   get size(): number {
     return this.#pages.size;
   }
 
-  /** Passes on to `listener` what a paged stream has of this event. */
-  deliver(guest: NodeId, listener: Listener, event: PageEvent): void {
-    const page = this.#pages.get(listener) ?? this.#add(guest, listener);
+  /** Returns a listener that passes on to `listener` what a paged stream has of each event. */
+  open(guest: NodeId, listener: Listener): Listener {
+    const page = this.#add(guest, listener);
+    return (event) => (event.type === "standings" ? this.#deliverStandings(page, event) : this.#deliver(page, event));
+  }
+
+  #deliver(page: Page, event: PageEvent): void {
+    const { listener } = page;
     if (event.type === "hello") return listener({ ...event, isPaged: true });
     if (event.type === "changed") return this.#markStale(page, event.what);
     // The page applies these events to its replies, which then differ from what it has read.
     if (event.type === "submission") page.held.set("submissions", null);
-    if (event.type !== "standings") return listener(event);
+    listener(event);
+  }
+
+  /** This runs for every page at every block. */
+  #deliverStandings(page: Page, event: StandingsEvent): void {
     if (event.submissions.length === 0) return;
-    const byTeam = this.#byTeam.get(event) ?? Map.groupBy(event.submissions, ({ submitter }) => submitter);
-    this.#byTeam.set(event, byTeam);
-    const submissions = byTeam.get(guest);
+    if (this.#split?.event !== event)
+      this.#split = { event, byTeam: Map.groupBy(event.submissions, ({ submitter }) => submitter) };
+
+    const submissions = this.#split.byTeam.get(page.guest);
     if (submissions !== undefined) {
       page.held.set("standings", null);
-      listener({ ...event, submissions });
+      page.listener({ ...event, submissions });
     }
-    this.#markStale(page, ["board-part"]);
+    if (!page.hasBoardReminder) this.#markStale(page, ["board-part"]);
   }
 
   /** Call this after each of a guest's requests. Without `read`, its pages are told of every change. */
@@ -125,6 +138,7 @@ export class PagedStreams {
       held: new Map(),
       toldMs: new Map(),
       reminders: new Map(),
+      hasBoardReminder: false,
       showsRows: false,
     };
     this.#pages.set(listener, page);
@@ -134,7 +148,6 @@ export class PagedStreams {
 
   #markStale(page: Page, names: readonly Name[]): void {
     for (const name of names) {
-      // In a rush, this is true of nearly every page at nearly every block.
       if (page.reminders.has(name)) continue;
       const toldMs = page.toldMs.get(name);
       const waitMs = toldMs === undefined ? 0 : toldMs + REMINDER_MS - monotonicTime();
@@ -155,6 +168,7 @@ export class PagedStreams {
       this.#markStale(page, [name]);
     };
     page.reminders.set(name, setTimeout(remind, waitMs).unref());
+    if (name === "board-part") page.hasBoardReminder = true;
   }
 
   async #tell(page: Page, isScoreboard: boolean): Promise<number> {
@@ -174,10 +188,12 @@ export class PagedStreams {
   }
 }
 
-function forgetTold({ toldMs, reminders }: Page, name: string): void {
+function forgetTold(page: Page, name: string): void {
+  const { toldMs, reminders } = page;
   toldMs.delete(name);
   clearTimeout(reminders.get(name));
   reminders.delete(name);
+  if (name === "board-part") page.hasBoardReminder = false;
 }
 
 async function isCurrent(page: Page, name: string): Promise<boolean> {

@@ -14,7 +14,7 @@ function pagesOf(t, count) {
   const pages = Array.from({ length: count }, (_, index) => {
     const heard = [];
     const listener = (event) => event.type !== "hello" && heard.push(event.submissions ?? event.what[0]);
-    const deliver = (event) => streams.deliver(`${index}`, listener, event);
+    const deliver = streams.open(`${index}`, listener);
     const read = () =>
       streams.noteRead(`${index}`, "board-part", { count: 40 }, { reply: reply(), again: async () => reply() });
     deliver({ type: "hello" });
