@@ -438,7 +438,8 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
       relayToTeammates(m, live, body.submission, from, message);
       askToTrim(m, signer, body);
       const verdict = live.ledger.submissions.get(body.submission)?.verdict ?? null;
-      return heardDetail(m, body.submission, verdict, signer, body) ? ACCEPT : ignore("not-mine");
+      const { filler: _filler, ...report } = body;
+      return heardDetail(m, body.submission, verdict, signer, report) ? ACCEPT : ignore("not-mine");
     },
   }),
   "trim-request": route("trim-request", { handle: onTrimRequest }),

@@ -21,6 +21,7 @@ import {
   SUBMITTED_BYTES_MAX,
   sourceBytesOf,
   type Submission,
+  TRIMMED_DETAIL_BYTES,
 } from "./messages/evaluation.ts";
 import { type Manifest, type ProblemEntry, type SourceKey, SPARE_SOURCE_KEYS } from "./messages/manifest.ts";
 import type { SharedPoint } from "./sealed-box.ts";
@@ -247,12 +248,22 @@ export function sealDetail(channel: Uint8Array, plain: Detail): Detail {
 
 const DETAIL_BLOCK_BYTES = 20 * 1024;
 
-/** What {@link sealDetail} has made of `plain`, up to the mark at which its padding begins. */
-export function trimmedDetail(plain: Detail, padded: Detail): Detail {
+/** CBOR writes the length of a shorter string in fewer bytes. */
+const FILLER_BYTES_MIN = 256;
+
+/**
+ * What {@link sealDetail} has made of `plain`, up to the mark at which its padding begins. A relay or an eavesdropper
+ * sees a message's length, so all are filled up to the same one. Undefined if the report is too long for that.
+ */
+export function trimmedDetail(plain: Detail, padded: Detail): Detail | undefined {
   const { sealed } = padded;
   invariant(sealed !== undefined, "only an encrypted detail has padding");
   const length = TAG_BYTES + encode(detail, plain).length + 1;
-  return { ...padded, sealed: sealed.slice(0, length), sealedBytes: sealed.length };
+  const trimmed = { ...padded, sealed: sealed.slice(0, length), sealedBytes: sealed.length };
+
+  const shortest = encode(detail, { ...trimmed, filler: new Uint8Array(FILLER_BYTES_MIN) });
+  const spareBytes = TRIMMED_DETAIL_BYTES - shortest.length;
+  return spareBytes < 0 ? undefined : { ...trimmed, filler: new Uint8Array(FILLER_BYTES_MIN + spareBytes) };
 }
 
 export function openDetail(channel: Uint8Array, submission: Hash, sealed: Uint8Array): Detail | undefined {

@@ -40,9 +40,10 @@ export function onTrimRequest(m: Machine, _body: object, signer: NodeId): Validi
 export function sendSealedDetail(m: Machine, guest: NodeId, plain: Detail, padded: Detail): void {
   const hosts = hostsToTell(m, guest, "detail");
   const trimming = hosts.filter((host) => wantsTrimmed(m, host));
-  if (trimming.length === 0) return send(m, guest, "detail", padded);
+  const trimmed = trimming.length === 0 ? undefined : trimmedDetail(plain, padded);
+  if (trimmed === undefined) return send(m, guest, "detail", padded);
 
-  sendAll(m, trimming, "detail", trimmedDetail(plain, padded));
+  sendAll(m, trimming, "detail", trimmed);
   const others = hosts.filter((host) => !trimming.includes(host));
   sendAll(m, others, "detail", padded);
 }

@@ -303,6 +303,8 @@ export const shortage = struct({
 });
 
 export const DETAIL_BYTES_MAX = 512 * 1024;
+/** The length of every encoded detail that lacks its padding. */
+export const TRIMMED_DETAIL_BYTES = 2560;
 /** evaluator → submitter, after the verdict is committed: what the certificate only summarizes. */
 export const detail = struct({
   submission: hash,
@@ -321,6 +323,8 @@ export const detail = struct({
   sealed: optional(bytes(DETAIL_BYTES_MAX / 2)),
   /** The length of `sealed` with its padding, if that was left out. Only a host that has asked for it gets this. */
   sealedBytes: optional(integer(1024, DETAIL_BYTES_MAX / 2)),
+  /** Zeros, which give all such messages the same length. */
+  filler: optional(bytes(TRIMMED_DETAIL_BYTES)),
 });
 
 /** busy sage → judge: leave out the padding of encrypted details, because the sage restores it. */

@@ -1,7 +1,7 @@
 /** A busy sage gets its guests' encrypted test results without their padding, and no one else does. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fromHex } from "../../../protocol/model/index.ts";
+import { encodeBody, fromHex } from "../../../protocol/model/index.ts";
 import { addLoad } from "../../../sessions/batching/load.ts";
 import { sendDetail } from "../../../sessions/evaluation/evaluator.ts";
 import { REPORT_INTERVAL_MS, SILENT_MS_MAX } from "../../../sessions/guests/hosts.ts";
@@ -26,8 +26,8 @@ function judging() {
   const { m, live, log, sent } = nodeWithKeys(JUDGE);
   for (const { id } of [SAGE, ANN]) m.guests.hosts.set(id, { pages: ["http://192.0.2.1"], at: m.now, heardAt: m.now });
   const submission = log.judged(GUS, "WA");
-  const report = () => {
-    sendDetail(m, live, submission, 1, RESULT);
+  const report = (result = RESULT) => {
+    sendDetail(m, live, submission, 1, result);
     const messages = sent();
     return [SAGE, ANN].map(({ id }) => messages.find(({ to }) => to === id));
   };
@@ -46,6 +46,24 @@ test("trimming: a sage that has asked gets short reports, and a contestant's nod
   );
   const [short, padded] = report();
   assert.ok(short.sealed.length < 200 && isPadded(padded));
+});
+
+test("trimming: a relay sees the same length whatever the result, unless the report is too long to be trimmed", () => {
+  const { m, report } = judging();
+  onTrimRequest(m, {}, SAGE.id);
+  const lengthOf = ([samples, characters]) => {
+    const [{ to: _to, kind, ...body }] = report({
+      tests: Array(samples).fill(RESULT.tests[0]),
+      compileLog: "e".repeat(characters),
+    });
+    return encodeBody(kind, body).length;
+  };
+  const lengthsOf = (...results) => [...new Set(results.map(lengthOf))];
+
+  assert.deepEqual(lengthsOf([0, 0], [1, 0], [3, 0], [20, 0], [0, 80], [0, 300], [0, 1900]), [2560]);
+  const [long, ...others] = lengthsOf([0, 2300], [100, 0], [0, 16_000]);
+  assert.ok(long > 20_000);
+  assert.deepEqual(others, []);
 });
 
 test("trimming: the sage's machine is put back to a release that cannot restore the padding: its request runs out", () => {
