@@ -155,7 +155,7 @@ test("an exam: every route against every restriction", async (t) => {
       await assertRefused(adaAtHome.host, EVERYTHING, /while you take an exam/);
       const { host } = await signIn(homeworkAddress, "other");
       await assertOpen(host);
-      const request = { problem: "a", path: "x", submission: "0".repeat(64), sealed: "", from: 0 };
+      const request = { problem: "a", id: "x", path: "x", submission: "0".repeat(64), sealed: "", from: 0 };
       for (const name of routesOf("guest").filter((each) => ROUTES[each].when === "window-open"))
         await assert.rejects(host.ask(name, request), /press Start first/, name);
     },
