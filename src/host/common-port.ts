@@ -4,13 +4,12 @@ import { isDeepStrictEqual } from "node:util";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import { isRoomPreset, presetIn, presetOfFolder } from "../api/service/index.ts";
 import { contestsIn, rootOf, type Settings } from "../node/config/index.ts";
-import { endpointOf } from "../node/network/index.ts";
+import { endpointOf, isPublic } from "../node/network/index.ts";
 import { loadOrganized } from "../node/organizer/index.ts";
 import { chosenSettings, savedSettings, withFreePorts } from "./saved-settings.ts";
 
 /** These say how a port is reached from outside. */
 const OF_PORT = ["announce", "internet", "websocket", "websocketUrl"] as const;
-const OF_PORT_IN_ROOM = ["websocket"] as const;
 
 export interface NewContest {
   /** Its contest.yaml. */
@@ -37,14 +36,20 @@ export async function commonPort(given: Settings, contest?: NewContest): Promise
     // What a stopped contest was once started with may be long out of date.
     const saved = isRunning ? await savedSettings(directory) : {};
     const own = new Set([...(given.explicit ?? []), ...Object.keys(chosenSettings(given))]);
-    const keys = contest !== undefined && (await isKeptInRoom(contest, directory)) ? OF_PORT_IN_ROOM : OF_PORT;
-    const taken = keys.filter((key) => saved[key] !== undefined && !own.has(key)).map((key) => [key, saved[key]]);
+    const kept = contest !== undefined && (await isKeptInRoom(contest, directory)) ? withinRoom(saved) : saved;
+    const taken = OF_PORT.filter((key) => kept[key] !== undefined && !own.has(key)).map((key) => [key, kept[key]]);
     return {
       name: name ?? "another contest",
       settings: { ...(Object.fromEntries(taken) as Partial<Settings>), listen },
     };
   }
   return undefined;
+}
+
+/** A private address may be the only way in from the room, as it is for a container. */
+function withinRoom({ announce = [], websocket }: Partial<Settings>): Partial<Settings> {
+  const inRoom = announce.filter((address) => !isPublic(address));
+  return { ...(inRoom.length > 0 && { announce: inRoom }), ...(websocket !== undefined && { websocket }) };
 }
 
 /** A lesson or an exam takes over a public address only from another one, as in a remote course. */

@@ -1,7 +1,5 @@
 /** Keeps the tunnel or the forwarded port of one contest's command from opening the other contests of its process. */
 import type { Settings } from "../node/config/index.ts";
-import type { PortReach } from "../node/network/index.ts";
-import type { Guests } from "../servers/guests/index.ts";
 import { isRoomChosen, savedSettings } from "./saved-settings.ts";
 
 const IN_ROOM = { guestsUrl: "", internet: "off", trustedProxies: "" } as const;
@@ -36,20 +34,6 @@ export async function withinChosenReach(settings: Settings, onWarning?: (text: s
   if (!opensToOthers(settings) || !(await isRoomChosen(settings.dataDirectory))) return settings;
   onWarning?.("this contest stays on this network, as you chose under Invite; to open it, choose Elsewhere there");
   return { ...settings, internet: "off" };
-}
-
-/**
- * How far a contest reaches on the port for nodes. `choice` is that of its guests' server, if it has one, and
- * `isForRoom` is true for a lesson, an exam, or a stored choice of this network.
- */
-export function portReachOf(settings: Settings, choice: Guests["choice"], isForRoom: boolean): PortReach {
-  if (settings.announce.length > 0 || settings.websocketUrl !== "") return "forwarded";
-  if (choice === "room") return "room";
-  if (choice === "elsewhere" || settings.internet === "on") return "forwarded";
-
-  // Its judges and standbys may come through a port that was forwarded by hand.
-  const expectsOthers = choice === "proxy" || Boolean(settings.judgeSecretFile || settings.standbySecretFile);
-  return isForRoom && !expectsOthers ? "room" : "unstated";
 }
 
 /** An option on the contest's own command is a later choice than the one in its page. */

@@ -16,6 +16,8 @@ export interface PortUser {
   readonly aliases?: () => readonly string[];
   /** The default is `unstated`. */
   readonly reach?: () => PortReach;
+  /** A connection has named it, but has come from beyond its reach. */
+  readonly onOutOfReach?: () => void;
   /** Whether nodes of earlier releases can take part, which cannot name the contest. */
   readonly hasOlderNodes?: () => boolean;
   /** Whether it gives invites to machines that know only an address (`dikast join --from`). */
@@ -89,7 +91,9 @@ class Port<Raw> {
     const hasName = (member: Member<Raw>): boolean =>
       [name, undefined].includes(member.name) || member.aliases?.().includes(name) === true;
     if (!this.members.some(hasName)) this.#onUnknown(name);
-    return reachedFrom(origin, this.members).find(hasName);
+    const reached = reachedFrom(origin, this.members).find(hasName);
+    if (reached === undefined) this.members.find(hasName)?.onOutOfReach?.();
+    return reached;
   }
 
   /**

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
 import { Opener } from "../../../src/host/opener.ts";
-import { forgetRoomChoice, opensToOthers, portReachOf, withinChosenReach } from "../../../src/host/own-reach.ts";
+import { forgetRoomChoice, opensToOthers, withinChosenReach } from "../../../src/host/own-reach.ts";
+import { portReachOf } from "../../../src/host/port-reach.ts";
 import { keptSettings, saveSettings } from "../../../src/host/saved-settings.ts";
 import { loadSettings, saveMembership, SCHEDULE_FILE } from "../../../src/node/config/index.ts";
 import { loadGuests, saveGuests } from "../../../src/servers/guests/index.ts";
@@ -103,6 +104,8 @@ test("own reach: the port for nodes: a contest's options and choices decide how 
     [{ internet: "on" }, undefined, true, "forwarded"],
     [{ internet: "on" }, "room", false, "room"],
     [{ announce: "/ip4/198.51.100.7/tcp/9000" }, undefined, true, "forwarded"],
+    [{ announce: "/ip4/192.168.1.5/tcp/9000" }, undefined, true, "unstated"],
+    [{ announce: "/ip4/192.168.1.5/tcp/9000" }, "room", true, "room"],
     [{ websocket: "9001", websocketUrl: "wss://round.example.org" }, undefined, true, "forwarded"],
     [{ guestsUrl: TUNNEL }, "proxy", true, "unstated"],
     [{ judgeSecretFile: "secret" }, undefined, true, "unstated"],

@@ -9,6 +9,7 @@ import { connectionNameOf, recoveryNameOf } from "../../../src/node/network/conn
 import { SharedPorts } from "../../../src/node/network/index.ts";
 import { loadGuests } from "../../../src/servers/guests/index.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
+import { eventually } from "../../support/eventually.ts";
 import { freePort } from "../../support/ports.ts";
 import { answers, THROUGH_PROXY } from "../node/network/openings.ts";
 import { confineToLoopback } from "../inputs/loopback.ts";
@@ -37,10 +38,26 @@ test("port reach: a round has a proxy for nodes: a later round inherits it, and 
   assert.deepEqual(await reached({}), [true, true, true, true]);
   assert.deepEqual(await reached(THROUGH_PROXY), [true, true, false, false]);
   assert.equal(await answers(port, "/noise", THROUGH_PROXY), false);
+  await eventually("the teacher is told", () => /A node came from another/.test(lesson.run.node.load.warnings.join()));
 
   const { recoverySecret } = round.run.node.organized;
   const recoveryName = recoveryNameOf(publicIdOf(recoveryKeyFor(recoverySecret, "sign")));
   assert.equal(await answers(port, recoveryName, THROUGH_PROXY), true);
+});
+
+test("port reach: a round announces two addresses: a lesson inherits only the private one", async (t) => {
+  await confineToLoopback(t);
+  const [directory, ports] = [await temporaryDirectory(t), new SharedPorts()];
+  const start = async (name, yaml, flags) => {
+    const contest = await contestIn(path.join(directory, name));
+    await appendFile(path.join(contest, "contest.yaml"), yaml);
+    return await startRun("sage", path.join(directory, "data"), { ...LOCAL, ...flags }, { contest, ports });
+  };
+  const [inRoom, outside] = ["/ip4/192.168.1.5/tcp/9000", "/ip4/198.51.100.7/tcp/9000"];
+  await using round = await start("round", "", { announce: `${outside},${inRoom}` });
+  await using lesson = await start("lesson", "duration: 1h\nhide_scoreboard: true\n", {});
+  assert.deepEqual(round.run.node.settings.announce, [outside, inRoom]);
+  assert.deepEqual(lesson.run.node.settings.announce, [inRoom]);
 });
 
 test("port reach: a round from the page of a command with --guests-url: the proxy does not open it", async (t) => {

@@ -108,6 +108,15 @@ test("port reach: a name that no open contest has: only that one is reported", a
   assert.deepEqual(unknown, ["/dikast/noise/absent"]);
 });
 
+test("port reach: a node names a contest beyond its reach: only that contest hears of it", async () => {
+  const told = [];
+  const contestOf = (id, reach) => ({ reach, onOutOfReach: () => told.push(id) });
+  const dial = await portOf({ round: contestOf("round", "forwarded"), lesson: contestOf("lesson", "room") });
+  for (const id of ["round", "lesson", "absent", undefined]) await dial("forwarded", id);
+  await dial("room", "lesson");
+  assert.deepEqual(told, ["lesson"]);
+});
+
 test("port reach: a host that does not know its contest yet: it takes any name", async () => {
   assert.equal(await (await portOf({ waiting: { name: undefined } }))("forwarded", "round"), "waiting");
 });

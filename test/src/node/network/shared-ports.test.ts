@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { connect } from "node:net";
+import { connect, Socket } from "node:net";
 import { test } from "node:test";
 import { multiaddr } from "@multiformats/multiaddr";
 import { hashOf } from "../../../../protocol/model/index.ts";
@@ -116,6 +116,19 @@ test("shared ports: one contest has a proxy: it leads to that one, and only by i
   assert.equal(await answers(endpointOf(ws).port, connectionNameOf(FIRST), THROUGH_PROXY), true);
   assert.equal(await answers(endpointOf(ws).port, connectionNameOf(SECOND), THROUGH_PROXY), false);
   assert.equal(await answers(endpointOf(ws).port, "/noise", THROUGH_PROXY), false);
+});
+
+test("shared ports: one contest has forwarded the TCP port: a public address reaches only that one", async (t) => {
+  const { tcp } = await organizer(t, { firstUser: { reach: () => "forwarded" } });
+  // The getter of `remoteAddress` cannot be replaced.
+  t.mock.method(Socket.prototype, "_getpeername", () => ({ address: "192.0.2.7", family: "IPv4", port: 1 }));
+  const isAnswered = async (contest) => {
+    const socket = connect(endpointOf(tcp).port, "127.0.0.1").on("error", () => {});
+    socket.write(openingOf(connectionNameOf(contest)));
+    const outcome = new Promise((resolve) => socket.on("data", () => resolve(true)).on("close", () => resolve(false)));
+    return await outcome.finally(() => socket.destroy());
+  };
+  assert.deepEqual([await isAnswered(FIRST), await isAnswered(SECOND)], [true, false]);
 });
 
 test("shared ports: a machine has only a recovery key: it reaches that key's contest, though it is not the newest", async (t) => {
