@@ -58,6 +58,9 @@ export const refusalOf = rule((s: Sage, request: Register, node: NodeId): Refuse
   if (registration.policy === "allow-list" && !registration.allowed.includes(node)) {
     return refuse("not-allowed", `this node is not on this contest's allow list; give the organizer its id: ${node}`);
   }
+  // Someone who joined before the list was given stays in.
+  if (!s.admitted.has(node) && s.config.isOffClassList?.(node) === true)
+    return refuse("not-allowed", "this exam is only for the class list; open its page, and sign in with your login");
 
   const wrongDivision = divisionFault(s.divisionChoices, request);
   if (wrongDivision !== undefined) return refuse("not-allowed", wrongDivision);

@@ -38,6 +38,8 @@ export interface SageConfig {
   readonly token?: string | null;
   /** Whether a node that this sage has not admitted has shown its right to read. The default is that all have. */
   readonly isReader?: (node: NodeId) => boolean;
+  /** True if the contest is an exam with a class list, and the list lacks this key. */
+  readonly isOffClassList?: (node: NodeId) => boolean;
   /**
    * If the manifest has no start time, the contest opens automatically at this many registrations. Null: it opens by
    * command.

@@ -29,12 +29,17 @@ export class ReaderGate {
   readonly #withheldFrom = new Set<NodeId>();
 
   /** `organizersToken` is undefined unless this node is a sage. */
-  constructor(host: Libp2pHost, machine: NodeMachine, organizersToken: () => string | null | undefined) {
+  constructor(
+    host: Libp2pHost,
+    machine: NodeMachine,
+    organizersToken: () => string | null | undefined,
+    isForClassListOnly?: () => boolean,
+  ) {
     const { config, self, joining } = machine.participant;
     const token = isJudgeToken(config.token) ? null : config.token;
     this.#host = host;
     this.#machine = machine;
-    this.#readers = new Readers(machine, () => organizersToken() ?? token);
+    this.#readers = new Readers(machine, () => organizersToken() ?? token, isForClassListOnly);
     this.#vouching = new Vouching(host, () => machine.seats()?.holders() ?? []);
     this.#pass = {
       token: token === null ? null : proveToken(token, self),
@@ -49,7 +54,7 @@ export class ReaderGate {
       this.#note(peer, pass);
       return codec.encode(codec.boolean, true);
     });
-    await this.#vouching.serve((peer) => this.#readers.isReader(peer));
+    await this.#vouching.serve((peer) => this.#readers.mayRead(peer));
     this.#host.addEventListener("connection:open", ({ detail }) => void this.#show(detail));
     this.#host.addEventListener("peer:disconnect", ({ detail }) => {
       const peer = nodeIdOf(detail);
@@ -103,7 +108,9 @@ export class ReaderGate {
 
   async #show(connection: Connection): Promise<void> {
     const { token, admission, team } = this.#pass;
-    if ((token ?? admission ?? team) === null || this.#machine.manifest()?.registration.policy === "open") return;
+    const { policy, exam } = this.#machine.manifest()?.registration ?? {};
+    const needsNoPass = policy === "open" && exam !== true;
+    if ((token ?? admission ?? team) === null || needsNoPass) return;
 
     const peer = nodeIdOf(connection.remotePeer);
     if (peer === undefined) return;

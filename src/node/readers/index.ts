@@ -1,3 +1,4 @@
+export { isForClassListOnly } from "./class-list.ts";
 export { ReaderGate } from "./gate.ts";
 export { Readers } from "./readers.ts";
 export { shutOutWarning } from "./shut-out.ts";

@@ -36,12 +36,18 @@ interface Claims {
 export class Readers {
   readonly #machine: Pick<NodeMachine, "participant" | "hasAdmitted">;
   readonly #token: () => string | null;
+  readonly #isForClassListOnly: () => boolean;
   /** One for each connected peer. Its signatures are checked only if the log does not know the peer. */
   readonly #passes = new Map<NodeId, { readonly pass: Pass; claims?: Claims }>();
 
   /** `token` is the contest's token as far as this node has it. */
-  constructor(machine: Pick<NodeMachine, "participant" | "hasAdmitted">, token: () => string | null) {
+  constructor(
+    machine: Pick<NodeMachine, "participant" | "hasAdmitted">,
+    token: () => string | null,
+    isForClassListOnly = (): boolean => false,
+  ) {
     this.#machine = machine;
+    this.#isForClassListOnly = isForClassListOnly;
     this.#token = token;
   }
 
@@ -52,7 +58,9 @@ export class Readers {
   }
 
   mayRead(peer: NodeId): boolean {
-    return this.#machine.participant.manifest?.registration.policy === "open" || this.isReader(peer);
+    const { policy, exam } = this.#machine.participant.manifest?.registration ?? {};
+    const mayAnyoneJoin = policy === "open" && (exam !== true || !this.#isForClassListOnly());
+    return mayAnyoneJoin || this.isReader(peer);
   }
 
   note(peer: NodeId, shown: Partial<Pass>): void {

@@ -12,10 +12,13 @@ const SIGN_IN = "or sign in with `dikast login`";
 export function shutOutWarning(state: ParticipantState, nowMs: number): string | undefined {
   const { manifest, config, joining, live, self } = state;
   if (manifest === null || config.role !== "observer" || isJudgeToken(config.token)) return undefined;
-  const { policy, allowed, tokenHash } = manifest.registration;
+  const { policy, allowed, tokenHash, exam } = manifest.registration;
   const belongs = joining.admission !== null || joining.teamProof != null || joining.seats?.wasSage(self) === true;
-  if (policy === "open" || belongs || (live !== null && takesPart(live.ledger.maps, self))) return undefined;
+  if (belongs || (live !== null && takesPart(live.ledger.maps, self))) return undefined;
 
+  // The manifest does not say whether there is a list.
+  if (policy === "open")
+    return exam === true && live === null ? "if this exam has a class list, only those on it may watch it" : undefined;
   if (needsConfirmedAddress(manifest.registration))
     return "only those who have registered may watch this contest; register on its page, and sign in with `dikast login`";
   if (policy === "allow-list")

@@ -136,6 +136,11 @@ export class Logins {
     return key == null ? undefined : idOfKey(key);
   }
 
+  /** Whether the organizer has listed anyone with a login. Only her machines know. */
+  get areListed(): boolean {
+    return this.#options.store.hasListedLogins;
+  }
+
   /** Whether the sign-in form should ask for a login first. */
   async areOffered(): Promise<boolean> {
     if (this.#hasLogins) return true;

@@ -100,6 +100,7 @@ export class RunningNode {
     profile: JudgeProfile,
     signer: Signer,
     sageConfig: (organized: OrganizedContest) => SageConfig,
+    mayRead: (peer: NodeId) => boolean = () => false,
   ) {
     this.id = network.id;
     this.contest = options.contest;
@@ -168,6 +169,7 @@ export class RunningNode {
       network,
       store: options.store,
       organizing: this.organizing,
+      mayRead,
       onChanged: () => emit({ type: "solutions-changed" }),
     });
     this.successors = new SuccessorSearch(machine, network);

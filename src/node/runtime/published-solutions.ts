@@ -16,6 +16,7 @@ import {
   type ContestId,
   decodeMessage,
   type Hash,
+  type NodeId,
   sourceFilesOf,
   STORED,
   submission as submissionShape,
@@ -51,6 +52,7 @@ export interface PublishedSolutionsOptions {
   readonly network: Libp2pNetwork;
   readonly store: Store;
   readonly organizing: Organizing;
+  readonly mayRead: (peer: NodeId) => boolean;
   readonly onChanged: () => void;
 }
 
@@ -84,7 +86,7 @@ export class PublishedSolutions {
   async start(): Promise<void> {
     const { network, contest } = this.#options;
     await this.load();
-    await serveSolutions(network.host, contest, async (wanted) => await this.#answer(wanted));
+    await serveSolutions(network.host, contest, async (wanted, peer) => await this.#answer(wanted, peer));
     this.#isOnline = true;
   }
 
@@ -191,9 +193,9 @@ export class PublishedSolutions {
     return ledger !== undefined && submission !== undefined && this.isOpen && isListedSolution(ledger, submission);
   }
 
-  async #answer({ ask, of }: SolutionRequest): Promise<SolutionFiles | undefined> {
-    const { organizing, machine } = this.#options;
-    if (!organizing.isOrganizer || !this.isOpen) return undefined;
+  async #answer({ ask, of }: SolutionRequest, peer: NodeId): Promise<SolutionFiles | undefined> {
+    const { organizing, machine, mayRead } = this.#options;
+    if (!organizing.isOrganizer || !this.isOpen || !mayRead(peer)) return undefined;
     if (ask === "decision") return [];
     if (ask === "program") return this.isListed(of as Hash) ? await this.#ownProgram(of as Hash) : undefined;
     return machine.manifest()?.problems.some(({ id }) => id === of) ? await this.#ownMaterials(of) : undefined;

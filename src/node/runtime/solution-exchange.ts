@@ -1,6 +1,6 @@
 /**
  * `/dikast/solutions/1` asks one of the organizer's machines for published solutions, with one request and reply per
- * stream. Noise authenticates that machine. It answers anyone, because it sends only what is public.
+ * stream. Noise authenticates that machine. It answers only those who may read the contest.
  */
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
 import { SUBMITTED_BYTES_MAX } from "../../../protocol/model/messages/evaluation.ts";
@@ -38,14 +38,14 @@ const PROTOCOL = {
   streamsMax: 16,
 };
 
-/** `filesFor` returns undefined for what is not published, or is not on this machine. */
+/** `filesFor` returns undefined for what is not published, not for this peer, or not on this machine. */
 export async function serveSolutions(
   host: Libp2pHost,
   contest: ContestId,
-  filesFor: (wanted: SolutionRequest) => Promise<SolutionFiles | undefined>,
+  filesFor: (wanted: SolutionRequest, peer: NodeId) => Promise<SolutionFiles | undefined>,
 ): Promise<void> {
-  await serveRequests(host, PROTOCOL, async (wanted) => {
-    const files = wanted.contest === contest ? await filesFor(wanted) : undefined;
+  await serveRequests(host, PROTOCOL, async (wanted, peer) => {
+    const files = wanted.contest === contest ? await filesFor(wanted, peer) : undefined;
     return files && codec.encode(filesShape, files);
   });
 }

@@ -24,7 +24,7 @@ import { BundleFiles, isHeldAmong, serveBundles } from "../bundles/index.ts";
 import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
 import { createLibp2pNetwork, recoveryNameOf, sharingOf, successorNameOf } from "../network/index.ts";
 import { type OrganizedContest, roundAliases } from "../organizer/index.ts";
-import { ReaderGate } from "../readers/index.ts";
+import { isForClassListOnly, ReaderGate } from "../readers/index.ts";
 import { serveAsSuccessor, serveSages } from "../sages/index.ts";
 import { KEY_END, section, type Store } from "../store/index.ts";
 import { storeJudgeRecord } from "./judge-record.ts";
@@ -44,6 +44,9 @@ import { languageProfilesOf } from "../../../protocol/model/judge-profile.ts";
 /** The last protocol of the releases whose connections do not name their contest. */
 const UNNAMED_PROTOCOL_MAX = 6;
 
+const OUT_OF_REACH =
+  "A node came from another network, and was turned away. To let such nodes in, choose Elsewhere under Invite, or run `dikast invite --internet`.";
+
 /** Opens everything and starts it. @throws NetworkError, StoreError, SandboxError and others with a `DIKAST_*` code. */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const { settings, store, organized } = options;
@@ -52,7 +55,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const [sandbox, remembered] = await Promise.all([options.sandbox(), rememberedPeers(store)]);
   if (options.isReadOnly !== true) await storeJudgeRecord(section(store, "machine/"), sandbox.profile);
 
-  // The network. Its callbacks use `machine` and `gate`, which exist by the time that it starts.
+  // The network. Its callbacks use `machine`, `gate` and `node`, which exist by the time that it starts.
   const formerContests = [...(organized?.predecessors?.map(contestIdOf) ?? []), ...roundAliases(organized)];
   const network = await createLibp2pNetwork({
     secretKey,
@@ -67,6 +70,9 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
         ];
       },
       ...(options.reach && { reach: options.reach }),
+      onOutOfReach: (): void => {
+        if (node.organizing.isOrganizer) node.load.noteTurnedAway(OUT_OF_REACH);
+      },
       enrolls: () => Boolean(settings.judgeSecretFile || settings.standbySecretFile),
     }),
     mayReceive: (peer, message): boolean => gate.mayReceive(peer, message),
@@ -143,6 +149,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     ...appointed,
     token: contest.token,
     isReader: (peer): boolean => gate.checkReader(peer),
+    isOffClassList: (peer): boolean => isForClassListOnly(node) && node.organizing.roster.recordOf(peer) === null,
     openAtRegistered: options.openAtRegistered ?? null,
     leadMs: options.leadMs ?? 3_000,
     problemKeys: contest.problemKeys,
@@ -156,7 +163,12 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   );
 
   // The gate decides which peers may read the contest.
-  const gate: ReaderGate = new ReaderGate(network.host, machine, () => node.organized?.token);
+  const gate: ReaderGate = new ReaderGate(
+    network.host,
+    machine,
+    () => node.organized?.token,
+    () => isForClassListOnly(node),
+  );
   await gate.serve();
 
   // The problems, with the keys that were released before a restart.
@@ -183,7 +195,18 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   for (const { key, value } of await section(store, "library/").read({ from: "", to: KEY_END }))
     library.release(key, value);
 
-  const node = new RunningNode(options, network, machine, library, slots, sandbox.profile, signer, sageConfig);
+  const mayRead = (peer: NodeId): boolean => gate.checkReader(peer);
+  const node: RunningNode = new RunningNode(
+    options,
+    network,
+    machine,
+    library,
+    slots,
+    sandbox.profile,
+    signer,
+    sageConfig,
+    mayRead,
+  );
   problemListeners.push((status) => node.problemChanged(status));
   await serveSages(network.host, options.contest, node.sageSource);
   if (formerContests.length > 0) await serveAsSuccessor(network.host, options.contest, formerContests);
