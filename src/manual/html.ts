@@ -11,7 +11,7 @@ body { display: grid; grid-template-columns: 16rem minmax(0, 1fr); gap: 0 2.5rem
 header { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: 0.5rem 2rem; align-items: center;
   justify-content: space-between; padding: 0.75rem 0; border-bottom: 1px solid var(--line); }
 header > a { font-weight: 600; }
-form { display: flex; flex: 0 1 28rem; gap: 0.5rem; }
+form { display: flex; flex: 0 1 28rem; gap: 0.5rem; min-width: 0; }
 input { flex: 1; min-width: 0; }
 input, button { padding: 0.35rem 0.7rem; font: inherit; }
 a { color: var(--accent); }
