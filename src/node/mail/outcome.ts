@@ -23,16 +23,24 @@ export interface SmtpFailure {
 }
 
 const REASON_CHARACTERS_MAX = 200;
-/**
- * These replies concern the sender's account at any step: 530 asks for a login or for TLS (RFC 4954, RFC 3207), and
- * Gmail reports its daily limit with 5.4.5.
- */
-const ABOUT_ACCOUNT = /^(?:530|5\d\d[ -]5\.4\.5)\b/;
+/** These replies concern the sender's account at any step. Only the start counts: the rest may quote a stranger. */
+const ABOUT_ACCOUNT = [
+  // The server asks for a login or for TLS (RFC 4954, RFC 3207).
+  /^530\b/,
+  // Gmail's daily limit.
+  /^5\d\d[ -]5\.4\.5\b/,
+  // Microsoft 365's daily limit, and its refusals of a sender.
+  /^554[ -]5\.2\.0 STOREDRV\.Submission\.Exception:SubmissionQuotaExceeded/,
+  /^5\d\d[ -]5\.2\.25[1-5]\b/,
+];
 
 export function refusalOf({ message, code, command, response = "", responseCode }: SmtpFailure): Refusal {
-  const isAboutMessage = (command === "RCPT TO" || command === "DATA") && !ABOUT_ACCOUNT.test(response);
+  const isAboutAccount = ABOUT_ACCOUNT.some((pattern) => pattern.test(response));
+  const isAboutMessage = (command === "RCPT TO" || command === "DATA") && !isAboutAccount;
   if (isAboutMessage && responseCode !== undefined)
     return { type: responseCode >= 500 ? "rejected" : "deferred", reason: reasonIn(response) };
+  // nodemailer has refused the recipient without asking the server. Waiting would hold up the queue forever.
+  if (code === "EENVELOPE" && command === "API") return { type: "rejected", reason: reasonIn(message) };
 
   if (code === "EAUTH") return unavailable(`the server refused the login: ${response || message}`);
   if (command === "MAIL FROM") return unavailable(`the server refused the sender: ${response || message}`);

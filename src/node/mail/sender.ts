@@ -143,7 +143,14 @@ export class Sender {
     const isDue = ({ dueAt, owner, attempts }: Waiting): boolean => (attempts === 0 || dueAt <= now) && sendsFor(owner);
     if (settings() === undefined || (isPaused && this.#pause?.holdsSingles === true)) return undefined;
 
-    for (const [slot, waiting] of queue.singles) if (isDue(waiting)) return { slot, waiting };
+    // Strangers can fill the queue with addresses that the server keeps putting off, so new messages go first.
+    let deferred: Job | undefined;
+    for (const [slot, waiting] of queue.singles) {
+      if (!isDue(waiting)) continue;
+      if (waiting.attempts === 0) return { slot, waiting };
+      deferred ??= { slot, waiting };
+    }
+    if (deferred !== undefined) return deferred;
     if (isPaused) return undefined;
 
     for (const [slot, waiting] of queue.retries) {

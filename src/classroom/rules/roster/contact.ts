@@ -14,15 +14,18 @@ const LOCAL_CHARACTERS_MAX = 64;
 export const ADDRESS_CHARACTERS_MAX = 254;
 /** A team's whole record must fit into one entry of the organizers' shared map. */
 export const EMAIL_CHARACTERS_MAX = 300;
-const ATOM = "[\\w!#$%&'*+/=?^`{|}~-]+";
+/** Without ! and %, which some servers read as a route to another mailbox. */
+const ATOM = "[\\w#$&'*+/=?^`{|}~-]+";
 const LABEL = "[\\p{L}\\p{N}](?:[\\p{L}\\p{M}\\p{N}-]{0,61}[\\p{L}\\p{M}\\p{N}])?";
 const ADDRESS = new RegExp(`^(${ATOM}(?:\\.${ATOM})*)@((?:${LABEL}\\.)+${LABEL})$`, "u");
 
 /** Returns the address with its domain in lower case, or undefined unless the text is exactly one address. */
 export function readAddress(text: string): string | undefined {
-  const trimmed = text.trim();
-  if (trimmed.length > ADDRESS_CHARACTERS_MAX) return undefined;
-  const [, local, domain] = ADDRESS.exec(trimmed.normalize("NFC")) ?? [];
+  // A domain is looked up in this form, in which a "letter" such as ⑴ has become punctuation.
+  const normalized = text.normalize("NFKC").trim();
+  // Some servers decode `=?utf-8?q?ann?=@example.org` (RFC 2047), which would give one mailbox any number of spellings.
+  if (normalized.length > ADDRESS_CHARACTERS_MAX || normalized.includes("=?")) return undefined;
+  const [, local, domain] = ADDRESS.exec(normalized) ?? [];
   if (local === undefined || domain === undefined || local.length > LOCAL_CHARACTERS_MAX) return undefined;
   return `${local}@${domain.toLowerCase()}`;
 }

@@ -57,3 +57,9 @@ test("an address: it is exactly one mailbox, within the limits of RFC 5321", () 
   for (const text of [`${longest}d`, `${"a".repeat(65)}@example.org`, "a..b@example.org", "a@localhost", injected])
     assert.equal(readAddress(text), undefined, text);
 });
+
+test("an address: one that a mail server would read as another, or could not read, is refused", () => {
+  const disguised = ["=?utf-8?q?ann?=@example.org", "ann%example.org@example.com", "example.org!ann@example.com"];
+  for (const text of [...disguised, "a@⑴.org", "a@⒈.org"]) assert.equal(readAddress(text), undefined, text);
+  assert.equal(readAddress("ａｎｎ＠ｅxample．org"), ANN.email);
+});

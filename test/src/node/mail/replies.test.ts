@@ -84,6 +84,23 @@ test("mail server: a daily limit blames no recipient, and a reason has no addres
   });
 });
 
+test("mail server: Microsoft's limits blame no recipient, unless the words are only quoted from an address", () => {
+  for (const reply of [
+    "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException",
+    "554 5.2.252 SendAsDenied; a@example.org not allowed to send as b@example.org",
+  ]) {
+    assert.equal(replyTo("DATA", reply).type, "unavailable");
+    assert.equal(replyTo("RCPT TO", `550 5.1.1 <${reply}@example.org> unknown`).type, "rejected");
+  }
+});
+
+test("mail server: an address that nodemailer cannot send to holds up no one else", {
+  skip: NEEDS_MAILPIT,
+}, async (t) => {
+  const { settings } = await mailServer(t);
+  assert.equal((await sendThrough(settings, { ...MESSAGE, to: "a@⑴.org" })).type, "rejected");
+});
+
 test("mail server: names stay text in headers and bodies", { skip: NEEDS_MAILPIT }, async (t) => {
   const server = await mailServer(t);
   const name = 'Zoë" <boss@example.org>,\r\nBcc: eve@example.org';
