@@ -16,7 +16,7 @@ import { readDisplayName } from "../../../protocol/model/display-name.ts";
 import { divisionAmong } from "../../../protocol/model/messages/registration.ts";
 import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
-import { addressesOf, readAddress } from "../../classroom/rules/roster/index.ts";
+import { addressesOf, readAddress, readLanguage } from "../../classroom/rules/roster/index.ts";
 import type { LwwMap } from "../desk/index.ts";
 import type { Mail } from "../mail/index.ts";
 import {
@@ -168,7 +168,7 @@ export class Accounts {
     }
 
     const isAllowed = this.#mailboxes.take(mailboxOf(address), monotonicTime()) === 0;
-    await Promise.all([isAllowed && this.#send(address, language, base), delay(SEND_REPLY_MS)]);
+    await Promise.all([isAllowed && this.#send(address, readLanguage(language) ?? "", base), delay(SEND_REPLY_MS)]);
     return { type: "sent" };
   }
 
@@ -182,7 +182,7 @@ export class Accounts {
     if (teams.length === 0 && this.#takesNewcomers()) {
       const until = currentTime() + REGISTER_HOURS * HOUR_MS;
       const link = linkFor({ type: "register", address, language, until });
-      await mail.send({ to: address, ...registerMessage(contestName, link), expiresAt: until });
+      await mail.send({ to: address, ...registerMessage({ language, contest: contestName, link }), expiresAt: until });
     }
 
     const othersCount = Math.max(0, teams.length - TEAMS_OF_REQUEST_MAX);
@@ -194,7 +194,8 @@ export class Accounts {
       const to = addressesOf(team).find((own) => mailboxOf(own) === mailboxOf(address));
       const until = currentTime() + RESET_HOURS * HOUR_MS;
       const link = linkFor({ type: "reset", team: id, stamp: stampOf(login, team.email), until });
-      const message = resetMessage(contestName, team.name, link, othersCount);
+      const content = { language: team.language || language, contest: contestName, link };
+      const message = resetMessage(content, team.name, othersCount);
       if (to !== undefined) await mail.send({ to, ...message, team: id, expiresAt: until });
     }
   }

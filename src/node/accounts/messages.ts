@@ -1,4 +1,5 @@
 /** The messages that carry a link. A stranger can cause one, so they contain nothing that a stranger has typed. */
+import { textsIn } from "../mail/index.ts";
 
 export const REGISTER_HOURS = 24;
 export const RESET_HOURS = 2;
@@ -8,26 +9,22 @@ interface Message {
   readonly text: string;
 }
 
-export function registerMessage(contest: string, link: string): Message {
-  return {
-    subject: `Confirm your address for ${contest}`,
-    text: [
-      `To register for ${contest}, open this link and choose your name:`,
-      link,
-      `It works once, for ${REGISTER_HOURS} hours. If you did not ask for it, ignore this message: no account is made.\n`,
-    ].join("\n\n"),
-  };
+interface Content {
+  readonly language: string;
+  readonly contest: string;
+  readonly link: string;
+}
+
+export function registerMessage({ language, contest, link }: Content): Message {
+  const texts = textsIn(language);
+  const paragraphs = [texts.registerLink(contest), link, texts.registerTerms(REGISTER_HOURS)];
+  return { subject: texts.registerSubject(contest), text: `${paragraphs.join("\n\n")}\n` };
 }
 
 /** `othersCount` is the number of the address's accounts that get no link. */
-export function resetMessage(contest: string, name: string, link: string, othersCount: number): Message {
-  return {
-    subject: `Reset your password for ${contest}`,
-    text: [
-      `This address belongs to ${name} in ${contest}. To get a new password, open this link:`,
-      link,
-      ...(othersCount === 0 ? [] : [`For ${othersCount} more of this address's accounts, ask the organizers.`]),
-      `The link works once, for ${RESET_HOURS} hours. If you did not ask for it, ignore this message: your password stays as it is.\n`,
-    ].join("\n\n"),
-  };
+export function resetMessage({ language, contest, link }: Content, name: string, othersCount: number): Message {
+  const texts = textsIn(language);
+  const others = othersCount === 0 ? [] : [texts.otherAccounts(othersCount)];
+  const paragraphs = [texts.resetLink(name, contest), link, ...others, texts.resetTerms(RESET_HOURS)];
+  return { subject: texts.resetSubject(contest), text: `${paragraphs.join("\n\n")}\n` };
 }

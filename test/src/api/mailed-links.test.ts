@@ -48,6 +48,19 @@ test("mailed links: a newcomer registers before or after the start, and her addr
   assert.doesNotMatch(JSON.stringify([part, log]), /example\.org/);
 });
 
+test("mailed links: a message is in the language of her record, or else of her page", async (t) => {
+  const { room, visitor } = await open(t);
+  const subjectIn = async (language) => {
+    await visitor.ask({ type: "send-link", address: ANN, language });
+    return room.outbox().at(-1).subject;
+  };
+  assert.equal(await subjectIn("de"), "Bestätige deine Adresse für Open Cup");
+  await visitor.register(/#link=(.+)/.exec(room.outbox()[0].text)[1], "Ann");
+  assert.equal(await subjectIn("fr"), "Neues Passwort für Open Cup");
+  await room.call("roster-edit", { teams: [(await room.call("roster")).teams[0].id], language: "" });
+  assert.equal(await subjectIn("fr"), "Nouveau mot de passe pour Open Cup");
+});
+
 test("mailed links: an address has one account, in any spelling, and a name alone gets none", async (t) => {
   const { room, visitor } = await open(t);
   const links = [await visitor.linkFor(ANN), await visitor.linkFor("Ann+2@Example.org")];

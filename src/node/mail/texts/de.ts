@@ -20,4 +20,14 @@ export const de: Partial<MailTexts> = {
   declineQuestion: (contest) => `Möchtest du die Ankündigungen von ${contest} abbestellen?`,
   decline: "Abbestellen",
   declined: "Du erhältst keine Ankündigungen mehr. Zugangsdaten und Ergebnisse werden weiterhin gesendet.",
+  registerSubject: (contest) => `Bestätige deine Adresse für ${contest}`,
+  registerLink: (contest) => `Um dich für ${contest} zu registrieren, öffne diesen Link und wähle deinen Namen:`,
+  registerTerms: (hours) =>
+    `Er gilt einmal und ${hours} Stunden lang. Wenn du ihn nicht angefordert hast, ignoriere diese Nachricht: Es wird kein Konto angelegt.`,
+  resetSubject: (contest) => `Neues Passwort für ${contest}`,
+  resetLink: (name, contest) =>
+    `Diese Adresse gehört bei ${contest} zu ${name}. Öffne diesen Link, um ein neues Passwort zu erhalten:`,
+  otherAccounts: (count) => `Für weitere Konten dieser Adresse (${count}) wende dich an die Veranstalter.`,
+  resetTerms: (hours) =>
+    `Der Link gilt einmal und ${hours} Stunden lang. Wenn du ihn nicht angefordert hast, ignoriere diese Nachricht: Dein Passwort bleibt unverändert.`,
 };

@@ -20,6 +20,16 @@ export const en = {
   declineQuestion: (contest: string) => `Do you want to stop the announcements of ${contest}?`,
   decline: "Unsubscribe",
   declined: "You will get no more announcements. Logins and results are still sent.",
+  registerSubject: (contest: string) => `Confirm your address for ${contest}`,
+  registerLink: (contest: string) => `To register for ${contest}, open this link and choose your name:`,
+  registerTerms: (hours: number) =>
+    `It works once, for ${hours} hours. If you did not ask for it, ignore this message: no account is made.`,
+  resetSubject: (contest: string) => `Reset your password for ${contest}`,
+  resetLink: (name: string, contest: string) =>
+    `This address belongs to ${name} in ${contest}. To get a new password, open this link:`,
+  otherAccounts: (count: number) => `For ${count} more of this address's accounts, ask the organizers.`,
+  resetTerms: (hours: number) =>
+    `The link works once, for ${hours} hours. If you did not ask for it, ignore this message: your password stays as it is.`,
 };
 
 export type MailTexts = typeof en;

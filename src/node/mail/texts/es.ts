@@ -20,4 +20,14 @@ export const es: Partial<MailTexts> = {
   declineQuestion: (contest) => `¿Quieres dejar de recibir los anuncios de ${contest}?`,
   decline: "Darme de baja",
   declined: "No recibirás más anuncios. Los datos de acceso y los resultados se siguen enviando.",
+  registerSubject: (contest) => `Confirma tu dirección para ${contest}`,
+  registerLink: (contest) => `Para inscribirte en ${contest}, abre este enlace y elige tu nombre:`,
+  registerTerms: (hours) =>
+    `Sirve una sola vez, durante ${hours} horas. Si no lo pediste, ignora este mensaje: no se crea ninguna cuenta.`,
+  resetSubject: (contest) => `Restablece tu contraseña de ${contest}`,
+  resetLink: (name, contest) =>
+    `Esta dirección pertenece a ${name} en ${contest}. Para obtener una contraseña nueva, abre este enlace:`,
+  otherAccounts: (count) => `Para las demás cuentas de esta dirección (${count}), pregunta a los organizadores.`,
+  resetTerms: (hours) =>
+    `El enlace sirve una sola vez, durante ${hours} horas. Si no lo pediste, ignora este mensaje: tu contraseña no cambia.`,
 };

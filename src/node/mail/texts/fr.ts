@@ -20,4 +20,14 @@ export const fr: Partial<MailTexts> = {
   declineQuestion: (contest) => `Voulez-vous ne plus recevoir les annonces de ${contest} ?`,
   decline: "Se désabonner",
   declined: "Vous ne recevrez plus d’annonces. Les identifiants et les résultats sont toujours envoyés.",
+  registerSubject: (contest) => `Confirmez votre adresse pour ${contest}`,
+  registerLink: (contest) => `Pour vous inscrire à ${contest}, ouvrez ce lien et choisissez votre nom :`,
+  registerTerms: (hours) =>
+    `Il fonctionne une seule fois, pendant ${hours} heures. Si vous ne l’avez pas demandé, ignorez ce message : aucun compte n’est créé.`,
+  resetSubject: (contest) => `Nouveau mot de passe pour ${contest}`,
+  resetLink: (name, contest) =>
+    `Cette adresse appartient à ${name} dans ${contest}. Pour obtenir un nouveau mot de passe, ouvrez ce lien :`,
+  otherAccounts: (count) => `Pour les autres comptes de cette adresse (${count}), contactez les organisateurs.`,
+  resetTerms: (hours) =>
+    `Le lien fonctionne une seule fois, pendant ${hours} heures. Si vous ne l’avez pas demandé, ignorez ce message : votre mot de passe reste le même.`,
 };

@@ -20,4 +20,14 @@ export const pt: Partial<MailTexts> = {
   declineQuestion: (contest) => `Quer deixar de receber os avisos de ${contest}?`,
   decline: "Cancelar inscrição",
   declined: "Você não receberá mais avisos. Logins e resultados continuam sendo enviados.",
+  registerSubject: (contest) => `Confirme seu endereço para ${contest}`,
+  registerLink: (contest) => `Para se inscrever em ${contest}, abra este link e escolha seu nome:`,
+  registerTerms: (hours) =>
+    `Ele funciona uma única vez, por ${hours} horas. Se você não o pediu, ignore esta mensagem: nenhuma conta é criada.`,
+  resetSubject: (contest) => `Redefina sua senha de ${contest}`,
+  resetLink: (name, contest) =>
+    `Este endereço pertence a ${name} em ${contest}. Para receber uma nova senha, abra este link:`,
+  otherAccounts: (count) => `Para as outras contas deste endereço (${count}), fale com os organizadores.`,
+  resetTerms: (hours) =>
+    `O link funciona uma única vez, por ${hours} horas. Se você não o pediu, ignore esta mensagem: sua senha continua a mesma.`,
 };

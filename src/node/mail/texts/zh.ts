@@ -20,4 +20,11 @@ export const zh: Partial<MailTexts> = {
   declineQuestion: (contest) => `要退订 ${contest} 的公告吗？`,
   decline: "退订",
   declined: "你将不再收到公告。登录信息和成绩仍会发送。",
+  registerSubject: (contest) => `请确认你用于 ${contest} 的邮箱`,
+  registerLink: (contest) => `要报名 ${contest}，请打开此链接并填写你的名字：`,
+  registerTerms: (hours) => `链接只能使用一次，${hours} 小时内有效。如果不是你本人申请的，请忽略此邮件：不会创建账号。`,
+  resetSubject: (contest) => `重置你在 ${contest} 的密码`,
+  resetLink: (name, contest) => `此邮箱属于 ${contest} 中的 ${name}。要获取新密码，请打开此链接：`,
+  otherAccounts: (count) => `此邮箱的另外 ${count} 个账号，请联系主办方。`,
+  resetTerms: (hours) => `链接只能使用一次，${hours} 小时内有效。如果不是你本人申请的，请忽略此邮件：密码不会改变。`,
 };
