@@ -10,7 +10,7 @@ export async function applyMailFile(
 ): Promise<void> {
   if (!organizing.isOrganizer) return;
   try {
-    await organizing.mail.configure(await readServerFile(settings.smtpFile));
+    await organizing.mail.adopt(await readServerFile(settings.smtpFile));
   } catch (error) {
     expectError(error, "DIKAST_MAIL_SETTINGS");
     warn(`ignored the mail settings in ${settings.smtpFile}: ${(error as Error).message}`);

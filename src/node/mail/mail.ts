@@ -1,5 +1,6 @@
 /** A contest's mail on one of the organizer's machines: the server, and the queue that is sent through it. */
 import { randomBytes } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
 import { currentTime, setInterval } from "../../../system/clock/index.ts";
 import { contestLink } from "../../../protocol/model/contest-path.ts";
 import type { ContestId } from "../../../protocol/model/index.ts";
@@ -37,6 +38,7 @@ const LOOK_MS = 1_000;
 /** Strangers can cause single messages, and each takes an entry of the desk. */
 export const SINGLES_MAX = 5_000;
 const MAILINGS_MAX = 500;
+const ACCOUNT_FIELDS = ["server", "from", "username", "password"] as const;
 
 export class Mail {
   readonly queue: MailQueue;
@@ -143,6 +145,21 @@ export class Mail {
     this.#look();
   }
 
+  /**
+   * Takes the settings of a file, which is read at every start. A start must not wait for the mail server, so the test
+   * message of a new one is queued, and a refusal is an open item. @throws TeamError
+   */
+  async adopt(settings: MailSettings): Promise<void> {
+    const before = this.settings;
+    const after = checkedSettings({ ...settings, perMinute: settings.perMinute ?? before?.perMinute });
+    const isSameAccount = ACCOUNT_FIELDS.every((field) => before?.[field] === after[field]);
+    const message = { to: after.from, ...testMessage(this.#options.machine.manifest()?.name ?? "", after) };
+    await this.configure(after);
+
+    const isQueued = [...this.queue.singles.values()].some(({ content }) => isDeepStrictEqual(content, message));
+    if (!isSameAccount && !isQueued && this.waiting < SINGLES_MAX) await this.send(message);
+  }
+
   async turnOff(): Promise<void> {
     if (!this.isOn) return;
     await this.#options.desk.writeAll(new Map([SERVER_KEY, PASSWORD_KEY].map((key) => [key, ""])), "");
@@ -154,12 +171,11 @@ export class Mail {
     const [checked, to] = [checkedSettings(settings), readAddress(recipient)];
     if (to === undefined) throw new TeamError("DIKAST_MAIL_ADDRESS", "the test message needs one email address");
     const contest = this.#options.machine.manifest()?.name ?? "";
-    const text = `This is a test. ${contest} can send mail through ${checked.server}.\n`;
 
     const client = new (await import("./smtp.ts")).SmtpClient(checked);
     const id = randomBytes(16).toString("hex");
     this.#tests += 1;
-    const outcome = await client.send({ to, subject: `Test message from ${contest}`, text, id }, contest);
+    const outcome = await client.send({ to, ...testMessage(contest, checked), id }, contest);
     this.#tests -= 1;
     client.quit();
     if (outcome.type === "accepted") return to;
@@ -271,6 +287,13 @@ export class Mail {
     this.#duty.look();
     this.#sender.wake();
   }
+}
+
+function testMessage(contest: string, { server }: MailSettings): Pick<SingleMessage, "subject" | "text"> {
+  return {
+    subject: `Test message from ${contest}`,
+    text: `This is a test. ${contest} can send mail through ${server}.\n`,
+  };
 }
 
 function notReady(message: string): TeamError {

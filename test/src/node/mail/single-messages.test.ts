@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
 import { test } from "node:test";
+import { applyMailFile } from "../../../../src/host/mail-file.ts";
 import { mailServer, NEEDS_MAILPIT } from "../../../support/mail-server.ts";
 import { memoryNode } from "../../../support/memory-node.ts";
 
@@ -22,4 +24,47 @@ test("mail: it is off until a server is named, and then a message arrives", { sk
   assert.deepEqual([{ to, subject, text }, others], [LINK, []]);
   assert.deepEqual(from, { Name: "Winter Cup", Address: "cup@example.org" });
   assert.doesNotMatch(JSON.stringify(desk.entries()), /ann@/);
+});
+
+test("mail: a new link goes before those that the server keeps putting off", { skip: NEEDS_MAILPIT }, async (t) => {
+  const server = await mailServer(t);
+  const { node, until, settle, pass } = await memoryNode(t, YAML);
+  const { mail } = node.organizing;
+  await server.refuse(100, 450);
+  await settle(mail.configure(server.settings));
+  for (const to of ["a@example.org", "b@example.org"]) await settle(mail.send({ ...LINK, to }));
+  await until("both are put off", () => [...mail.queue.singles.values()].every(({ attempts }) => attempts > 0), 1);
+
+  // One message a minute leaves the second one due when the link is asked for.
+  await settle(mail.configure({ ...server.settings, perMinute: 1 }));
+  await pass(70_000);
+  await settle(mail.send(LINK));
+  await server.refuse(0);
+  await until("one is sent", () => mail.waiting === 2, 1_000);
+  assert.equal((await server.messages())[0].to, LINK.to);
+});
+
+test("mail: --smtp-file: a new server gets one test message, and a restart keeps the rate", {
+  skip: NEEDS_MAILPIT,
+}, async (t) => {
+  const server = await mailServer(t);
+  const { node, until, settle, call } = await memoryNode(t, YAML);
+  const { mail } = node.organizing;
+  const startWith = async (password) => {
+    const { server: name, from, username } = server.settings;
+    writeFileSync(server.file, `server: ${name}\nfrom: ${from}\nusername: ${username}\npassword: ${password}\n`);
+    await settle(applyMailFile({ settings: { smtpFile: server.file }, organizing: node.organizing }, assert.fail));
+    await until("it has been tried", () => mail.waiting === 0 || mail.fault !== undefined, 100);
+  };
+
+  await startWith("wrong");
+  assert.match((await call("open-items", { mail: true })).items[0].text, /refused the login/);
+  await startWith(server.settings.password);
+  await call("mail-rate", { perMinute: 600 });
+  await startWith(server.settings.password);
+  assert.equal((await call("mail")).server.perMinute, 600);
+  assert.deepEqual(
+    (await server.messages()).map(({ to, subject }) => [to, subject]),
+    [["cup@example.org", "Test message from Winter Cup"]],
+  );
 });
