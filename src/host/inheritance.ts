@@ -4,7 +4,7 @@ import { equalBytes, type NodeId, openManifest, type Signer } from "../../protoc
 import type { KnownContest, Settings } from "../node/config/index.ts";
 import { LwwMap, STUN_KEY, VENUE_PREFIX } from "../node/desk/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
-import { MAIL_SETTINGS_KEYS } from "../node/mail/index.ts";
+import { MAIL_SETTINGS_KEYS, MailQueue } from "../node/mail/index.ts";
 import { inheritedOrders, type OrganizedContest } from "../node/organizer/index.ts";
 import { inheritFiles, inheritPeople } from "../node/roster/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
@@ -69,10 +69,11 @@ function isSameProblem(id: string, old: OrganizedContest | undefined, next: Orga
   return hasSameFolder && problems.some((problem) => problem.id === id);
 }
 
-async function inheritDesk(old: RunningNode, { organized, signer, store }: Successor): Promise<void> {
+async function inheritDesk(old: RunningNode, { organized, signer, store, keepsRoster }: Successor): Promise<void> {
   const desk = new LwwMap(section(store, "desk/"), () => {});
   await desk.load();
   await desk.merge(old.organizing.desk.entries().filter(({ key }) => isKeptEntry(key)));
+  await new MailQueue(desk, signer.id).inherit(old.organizing.desk, keepsRoster);
 
   const standbys = old.organizing.organizerMachines().current.filter((machine) => machine !== old.id);
   const followers = standbys.map((machine) => [followerKeyOf(machine), "true"] as const);

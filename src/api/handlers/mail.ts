@@ -1,4 +1,5 @@
 /** Describes a contest's mail, and takes the answer of someone who declines announcements. */
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { addressesOf, addressKey, type ContactDetails } from "../../classroom/rules/roster/index.ts";
 import { editRegistry, everyoneIn, put } from "../../classroom/store/index.ts";
 import { type Mailing, type MailingItem, type MailingRequest, recipientAt, textsIn } from "../../node/mail/index.ts";
@@ -66,6 +67,12 @@ export function mailTroubleAt({ organizing: { mail } }: ServiceNode): MailTroubl
     return record ? [{ key, team: record.id, name: record.name, reason, isOfMailing: item !== null }] : [];
   });
   return { fault: mail.fault, failures };
+}
+
+/** Call it once these teams' addresses are cleared. The queue has copies, and the store's files have earlier values. */
+export async function eraseMail(node: ServiceNode, teams: readonly NodeId[]): Promise<void> {
+  await node.organizing.mail.queue.erase(teams);
+  await node.archived.store.purge?.();
 }
 
 export interface DeclinePage {

@@ -10,6 +10,7 @@ import {
   rowsToImport,
   teamsWithLogins,
 } from "../handlers/roster.ts";
+import { eraseMail } from "../handlers/mail.ts";
 import { teamsMatching, teamView } from "../handlers/people.ts";
 import type { ROSTER_OPERATIONS } from "../operations/roster.ts";
 import type { Handlers } from "../operations/router.ts";
@@ -47,7 +48,10 @@ export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
     const row = { ...login, members, category, organization, country, unofficial: unofficial ?? null };
     return { type: "team", team: await teamView(node, await (await editorOf(node)).add(row)) };
   },
-  "roster-edit": async ({ node }, { teams, ...change }) => await (await editorOf(node)).change(teams, change),
+  "roster-edit": async ({ node }, { teams, ...change }) => {
+    await (await editorOf(node)).change(teams, change);
+    if (change.email === "") await eraseMail(node, teams);
+  },
   "roster-reset": async ({ node }, request) => ({
     type: "team",
     team: await teamView(node, await (await editorOf(node)).reset(request.team, request.password)),

@@ -7,7 +7,7 @@
  * ```
  */
 export { Mail, MAIL_SETTINGS_KEYS, type MailingRequest } from "./mail.ts";
-export type { Mailing, MailingItem, SingleMessage } from "./queue.ts";
+export { type Mailing, type MailingItem, MailQueue, type SingleMessage } from "./queue.ts";
 export type { MailSettings } from "./server.ts";
 export { recipientAt } from "./recipients.ts";
 export { readServerFile } from "./server-file.ts";

@@ -161,6 +161,15 @@ export class MailQueue {
     ]);
   }
 
+  /**
+   * Continues the queue of the contest that this one replaces before the start. The mailings were meant for its people,
+   * so with another list they are only shown, as cancelled.
+   */
+  async inherit(old: LwwMap, keepsRoster: boolean): Promise<void> {
+    await this.#desk.merge(old.entries().filter(({ key }) => key.startsWith(MAIL_SECTION)));
+    if (!keepsRoster) for (const { id } of Array.from(this.mailings.values())) await this.cancel(id);
+  }
+
   /** Removes what waits for these teams, and what has failed to reach them. */
   async erase(teams: readonly NodeId[]): Promise<void> {
     const erased = new Set<NodeId | undefined>(teams);

@@ -20,11 +20,15 @@ const HASH_DIGITS = 8;
 const BATCH_SIZE = 250;
 
 /** FNV-1a. A pass over 25,000 addresses must not delay a receipt. */
-function hashOf(address: string): number {
-  const key = addressKey(address);
+function hashOf(text: string): number {
+  const key = addressKey(text);
   let hash = 0x811c9dc5;
   for (let index = 0; index < key.length; index += 1) hash = Math.imul(hash ^ key.charCodeAt(index), 0x01000193);
   return hash >>> 0;
+}
+
+function hexOf(hash: number): string {
+  return hash.toString(16).padStart(HASH_DIGITS, "0");
 }
 
 function hashIn(position: string): number {
@@ -48,7 +52,7 @@ export function batchAfter(store: TeamStore, after: string, teams?: readonly Nod
       const hash = hashOf(address);
       if (hash < from || hash >= from + width) continue;
       const index = addressesOf(record).indexOf(address);
-      const position = `${hash.toString(16).padStart(HASH_DIGITS, "0")}.${record.id.slice(-10)}.${index}`;
+      const position = [hexOf(hash), hexOf(hashOf(record.name)), record.id.slice(-10), index].join(".");
       if (position > after) batch.push({ position, team: record.id });
     }
   }
@@ -58,13 +62,15 @@ export function batchAfter(store: TeamStore, after: string, teams?: readonly Nod
 /** Follows a corrected address, and a team's new id. Undefined if she has been removed or erased. */
 export function recipientAt(store: TeamStore, { position, team }: Place): Recipient | undefined {
   const isSame = (address: string): boolean => hashOf(address) === hashIn(position);
+  const [, nameHash, , index] = position.split(".");
   const record = store.all().get(team)?.record;
   if (record == null) {
-    for (const recipient of recipientsIn(store)) if (isSame(recipient.address)) return recipient;
-    return undefined;
+    // A coach's address belongs to several teams.
+    const sharing = [...recipientsIn(store)].filter(({ address }) => isSame(address));
+    return sharing.find((recipient) => hexOf(hashOf(recipient.record.name)) === nameHash) ?? sharing[0];
   }
 
   const addresses = addressesOf(record);
-  const address = addresses.find(isSame) ?? addresses[Number(position.split(".")[2])];
+  const address = addresses.find(isSame) ?? addresses[Number(index)];
   return address === undefined ? undefined : { record, address };
 }

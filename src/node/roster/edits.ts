@@ -3,7 +3,7 @@
  * here stores anything. A team's position is its place in the organizer's own list, which exports keep.
  */
 import type { Appearance } from "../../../protocol/contest/index.ts";
-import { contactOf, officialOf } from "../../classroom/rules/roster/index.ts";
+import { addressesOf, addressKey, contactOf, officialOf } from "../../classroom/rules/roster/index.ts";
 import { lookAlikeKeys, type NodeId } from "../../../protocol/model/index.ts";
 import { usernameKey } from "../../../protocol/model/login.ts";
 import { divisionSpeller, type ImportPlan } from "./plan.ts";
@@ -84,8 +84,25 @@ export function changedRecords(
         { name, username },
       );
     const login = username === undefined ? team.login : { ...loginOf(team), username };
-    return { ...team, ...(replacesIcpcId(team, change) && { icpcId: "" }), ...changedFields, login };
+    const kept = change.email === "" ? withoutAddresses(team) : team;
+    return { ...kept, ...(replacesIcpcId(team, change) && { icpcId: "" }), ...changedFields, login };
   });
+}
+
+/** Whether it changes only how a team is reached by mail, which the log does not have. */
+export function changesOnlyContact(change: TeamChange): boolean {
+  const fields = Object.entries(change).flatMap(([field, value]) => (value === undefined ? [] : [field]));
+  return fields.length > 0 && fields.every((field) => field === "email" || field === "language");
+}
+
+/** The imported list's own columns have the addresses too. */
+function withoutAddresses({ unsubscribed: _unsubscribed, ...team }: TeamRecord): TeamRecord {
+  if (team.listed === undefined) return team;
+  const addresses = addressesOf(team).map(addressKey);
+  const hasAddress = (cell: string): boolean =>
+    addresses.some((address) => addressKey(cell.normalize("NFKC")).includes(address));
+  const rows = team.listed.rows.map((row) => row.map((cell) => (hasAddress(cell) ? "" : cell)));
+  return { ...team, listed: { ...team.listed, rows } };
 }
 
 /**

@@ -38,6 +38,7 @@ import { isSameRecord, LAST_IMPORT_FILE, planUndo } from "./undo.ts";
 import {
   assertFree,
   changedRecords,
+  changesOnlyContact,
   existing,
   importedRecord,
   loginOf,
@@ -271,7 +272,10 @@ export class Roster {
       const records = changedRecords(teams, ids, change, this.#storable(change));
       await this.#options.store.write(records);
     };
-    await this.#edit(edit, concernsOthers ? undefined : ids);
+    // Results are mailed from a final contest, so an address can still be corrected or removed then.
+    await this.#edit(edit, concernsOthers ? undefined : ids, changesOnlyContact(change));
+    // The file for undoing the last import has the addresses too.
+    if (change.email === "") LAST_IMPORT_FILE.remove(this.#options.dataDirectory);
   }
 
   /** An empty password is generated. Returns the team's id, which changes before the start. @throws TeamError */
@@ -382,11 +386,15 @@ export class Roster {
   }
 
   /** Runs `work` with all teams, or `only` these, publishes what it stored, and waits briefly for the log. */
-  async #edit<T>(work: (teams: readonly TeamRecord[]) => Promise<T>, only?: readonly NodeId[]): Promise<T> {
+  async #edit<T>(
+    work: (teams: readonly TeamRecord[]) => Promise<T>,
+    only?: readonly NodeId[],
+    isAllowedWhenFinal = false,
+  ): Promise<T> {
     const { machine } = this.#options;
     if (!supports(machine.manifest() ?? {}, "teams"))
       throw new TeamError("DIKAST_NO_ROSTERS", "this contest was created by a version of dikast without rosters");
-    if (machine.participant.live?.ledger.administration.finalized != null)
+    if (machine.participant.live?.ledger.administration.finalized != null && !isAllowedWhenFinal)
       throw new TeamError("DIKAST_FINALIZED", "the contest is final, so its teams cannot change");
 
     const result = await this.#editLock.withLock(async () => {

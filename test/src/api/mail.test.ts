@@ -12,6 +12,8 @@ import { erasePerson } from "../../../src/classroom/operations/erasing.ts";
 import { createClass } from "../../../src/classroom/store/editing/people.ts";
 import { everyoneIn, keepInitialClass, readRegistry, saveEdit } from "../../../src/classroom/store/index.ts";
 import { saveMembership } from "../../../src/node/config/index.ts";
+import { LwwMap } from "../../../src/node/desk/index.ts";
+import { MailQueue } from "../../../src/node/mail/index.ts";
 import { serveGuests } from "../../../src/servers/guests/index.ts";
 import { mailServer, NEEDS_MAILPIT, SMTP_PASSWORD } from "../../support/mail-server.ts";
 import { memoryNode } from "../../support/memory-node.ts";
@@ -26,6 +28,11 @@ const skip = NEEDS_MAILPIT;
 
 const listOf = (count) =>
   `Name,Email\n${Array.from({ length: count }, (_, n) => `Pupil ${n},p${n}@example.org\n`).join("")}`;
+
+function filesIn(folder) {
+  const files = globSync("**", { cwd: folder }).map((name) => path.join(folder, name));
+  return files.filter((file) => statSync(file).isFile()).map((file) => readFileSync(file, "latin1"));
+}
 
 async function contestWithMail(t, list = LIST, perMinute = 60_000, isClass = false) {
   const server = await mailServer(t);
@@ -204,6 +211,44 @@ test("mail: a permanent refusal: an open item names the person, and sends to the
   assert.partialDeepStrictEqual((await cup.call("mail")).mailings, [{ sent: 1, failed: 0, state: "done" }]);
 });
 
+async function finalize({ laptop, call }) {
+  await laptop.start();
+  await laptop.passTo(70_000);
+  for (const type of ["unfreeze", "finalize"]) await call("order", { wish: { type }, force: true });
+}
+
+for (const isClass of [false, true])
+  test(`mail: a refused result ${isClass ? "in a class" : "in a roster"}: the final contest takes a corrected address`, {
+    skip,
+  }, async (t) => {
+    const cup = await contestWithMail(t, "Name,Email\nAnn,ann@exmaple.org", 60_000, isClass);
+    await finalize(cup);
+    await cup.server.refuse(100, 550);
+    await cup.send({ kind: "results" });
+    await cup.drained();
+    const [{ id, teams }] = await cup.items();
+
+    await cup.server.refuse(0);
+    await cup.call("roster-edit", { teams, email: "ann@example.org" });
+    await cup.call("answer-items", { ids: [id], answer: "accept" });
+    await cup.drained();
+    assert.equal((await cup.messages())[0].to, "ann@example.org");
+    await assert.rejects(cup.call("roster-edit", { teams, email: "", hidden: true }), { code: "DIKAST_FINALIZED" });
+  });
+
+test("mail: clearing an address: even a final contest keeps no copy of it", { skip }, async (t) => {
+  const cup = await contestWithMail(t, "Name,Email,Unsubscribed\nAnn,Ann@example.org,yes\nBo,bo@example.org,");
+  const { node, dataDirectory, settle } = cup.laptop;
+  await finalize(cup);
+  const { id } = await cup.team("Ann");
+  await cup.server.refuse(100, 451);
+  await settle(cup.mail().send({ to: "ann@example.org", subject: "Link", text: "", team: id }));
+
+  await cup.call("roster-edit", { teams: [id], email: "" });
+  const everything = JSON.stringify([filesIn(dataDirectory), node.organizing.desk.entries()]).toLowerCase();
+  assert.deepEqual([everything.includes("bo@"), everything.includes("ann@")], [true, false]);
+});
+
 for (const [step, failed] of [
   ["Sender", 0],
   ["Recipient", 20],
@@ -236,6 +281,21 @@ test("mail: a mailing keeps its rate, lets a link go first, and continues after 
   assert.deepEqual([recipients.length, new Set(recipients).size], [13, 13]);
 });
 
+test("mail: a contest is replaced during a mailing: its successor continues, unless it has another list", {
+  skip,
+}, async (t) => {
+  const cup = await contestWithMail(t, LIST, 6);
+  const { id } = await cup.send({ kind: "logins" });
+  await cup.until("one is sent", () => cup.mail().queue.progressOf(id).sent === 1);
+  const { node } = cup.laptop;
+  const [same, other] = [new MailQueue(LwwMap.unstored(), node.id), new MailQueue(LwwMap.unstored(), node.id)];
+  await same.inherit(node.organizing.desk, true);
+  await other.inherit(node.organizing.desk, false);
+
+  assert.deepEqual([same.unfinished().length, same.progressOf(id).sent], [1, 1]);
+  assert.deepEqual([other.unfinished(), other.mailing(id).isCancelled], [[], true]);
+});
+
 test("mail: a mailing that is cancelled sends no more", { skip }, async (t) => {
   const cup = await contestWithMail(t, LIST, 6);
   const { id } = await cup.send(NEWS);
@@ -263,9 +323,7 @@ test("mail: in a class: the person keeps her opt-out, and erasing her leaves no 
   await settle(cup.mail().send({ to: ann.email, subject: "Link", text: "", team: (await cup.team("Ann")).id }));
   await settle(erasePerson({ options: { root }, opener: { withNode: (_known, use) => use(node) } }, ann, false));
 
-  const files = globSync("**", { cwd: root }).map((name) => path.join(root, name));
-  const saved = files.filter((file) => statSync(file).isFile()).map((file) => readFileSync(file, "latin1"));
-  const everything = JSON.stringify([saved, node.organizing.desk.entries()]);
+  const everything = JSON.stringify([filesIn(root), node.organizing.desk.entries()]);
   assert.deepEqual([everything.includes("bo@"), everything.includes("ann@")], [true, false]);
   assert.equal(cup.mail().queue.retries.size, 2);
 });

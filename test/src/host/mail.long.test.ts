@@ -1,6 +1,6 @@
 /** Real processes, Chromium and a real mail server. The full form also kills the laptop in the middle of a mailing. */
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
+import { appendFile, readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { UNSHARED_MAX } from "../../../src/node/mail/duty.ts";
@@ -23,7 +23,7 @@ async function openContest(t, roster, optionsFor = () => []) {
   const guests = `127.0.0.1:${await freePort()}`;
   const { contest } = await laptop.start(["sage", "--guests", guests, "--contest", folder, ...optionsFor(server)]);
   const count = async () => (await server.api("messages?limit=1")).total;
-  return { server, laptop, spare, contest, count };
+  return { server, laptop, spare, contest, count, folder };
 }
 
 test("mail: from the page and the terminal to links that work", { skip: NO_BROWSER || NEEDS_MAILPIT }, async (t) => {
@@ -101,8 +101,31 @@ test("mail: the laptop is killed during a mailing: its standby sends the rest", 
   const isDone = async () => (await spare.call(contest, "mail")).mailings[0].state === "done";
   await until("the standby is done", isDone, 3 * WAIT_MS);
 
-  const recipients = (await server.api("messages?limit=1000")).messages.map(({ To }) => To[0].Address);
+  const recipients = (await server.api("messages?limit=1000")).messages
+    .map(({ To }) => To[0].Address)
+    .filter((address) => address !== server.settings.from);
   t.diagnostic(`${recipients.length - rows.length} were repeated`);
   assert.equal(new Set(recipients).size, rows.length);
   assert.ok(recipients.length <= rows.length + UNSHARED_MAX);
+});
+
+test("mail: the contest is replaced during a mailing: the rest is sent", {
+  skip: NEEDS_MAILPIT || sized("only the full form repeats mail.test.ts with processes", false),
+}, async (t) => {
+  const roster = "Name,Email\nAnn,ann@example.org\nBo,bo@example.org\nCy,cy@example.org\n";
+  const { server, laptop, contest, count, folder } = await openContest(t, roster);
+  await laptop.call(contest, "mail-setup", { ...server.settings, perMinute: 1 });
+  await command(laptop, "mail", "send", "logins", "--yes");
+  await until("the test message and one login are sent", async () => (await count()) === 2);
+  await laptop.kill("SIGTERM");
+
+  await appendFile(path.join(folder, "contest.yaml"), "penalty_time: 10\n");
+  await laptop.start(["sage", "--contest", folder, "--replace", "--guests", `127.0.0.1:${await freePort()}`]);
+  await command(laptop, "mail", "rate", "6000");
+  await until("it is done", async () => (await command(laptop, "mail"))[0].mailings[0].state === "done");
+  const recipients = (await server.messages()).map(({ to }) => to.split("@")[0]);
+  assert.deepEqual(
+    recipients.toSorted((a, b) => a.localeCompare(b)),
+    ["ann", "bo", "cup", "cy"],
+  );
 });

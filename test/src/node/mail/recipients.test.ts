@@ -11,6 +11,7 @@ test("a mailing's order: it reaches each of many recipients once, and holds only
   const store = new TeamStore(LwwMap.unstored());
   const records = Array.from({ length: 3_000 }, (_, index) => ({
     id: `t${index}`,
+    name: `Team ${index}`,
     login: null,
     email: emailOf(index),
   }));
@@ -23,4 +24,15 @@ test("a mailing's order: it reaches each of many recipients once, and holds only
   }
   const expected = records.flatMap(({ id, email }) => email.split(", ").map((address) => `${id} ${address}`));
   assert.deepEqual([reached.length, new Set(reached)], [expected.length, new Set(expected)]);
+});
+
+const teamOf = (id, name) => ({ id, name, login: null, email: "coach@example.org" });
+
+test("a mailing's recipient: after a reset it is her new team, and not another that shares the address", async () => {
+  const store = new TeamStore(LwwMap.unstored());
+  await store.write([teamOf("first", "Ants"), teamOf("second", "Bees")]);
+  const place = batchAfter(store, "").find(({ team }) => team === "second");
+
+  await store.write([teamOf("third", "Bees")], ["second"]);
+  assert.equal(recipientAt(store, place).record.name, "Bees");
 });
