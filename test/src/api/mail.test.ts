@@ -16,6 +16,7 @@ import { LwwMap } from "../../../src/node/desk/index.ts";
 import { MailQueue } from "../../../src/node/mail/index.ts";
 import { serveGuests } from "../../../src/servers/guests/index.ts";
 import { mailServer, NEEDS_MAILPIT, SMTP_PASSWORD } from "../../support/mail-server.ts";
+import { withMail } from "../../support/mailed-links.ts";
 import { memoryNode } from "../../support/memory-node.ts";
 
 const YAML = "name: Winter Cup\nproblems: [sum]\nevaluators: organizers\nduration: 1m\nfreeze: 30s\n";
@@ -136,6 +137,18 @@ test("mail: results: they wait for the final, unfrozen scoreboard, and the log h
   const stored = await laptop.node.archived.store.read({ from: "", to: "~" });
   const log = Buffer.concat(stored.map(({ value }) => value));
   assert.deepEqual([log.includes("Fay"), log.includes("example.org")], [true, false]);
+});
+
+test("mail: results: an exam that is final sends none while its scoreboard is hidden", async (t) => {
+  const exam = await withMail(await memoryNode(t, YAML.replace("freeze: 30s", "hide_scoreboard: true")));
+  await exam.call("roster-add", { name: "Ann", email: "ann@example.org" });
+  await exam.start();
+  await exam.passTo(70_000);
+  await exam.call("order", { wish: { type: "finalize" }, force: true });
+  await assert.rejects(exam.call("mail-preview", { kind: "results" }), /neither frozen nor hidden/);
+
+  await exam.call("order", { wish: { type: "unfreeze" }, force: true });
+  assert.equal((await exam.call("mail-preview", { kind: "results" })).recipients, 1);
 });
 
 test("mail: an announcement: opening its link changes nothing, and the button declines for that address", {
@@ -315,7 +328,8 @@ test("mail: in a class: the person keeps her opt-out, and erasing her leaves no 
   await settle(guests.declineAnnouncements((await cup.messages())[0].text.trim().split("/").at(-1), true));
   await settle(node.organizing.classLink.follow());
   const ann = everyoneIn(readRegistry(root)).find(({ name }) => name === "Ann");
-  assert.partialDeepStrictEqual([ann, await cup.team("Ann")], Array(2).fill({ unsubscribed: ["ann@example.org"] }));
+  const declined = { unsubscribed: ["ann@example.org"] };
+  assert.partialDeepStrictEqual([ann, await cup.team("Ann")], [declined, declined]);
 
   await cup.server.refuse(100, 451);
   await cup.send({ kind: "logins" });
@@ -343,7 +357,7 @@ test("mail: a server that never answers: a submission gets its receipt and its v
   await laptop.settle(mail.send({ to: "ann@example.org", subject: "Link", text: "" }));
   await laptop.until("it is connected", () => sockets.length > 0, 0);
   await once(sockets[0], "data");
-  // The test's clock would stand still until the server has answered.
+  // The test's clock would be paused until the server has answered.
   const paused = t.mock.getter(mail, "isSending", () => false);
   await laptop.judged(await (await laptop.browserOf(ann)).submit("// @FAKE@ sum"));
   paused.mock.restore();

@@ -146,9 +146,10 @@ test("mailed links: a stranger gets the same reply for any address, and cannot f
     room.node.organizing.roster.add({ name: "Ann", username: "ann", password: "", email: ANN, ...details }),
   );
   const send = async (address, from = visitor) => await from.ask({ type: "send-link", address, language: "en" });
-  const entries = room.node.organizing.desk.entries().length;
+  const [entries, startMs] = [room.node.organizing.desk.entries().length, Date.now()];
   for (let count = 0; count < 5; count += 1) assert.deepEqual(await send("nobody@example.org"), { type: "sent" });
   assert.equal(room.node.organizing.desk.entries().length, entries);
+  assert.ok(Date.now() - startMs >= 5 * 400, "a reply takes as long as if a message had been queued");
   for (let count = 0; count < 5; count += 1) assert.deepEqual(await send(`ann+${count}@example.org`), { type: "sent" });
   assert.deepEqual(
     room.outbox().map(({ to }) => to),

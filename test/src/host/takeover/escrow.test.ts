@@ -48,13 +48,14 @@ test("escrow: only a current sage gives the key out, and only for an invite that
   assert.equal(await fetchEscrow(connection), undefined);
 });
 
-test("escrow: it has the logins but not the jury's links, and its size hides their length", async (t) => {
+test("escrow: it has the logins but not the jury's links or the mail password, and its size hides their length", async (t) => {
   const { start, organized } = await hall(t);
   const { formerRecoveryKeys: _keys, ...own } = organized;
   const laptop = await start("laptop", { own });
   const { box: empty } = await laptop.escrow.copy();
   for (const key of ["team/print", "balloon/1", "print/1", "pages/1", "jury-link/1", "jury-host/1", "mark/1", "z"])
     await laptop.desk.write(key, "value", "");
+  await laptop.desk.write("mail/password", "value", "");
   assert.deepEqual(await notesAt(laptop), ["mark/1", "team/print", "z"]);
   assert.equal((await laptop.escrow.copy()).box.length, empty.length);
   assert.equal(openEscrow(new Uint8Array(16), empty), undefined);
