@@ -149,6 +149,8 @@ export class NodeBackend implements ToolsBackend {
 
   async whyNotReady(): Promise<string | null> {
     if (this.#node.state.stopping !== null) return "this node is stopping";
+    // It can no longer pass guests' requests on, so a load balancer must not send it any.
+    if (this.#node.state.joining.seats?.wasRemoved(this.#node.id) === true) return "this machine has been removed";
     // A later download, as of replaced tests, would take all nodes out of service at once.
     if (this.#hasStarted) return null;
     const reason = await whyStillStarting(this.#node);

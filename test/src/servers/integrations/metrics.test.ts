@@ -124,7 +124,7 @@ test("probes: a contest's trouble fails neither, and a node that is not ready is
   assert.equal((await (await fetch(`${server.url}readyz`)).json()).reason, "this node is stopping");
 });
 
-test("probes: a node that was ready begins to stop: it is no longer ready", async (t) => {
+test("probes: a node that was ready is removed, or begins to stop: it is no longer ready", async (t) => {
   const { server, backend } = await served(t, eventful("icpc"), "public");
   const node = {
     state: { stopping: null, joining: { seats: null } },
@@ -136,6 +136,9 @@ test("probes: a node that was ready begins to stop: it is no longer ready", asyn
   const real = new NodeBackend({ node, service: backend.service, version: "1" });
   backend.whyNotReady = () => real.whyNotReady();
   assert.equal((await fetch(`${server.url}readyz`)).status, 200);
+  node.state.joining.seats = { wasRemoved: () => true };
+  assert.equal((await (await fetch(`${server.url}readyz`)).json()).reason, "this machine has been removed");
+  node.state.joining.seats = null;
   node.state.stopping = { since: 0 };
   assert.equal((await fetch(`${server.url}readyz`)).status, 503);
 });
