@@ -33,7 +33,7 @@ import { type LinkedBlock, type LogRules, parseBlocks } from "./linked-block.ts"
 import { genesisOf } from "./genesis.ts";
 import { applyBlock } from "./fold.ts";
 import type { Ledger, LedgerChange } from "./state.ts";
-import type { Override } from "./submission.ts";
+import type { LedgerSubmission, Override } from "./submission.ts";
 
 /** Where and why the log is invalid. `code` is stable. */
 export interface LogError {
@@ -207,7 +207,11 @@ export interface AuditedContest {
 export type ReadAccessError = "running" | "frozen";
 
 /** Returns `running` while others' sources are still secret, and `frozen` while the scoreboard hides verdicts. */
-export function validateReadAccess({ ledger }: LogAudit, node: NodeId, at: number): ReadAccessError | undefined {
+export function validateReadAccess(
+  { ledger }: Pick<LogAudit, "ledger">,
+  node: NodeId,
+  at: number,
+): ReadAccessError | undefined {
   if (mayOrder(ledger, node)) return undefined;
   if (hiddenFrom(ledger, at) !== null) return "frozen";
   return isOverForAll(ledger.administration.timeline, at) ? undefined : "running";
@@ -219,22 +223,7 @@ export function auditedContest({ ledger, chain }: LogAudit): AuditedContest {
   return {
     head: chain.committed.head,
     startsAt: ledger.basis.startsAt,
-    submissions: [...ledger.submissions.values()].map((submission) => ({
-      id: submission.id,
-      submitter: submission.submitter,
-      ...(submission.login === undefined ? {} : { login: submission.login }),
-      problem: submission.problem,
-      language: submission.language,
-      at: submission.at,
-      elapsedMs: ownElapsedMs(ledger.administration.timeline, submission.submitter, submission.at),
-      index: submission.index,
-      practice: submission.practice,
-      statement: submission.verdict?.statement ?? null,
-      voters: submission.verdict?.voters ?? [],
-      revision: submission.assignments[(submission.verdict?.statement.attempt ?? 0) - 1]?.revision ?? 0,
-      ...(submission.keyIndex === undefined ? {} : { keyIndex: submission.keyIndex }),
-      ...(submission.override === undefined ? {} : { override: submission.override }),
-    })),
+    submissions: Array.from(ledger.submissions.values(), (submission) => auditedSubmission(ledger, submission)),
     names: new Map(
       [...ledger.maps.members.values(), ...ledger.maps.guests.values()].map(({ id, displayName }) => [id, displayName]),
     ),
@@ -247,5 +236,24 @@ export function auditedContest({ ledger, chain }: LogAudit): AuditedContest {
     disputes: ledger.disputes.heard,
     revisions: ledger.administration.revisions,
     timeline: ledger.administration.timeline,
+  };
+}
+
+export function auditedSubmission(ledger: Ledger, submission: LedgerSubmission): AuditedSubmission {
+  return {
+    id: submission.id,
+    submitter: submission.submitter,
+    ...(submission.login === undefined ? {} : { login: submission.login }),
+    problem: submission.problem,
+    language: submission.language,
+    at: submission.at,
+    elapsedMs: ownElapsedMs(ledger.administration.timeline, submission.submitter, submission.at),
+    index: submission.index,
+    practice: submission.practice,
+    statement: submission.verdict?.statement ?? null,
+    voters: submission.verdict?.voters ?? [],
+    revision: submission.assignments[(submission.verdict?.statement.attempt ?? 0) - 1]?.revision ?? 0,
+    ...(submission.keyIndex === undefined ? {} : { keyIndex: submission.keyIndex }),
+    ...(submission.override === undefined ? {} : { override: submission.override }),
   };
 }

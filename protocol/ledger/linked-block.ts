@@ -211,7 +211,7 @@ export function compareHeads(a: LogHead, b: LogHead): number {
 }
 
 /** The statement that a member signs to acknowledge a block. */
-export function ackOf(next: LinkedBlock): Ack {
+export function ackOf(next: ParsedBlock): Ack {
   return { index: next.block.index, term: next.block.term, hash: next.hash };
 }
 
@@ -241,7 +241,7 @@ function checkedCommitment(rules: LogRules, end: LinkedBlock, acks: Committed["a
 const ackDigests = memo<SignedMessage, { readonly contest: ContestId; readonly digest: Uint8Array }>();
 
 /** The digest that every member who acknowledged the block signed. */
-function ackDigestOf(contest: ContestId, end: LinkedBlock): Uint8Array {
+export function ackDigestOf(contest: ContestId, end: ParsedBlock): Uint8Array {
   const known = ackDigests.get(end.message);
   if (known?.contest === contest) return known.digest;
   const digest = signingDigest(ACK_KIND, contest, codec.encode(ack, ackOf(end)));

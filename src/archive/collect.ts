@@ -2,6 +2,7 @@
 import { currentTime } from "../../system/clock/index.ts";
 import type { ExternalIdOf } from "../../protocol/contest/export/index.ts";
 import { resultsAgeOf } from "../../protocol/ledger/results-age.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { ResultsAge } from "../../protocol/model/results-age.ts";
 import type { Appearance } from "../../protocol/contest/index.ts";
 import {
@@ -34,7 +35,6 @@ import {
 import {
   auditCommitted,
   type AuditedContest,
-  auditedContest,
   beginLogAudit,
   type LogAudit,
   validateReadAccess,
@@ -46,6 +46,7 @@ import { ArchiveError, type ArchiveRecord } from "./format.ts";
 import type { LockedBundle, PackEntry } from "../../protocol/model/messages/manifest.ts";
 import { keyIndexOf } from "../../protocol/model/secrecy.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
+import { groupsUpTo, isIntact, type KnownLog } from "./known-log.ts";
 import { inSlices, type OnExportProgress } from "./progress.ts";
 import { ContestSecrets, type SourceOpener } from "./secrets.ts";
 
@@ -63,6 +64,8 @@ export interface ArchiveSource {
   readonly files: BundleFiles;
   /** The store's owner. Only organizers' nodes export sources during the contest. If absent, nothing is withheld. */
   readonly reader?: NodeId;
+  /** A running node's, so that a zip or an archive needs no second ledger in memory. */
+  readonly knownLog?: (() => KnownLog | null) | undefined;
   /** The time of the export. The default is now. */
   readonly at?: number;
   /** Called for each source that this node lacks. The archive lists it as missing. */
@@ -102,12 +105,44 @@ export async function* recordsOf(source: ArchiveSource, parts: ArchiveParts): As
   yield { name: "roster", payload: memberList };
   const keys = await valueOf(store, STORED.problemKeys);
   if (keys !== undefined) yield { name: "keys", payload: keys };
-  for await (const group of logOf(store, audit, source.onProgress)) yield { name: "log", payload: group };
-  assertMayExport(audit, source, parts.sources);
-  source.onAge?.(resultsAgeOf(audit.ledger));
-  if (parts.sources) yield* sourcesOf(source, [...audit.ledger.submissions.values()]);
-  if (parts.bundles) yield* bundlesOf(files, bundlesIn(manifest, audit.ledger.administration));
+  const { ledger, received, revisions, age } = yield* logRecordsOf(source, audit);
+  assertMayExport({ ledger }, source, parts.sources);
+  source.onAge?.(age);
+  if (parts.sources) yield* sourcesOf(source, received);
+  if (parts.bundles) yield* bundlesOf(files, bundlesIn(manifest, { revisions }));
   if (parts.bundles && parts.packs !== false) yield* bundlesOf(files, packBundlesIn(audit.ledger.basis.manifest));
+}
+
+/** What the rest of an archive needs from the log that it has. A running node's ledger is further by then. */
+interface LogContents {
+  readonly ledger: Ledger;
+  readonly received: readonly Hash[];
+  readonly revisions: AuditedContest["revisions"];
+  readonly age: ResultsAge;
+}
+
+function contentsOf(ledger: Ledger): LogContents {
+  const revisions = new Map(Array.from(ledger.administration.revisions, ([problem, list]) => [problem, [...list]]));
+  return { ledger, received: [...ledger.submissions.keys()], revisions, age: resultsAgeOf(ledger) };
+}
+
+async function* logRecordsOf(source: ArchiveSource, audit: LogAudit): AsyncGenerator<NewRecord, LogContents> {
+  const { store, onProgress } = source;
+  const known = source.knownLog?.();
+  const contents = known && contentsOf(known.ledger);
+  if (known && contents && (await isIntact(audit.ledger.basis.contest, known.head, groupsIn(store, onProgress)))) {
+    const groups = groupsUpTo(known.head, groupsIn(store));
+    for (let step = await groups.next(); step.value !== true; step = await groups.next()) {
+      if (step.value === false) throw lacks("the log was replaced during the export; try again");
+      yield { name: "log", payload: codec.encode(committed, step.value) };
+    }
+    return contents;
+  }
+
+  // If the disk differs from what the node knows, the audit says what is wrong with it.
+  for await (const group of logOf(store, audit, onProgress))
+    yield { name: "log", payload: codec.encode(committed, group) };
+  return contentsOf(audit.ledger);
 }
 
 /** Everything is checked before it is exported, because an invalid archive proves nothing. */
@@ -127,7 +162,11 @@ function auditOf(manifestBytes: Uint8Array, seatsBytes: Uint8Array | undefined, 
 }
 
 /** @throws ArchiveError if a participant's node must not export this yet. */
-function assertMayExport(audit: LogAudit, { reader, at = currentTime() }: ArchiveSource, sources: boolean): void {
+function assertMayExport(
+  audit: Pick<LogAudit, "ledger">,
+  { reader, at = currentTime() }: ArchiveSource,
+  sources: boolean,
+): void {
   const fault = reader === undefined ? undefined : validateReadAccess(audit, reader, at);
   const where = "export from the organizer's node or a sage's (--data-dir)";
   if (fault === "frozen")
@@ -140,13 +179,13 @@ function assertMayExport(audit: LogAudit, { reader, at = currentTime() }: Archiv
     );
 }
 
-/** The contest according to a store's log. @throws ArchiveError if it is damaged, or this reader may not see it yet. */
-export async function contestIn(
+/** For an export of all sources. @throws ArchiveError if the log is damaged, or this reader may not see them yet. */
+export async function ledgerIn(
   source: ArchiveSource,
-): Promise<{ readonly manifest: Manifest; readonly contents: AuditedContest; readonly open: SourceOpener }> {
-  const { audit, open } = await readableLogIn(source);
-  assertMayExport(audit, source, true);
-  return { manifest: audit.ledger.basis.manifest, contents: auditedContest(audit), open };
+): Promise<{ readonly ledger: Ledger; readonly open: SourceOpener }> {
+  const ledger = source.knownLog?.()?.ledger ?? (await readableLogIn(source)).audit.ledger;
+  assertMayExport({ ledger }, source, true);
+  return { ledger, open: new ContestSecrets(ledger, source.rootKeys?.()).open };
 }
 
 /** A store's log with the frozen verdicts that its owner can decrypt. @throws ArchiveError when it is damaged. */
@@ -215,8 +254,16 @@ export async function storedSubmission(
 
 const unlessEncrypted: SourceOpener = (_submitter, body) => (keyIndexOf(body) === undefined ? body : undefined);
 
+async function* logOf(store: Store, audit: LogAudit, onProgress?: OnExportProgress): AsyncGenerator<Committed> {
+  for await (const group of groupsIn(store, onProgress)) {
+    const fault = auditCommitted(audit, group);
+    if (fault !== undefined) throw lacks(`the stored log is invalid at block ${fault.block}: ${fault.reason}`);
+    yield group;
+  }
+}
+
 /** Committed groups, each without blocks that an earlier one holds. */
-async function* logOf(store: Store, audit: LogAudit, onProgress?: OnExportProgress): AsyncGenerator<Uint8Array> {
+async function* groupsIn(store: Store, onProgress?: OnExportProgress): AsyncGenerator<Committed> {
   let next = 0;
   const report = (): void => onProgress?.({ step: "log", done: next, total: null });
   for await (const value of inSlices(valuesFrom(store, LOG_PREFIX), report)) {
@@ -230,21 +277,17 @@ async function* logOf(store: Store, audit: LogAudit, onProgress?: OnExportProgre
       next = opened.index + 1;
       fresh.push(message);
     }
-    if (fresh.length === 0) continue;
-    const kept = { blocks: fresh, acks: group.acks };
-    const fault = auditCommitted(audit, kept);
-    if (fault !== undefined) throw lacks(`the stored log is invalid at block ${fault.block}: ${fault.reason}`);
-    yield codec.encode(committed, kept);
+    if (fresh.length > 0) yield { blocks: fresh, acks: group.acks };
   }
 }
 
 /** A missing source is replaced by the submission's id, so the archive itself says what it lacks. */
 async function* sourcesOf(
   { store, onMissing, onProgress }: ArchiveSource,
-  received: readonly { readonly id: Hash }[],
+  received: readonly Hash[],
 ): AsyncGenerator<NewRecord> {
   const report = (done: number): void => onProgress?.({ step: "sources", done, total: received.length });
-  for await (const { id } of inSlices(received, report)) {
+  for await (const id of inSlices(received, report)) {
     const stored = await valueOf(store, BODY_PREFIX + id);
     const payload = isErased(stored) ? undefined : stored;
     if (payload === undefined) onMissing?.(id, isErased(stored));

@@ -3,20 +3,30 @@ import { createWriteStream } from "node:fs";
 import { rm, stat } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import {
-  addExternalIds,
+  comparePlaces,
   type ExportedSubmission,
+  type ExternalIdOf,
+  submissionPlace,
   type SubmissionPlace,
-  submissionPlaces,
-  submissionsCsv,
+  submissionsCsvLines,
 } from "../../protocol/contest/export/index.ts";
-import type { Hash, Manifest, SourceFile } from "../../protocol/model/index.ts";
+import type { Manifest, NodeId, SourceFile } from "../../protocol/model/index.ts";
 import { zipFiles, type ZipInput } from "../../problems/packages/archive/index.ts";
-import { type ArchiveParts, type ArchiveSource, contestIn, isSourceErased, recordsOf, sourceOf } from "./collect.ts";
+import { type ArchiveParts, type ArchiveSource, isSourceErased, ledgerIn, recordsOf, sourceOf } from "./collect.ts";
 import { writeArchive } from "./format.ts";
 import { inSlices } from "./progress.ts";
 import { replaceFile } from "../../system/files/index.ts";
-import { isFull, pointsOf, teamDetailsOf } from "../../protocol/contest/index.ts";
-import type { AuditedContest } from "../../protocol/ledger/audit.ts";
+import { isFull, pointsOf, type TeamDetails, teamDetailsOf } from "../../protocol/contest/index.ts";
+import { type AuditedContest, auditedSubmission } from "../../protocol/ledger/audit.ts";
+import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import type { SourceOpener } from "./secrets.ts";
+
+const READS_AT_ONCE = 16;
+
+/** Undefined if the node does not have them. */
+type Files = readonly SourceFile[] | undefined;
 
 /** In bytes. @throws ArchiveError when the node lacks something that belongs in it; errors of the disk. */
 export async function exportArchive(source: ArchiveSource, file: string, parts: ArchiveParts): Promise<number> {
@@ -29,42 +39,46 @@ export async function exportSubmissions(
   file: string,
   nameFor = (_team: string, logged: string): string => logged,
 ): Promise<number> {
-  const { manifest, contents, open } = await contestIn(source);
-  const board = source.externalIds ? addExternalIds(contents.board, await source.externalIds()) : contents.board;
-  const details = new Map(board.rows.map((row) => [row.team, teamDetailsOf(row)]));
-  const exported = contents.submissions.map((submission): ExportedSubmission => {
-    const { id, submitter, problem, language, elapsedMs, practice } = submission;
-    const { verdict, ...points } = resultOf(manifest, submission);
-    return {
+  const { ledger, open } = await ledgerIn(source);
+  const externalIdOf = await source.externalIds?.();
+  const ids = [...ledger.submissions.keys()];
+  const reportSources = (done: number): void => source.onProgress?.({ step: "sources", done, total: ids.length });
+
+  // The paths need the file names, which are in the sources. Those may not fit in memory, so they are read twice.
+  const places: SubmissionPlace[] = [];
+  for await (const [id, files] of inSlices(
+    withSources(ids, (id) => sourceOf(source.store, id, open)),
+    reportSources,
+  )) {
+    if (files === undefined) source.onMissing?.(id, await isSourceErased(source.store, id));
+    const logged = auditedSubmission(ledger, ledger.submissions.get(id) as LedgerSubmission);
+    const { submitter, problem, language, elapsedMs, practice } = logged;
+    const { verdict, ...points } = resultOf(ledger.basis.manifest, logged);
+    const submission: ExportedSubmission = {
       id,
       submitter,
-      displayName: nameFor(submitter, contents.names.get(submitter) ?? ""),
-      ...details.get(submitter),
-      label: labelOf(manifest, problem),
+      displayName: nameFor(submitter, displayNameOf(ledger.maps, submitter) ?? ""),
+      ...detailsOf(ledger, submitter, externalIdOf),
+      label: labelOf(ledger.basis.manifest, problem),
       problem,
       language,
-      filename: "source",
+      filename: files?.[0]?.filename ?? "source",
+      missing: files === undefined,
       minutes: Math.floor(elapsedMs / 60_000),
       verdict: practice ? `practice-${verdict ?? "pending"}` : verdict,
       ...points,
     };
-  });
-  // File names are in the sources.
-  const named = new Map<Hash, readonly SourceFile[]>();
-  const reportSources = (done: number): void => source.onProgress?.({ step: "sources", done, total: exported.length });
-  for await (const { id } of inSlices(exported, reportSources)) {
-    const files = await sourceOf(source.store, id, open);
-    if (files === undefined) source.onMissing?.(id, await isSourceErased(source.store, id));
-    else named.set(id, files);
+    places.push(submissionPlace(submission));
   }
-  const places = submissionPlaces(
-    exported.map((each) => {
-      const files = named.get(each.id);
-      return { ...each, filename: files?.[0]?.filename ?? "source", missing: files === undefined };
-    }),
-  );
-  const report = (done: number): void => source.onProgress?.({ step: "writing", done, total: places.length });
-  return await writeStream(file, zipFiles(zipInputs(places, named, report)));
+  return await writeStream(file, zipFiles(zipInputs(places.sort(comparePlaces), source, open)));
+}
+
+/** Those of the team's row on the scoreboard, if it has one. */
+function detailsOf({ standings }: Ledger, id: NodeId, externalIdOf: ExternalIdOf | undefined): TeamDetails {
+  const team = standings.teams.get(id);
+  if (team === undefined || team.hidden === true) return {};
+  const externalId = team.externalId ?? externalIdOf?.(id);
+  return teamDetailsOf(externalId ? { ...team, externalId } : team);
 }
 
 /** A package can accept a partial solution, and "AC" would read as full marks. */
@@ -91,17 +105,34 @@ function labelOf(manifest: Manifest, problem: string): string {
 
 async function* zipInputs(
   places: readonly SubmissionPlace[],
-  named: ReadonlyMap<Hash, readonly SourceFile[]>,
-  report: (done: number) => void,
+  { store, onProgress }: ArchiveSource,
+  open: SourceOpener,
 ): AsyncGenerator<ZipInput> {
-  yield { path: "submissions.csv", bytes: new TextEncoder().encode(submissionsCsv(places)) };
-  for await (const { path, submission } of inSlices(places, report)) {
-    const [main, ...companions] = named.get(submission.id) ?? [];
+  const report = (done: number): void => onProgress?.({ step: "writing", done, total: places.length });
+  const lines: string[] = [];
+  for await (const line of inSlices(submissionsCsvLines(places), () => report(0))) lines.push(line);
+  yield { path: "submissions.csv", bytes: new TextEncoder().encode(lines.splice(0).join("")) };
+
+  const read = async ({ submission: { id, missing } }: SubmissionPlace): Promise<Files> =>
+    missing === true ? undefined : await sourceOf(store, id, open);
+  for await (const [{ path }, files] of inSlices(withSources(places, read), report)) {
+    const [main, ...companions] = files ?? [];
     if (main === undefined) continue;
     yield { path, bytes: main.source };
     // Extra files go in a folder that is named after the main file.
     for (const { filename, source } of companions) yield { path: `${path}.files/${filename}`, bytes: source };
   }
+}
+
+/** Reads a few at a time, because waiting for the store takes longer than the reading itself. */
+async function* withSources<Item>(
+  items: readonly Item[],
+  read: (item: Item) => Promise<Files>,
+): AsyncGenerator<readonly [Item, Files]> {
+  for (let from = 0; from < items.length; from += READS_AT_ONCE)
+    yield* await Promise.all(
+      items.slice(from, from + READS_AT_ONCE).map(async (item) => [item, await read(item)] as const),
+    );
 }
 
 export async function writeStream(file: string, bytes: AsyncIterable<Uint8Array>): Promise<number> {

@@ -13,7 +13,15 @@ export { htmlLine as escapeHtml, standingsHtml } from "./html.ts";
 export { icpcResultsCsv, icpcResultsTsv } from "./icpc-results.ts";
 export { officialFigures, standingsJson } from "./json.ts";
 export type { ExportedStandings } from "./model.ts";
-export { type ExportedSubmission, type SubmissionPlace, submissionPlaces, submissionsCsv } from "./submissions.ts";
+export {
+  type ExportedSubmission,
+  type SubmissionPlace,
+  comparePlaces,
+  submissionPlace,
+  submissionPlaces,
+  submissionsCsvLines,
+  submissionsCsv,
+} from "./submissions.ts";
 export { teamColumns } from "./team-columns.ts";
 export { standingsTsv } from "./tsv.ts";
 export { archiveNameOf, fileNameOf } from "./names.ts";

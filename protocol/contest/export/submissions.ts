@@ -1,7 +1,7 @@
 /** The layout of the archive with all submissions. */
 import { formatExactPoints } from "../../model/format.ts";
 import type { Hash, NodeId } from "../../model/index.ts";
-import { csvFile } from "./csv.ts";
+import { csv, csvFile } from "./csv.ts";
 import { pathPartOf } from "./names.ts";
 import type { TeamDetails } from "../team-details.ts";
 import { teamColumns } from "./team-columns.ts";
@@ -34,18 +34,32 @@ export interface SubmissionPlace {
 
 /** Sorted by problem, team and time. The paths do not depend on the order of the input. */
 export function submissionPlaces(submissions: readonly ExportedSubmission[]): readonly SubmissionPlace[] {
-  const places = submissions.map((submission) => ({ submission, path: pathOf(submission) }));
-  return places.sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
+  return submissions.map(submissionPlace).sort(comparePlaces);
+}
+
+export function submissionPlace(submission: ExportedSubmission): SubmissionPlace {
+  return { submission, path: pathOf(submission) };
+}
+
+export function comparePlaces(a: SubmissionPlace, b: SubmissionPlace): number {
+  return a.path < b.path ? -1 : a.path > b.path ? 1 : 0;
 }
 
 /** The archive's `submissions.csv`. */
 export function submissionsCsv(places: readonly SubmissionPlace[]): string {
+  return [...submissionsCsvLines(places)].join("");
+}
+
+export function* submissionsCsvLines(places: readonly SubmissionPlace[]): Generator<string> {
   const head = ["path", "id", "team", "team id", "problem", "language", "minute", "verdict"];
-  const extra = teamColumns(places.map(({ submission }) => teamOf(submission)));
+  const oneOfEachTeam = new Map(places.map(({ submission }) => [submission.submitter, submission]));
+  const extra = teamColumns(Array.from(oneOfEachTeam.values(), teamOf));
   const hasPoints = places.some(({ submission }) => submission.pointsMicros !== undefined);
-  const rows = places.map(({ path, submission }) => {
+  yield csvFile([[...head, ...extra.map(({ heading }) => heading), ...(hasPoints ? ["points"] : [])]]);
+
+  for (const { path, submission } of places) {
     const { id, displayName, submitter, problem, language, minutes, verdict, pointsMicros } = submission;
-    return [
+    const row = [
       submission.missing === true ? "(source missing)" : path,
       id,
       displayName,
@@ -57,8 +71,8 @@ export function submissionsCsv(places: readonly SubmissionPlace[]): string {
       ...extra.map((column) => column.of(teamOf(submission))),
       ...(hasPoints ? [pointsMicros === undefined ? "" : formatExactPoints(pointsMicros)] : []),
     ];
-  });
-  return csvFile([[...head, ...extra.map(({ heading }) => heading), ...(hasPoints ? ["points"] : [])], ...rows]);
+    yield csv([row]);
+  }
 }
 
 /** A submission's label is its problem's. */

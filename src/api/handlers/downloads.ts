@@ -20,6 +20,7 @@ import { askMachine } from "./machine.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
 import { confirmationCounts } from "../../../protocol/ledger/confirmation/status.ts";
 import { resultsAgeOf } from "../../../protocol/ledger/results-age.ts";
+import { logOf } from "../../../sessions/index.ts";
 import { notesFor } from "./results-review.ts";
 
 const FOLDER = "downloads";
@@ -144,12 +145,18 @@ export async function writeArchive(
     missing.push(submission);
     if (isErased) erased.push(submission);
   };
-  const source = { ...node.archived, onMissing, onProgress };
+  const source = { ...node.archived, knownLog: () => wholeLogAt(node), onMissing, onProgress };
   const bytes =
     parts === null
       ? await exportSubmissions(source, target, (_team, name) => node.named(name))
       : await exportArchive(source, target, parts);
   return { bytes, missing, erased };
+}
+
+/** Null unless this node can read every verdict, and has lost nothing. The export then reads the stored log. */
+function wholeLogAt(node: ServiceNode): ReturnType<typeof logOf> {
+  const isWhole = node.organizing.isOrganizer && node.damage.view()?.missing == null;
+  return isWhole ? logOf(node.state) : null;
 }
 
 function isStandings(what: DownloadKind): what is keyof typeof STANDINGS {
