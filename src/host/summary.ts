@@ -19,6 +19,8 @@ const SUBMISSIONS_MAX = 10_000;
 const GATHER_MS = 1_000;
 /** Computing a crowd's grades holds up its receipts. */
 const GATHER_MS_PER_GUEST = 60;
+/** Up to this many guests, computing the grades delays no receipt noticeably. */
+const FEW_GUESTS_MAX = 500;
 /** The next command of a script chooses its contest by the schedule that these notices change. */
 const URGENT: ReadonlySet<string> = new Set(["contest-known", "contest-changed", "authority-passed"]);
 /** A node that fails while it is asked for its teams never answers. */
@@ -46,12 +48,18 @@ export class SummaryKeeper {
     this.#node = node;
     this.#service = service;
     this.#addedAt = (scheduleIn(node.settings.dataDirectory) ?? { addedAt: currentTime() }).addedAt;
+    const guestCount = (): number => node.state.live?.ledger.maps.guests.size ?? 0;
     const soon = (): void => {
-      const waitMs = Math.max(GATHER_MS, GATHER_MS_PER_GUEST * (node.state.live?.ledger.maps.guests.size ?? 0));
+      const waitMs = Math.max(GATHER_MS, GATHER_MS_PER_GUEST * guestCount());
       this.#timer ??= setTimeout(() => void this.save(), waitMs).unref();
     };
     const onNotice = ({ type }: { readonly type: string }): void => {
       if (!URGENT.has(type)) return soon();
+      // Each of the organizer's commands is urgent, even an announcement. Only a club's standings wait for the grades.
+      if (guestCount() > FEW_GUESTS_MAX && !standingsRevision(node).startsWith("public")) {
+        setTimeout(() => void this.#exclusively(async () => await this.#saveSchedule()), 0).unref();
+        return soon();
+      }
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => void this.save(), 0).unref();
     };
@@ -63,7 +71,7 @@ export class SummaryKeeper {
   async save(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    await this.#saveLock.withLock(async () => await this.#save()).catch(logFailure("save the contest's summary"));
+    await this.#exclusively(async () => await this.#save());
   }
 
   async close(): Promise<void> {
@@ -72,11 +80,13 @@ export class SummaryKeeper {
     await Promise.race([saved, delay(CLOSE_MS_MAX, undefined, { ref: false })]);
   }
 
-  async #save(): Promise<void> {
+  async #exclusively(save: () => Promise<void>): Promise<void> {
+    await this.#saveLock.withLock(save).catch(logFailure("save the contest's summary"));
+  }
+
+  async #saveSchedule(): Promise<void> {
     const node = this.#node;
-    const manifest = node.manifest();
-    if (manifest === null) return;
-    const { startsAt, endsAt: ownEnd, final, secrecy } = node.status();
+    const { startsAt, endsAt: ownEnd, final } = node.status();
     const timeline = node.organizing.isOrganizer ? node.state.live?.ledger.administration.timeline : undefined;
     // A later sitting must be resumed after a restart, however long ago the others have finished.
     const endsAt = timeline === undefined ? ownEnd : endOf(withOvertime(timeline));
@@ -91,6 +101,13 @@ export class SummaryKeeper {
       ...(passesOnStandbys(node) && { passesOnStandbys: true }),
     };
     await this.#write(SCHEDULE_FILE, schedule);
+  }
+
+  async #save(): Promise<void> {
+    const node = this.#node;
+    const manifest = node.manifest();
+    if (manifest === null) return;
+    await this.#saveSchedule();
     const revision = `${gradesRevision(node)} ${standingsRevision(node)}`;
     if (revision !== this.#savedRevision) await saveGrades(node, false);
     this.#savedRevision = revision;
@@ -100,6 +117,7 @@ export class SummaryKeeper {
     const signal = timeoutSignal(GATHER_MS);
     const reply = this.#service.ask("submissions", { of, countMax: SUBMISSIONS_MAX }, { signal });
     const timeout = new Promise<undefined>((resolve) => signal.addEventListener("abort", () => resolve(undefined)));
+    const { secrecy } = node.status();
     const history = (await Promise.race([reply, timeout]))?.submissions.map((each) =>
       pastSubmissionOf(each, node.named(manifest.problems), points, secrecy),
     );
