@@ -1,5 +1,6 @@
 /** The rows of a scoreboard that one viewer has on the screen, with the totals that only the whole can give. */
 import type { Board, BoardRow } from "./board.ts";
+import type { Closing } from "./closing.ts";
 import { type DivisionStart, divisionStarts, rankedTogether } from "./divisions.ts";
 import { overallRankOf, placeOfTeam, rankedRow, type Ranking, selectedRows } from "./ranking.ts";
 import { matches, type RowFilter, rowTestOf } from "./row-filter.ts";
@@ -24,6 +25,8 @@ export interface BoardPart {
   readonly own: { readonly place: number; readonly row: BoardRow; readonly overallRank?: number } | null;
   /** In the order of `Board.problems`. */
   readonly solvedBy: readonly number[];
+  /** Only on request. */
+  readonly closing?: Closing;
 }
 
 /** Reads only the rows that it returns. */

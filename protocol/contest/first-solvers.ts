@@ -32,6 +32,10 @@ export function newRace(): Race {
   return { ofTeam: new Map(), contenders: [], winners: new Map() };
 }
 
+export function copyOfRace({ ofTeam, contenders, winners }: Race): Race {
+  return { ofTeam: new Map(ofTeam), contenders: [...contenders], winners: new Map(winners) };
+}
+
 /** Reads the submissions of the `changed` teams again. Returns the teams that have become first or no longer are. */
 export function updateRace(
   { ofTeam, contenders, winners }: Race,

@@ -25,6 +25,7 @@ export {
   medalsIn,
 } from "./awards.ts";
 export { type Balloon, balloonsIn, compareSolves, type Solve, solvesOf } from "./balloons.ts";
+export { type Closing, closingOf } from "./closing.ts";
 export { countedSubmissions } from "./counted.ts";
 export {
   boardOfDivision,
@@ -57,6 +58,7 @@ export { type Replay, replayedAt, replayFrom, replayFrozenFrom } from "./replay.
 export type { Adjustment, JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
 export {
   boardOf,
+  copyOfStandings,
   forget,
   newStandings,
   rankingOf,

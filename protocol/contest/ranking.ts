@@ -5,8 +5,8 @@
 import type { NodeId } from "../model/index.ts";
 import type { Board, BoardCell, BoardRow } from "./board.ts";
 import { cellOf, countsLast } from "./cell.ts";
-import { newRace, type Race, updateRace } from "./first-solvers.ts";
-import { compare, type Comparison, newComparison } from "./relative.ts";
+import { copyOfRace, newRace, type Race, updateRace } from "./first-solvers.ts";
+import { compare, type Comparison, copyOfComparison, newComparison } from "./relative.ts";
 import { matches, type RowTest } from "./row-filter.ts";
 import {
   compareDivisions,
@@ -85,6 +85,26 @@ export function rank(ranked: Ranked, hiddenFrom: number | null): Ranking {
   };
   update(ranking, ranked);
   return ranking;
+}
+
+/** A copy that can change on its own. It costs a small part of ranking everyone again. */
+export function copyOfRanking(ranking: Ranking): Ranking {
+  const { labels, races, relative } = ranking;
+  return {
+    ...ranking,
+    rows: [...ranking.rows],
+    unofficialRows: [...ranking.unofficialRows],
+    overallRows: undefined,
+    rowOfTeam: new Map(ranking.rowOfTeam),
+    solvedBy: [...ranking.solvedBy],
+    labels: { category: new Map(labels.category), organization: new Map(labels.organization) },
+    selections: new Map(),
+    races: new Map(Array.from(races, ([problem, race]) => [problem, copyOfRace(race)])),
+    relative: new Map(Array.from(relative, ([problem, comparison]) => [problem, copyOfComparison(comparison)])),
+    changedTeams: new Set(ranking.changedTeams),
+    changedProblems: new Set(ranking.changedProblems),
+    followers: [],
+  };
 }
 
 function problemsOf(rules: ScoringRules): Board["problems"] {

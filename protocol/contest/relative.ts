@@ -37,6 +37,10 @@ export function newComparison(): Comparison {
   return { entries: new Map(), cells: new Map(), lengths: new Map(), best: [], isMixed: false };
 }
 
+export function copyOfComparison({ entries, cells, lengths, best, isMixed }: Comparison): Comparison {
+  return { entries: new Map(entries), cells: new Map(cells), lengths: new Map(lengths), best: [...best], isMixed };
+}
+
 /** Reads the submissions of the `changed` teams again. Returns the teams whose points moved. */
 export function compare(
   comparison: Comparison,

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../model/index.ts";
 import type { Board } from "./board.ts";
-import { rank, type Ranking, update, wholeBoardOf } from "./ranking.ts";
+import { copyOfRanking, rank, type Ranking, update, wholeBoardOf } from "./ranking.ts";
 import type { JudgedSubmission, ScoringRules, Team } from "./rules.ts";
 
 export interface Standings {
@@ -69,18 +69,19 @@ export function shareTeams(copy: Standings, teams: Standings["teams"], seen: num
   return teamChangesIn(teams).length;
 }
 
-/** Called when the end moves, when a pause begins or ends, or when a team starts its window. */
+/** Called when the schedule may have changed, which includes most of the organizer's commands. */
 export function setRules(standings: Standings, rules: ScoringRules): void {
   const { starts: oldStarts, ...oldRules } = standings.rules;
   const { starts, ...newRules } = rules;
   standings.rules = rules;
 
   // If only some teams' starts differ, only their rows are recomputed. Any other change can affect every row.
-  const hasStarts = oldStarts !== undefined && starts !== undefined;
-  if (standings.shown === undefined || !hasStarts || !isSame(oldRules, newRules)) {
+  const isSameKind = (oldStarts === undefined) === (starts === undefined);
+  if (standings.shown === undefined || !isSameKind || !isSame(oldRules, newRules)) {
     standings.shown = undefined;
     return;
   }
+  if (oldStarts === undefined || starts === undefined) return;
   for (const id of standings.teams.keys()) if (oldStarts[id] !== starts[id]) markTeamChanged(standings, id);
 }
 
@@ -150,6 +151,17 @@ export function rankingOf(standings: Standings, hiddenFrom: number | null): Rank
   const counterpart = standings.shown?.filter(({ head }) => head.frozen !== ranking.head.frozen) ?? [];
   standings.shown = [ranking, ...counterpart];
   return ranking;
+}
+
+/** For trying out other verdicts. It takes this scoreboard along, so that only the changed teams are ranked again. */
+export function copyOfStandings(standings: Standings, hiddenFrom: number | null): Standings {
+  const shown = [copyOfRanking(rankingOf(standings, hiddenFrom))];
+  return {
+    rules: standings.rules,
+    teams: new Map(standings.teams),
+    submissions: new Map(standings.submissions),
+    shown,
+  };
 }
 
 /**

@@ -10,12 +10,13 @@
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A sage is an
  * organizer's machine. `request` identifies the caller that waits for the replies, and the last reply is `final`.
  */
-import { isOverForAll, printFlagOf, signedBoardOf } from "../../protocol/contest/index.ts";
+import { isOverForAll, printFlagOf } from "../../protocol/contest/index.ts";
 import { answerable } from "../../protocol/ledger/administration/comments.ts";
 import {
   type Action,
   fromHex,
   type Hash,
+  hashOfText,
   LETTER_CHARACTERS_MAX,
   type NodeId,
   rule,
@@ -32,7 +33,6 @@ import type { AdministrationCommand, AdministrationFailure, AdministrationReply,
 import { type Failed, failed, faulty, START_IS_FIXED } from "./faults.ts";
 import { letterFor, submitRequest, signAdminCommand, signQuestion, openLetter } from "./requests.ts";
 import {
-  boardHashOf,
   hasEncryptedVerdicts,
   validateAction,
   validateAdminCommand,
@@ -44,7 +44,6 @@ import { mayAdministerSoon } from "./transfers.ts";
 import { administrationView, previewOf, questionsOf, rejudgingView } from "./view.ts";
 import { planJudge } from "../secrecy/approval.ts";
 import { publication } from "../secrecy/automatic-orders.ts";
-import { readableLedger } from "../secrecy/readable.ts";
 import { cannotFinalizeText } from "./blocker-text.ts";
 import { validateStart } from "../../protocol/ledger/administration/windows.ts";
 import { START_KIND } from "../../protocol/model/messages/jury.ts";
@@ -281,20 +280,18 @@ function nameOf(m: Machine, node: NodeId): string {
 
 function actionOf(m: Machine, live: Live, command: AdminCommand): Action | AdministrationFailure {
   if (command.type === "override") return overrideActionOf(m, live, command);
-  if (command.type === "finalize") {
-    const board = boardHashOf(signedBoardOf(readableLedger(m, live).standings));
-    return {
-      type: "finalize",
-      board,
-      ...encryptedVerdictsField(live),
-      ...(command.withholdKeys === true ? { withholdKeys: true } : {}),
-    };
-  }
+  if (command.type === "finalize")
+    return { type: "finalize", ...resultFields(m, live), ...(command.withholdKeys === true && { withholdKeys: true }) };
   if (command.type === "end") return { type: "extend", byMs: shiftToEndNow(m, live) };
   if (command.type === "publish-keys") return publication(m, live);
   if (command.type === "message") return messageActionOf(m, live, command);
   return plainActionOf(m, live.ledger, command);
 }
+
+/** Hashing a large scoreboard takes long, so that waits until the command is signed (`signFindings`). */
+export const resultFields = rule((_m: Machine, _live: Live): { readonly board: Hash; readonly verdicts?: Hash } => {
+  return { board: hashOfText("") };
+});
 
 export const encryptedVerdictsField = rule(({ ledger }: Live): { readonly verdicts?: Hash } => {
   return hasEncryptedVerdicts(ledger) ? { verdicts: verdictsHashOf(ledger) } : {};

@@ -9,10 +9,11 @@
 import {
   type Board,
   boardOf,
+  copyOfStandings,
   endOf,
   isOver,
   isPaused,
-  newStandings,
+  type JudgedSubmission,
   ownTimeline,
   record,
 } from "../../protocol/contest/index.ts";
@@ -20,7 +21,7 @@ import { isFreezeScheduled } from "../../protocol/ledger/administration/latest.t
 import { type Instant, type NodeId, rule, type Verdict } from "../../protocol/model/index.ts";
 import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import { judged } from "../../protocol/ledger/submission.ts";
+import { judged, type LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import type {
   AdministrationView,
@@ -34,7 +35,7 @@ import { isHidden } from "../submissions/view.ts";
 import { openLetter } from "./requests.ts";
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { readsAsOrganizer } from "./reading.ts";
-import { hiddenFrom, teamsOf, unfinished } from "../../protocol/ledger/administration/orders.ts";
+import { hiddenFrom, unfinished } from "../../protocol/ledger/administration/orders.ts";
 import { changedBy } from "../../protocol/ledger/administration/rejudging.ts";
 import type { LoggedQuestion, Rejudging } from "../../protocol/ledger/administration/state.ts";
 import { timeToAccept } from "../../protocol/ledger/attestation.ts";
@@ -175,10 +176,7 @@ export function previewOf(m: Machine, live: Live, logged: Rejudging): RejudgingP
     changes,
     verdicts: verdictsOf(m, rejudging),
     failed: [...rejudging.results].filter(([, verdict]) => verdict === null).map(([id]) => id),
-    rows: changedRows(
-      boardWith(ledger, rejudging, "before", frozenFrom),
-      boardWith(ledger, rejudging, "after", frozenFrom),
-    ),
+    rows: movedRows(ledger, rejudging, frozenFrom),
   };
 }
 
@@ -200,24 +198,45 @@ function verdictsOf(m: Machine, { submissions, before, results }: Rejudging): Re
   return [...groups.values()];
 }
 
-/** The scoreboard before or after this rejudging. It hides the submissions from `frozenFrom` on. */
-function boardWith(ledger: Ledger, rejudging: Rejudging, side: "before" | "after", frozenFrom: Instant | null): Board {
-  const standings = newStandings(ledger.standings.rules, teamsOf(ledger));
-  for (const submission of ledger.submissions.values()) {
-    if (submission.practice || submission.dismissed) continue;
-    const verdict =
-      (side === "after" ? rejudging.results.get(submission.id) : undefined) ??
-      rejudging.before.get(submission.id) ??
-      submission.verdict;
-    record(standings, judged({ ...submission, verdict }));
+/** Compares the scoreboards before and after this rejudging. Both hide the submissions from `frozenFrom` on. */
+function movedRows(ledger: Ledger, rejudging: Rejudging, frozenFrom: Instant | null): RejudgingPreview["rows"] {
+  const entries = changedEntries(ledger, rejudging);
+  if (entries.length === 0) return [];
+
+  const standings = copyOfStandings(ledger.standings, frozenFrom);
+  for (const { current, before } of entries) if (!isSameEntry(current, before)) record(standings, before);
+  const boardBefore = boardOf(standings, frozenFrom);
+  for (const { before, after } of entries) if (!isSameEntry(before, after)) record(standings, after);
+  return changedRows(boardBefore, boardOf(standings, frozenFrom));
+}
+
+type Entries = Readonly<Record<"current" | "before" | "after", JudgedSubmission>>;
+
+/** The rejudged submissions that do not count the same now, before the rejudging and after it. */
+function changedEntries(ledger: Ledger, rejudging: Rejudging): readonly Entries[] {
+  const entries: Entries[] = [];
+  for (const id of new Set([...rejudging.before.keys(), ...rejudging.results.keys()])) {
+    const submission = ledger.submissions.get(id);
+    if (submission === undefined || submission.practice || submission.dismissed) continue;
+    const current = judged(submission);
+    const entryWith = (verdict: LedgerSubmission["verdict"]): JudgedSubmission =>
+      verdict === submission.verdict ? current : judged({ ...submission, verdict });
+    const oldVerdict = rejudging.before.get(id) ?? submission.verdict;
+    const [before, after] = [entryWith(oldVerdict), entryWith(rejudging.results.get(id) ?? oldVerdict)];
+    if (!isSameEntry(current, before) || !isSameEntry(before, after)) entries.push({ current, before, after });
   }
-  return boardOf(standings, frozenFrom);
+  return entries;
+}
+
+function isSameEntry(a: JudgedSubmission, b: JudgedSubmission): boolean {
+  return a === b || (a.verdict === b.verdict && JSON.stringify(a) === JSON.stringify(b));
 }
 
 function changedRows(before: Board, after: Board): RejudgingPreview["rows"] {
   const rowsBefore = new Map(before.rows.map((row) => [row.team, row]));
   return after.rows.flatMap((row) => {
     const oldRow = rowsBefore.get(row.team);
+    if (oldRow === row) return [];
     const oldStanding = oldRow === undefined ? null : standingOf(oldRow);
     const newStanding = standingOf(row);
     if (JSON.stringify(oldStanding) === JSON.stringify(newStanding)) return [];

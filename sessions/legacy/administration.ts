@@ -1,8 +1,10 @@
 /** How the organizer gives commands in older contests, and what the guard waits for. */
+import { signedBoardOf } from "../../protocol/contest/index.ts";
+import { boardHashOf } from "../../protocol/ledger/administration/orders.ts";
 import { supports } from "../../protocol/model/index.ts";
 import { before, type Difference } from "../../protocol/model/legacy/differences.ts";
 import { withholdsStatements } from "../../protocol/model/messages/manifest.ts";
-import { encryptedVerdictsField, prepareAction } from "../administration/command.ts";
+import { encryptedVerdictsField, prepareAction, resultFields } from "../administration/command.ts";
 import { loggedResult } from "../administration/deciding.ts";
 import { knownTimeline } from "../administration/finishing.ts";
 import { replaceCommand } from "../administration/late-end.ts";
@@ -10,6 +12,7 @@ import { freezeBeforeShortening, freezeOnSchedule } from "../administration/lega
 import { mergeViews } from "../administration/legacy/merge-view.ts";
 import { headField } from "../administration/requests.ts";
 import { organizerParts } from "../administration/view.ts";
+import { readableLedger } from "../secrecy/readable.ts";
 import { localDoubts, silentOrganizers, standingDoubts } from "../guard/doubts.ts";
 import { withOlderDoubts, withOlderWarnings } from "../guard/legacy/doubts.ts";
 import { noteOlderReport } from "../guard/legacy/reports.ts";
@@ -40,6 +43,10 @@ export const ADMINISTRATION: readonly Difference<SessionRulebook>[] = [
   before("facts").replace(pastEnd, () => undefined),
   before("facts").replace(knownTimeline, (_m, { ledger }) => ledger.administration.timeline),
   before("facts").replace(prepareAction, (_m, _live, action) => action),
+  before("facts").replace(resultFields, (m, live) => ({
+    board: boardHashOf(signedBoardOf(readableLedger(m, live).standings)),
+    ...encryptedVerdictsField(live),
+  })),
   before("facts").skip(watchRemoval),
   before("facts").wrap(onKeysKnown, (newer, m, live) => {
     if (withholdsStatements(live.basis.manifest)) newer(m, live);

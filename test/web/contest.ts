@@ -2,6 +2,7 @@
 import type { Operations } from "../../src/api/operations/index.ts";
 import {
   boardOf,
+  closingOf,
   leadersOf,
   partOf,
   rankingOf,
@@ -178,9 +179,12 @@ export function fakeContest(options: ContestOptions): FakeContest {
       type: "board",
       board: { ...board, rows: board.rows.slice(0, top) },
     }),
-    "board-part": ({ filter, from, count }: Operations["board-part"]["request"]) => ({
+    "board-part": ({ filter, from, count, withClosing }: Operations["board-part"]["request"]) => ({
       type: "board-part",
-      part: partOf(board, own, filter, from, count),
+      part: {
+        ...partOf(board, own, filter, from, count),
+        ...(withClosing && { closing: closingOf(rankingOf(fold, hiddenFrom), fold) }),
+      },
     }),
     "solutions-state": { type: "solutions-state", state: "unpublished" },
     season: { type: "season", season: null },

@@ -3,6 +3,7 @@ import process from "node:process";
 import type { Command } from "commander";
 import { setInterval } from "../../../system/clock/index.ts";
 import type { ConfirmationProgress } from "../../../sessions/index.ts";
+import type { CheckProgress } from "../../../src/api/views/index.ts";
 import { confirmationsText } from "../../../protocol/model/confirmation-counts.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
 import { FORCE_HELP, sendAdminCommand, sendIrreversibleCommand } from "../../support/admin-commands.ts";
@@ -20,6 +21,8 @@ interface FinalizeOptions extends SharedOptions {
   readonly acceptTimes?: true;
   readonly force?: true;
 }
+
+type Progress = ConfirmationProgress & { readonly checking?: CheckProgress };
 
 /** A terminal's line is redrawn, whereas a log gets a new line each time. */
 const REDRAW_MS = 500;
@@ -81,7 +84,7 @@ async function acceptTimes(options: SharedOptions): Promise<void> {
 }
 
 /** Undefined if the node does not answer, for instance because an earlier release is still running. */
-async function progressAt(options: SharedOptions): Promise<ConfirmationProgress | undefined> {
+async function progressAt(options: SharedOptions): Promise<Progress | undefined> {
   return await withApi(options, async (api) => await api.call("confirmations", {})).catch(
     warnUnknown("how many verdicts are confirmed"),
   );
@@ -93,13 +96,13 @@ function showProgress(options: SharedOptions): () => void {
   let state: "empty" | "drawn" | "stopped" = "empty";
   const draw = async (): Promise<void> => {
     const progress = await progressAt(options);
-    if (state === "stopped" || progress === undefined || progress.waiting === 0) return;
-    if (state === "empty")
+    if (state === "stopped" || progress === undefined) return;
+    const line = lineFor(progress);
+    if (line === undefined) return;
+    if (state === "empty" && progress.checking === undefined)
       process.stderr.write("confirming the verdicts; to finalize without that, add --skip-confirmations\n");
     state = "drawn";
-    process.stderr.write(
-      isTTY ? CLEAR_LINE + fitted(progressLine(progress), columns() - 1) : `${progressLine(progress)}\n`,
-    );
+    process.stderr.write(isTTY ? CLEAR_LINE + fitted(line, columns() - 1) : `${line}\n`);
   };
   const timer = setInterval(() => void draw(), isTTY ? REDRAW_MS : LOG_LINE_MS);
   return () => {
@@ -109,10 +112,20 @@ function showProgress(options: SharedOptions): () => void {
   };
 }
 
+/** Undefined if the node waits for nothing that can be counted. */
+export function lineFor(progress: Progress): string | undefined {
+  if (progress.checking === undefined) return progress.waiting === 0 ? undefined : progressLine(progress);
+  const { done, total } = progress.checking;
+  return `${barOf(done, total)} checking the final results: ${done} of ${counted(total, "team")}`;
+}
+
 export function progressLine(progress: ConfirmationProgress): string {
   const { confirmed, verdicts } = progress;
-  const bar = "#".repeat(Math.floor((BAR_WIDTH * confirmed) / Math.max(1, verdicts))).padEnd(BAR_WIDTH, "-");
-  return `[${bar}] ${confirmed} of ${verdicts}, ${waitText(progress)}`;
+  return `${barOf(confirmed, verdicts)} ${confirmed} of ${verdicts}, ${waitText(progress)}`;
+}
+
+function barOf(done: number, total: number): string {
+  return `[${"#".repeat(Math.floor((BAR_WIDTH * done) / Math.max(1, total))).padEnd(BAR_WIDTH, "-")}]`;
 }
 
 function waitText({ waitsFor, waiting, remainingMs }: ConfirmationProgress): string {

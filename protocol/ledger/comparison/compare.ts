@@ -14,6 +14,7 @@ import {
   type Loss,
   newStandings,
   type RankChange,
+  rankingOf,
   recordTeam,
   type Team,
 } from "../../contest/index.ts";
@@ -261,7 +262,7 @@ function* independentBoard(
     unranked += submissions.length;
     if (unranked < SUBMISSIONS_PER_STEP) continue;
     // The standings keep the rows that they have worked out.
-    boardOf(standings, null);
+    rankingOf(standings, null);
     unranked = 0;
     yield;
   }

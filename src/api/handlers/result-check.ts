@@ -16,6 +16,7 @@ import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { encodeMessage, type NodeId, requestIdOf } from "../../../protocol/model/index.ts";
 import { isClosed, type ParticipantState, type SubmissionView, refusalOf } from "../../../sessions/index.ts";
+import type { CheckProgress } from "../views/index.ts";
 
 const SLICE_MS = 10;
 /** The keys of frozen verdicts normally follow an unfreeze within seconds. */
@@ -28,6 +29,14 @@ interface Attempt {
 }
 
 const attempts = new WeakMap<Ledger, Attempt>();
+/** How many steps the running comparison has taken. It takes one for each team, and then a few more. */
+const stepCounts = new WeakMap<Ledger, { count: number }>();
+
+/** Undefined unless the final results are being checked now. */
+export function checkProgressOf(ledger: Ledger): CheckProgress | undefined {
+  const [steps, total] = [stepCounts.get(ledger), ledger.standings.teams.size];
+  return steps && { done: Math.min(steps.count, total), total };
+}
 
 /** What the comparison depends on. Practice after the end changes none of it. */
 function inputsOf({ standings, facts, secrecy, administration: { claims }, pending }: Ledger): readonly unknown[] {
@@ -51,11 +60,17 @@ function isCurrent(ledger: Ledger, inputs: readonly unknown[]): boolean {
 
 async function compareInSlices(ledger: Ledger, inputs: readonly unknown[]): Attempt["outcome"] {
   const steps = comparisonSteps(ledger);
-  for (await nextTurn(); isCurrent(ledger, inputs); await nextTurn()) {
-    for (const endMs = monotonicTime() + SLICE_MS; monotonicTime() < endMs; ) {
-      const step = steps.next();
-      if (step.done === true) return step.value;
+  const taken = { count: 0 };
+  stepCounts.set(ledger, taken);
+  try {
+    for (await nextTurn(); isCurrent(ledger, inputs); await nextTurn()) {
+      for (const endMs = monotonicTime() + SLICE_MS; monotonicTime() < endMs; taken.count += 1) {
+        const step = steps.next();
+        if (step.done === true) return step.value;
+      }
     }
+  } finally {
+    if (stepCounts.get(ledger) === taken) stepCounts.delete(ledger);
   }
   if (attempts.get(ledger)?.inputs === inputs) attempts.delete(ledger);
   return undefined;

@@ -19,6 +19,7 @@ import { withMachineNames } from "../handlers/guarded.ts";
 import { openItemsAt } from "../handlers/open-items/list.ts";
 import { settle } from "../handlers/ordering.ts";
 import { pupilsAt } from "../handlers/pupils.ts";
+import { checkProgressOf } from "../handlers/result-check.ts";
 
 export const CLASSROOM_HANDLERS: Handlers<Omit<typeof CLASSROOM_OPERATIONS, "caveats" | "blockers">, Context> = {
   classroom: async (context) => ({ type: "classroom", ...(await classroomOf(context)) }),
@@ -43,7 +44,11 @@ export const CLASSROOM_HANDLERS: Handlers<Omit<typeof CLASSROOM_OPERATIONS, "cav
     hasStandby: node.organizing.organizers().length > 1,
   }),
   "kept-backup": ({ dataDirectory }) => ({ type: "kept-backup", kept: keptBackupIn(rootOf(dataDirectory)) }),
-  confirmations: ({ state }) => ({ type: "confirmations", ...confirmationProgress(state, startedContest(state)) }),
+  confirmations: ({ state }) => {
+    const live = startedContest(state);
+    const checking = checkProgressOf(live.ledger);
+    return { type: "confirmations", ...confirmationProgress(state, live), ...(checking && { checking }) };
+  },
   settle: async (context, { blocker, force, despite }) =>
     await settle(context, blocker, { force, ...(despite && { despite }) }),
   "rejudge-and-apply": async ({ node }, request) => ({

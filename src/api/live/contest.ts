@@ -12,7 +12,14 @@ import {
   standingsView,
   statusOf,
 } from "../../../sessions/index.ts";
-import { filterChoicesIn, packed, partOf, partOfRanking, wholeBoardOf } from "../../../protocol/contest/index.ts";
+import {
+  closingOf,
+  filterChoicesIn,
+  packed,
+  partOf,
+  partOfRanking,
+  wholeBoardOf,
+} from "../../../protocol/contest/index.ts";
 import { sharedHistory } from "../handlers/board-history.ts";
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
 import { guestFolderOf, languagesOf, problemFile, renderPage } from "../handlers/problem-page.ts";
@@ -110,7 +117,7 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
     if (!request.packed) return { type: "standings", standings };
     return { type: "standings", standings: null, packed: standings && packed(standings) };
   },
-  "board-part": ({ node, state, guest }, { from, count, filter, full }) => {
+  "board-part": ({ node, state, guest }, { from, count, filter, full, withClosing }) => {
     const ranking = rankingOf(state, full && guest === null);
     if (ranking === null) return { type: "board-part", part: null };
     // A teacher searches for real names, and the log has only pseudonyms.
@@ -118,7 +125,8 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
     const part = needsNames
       ? partOf(node.named(wholeBoardOf(ranking)), node.id, filter, from, count)
       : partOfRanking(ranking, guest ?? node.id, filter, from, count);
-    return { type: "board-part", part };
+    const closing = withClosing ? closingOf(ranking, startedContest(state).ledger.standings) : undefined;
+    return { type: "board-part", part: closing === undefined ? part : { ...part, closing } };
   },
   "board-filters": ({ state }) => {
     const ranking = rankingOf(state);

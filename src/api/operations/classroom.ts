@@ -7,7 +7,7 @@ import { DURATION_MS_MAX } from "../../../protocol/model/messages/manifest.ts";
 import type { Classroom, FailedTest } from "../handlers/classroom.ts";
 import type { TeamTimes } from "../handlers/team-times.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
-import { FAILED_TESTS, type Pupil } from "../views/index.ts";
+import { type CheckProgress, FAILED_TESTS, type Pupil } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { rowLimit } from "./overview.ts";
 import { integer, nodeId, ofSubmission, overruling, problem, text } from "./schemas.ts";
@@ -52,7 +52,7 @@ export const CLASSROOM_OPERATIONS = {
   "kept-backup": { reply: typed<{ type: "kept-backup"; kept: KeptBackup | null }>(), allow: ["owner"] },
   /** How many verdicts the organizer's machines have confirmed. Only those machines know what is left to wait for. */
   confirmations: {
-    reply: typed<{ type: "confirmations" } & ConfirmationProgress>(),
+    reply: typed<{ type: "confirmations"; checking?: CheckProgress } & ConfirmationProgress>(),
     allow: ["organizer", "socket"],
     invalidatedBy: ["verdicts-confirmed", "caught-up", "contest-changed", "phase-changed"],
   },

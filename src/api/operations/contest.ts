@@ -162,6 +162,7 @@ export const CONTEST_OPERATIONS = {
       count: integer(0, PART_ROWS_MAX),
       filter: v.optional(rowFilter),
       full: flag,
+      withClosing: flag,
     }),
     reply: typed<{ type: "board-part"; part: BoardPart | null }>(),
     allow: ["guest", "organizer"],

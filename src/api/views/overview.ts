@@ -19,6 +19,12 @@ export interface ActivityView {
   readonly leaders: BoardPart | null;
 }
 
+/** How many teams' final results this machine has checked. Ranking them comes after the last one. */
+export interface CheckProgress {
+  readonly done: number;
+  readonly total: number;
+}
+
 export interface ProblemStatistics {
   readonly problem: string;
   readonly buckets: readonly Bucket[];

@@ -23,6 +23,7 @@ export function ConfirmationProgress() {
         {stuck.length > 0 && words.stuck}
       </p>
       {waiting > 0 && <progress class="progress" value={confirmed} max={verdicts} aria-label={words.progress} />}
+      {progress.checking && <p>{words.checking(progress.checking.done, progress.checking.total)}</p>}
       {stuck.length > 0 && (
         <ul>
           {stuck.map(({ submission, reason }) => (

@@ -1,37 +1,42 @@
 /** `/thanks`: the public closing page with statistics, the winner and the audit command. */
-import { useEffect } from "preact/hooks";
-import { boardOf } from "../../../protocol/contest/index.ts";
+import { signal, useSignal } from "@preact/signals";
+import { type BoardPart, type Closing, closingOf, rankingOf, sectionsOf } from "../../../protocol/contest/index.ts";
 import { archiveNameOf } from "../../../protocol/contest/export/index.ts";
 import { ResultsAge } from "../../board/results-age.tsx";
 import { CopyButton } from "../../parts/copy-button.tsx";
+import { useBoardPart } from "../../state/board-part.ts";
 import { isClass } from "../../state/classroom.ts";
 import { hello, status } from "../../state/contest.ts";
-import { refreshStandings, standings } from "../../state/standings.ts";
+import { isPaged, standings } from "../../state/standings.ts";
 import { thanksTexts } from "../../texts/en/thanks.ts";
 import { resource } from "../../resource.ts";
-import { sectionsOf } from "../../../protocol/contest/index.ts";
 
 const peers = resource("peers", {});
 
+const request = signal({ from: 0, count: 0, withClosing: true });
+
+/** This page is public, so it respects the freeze. */
+function useClosing(): Closing | undefined {
+  const part = useSignal<BoardPart | null>(null);
+  useBoardPart(request, part);
+  if (isPaged.value) return part.value?.closing;
+  const known = standings.value;
+  return known === null ? undefined : closingOf(rankingOf(known.fold, known.hiddenFrom), known.fold);
+}
+
 export function ThanksView() {
   const words = thanksTexts();
-  useEffect(refreshStandings, []);
-  const known = standings.value;
+  const closing = useClosing();
   const contest = status.value;
-  if (known === null || contest === null) return <div class="empty" aria-busy="true" />;
-  // This page is public, so it respects the freeze.
-  const { rows } = boardOf(known.fold, known.hiddenFrom);
+  if (closing === undefined || contest === null) return <div class="empty" aria-busy="true" />;
+  const { winners, unlistedWinners } = closing;
   const judges = peers.value?.peers.filter(({ cluster }) => cluster !== null).length ?? 0;
   const numbers = [
-    { count: isClass.value ? 0 : known.fold.teams.size, text: words.teams },
-    { count: [...known.fold.submissions.values()].flat().length, text: words.submissions },
-    { count: rows.reduce((sum, { solved }) => sum + solved, 0), text: words.solved },
+    { count: isClass.value ? 0 : closing.teams, text: words.teams },
+    { count: closing.submissions, text: words.submissions },
+    { count: closing.solved, text: words.solved },
     { count: judges, text: words.machines },
   ].filter(({ count }) => count > 0);
-  const winners =
-    known.hiddenFrom === null
-      ? rows.filter(({ rank, solved, pointsMicros }) => rank === 1 && solved + pointsMicros > 0)
-      : [];
   const command = `dikast audit ${archiveNameOf(contest.name ?? "")} --contest ${contest.contest} --reexecute 20`;
   return (
     <div class="sheet thanks">
@@ -43,7 +48,8 @@ export function ThanksView() {
           <strong>{own.map(({ displayName }) => displayName).join(", ")}</strong>
         </p>
       ))}
-      <ResultsAge isFrozen={known.hiddenFrom !== null} />
+      {unlistedWinners > 0 && <p>{words.moreWinners(unlistedWinners)}</p>}
+      <ResultsAge isFrozen={closing.isFrozen} />
       <ul class="thanks-numbers">
         {numbers.map(({ count, text }) => (
           <li key={text(count)}>

@@ -13,6 +13,7 @@ export const thanksTexts = translated("thanks", {
   check: "Verify the results",
   checkMore: "Anyone with the archive can audit the contest offline:",
   winner: "First place",
+  moreWinners: (count: number) => `${count} more ${count === 1 ? "shares" : "share"} first place.`,
   print: "Print",
   back: "Back",
 });

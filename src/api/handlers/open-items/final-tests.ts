@@ -15,6 +15,8 @@ const POLL_MS = 200;
 
 export function holdsFinalTests(node: ServiceNode): boolean {
   if (node.state.live === null || !node.organizing.isOrganizer) return false;
+  // The items are about every guest, which takes a moment in a crowd.
+  if (problemsWithPretests(node.state.live.ledger).length === 0) return false;
   return missingItems(attendanceAt(node)).some(({ holdsTestsUntil }) => holdsTestsUntil !== undefined);
 }
 

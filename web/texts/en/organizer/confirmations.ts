@@ -14,6 +14,7 @@ export const confirmationTexts = translated("organizer/confirmations", {
     log: (time: string) =>
       `The contestants' machines that record the results do not answer. This machine takes over in about ${time}.`,
   },
+  checking: (done: number, total: number) => `Checking the final results: ${done} of ${counted(total, "team")}.`,
   stuck: "These cannot be confirmed at the moment:",
   skip: "Finalize without the remaining confirmations. A false verdict could then become final.",
   corrections: "Corrected verdicts",
