@@ -26,7 +26,10 @@ function nearest(program: Command, parent: Command, word: string): readonly stri
   const least = Math.min(Math.ceil(word.length / 3), ...all.map(distanceOf));
   const best = all.filter((command) => distanceOf(command) === least);
   const siblings = best.filter((command) => command.parent === parent);
-  const names = (siblings.length > 0 ? siblings : best).map((each) => preferredNameOf(each) ?? wordsOf(each).join(" "));
+  // `contest status` means `status`, and not `mail status`.
+  const topLevel = best.filter((command) => command.parent === program);
+  const likeliest = [siblings, topLevel].find((commands) => commands.length > 0) ?? best;
+  const names = likeliest.map((command) => preferredNameOf(command) ?? wordsOf(command).join(" "));
   return [...new Set(names)].slice(0, SUGGESTIONS_MAX);
 }
 
