@@ -20,7 +20,7 @@ const WRITTEN = 3;
 
 /** These fields are private to yazl; `test/problems/packages/zip-batches.test.ts` fails if they change. */
 interface Entries {
-  entries: { readonly state: number }[];
+  entries: { readonly state: number; doFileDataPump: unknown }[];
 }
 
 /**
@@ -46,6 +46,8 @@ export async function* zipFiles(files: Iterable<ZipInput> | AsyncIterable<ZipInp
       yield piece as Uint8Array;
       if (inner.entries.at(-1)?.state === WRITTEN) break;
     }
+    // The central directory needs the entries, but not this function, which holds the file and 16 kB of zlib's output.
+    for (const entry of inner.entries) entry.doFileDataPump = undefined;
     written.push(...inner.entries.splice(0));
   }
 

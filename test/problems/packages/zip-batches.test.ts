@@ -23,3 +23,11 @@ test("zip: it writes before it has taken all files", async () => {
   await zipFiles(files).next();
   assert.ok(files.toArray().length > 150);
 });
+
+const holdsFile = (entry) => Object.values(entry).some((field) => typeof field === "function");
+
+test("zip: it lets go of the files that it has written", async (t) => {
+  const { mock } = t.mock.method(ZipFile.prototype, "end");
+  await buffer(zipFiles(filesOf(70)));
+  assert.equal(mock.calls[0].this.entries.filter(holdsFile).length, 6);
+});
