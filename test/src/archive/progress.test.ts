@@ -39,7 +39,7 @@ test("export: a slow one reports each step, but only to a caller that has asked"
   async function updatesOf(request) {
     const updates = [];
     await settle(
-      service.call("download", { what: "submissions", ...request }, { onProgress: (update) => updates.push(update) }),
+      service.call("download", { what: "archive", ...request }, { onProgress: (update) => updates.push(update) }),
     );
     return updates;
   }
@@ -48,4 +48,8 @@ test("export: a slow one reports each step, but only to a caller that has asked"
   assert.deepEqual([...new Set(updates.map(({ step }) => step))], ["log", "sources"]);
   assert.ok(updates.every(({ done, total }) => done <= total));
   assert.deepEqual(updates.at(-1), { type: "export-progress", step: "sources", done: 1, total: 1 });
+
+  // A zip does not read the log.
+  const zipped = await updatesOf({ what: "submissions", withProgress: true });
+  assert.deepEqual([...new Set(zipped.map(({ step }) => step))], ["sources", "writing"]);
 });
