@@ -7,7 +7,7 @@ import { timeoutSignal } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { submissionsBy } from "../../../protocol/ledger/submission-index.ts";
 import type { LedgerSubmission } from "../../../protocol/ledger/submission.ts";
-import type { NodeId } from "../../../protocol/model/index.ts";
+import type { NodeId, Verdict } from "../../../protocol/model/index.ts";
 import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
 import { GUEST_LIST_MAX } from "../operations/requests.ts";
 import type { Usage } from "../operations/solutions.ts";
@@ -19,7 +19,7 @@ const QUEUED_MAX = 200;
 const REMEMBERED_MAX = 100_000;
 const RUN_MS_MAX = 600_000;
 /** A program that was stopped at a limit has no exact figures, and would take longest to run again. */
-const MEASURED: ReadonlySet<string> = new Set(["AC", "WA", "RTE"]);
+const MEASURED: ReadonlySet<Verdict> = new Set<Verdict>(["AC", "WA", "RE"]);
 
 interface Meter {
   /** Null if the run has failed or has given another verdict. */

@@ -101,6 +101,15 @@ test("solutions: an exam publishes none", async (t) => {
   await assert.rejects(room.call("publish-solutions"), /exam's solutions/);
 });
 
+test("upsolving: a runtime error has exact figures too", async (t) => {
+  const { room, rival, order } = await ended(t);
+  await order({ type: "finalize" });
+  const crashed = await rival.submit("// @FAKE@ exit 1\n");
+  await room.judged(crashed);
+  assert.equal(room.node.state.live.ledger.submissions.get(crashed).verdict.statement.verdict, "RE");
+  assert.ok(crashed in (await whenMeasured(room, () => rival.call("usage"))).usage);
+});
+
 test("upsolving: figures are exact once the tests are public, and a solve in practice is marked", async (t) => {
   const { room, winner, rival, accepted, order } = await ended(t);
   assert.deepEqual((await winner.call("usage")).usage, {});
