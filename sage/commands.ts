@@ -9,6 +9,7 @@ import { type Instant, type NodeId, unreachable } from "../protocol/model/index.
 import type { SageCommand, SageReply } from "./types.ts";
 import { hasParticipants } from "./opening.ts";
 import { askForAdmissions, isEnrolled, ban, enroll, newcomerRefusal } from "./registration.ts";
+import { reservationRefusal, reserveNames } from "./reserved-names.ts";
 import { followMemberList, openContest } from "./member-list-agreement.ts";
 import { giveBack, NO_AUTHORITY, reclaim, transfer } from "./authority.ts";
 import { scheduleContest, scheduleOpening } from "./schedule.ts";
@@ -26,6 +27,9 @@ export function onCommand(s: Sage, command: SageCommand): SageReply {
     case "offer-divisions":
       s.divisionChoices = command.choices;
       return { type: "done" };
+    case "reserve-names":
+      reserveNames(s, command.names);
+      return { type: "done" };
     case "follow-member-list":
       followMemberList(s, command.certificate);
       scheduleContest(s);
@@ -38,7 +42,8 @@ export function onCommand(s: Sage, command: SageCommand): SageReply {
       return takeOwnSeatBack(s, command);
     case "check-newcomer": {
       if (!isSage(s)) return NO_AUTHORITY;
-      const refusal = newcomerRefusal(s, command.displayName, command.node);
+      const { displayName, node } = command;
+      const refusal = newcomerRefusal(s, displayName, node) ?? reservationRefusal(s, displayName, node);
       return refusal === undefined ? { type: "done" } : { type: "newcomer-refused", ...refusal };
     }
     case "enroll":

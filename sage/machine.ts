@@ -136,6 +136,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     heardAt: new Map(),
     stopped: new Set(),
     carriers: new Map(),
+    reservedNames: new Map(),
     closed: false,
     decidedStart: null,
     guestSeenAt: Number.NEGATIVE_INFINITY,

@@ -55,6 +55,7 @@ import {
 import { statementKeyOf } from "../protocol/model/secrecy.ts";
 import { withholdsStatements } from "../protocol/model/messages/manifest.ts";
 import { refusalOf, refuse, removedReason } from "./refusals.ts";
+import { reservationRefusal } from "./reserved-names.ts";
 
 export { LOGIN_DROPPED, nameConflict, newcomerRefusal, refusalOf, refuse, type Refused } from "./refusals.ts";
 
@@ -92,7 +93,7 @@ export function onRegister(s: Sage, original: Register, node: NodeId): void {
     return;
   }
 
-  const refusal = refusalOf(s, request, node);
+  const refusal = refusalOf(s, request, node) ?? reservationRefusal(s, request.displayName, node);
   if (refusal !== undefined) {
     send(s, node, "rejected", { node, ...refusal });
     s.effects.push({ type: "notify", notice: { type: "rejected", node, ...refusal } });

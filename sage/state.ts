@@ -88,6 +88,8 @@ export interface Sage {
   readonly teamNodes: Map<NodeId, NodeId>;
   /** The names that are taken, by each of their `lookAlikeKeys`. */
   readonly names: Map<string, NodeId>;
+  /** The nodes for which a name is kept, by the same keys. Its node keeps this current. */
+  readonly reservedNames: Map<string, readonly NodeId[]>;
   /** The addresses of registered nodes, and when each was last heard. */
   readonly addresses: Map<NodeId, readonly string[]>;
   readonly heardAt: Map<NodeId, Instant>;

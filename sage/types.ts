@@ -113,6 +113,8 @@ export type SageCommand =
   | { readonly type: "guest-waiting" }
   /** The organizer has edited the divisions from which people choose. */
   | { readonly type: "offer-divisions"; readonly choices: readonly string[] }
+  /** Keeps these names for the nodes of a club's members, in place of the earlier ones. */
+  | { readonly type: "reserve-names"; readonly names: readonly ReservedName[] }
   /** Whether the times, the name and the size of the contest let this guest in. It changes nothing. */
   | { readonly type: "check-newcomer"; readonly node: NodeId; readonly displayName: string }
   /** Admits teams of the organizer's roster as guests, whatever the registration policy, or renames known teams. */
@@ -165,3 +167,9 @@ export type SageNotice =
 export type SageEvent = Event<SageCommand>;
 export type SageEffect = Effect<SageNotice, SageReply>;
 export type { PeerAddresses };
+
+export interface ReservedName {
+  readonly name: string;
+  /** These may register with it. */
+  readonly nodes: readonly NodeId[];
+}

@@ -66,6 +66,7 @@ const SAGE_COMMANDS: ReadonlySet<string> = new Set([
   "enroll",
   "guest-waiting",
   "offer-divisions",
+  "reserve-names",
   "check-newcomer",
   "transfer",
   "give-back",

@@ -192,6 +192,11 @@ export class HostProcess {
       .catch((error: unknown) => {
         if (!run.isEnding) logFailure("follow the club to its next round")(error);
       });
+    run.ready
+      .then(async () => await this.#inheritChoices(run), handledElsewhere)
+      .catch((error: unknown) => {
+        if (!run.isEnding) logFailure("take over the last round's balloons, printing and mail")(error);
+      });
     return run;
   }
 
@@ -234,6 +239,12 @@ export class HostProcess {
     const contest = await followNextRound(node, stopped);
     const next = await this.options.resume(contest, plan.settings);
     if (this.runIn(next.settings.dataDirectory) === undefined) await this.opener.start(next);
+  }
+
+  async #inheritChoices({ node }: ContestRun): Promise<void> {
+    const isOwnRound = node?.organized?.previousRound !== undefined && node.organized.nodeKeys === undefined;
+    if (!isOwnRound || node.isReadOnly || node.state.live !== null) return;
+    await (await import("./round-choices.ts")).inheritChoices(this, node);
   }
 
   async #move(

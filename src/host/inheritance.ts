@@ -14,8 +14,10 @@ import { whileReading } from "./reading.ts";
 
 /** Marks a machine that was a standby of an earlier contest, and had not been removed. */
 const FOLLOWER_PREFIX = "may-follow/";
+/** Marks a round that has taken over the last one's switches, so that what is turned off in it stays off. */
+export const INHERITED_KEY = "inherited-choices";
 const KEPT_PREFIXES = ["name/", "place/", "enrollment/", VENUE_PREFIX, FOLLOWER_PREFIX];
-const KEPT_KEYS = new Set(["recovery-key-shown", "late-work", STUN_KEY, ...MAIL_SETTINGS_KEYS]);
+const KEPT_KEYS = new Set(["recovery-key-shown", "late-work", STUN_KEY, INHERITED_KEY, ...MAIL_SETTINGS_KEYS]);
 
 /** Whether this is one of the desk's entries that do not depend on the problems, apart from the people's. */
 export function isKeptEntry(key: string): boolean {

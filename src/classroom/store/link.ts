@@ -11,9 +11,9 @@ import { stateFile } from "../../../system/files/index.ts";
 import { supports } from "../../../protocol/model/index.ts";
 import { contestsIn, rootOf } from "../../node/config/index.ts";
 import type { LwwMap } from "../../node/desk/index.ts";
-import type { Roster, TeamRecord, TeamStore } from "../../node/roster/index.ts";
+import type { Roster, RosterNode, TeamRecord, TeamStore } from "../../node/roster/index.ts";
 import { followRegistry, notifyFollowers, readRegistry, saveEdit } from "./file.ts";
-import { admitNewcomers } from "./newcomers.ts";
+import { admitNewcomers, namesOfNodes } from "./newcomers.ts";
 import { withNames } from "./pseudonyms.ts";
 import {
   adoptPerson,
@@ -65,6 +65,7 @@ export interface LinkOptions {
   readonly desk: LwwMap;
   readonly store: TeamStore;
   readonly roster: Roster;
+  readonly command: RosterNode["command"];
   readonly isOrganizer: () => boolean;
   readonly onError: (error: unknown) => void;
 }
@@ -180,7 +181,7 @@ export class ClassLink {
   }
 
   async #follow(): Promise<void> {
-    const { contest, dataDirectory, machine, roster, isOrganizer } = this.#options;
+    const { contest, dataDirectory, machine, roster, command, isOrganizer } = this.#options;
     if (!isOrganizer() || !supports(machine.manifest() ?? {}, "teams")) return;
     const initial = INITIAL_FILE.read(dataDirectory)?.id;
     let registry = readRegistry(this.root);
@@ -192,6 +193,8 @@ export class ClassLink {
     const record = registry.classes.get(registry.contests.get(contest) ?? "");
     if (record === undefined) return;
     if (record.kind === "club" && this.#hasEnded) registry = await this.#admitNewcomers(registry, record.id);
+    if (record.kind === "club" && machine.sage() != null)
+      await command({ type: "reserve-names", names: namesOfNodes(registry, record.id) });
     const link = { record, hidesNames: this.#link()?.hidesNames ?? (initial !== undefined && record.kind === "class") };
     await roster.rewrite(async (teams, hasStarted) => await this.#update(registry, link, teams, hasStarted));
     if (initial !== undefined) INITIAL_FILE.remove(dataDirectory);

@@ -1,11 +1,12 @@
 /** Each contestant of a club's round becomes a member, with the name and the password that she had there. */
-import { hashOfText } from "../../../protocol/model/index.ts";
+import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
 import { type Login, newSecretKey, passwordFields, RETIRED, type TeamRecord } from "../../node/roster/index.ts";
 import { contactOf } from "../rules/roster/index.ts";
 import {
   CLASS_PEOPLE_MAX,
   isMember,
   isPerson,
+  membersOf,
   peopleOf,
   type Person,
   PERSON_CHARACTERS_MAX,
@@ -47,6 +48,14 @@ function isNewcomer(registry: Registry, club: string, { team, login }: Entrant):
   if (team.person !== undefined || team.isErased === true || login?.issue === RETIRED) return false;
   const person = personBehind(registry, team.id);
   return person === undefined || (isPerson(person) && person.places[club] === undefined);
+}
+
+/** The names of the members who come with a node, each with all the keys that she has had. */
+export function namesOfNodes(registry: Registry, club: string): readonly { name: string; nodes: NodeId[] }[] {
+  const keys = Map.groupBy(registry.teams.keys(), (team) => personBehind(registry, team)?.id);
+  return membersOf(registry, club)
+    .filter(({ hasNode }) => hasNode)
+    .map(({ id, name }) => ({ name, nodes: (keys.get(id) ?? []) as NodeId[] }));
 }
 
 function loginKey({ username, password }: Pick<Login, "username" | "password">): string {

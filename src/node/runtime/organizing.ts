@@ -97,7 +97,17 @@ export class Organizing {
     this.roster = new Roster({ machine, store, dataDirectory, command, appearance, isOrganizer, onError });
 
     const { desk, roster } = this;
-    this.classLink = new ClassLink({ contest, dataDirectory, machine, desk, store, roster, isOrganizer, onError });
+    this.classLink = new ClassLink({
+      contest,
+      dataDirectory,
+      machine,
+      desk,
+      store,
+      roster,
+      command,
+      isOrganizer,
+      onError,
+    });
     this.divisionChoices = new DivisionChoices({ machine, command, desk, own: () => divisionChoicesIn(dataDirectory) });
     this.seasons = new Seasons({
       contest,

@@ -62,6 +62,16 @@ export class Venue {
     return (await this.#asked.reply) ?? this.#onDesk();
   }
 
+  /** What the organizer has switched herself, as opposed to what contest.yaml says. */
+  choices(): ReadonlyMap<VenueService, boolean> {
+    const choices = new Map<VenueService, boolean>();
+    for (const service of SERVICES) {
+      const noted = this.#options.desk.get(VENUE_PREFIX + service)?.value;
+      if (noted === "on" || noted === "off") choices.set(service, noted === "on");
+    }
+    return choices;
+  }
+
   async set(service: VenueService, isOn: boolean, by: string): Promise<void> {
     await this.#options.desk.write(VENUE_PREFIX + service, isOn ? "on" : "off", by);
   }

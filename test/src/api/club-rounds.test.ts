@@ -11,7 +11,9 @@ import { admitNewcomers } from "../../../src/classroom/store/newcomers.ts";
 import { teamsFor } from "../../../src/classroom/store/teams.ts";
 import { newKey, secretBytes } from "../../../src/guest-client/key.ts";
 import { depositKey, unlockKey } from "../../../src/guest-client/login.ts";
+import { inheritChoices } from "../../../src/host/round-choices.ts";
 import { saveMembership, SCHEDULE_FILE } from "../../../src/node/config/index.ts";
+import { defaultDetails } from "../../../src/node/roster/index.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
 const YAML = "name: Round\nproblems: [sum]\nevaluators: organizers\nduration: 1m\n";
@@ -133,6 +135,58 @@ test("club: a member with a node: no login takes her name in the next round, unt
   assert.deepEqual(names(), ["Bo"]);
   resetPerson(registry, ada, "");
   assert.deepEqual(names(), ["Ada", "Bo"]);
+});
+
+test("club: a member with a node: her name waits for her key, until she is given a password", async (t) => {
+  const room = await memoryNode(t, YAML);
+  const [bob, eve] = [guestNamed("Bob"), guestNamed("Eve")];
+  const edit = async (work) => await room.settle(editRegistry(room.dataDirectory, work));
+  await edit((registry) => {
+    const { id } = createClass(registry, "Tuesday", "club");
+    registry.contests.set(room.node.contest, id);
+    const nodes = Object.entries({ Bob: bob, Eve: eve }).map(([name, key]) => ({ id: key.id, name }));
+    const entrants = nodes.map((team) => ({
+      team: { ...defaultDetails(team.name, null), ...team },
+      login: null,
+      isNode: true,
+    }));
+    admitNewcomers(registry, id, entrants);
+  });
+  const stranger = await room.browserOf(guestNamed("stranger"));
+  for (const name of ["Bob", "bob"])
+    await assert.rejects(stranger.register(name), { code: "DIKAST_REJECTED_NAME_TAKEN", message: /member's node/ });
+  assert.equal((await (await room.browserOf(bob)).register("Bob")).name, "Bob");
+
+  await edit((registry) => resetPerson(registry, personNamed(registry, "Eve"), ""));
+  assert.ok((await room.call("roster")).teams.some(({ name, username }) => name === "Eve" && username === "Eve"));
+});
+
+test("club: the next round: it takes over balloons, printing and mail once", async (t) => {
+  const [last, next] = [await memoryNode(t, YAML), await memoryNode(t, `${YAML}balloons: false\n`)];
+  const root = last.dataDirectory;
+  await last.settle(saveMembership(root, { role: "sage", contest: last.node.contest, sages: [], token: null }));
+  const server = {
+    server: "127.0.0.1:1",
+    from: "club@example.org",
+    username: "club",
+    password: "secret",
+    perMinute: 7,
+  };
+  const { venue, mail } = last.node.organizing;
+  await last.settle(
+    Promise.all([venue.set("balloons", true, ""), venue.set("printing", false, ""), mail.configure(server)]),
+  );
+
+  const host = { options: { root }, opener: { withNode: async (_round, use) => await use(last.node) } };
+  const { organizing } = next.node;
+  const start = async () =>
+    await next.settle(inheritChoices(host, { organizing, organized: { previousRound: last.node.contest } }));
+  await start();
+  assert.deepEqual(await organizing.venue.services(), { balloons: true, printing: false });
+  assert.deepEqual(organizing.mail.settings, server);
+  await next.settle(organizing.mail.turnOff());
+  await start();
+  assert.equal(organizing.mail.isOn, false);
 });
 
 test("club: a member's node registers for another club's round: it stays, and then joins that club too", async (t) => {

@@ -65,7 +65,7 @@ async function machineOf(t, desk = new LwwMap(new MemoryStore(), () => {})) {
   const link = new ClassLink({
     contest: "quiz",
     dataDirectory: root,
-    machine: { participant: own, manifest: () => ({ protocol: own.protocol }) },
+    machine: { participant: own, sage: () => null, manifest: () => ({ protocol: own.protocol }) },
     desk,
     store,
     roster,

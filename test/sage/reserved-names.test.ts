@@ -1,0 +1,27 @@
+/** A name waits for the node of a club's member. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ada, bea, cyd, LoneSage } from "./lone-sage.ts";
+
+const namesAt = (sage) => sage.registrations().map(({ displayName }) => displayName);
+
+test("reserved names: a newcomer who comes first is refused, and the member gets in", () => {
+  const sage = new LoneSage();
+  sage.command({ type: "reserve-names", names: [{ name: "Bob", nodes: [bea.id] }] });
+  sage.register(ada, { displayName: "BOB" });
+  assert.equal(sage.sent("rejected").code, "name-taken");
+  sage.register(bea, { displayName: "Bob" });
+  assert.deepEqual(namesAt(sage), ["Bob"]);
+});
+
+test("reserved names: a node that has the name already keeps it, and a withdrawn one is free", () => {
+  const sage = new LoneSage();
+  sage.register(ada, { displayName: "Bob" });
+  sage.command({ type: "reserve-names", names: ["Bob", "Eve"].map((name) => ({ name, nodes: [bea.id] })) });
+  sage.now += 1;
+  sage.register(ada, { displayName: "Bob", unofficial: true });
+  assert.equal(sage.registrations()[0].unofficial, true);
+  sage.command({ type: "reserve-names", names: [] });
+  sage.register(cyd, { displayName: "Eve" });
+  assert.deepEqual(namesAt(sage), ["Bob", "Eve"]);
+});
