@@ -14,9 +14,9 @@ export function ClubBar() {
   useSeason();
   const words = clubTexts();
   const { club, current } = season.value ?? {};
-  // A node joins the next round with that round's link.
-  const next = GUEST_CONTEST !== undefined && status.value?.phase === "ended" ? current : null;
-  const address = next == null || next.contest === GUEST_CONTEST ? null : urlAt(contestPath(next.contest));
+  const next = status.value?.phase === "ended" && current?.contest !== status.value.contest ? current : null;
+  const isNode = GUEST_CONTEST === undefined;
+  const address = next == null || isNode ? null : urlAt(contestPath(next.contest));
 
   useEffect(() => {
     if (season.value === undefined || status.value === null) return;
@@ -29,9 +29,12 @@ export function ClubBar() {
     <nav class="banner tone-pending" aria-label={club}>
       <strong>{club}</strong>
       <a href="/season">{words.standings}</a>
-      {GUEST_CONTEST !== undefined && (
-        <a href={urlAt()} data-leaves>
-          {words.rounds}
+      <a href={urlAt()} data-leaves>
+        {words.rounds}
+      </a>
+      {next != null && isNode && (
+        <a class="button primary compact" href={urlAt()} data-leaves>
+          {words.joinWithLink(next.name)}
         </a>
       )}
       {next != null && address !== null && (

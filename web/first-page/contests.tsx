@@ -65,6 +65,8 @@ export function Contests({ of }: { readonly of?: ClassView }) {
   };
   const actionsOf = (each: Contest) => {
     const { contest, stage, isOnline, isReadOnly, hasLeft, source } = each;
+    // A club's page has one button for its next round, and a copy there stays in the club.
+    const round = of === undefined && hasNextRound(each) ? contest : undefined;
     return (
       <div class="contest-actions">
         {isOnline === true && stage !== "finished" && button("", words.stop, async () => await stop(each))}
@@ -72,11 +74,9 @@ export function Contests({ of }: { readonly of?: ClassView }) {
           ? button("", words.rejoin, async () => await call("rejoin-contest", { contest }).then(load))
           : stage !== "finished" && isReadOnly !== true && of === undefined && remove("leave", each)}
         {isReadOnly === true && button("", words.continueHere, async () => await continueHere(each))}
-        {source != null && <CopyFolder name={nameOf(each)} folder={source} />}
+        {source != null && <CopyFolder name={nameOf(each)} folder={source} round={round} />}
         {remove("delete", each)}
-        {of === undefined &&
-          hasNextRound(each) &&
-          button(`next/${contest}`, words.nextRound, async () => await openNextRound(contest))}
+        {round !== undefined && button(`next/${contest}`, words.nextRound, async () => await openNextRound(contest))}
         {button(contest, words.continue, async () => await openContest(contest))}
       </div>
     );

@@ -42,7 +42,10 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
   const isClass = marked?.isLate === true && (await guest.ask("classroom", {}, ignore)).isClass;
   const closed = Object.entries(others).map(
     ([id, grade]) =>
-      [id, { name, startsAt: null, dueAt: grade.dueAt, grade, ...shown(grade, wasClass(grade)) }] as const,
+      [
+        id,
+        { name, startsAt: null, dueAt: grade.dueAt, grade, ...shown(grade, wasClass(grade), unitOf(grade)) },
+      ] as const,
   );
   const overview: Overview = {
     name,
@@ -66,6 +69,10 @@ export async function updateOverview(guest: Guest, contest: string): Promise<voi
 /** A closed contest cannot be asked. A class's lessons, homework and exams always have points. */
 function wasClass({ term }: OwnGrade): boolean {
   return term?.kind === "class" && term.hasPoints;
+}
+
+function unitOf({ term }: OwnGrade): "micros" | "solved" {
+  return term?.kind === "club" && !term.hasPoints ? "solved" : "micros";
 }
 
 function shown(

@@ -198,7 +198,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
   );
 
   return (
-    <div class="sheet entrance">
+    <div class={hasClub && hasLogins && !isByMail ? "sheet entrance of-club" : "sheet entrance"}>
       <header>
         <Mark />
         <h1>{contest}</h1>

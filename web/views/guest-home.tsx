@@ -81,7 +81,7 @@ function Contests() {
           </button>
         </div>
       )}
-      <h1>{words.earlier}</h1>
+      <h1>{seasons.value.size > 0 ? clubTexts().rounds : words.earlier}</h1>
       <Totals />
       {!isOnline.value && (
         <p class="message tone-slow" role="status">

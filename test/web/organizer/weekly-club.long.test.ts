@@ -123,6 +123,17 @@ test("a weekly club: its people, its standings and its standby carry over", {
   if (IS_FULL) await bobSolves(first.contest);
   await finish(first.contest);
   await look(organizer, "final");
+  await host.call(first.contest, "set-venue", { service: "printing", isOn: false });
+
+  if (IS_FULL) {
+    const home = await open(host.pageOf(null));
+    await press(home, "Copy Tuesday Round 1");
+    assert.ok(await home.getByLabel("Keep everyone who took part").isChecked());
+    await home.getByLabel("Name of the new contest").fill("Tuesday Extra");
+    await press(home.getByRole("dialog"), "Copy");
+    await home.getByText("Tuesday · 3 members").waitFor();
+    await home.context().close();
+  }
 
   const second = await nextRound(organizer, "Tuesday Round 2");
   await cy.goto(address + contestPath(first.contest));
@@ -135,14 +146,20 @@ test("a weekly club: its people, its standings and its standby carry over", {
   await dee.getByRole("heading", { name: "Tuesday Round 2" }).waitFor();
   assert.equal(await dee.getByLabel("Entry code").inputValue(), "");
   await look(dee, "entrance");
+  const joinButton = await dee.getByRole("button", { name: "Join", exact: true }).boundingBox();
+  assert.ok(joinButton.y < dee.viewportSize().height, "a newcomer sees her form without scrolling");
   await dee.getByLabel("Entry code").fill(await organizer.locator(".guests-code").innerText());
   await join(dee, "Dee");
   await ada.getByRole("link", { name: "Season standings" }).click();
   await ada.getByRole("row", { name: /^\d Ada 1/ }).waitFor();
   await hasStandby(second.contest);
+  await until("printing stays off", async () => !(await host.call(second.contest, "venue")).printing);
   assert.deepEqual(faults, []);
   if (!IS_FULL) return;
 
+  const node = await open(bob.pageOf(first.contest));
+  await node.getByRole("link", { name: "Join Tuesday Round 2 with its link" }).waitFor();
+  await node.context().close();
   await bob.start(["join", second.link, "--name", "Bob"]);
   await host.open(second.contest);
   await solve(dee, "a newcomer");
@@ -157,6 +174,12 @@ test("a weekly club: its people, its standings and its standby carry over", {
   const third = await nextRound(organizer, "Tuesday Round 3");
   await dee.goto(address);
   await isIn(dee, "Dee", "Tuesday Round 3");
+
+  await ada.goto(address);
+  await isIn(ada, "Ada", "Tuesday Round 3");
+  await ada.getByRole("link", { name: "Your rounds" }).click();
+  await ada.getByRole("heading", { name: "Your rounds" }).waitFor();
+  await ada.getByRole("listitem").filter({ hasText: "Tuesday Round 1" }).getByText("1/1 solved").waitFor();
 
   const laptop = await open(address);
   await signIn(laptop, "ada", password);

@@ -56,22 +56,25 @@ function Copy({ original, round, onCopy, ...button }: CopyProps) {
   );
 }
 
+interface CopyFolderProps extends Pick<CopyProps, "round"> {
+  readonly name: string;
+  readonly folder: string;
+}
+
 /** On the home page, where the copy opens at once. */
-export function CopyFolder({ name, folder }: { readonly name: string; readonly folder: string }) {
+export function CopyFolder({ name, folder, round }: CopyFolderProps) {
+  const copy: CopyProps["onCopy"] = async (request, contest) => {
+    if (contest === undefined) await call("copy-contest", { folder, ...request });
+    else await call("make", { folder: (await call("next-round", { contest, ...request })).folder });
+    go("/make");
+  };
   const label = (
     <>
       {nextTexts().copy}
       <span class="visually-hidden"> {name}</span>
     </>
   );
-  return (
-    <Copy
-      class="plain"
-      original={name}
-      label={label}
-      onCopy={async (request) => await call("copy-contest", { folder, ...request }).then(() => go("/make"))}
-    />
-  );
+  return <Copy class="plain" original={name} label={label} round={round} onCopy={copy} />;
 }
 
 /** The end of the Results page. */

@@ -24,7 +24,7 @@ export function NextRound() {
     location.assign(urlAt(undefined, "/make"));
   };
   return (
-    <div class="setup-buttons">
+    <div class="setup-buttons next-round">
       <ActionButton class={status.value?.final === true ? "primary" : ""} onAction={open}>
         {homeTexts().nextRound}
       </ActionButton>

@@ -7,6 +7,7 @@ export const clubTexts = translated("club", {
   rounds: "Your rounds",
   programs: "Your programs",
   goTo: (round: string) => `Go to ${round}`,
+  joinWithLink: (round: string) => `Join ${round} with its link`,
   isOver: "This round is over.",
   rank: "Rank",
   member: "Member",
