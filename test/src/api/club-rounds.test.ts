@@ -1,18 +1,25 @@
 /** Those who take part in a club's round become its members, and see its standings. */
 import assert from "node:assert/strict";
+import { mkdir } from "node:fs/promises";
 import { test } from "node:test";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { sealPayload } from "../../../protocol/model/index.ts";
 import { passwordOfKey } from "../../../protocol/model/login.ts";
 import { saveGrades } from "../../../src/classroom/operations/contests.ts";
 import { createClass, resetPerson } from "../../../src/classroom/store/editing/index.ts";
-import { editRegistry, everyoneIn, personNamed, readRegistry } from "../../../src/classroom/store/index.ts";
+import {
+  editRegistry,
+  everyoneIn,
+  GRADES_FILE,
+  personNamed,
+  readRegistry,
+} from "../../../src/classroom/store/index.ts";
 import { admitNewcomers } from "../../../src/classroom/store/newcomers.ts";
 import { teamsFor } from "../../../src/classroom/store/teams.ts";
 import { newKey, secretBytes } from "../../../src/guest-client/key.ts";
 import { depositKey, unlockKey } from "../../../src/guest-client/login.ts";
 import { inheritChoices } from "../../../src/host/round-choices.ts";
-import { saveMembership, SCHEDULE_FILE } from "../../../src/node/config/index.ts";
+import { placeOfContest, saveMembership, SCHEDULE_FILE } from "../../../src/node/config/index.ts";
 import { defaultDetails } from "../../../src/node/roster/index.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
@@ -60,6 +67,8 @@ async function roundOf(t, settings = NO_FREEZE) {
   });
 }
 
+const roundsOf = async (viewer) => (await viewer.call("season")).season.rounds.map(({ name }) => name);
+
 async function finalize(room) {
   await room.passTo(70_000);
   await room.call("order", { wish: { type: "finalize" }, force: true });
@@ -84,6 +93,28 @@ test("club: a final round joins one: its people keep their logins, and a visitor
     ],
   );
   await assert.rejects(room.visitor.call("season"), { code: "DIKAST_LOGIN_REFUSED" });
+});
+
+test("club: a visitor with an old round's code: she learns nothing about later rounds", async (t) => {
+  const room = await roundOf(t);
+  await finalize(room);
+  const friend = await room.browserOf(guestNamed("Friend"));
+  await friend.register("Friend");
+  await room.joinClass("club");
+  await room.season();
+
+  const root = room.dataDirectory;
+  const contest = "ab".repeat(32);
+  const later = placeOfContest(root, contest);
+  const saved = GRADES_FILE.read(root);
+  const grades = { ...saved.grades, contest, name: "Later", startsAt: saved.grades.startsAt + 1 };
+  await room.settle(mkdir(later, { recursive: true }));
+  await room.settle(saveMembership(later, { role: "sage", contest, sages: [], token: null, name: "Later" }));
+  await room.settle(SCHEDULE_FILE.write(later, { startsAt: 0, endsAt: 1, isFinal: true }));
+  await room.settle(GRADES_FILE.write(later, { ...saved, grades }));
+  await room.settle(editRegistry(root, ({ contests }) => contests.set(contest, contests.get(room.node.contest))));
+  await room.pass(3_000);
+  assert.deepEqual([await roundsOf(room.ada), await roundsOf(friend)], [["Round", "Later"], ["Round"]]);
 });
 
 test("club: a reset: her first round takes only the new password, and she can still upsolve there", async (t) => {

@@ -93,6 +93,14 @@ test("solutions: withheld keys publish nothing, whatever was decided before", as
   assert.deepEqual((await winner.call("usage")).usage, {});
 });
 
+test("solutions: a disqualified team's program is not among them", async (t) => {
+  const { room, rival, accepted, order } = await ended(t);
+  await order({ type: "disqualify", node: ann.id, out: true, reason: "copied" });
+  await order({ type: "finalize" });
+  await room.call("publish-solutions");
+  await assert.rejects(rival.call("solution", { problem: "A", id: accepted }), { code: "DIKAST_UNKNOWN_SUBMISSION" });
+});
+
 test("solutions: an exam publishes none", async (t) => {
   const room = await memoryNode(t, "name: Exam\nduration: 1m\nexam: true\n", MATERIALS);
   await room.enroll("Ann");
