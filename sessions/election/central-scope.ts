@@ -5,7 +5,8 @@
  * a council that has lost its majority.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A sage is an
- * organizer's machine.
+ * organizer's machine. To stand is to be a candidate. Read `rule(f)` as `f`: it only lets older contests replace the
+ * function.
  */
 import { isBehindFence } from "../repair/fence.ts";
 import {
@@ -66,14 +67,20 @@ export const standsAsSage = rule((m: Machine, live: Live, view: SessionView, nod
  * Whether this node must mark its vote as `dropped`, because its log may lack a block that it has acknowledged. That
  * happens after a fork or a loss of data, and a plain vote would then be evidence of a lie. A sage cannot be accused of
  * that, and recoveries need its vote.
+ *
+ * Suppose that Ann acknowledged block 11 on a branch that has lost, and her log now ends at block 10. A vote that names
+ * block 10, together with her acknowledgement, would look as if she were hiding a block.
  */
 export function hasDropped(m: Machine, live: Live): boolean {
+  // After a loss of data, the fence is the highest term in which this node may have signed something.
   if (isBehindFence(m, live)) return true;
   if (!isBehindAcknowledged(live) || live.ledger.administration.seats.wasSage(m.self)) return false;
+
   // The transfer that made this node a sage may be missing from a log that has stopped. A node that accepts the
   // recovery knows of that transfer, but other leaders may not.
   const recovered = pendingRecovery(live)?.statement;
-  return recovered?.byMembers === true || recovered?.council.includes(m.self) !== true;
+  const isAppointedBySages = recovered?.byMembers !== true && recovered?.council.includes(m.self) === true;
+  return !isAppointedBySages;
 }
 
 export function ballotOf(election: Election): Ballot {
@@ -127,6 +134,7 @@ export const isJustGivenUp = rule((m: Machine, { leader, distrust, distrustedTer
   return m.now - distrust.givenUpAt < m.timing.censorshipMs / 2;
 });
 
+/** Whether that session has a leader that this node trusts, and has heard from lately. It may be this node itself. */
 export function isLeaderHeard(m: Machine, live: Live, session: number): boolean {
   if (live.leader === null || live.leader.session !== session) return false;
   if (!isTrusted(live, live.leader)) return false;

@@ -8,6 +8,10 @@
  * proof of the time, and so are those of a majority of the council. To offer is to send what this node holds to the
  * central leader. A stamp is a sage's lasting record of the time, which also names any outage that delayed it.
  *
+ * The sages are the holders of the contest's `seats`. A cut-off council is one that was replaced during an outage, and
+ * kept attesting on its side of the split. A sweep is one pass over all that this node holds. A guest is a contestant
+ * in a browser, and its host's window limits how many guests' submissions are on their way at once.
+ *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. Read `rule(f)` as
  * `f`: it only lets older contests replace the function.
  */
@@ -62,6 +66,7 @@ const CARRIED_MS = 300_000;
 /** A larger submission is probably late because the links are full, and a copy from each member would add to that. */
 const SHOWN_BYTES_MAX = 256 * 1024;
 
+/** Whether the log accepts this node's attestations. */
 export const isAttestor = rule(({ ledger, chain }: Live, node: NodeId): boolean => {
   if (keepsVouching(ledger, node)) return true;
   return ledger.administration.seats.isHolder(node) || chain.committed.councils.flat().includes(node);
@@ -190,13 +195,15 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   if (item === undefined && live.attested.get(submission)?.submission == null) {
     // Without the submission, only the leader and a sage have a use for it, and they do not store it.
     const isSage = ledger.administration.seats.isHolder(m.self);
-    if (leading === null && !(isSage && wasOnCutOffCouncil(m, live, signer))) return ignore("not-mine");
+    const hasUseForIt = leading !== null || (isSage && wasOnCutOffCouncil(m, live, signer));
+    if (!hasUseForIt) return ignore("not-mine");
     merge(m, live, submission, [message]);
     adoptDroppedProof(m, live, submission);
     sweepWithin(m, live.attested, ATTESTED_TIMER, m.timing.retryMinMs);
     return ACCEPT;
   }
 
+  // With a sage's answer, a submission that waits for its host's window is parked: it needs no retries until its turn.
   const previous = live.attested.get(submission)?.attestations.get(signer);
   if (item !== undefined && ledger.administration.seats.isHolder(signer)) {
     m.outbox.sage = { answeredAt: m.now, isSilent: false };
@@ -205,6 +212,7 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   }
   if (previous !== undefined && timeOf(previous) <= timeOf(message)) return ACCEPT;
 
+  // The user and the other attestors are told only of the attestation that completes the proof.
   const provenBefore = provenTime(m, live, submission);
   hold(m, live, submission, [message]);
   adoptDroppedProof(m, live, submission);
@@ -222,10 +230,10 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
 
 /** A sage turns the proof of a cut-off or a losing branch's council into its own, which the log can verify. */
 function adoptDroppedProof(m: Machine, live: Live, id: Hash): void {
-  const ofReplaced = live.ledger.administration.seats.isHolder(m.self) ? cutOffProof(m, live, id) : undefined;
-  if (ofReplaced !== undefined) vouchForCouncil(m, live, id, ofReplaced);
-  const ofDropped = earliestProof(m, live, id, believedCouncils(m, live));
-  if (ofDropped !== undefined) vouchForCouncil(m, live, id, ofDropped);
+  const cutOffCouncilProof = live.ledger.administration.seats.isHolder(m.self) ? cutOffProof(m, live, id) : undefined;
+  if (cutOffCouncilProof !== undefined) vouchForCouncil(m, live, id, cutOffCouncilProof);
+  const losingBranchProof = earliestProof(m, live, id, believedCouncils(m, live));
+  if (losingBranchProof !== undefined) vouchForCouncil(m, live, id, losingBranchProof);
 }
 
 /**
@@ -299,21 +307,25 @@ export function deliverAttested(m: Machine, live: Live, atOnce = false): void {
   const sweepMs = sweepIntervalMs(m, live);
   let soonest = Number.POSITIVE_INFINITY;
   for (const [id, held] of live.attested) {
+    // A receipt, a new logged time or a new leader can change when the next offer is due.
     const loggedAt = live.ledger.submissions.get(id)?.at;
-    const hasChanged = loggedAt !== held.loggedAt;
+    const hasLoggedTimeChanged = loggedAt !== held.loggedAt;
     // If the logged time changes before this node's first offer, another attestor has delivered the proof.
-    const isRetimed = hasChanged && loggedAt !== undefined && held.loggedAt !== undefined;
+    const isRetimed = hasLoggedTimeChanged && loggedAt !== undefined && held.loggedAt !== undefined;
     if (isRetimed && held.attempts === 0) held.offers = OFFERS_MAX;
     held.loggedAt = loggedAt;
     if (atOnce) held.attempts = 0;
-    if (atOnce || (hasChanged && held.attempts === 0)) held.retryAt = firstOfferAt(m, live, id);
+    if (atOnce || (hasLoggedTimeChanged && held.attempts === 0)) held.retryAt = firstOfferAt(m, live, id);
 
     const isDue = held.retryAt <= m.now && (loggedAt !== undefined || !isLeftToHost(m, live, id, held));
     // `isDone` decodes the submission, which is too costly for a whole backlog in each sweep.
-    if ((isDue || hasChanged || sweepMs === 0) && isDone(m, live, id, held)) {
+    const isWorthChecking = isDue || hasLoggedTimeChanged || sweepMs === 0;
+    if (isWorthChecking && isDone(m, live, id, held)) {
       drop(m, live.attested, id);
       continue;
     }
+
+    // A submission from the losing branch of a fork enters the log with the merge of that branch.
     if (isBeingMerged(m, live, id)) held.retryAt = later(m.now, m.timing.retryMinMs);
     else if (isDue) offer(m, live, id, held);
     soonest = Math.min(soonest, sweepMs > 0 ? sweepMs : held.retryAt - m.now);
@@ -340,6 +352,10 @@ function isLeftToHost(m: Machine, live: Live, id: Hash, { submission, since }: A
   return logShowsRush(m, live) && m.now - since < holdMsMax(m);
 }
 
+/**
+ * Sends the attestations to the leader, with the submission unless it is logged. `attempts` counts every offer, for the
+ * back-off. `offers` counts only those without a submission, of which there are few.
+ */
 function offer(m: Machine, live: Live, id: Hash, held: Attested): void {
   const isLogged = live.ledger.submissions.has(id);
   // Later attestations rarely add to a proof, and every node would have to verify them, so only a repetition has them.
@@ -382,7 +398,8 @@ function isDone(m: Machine, live: Live, id: Hash, held: Attested): boolean {
     if (mayBeCarried(m, held)) return false;
     // A late admission may have been dropped in the same fork as the receipt, and is then logged again.
     if (refusal?.code === "not-in-roster") return live.ledger.administration.finalized !== null;
-    return refusal?.retryMs === null;
+    const isRefusedForGood = refusal?.retryMs === null;
+    return isRefusedForGood;
   }
 
   const cutOffAt = cutOffTime(m, live, id);

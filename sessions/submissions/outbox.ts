@@ -6,7 +6,7 @@
  * If the receipt is slow, the outbox asks for an attestation, or proof: a signed statement of when the submission
  * existed. One sage (an organizer's machine) can give it, and so can a majority of the council that commits the log. A
  * header is a short message that reserves the time of a long submission. A host's window limits how many of its guests'
- * submissions are on their way at once.
+ * submissions are on their way at once. A sweep is one pass over the outbox, and `line` is this node's uplink.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. Read `rule(f)` as
  * `f`: it only lets older contests replace the function.
@@ -163,6 +163,8 @@ export function restoreOutboxItem(m: Machine, value: Uint8Array): void {
 export function deliver(m: Machine, submitter?: NodeId): void {
   const { live, outbox } = m;
   if (live === null) return;
+
+  // With a backlog, the whole outbox is swept only every `sweepMs`. Without one, that is 0.
   const sweepMs = sweepIntervalMs(m, live);
   const isPartial = sweepMs > 0 && submitter !== undefined;
   if (!isPartial) {
@@ -182,9 +184,11 @@ export function deliver(m: Machine, submitter?: NodeId): void {
       // A parked item has its proof and is not retried. Once it may be sent, the proof is checked at each try, because
       // the sage that signed it may be replaced.
       if (maySend) unpark(item);
+      // A submission from the losing branch of a fork enters the log with the merge of that branch.
       if (isBeingMerged(m, live, id)) item.retryAt = later(m.now, m.timing.retryMinMs);
       if (item.retryAt <= m.now && item.attestation.status !== "parked") retry(m, live, id, item, maySend);
 
+      // The timer must fire for the next try, and also when the submission behind a proven one may follow it.
       soonest = Math.min(soonest, sweepMs > 0 ? sweepMs : item.retryAt - m.now);
       const gapMs = (item.provenAt ?? 0) + ORDER_GAP_MS - m.now;
       if (gapMs > 0) soonest = Math.min(soonest, sweepMs > 0 ? ORDER_GAP_MS : gapMs);
@@ -198,6 +202,7 @@ export function deliver(m: Machine, submitter?: NodeId): void {
  * window, and only seeks an attestation.
  */
 function retry(m: Machine, live: Live, id: Hash, item: OutboxItem, maySend: boolean): void {
+  // Does the submission's time still need a proof, and from whom?
   const wantsProof = needsAttestation(m, live, id, item);
   if (wantsProof) noteSilentSage(m, item);
   const asksCouncil = wantsProof && needsCouncil(m, live, id, item);
@@ -208,9 +213,11 @@ function retry(m: Machine, live: Live, id: Hash, item: OutboxItem, maySend: bool
   const queuedUntil = inFlightUntil(item, leader);
   const isDue = m.now >= queuedUntil;
   const asksLeader = maySend && isDue;
-  const isLate = wantsProof && !mayBeQueued(m, m.now - item.since);
-  if (maySend && !hasTime && (isDue || isLate)) sendHeader(m, live, item, isLate);
+  const isProofOverdue = wantsProof && !mayBeQueued(m, m.now - item.since);
+  if (maySend && !hasTime && (isDue || isProofOverdue)) sendHeader(m, live, item, isProofOverdue);
 
+  // The leader gets it for the receipt, and the sages for a proof. The council gets it for a proof too, or so that it
+  // can watch a leader that ignores it.
   const receivers = new Set<NodeId>(asksLeader && leader !== undefined ? [leader] : []);
   if (asksCouncil || (asksLeader && isIgnored(m, live, id, item)))
     for (const member of live.chain.committed.councils.flat()) receivers.add(member);
@@ -221,6 +228,7 @@ function retry(m: Machine, live: Live, id: Hash, item: OutboxItem, maySend: bool
   }
   for (const receiver of receivers) forward(m, receiver, item.message);
 
+  // Plan the next try. Only a try that was due counts for the back-off.
   if (isDue) item.attempts += 1;
   item.retryAt = later(m.now, isDue ? retryDelayMs(m, item.attempts) : queuedUntil - m.now);
   if (asksLeader) becomeSent(item, { leader, sentAt: m.now, timeoutAt: item.retryAt });
@@ -296,7 +304,7 @@ const PRESENT_ATTEMPTS = 3;
 /** The longest wait in the uplink that is excused: a third of the shortest time for which a header counts. */
 const QUEUED_MS_MAX = 5000;
 
-/** A submission needs one if its receipt is slow, its team's time is about to end, or this node is stopping. */
+/** True if the receipt is slow, the team's time is about to end, or this node is stopping. */
 export const needsAttestation = rule((m: Machine, live: Live, id: Hash, item: OutboxItem): boolean => {
   const { signer } = item.message;
   const { submissions, administration } = live.ledger;
@@ -356,7 +364,10 @@ export function onRefusal(m: Machine, live: Live, body: codec.ShapeOf<typeof ref
   return ACCEPT;
 }
 
-/** A dishonest leader could say "wait for an hour". The submitter waits only while its own ledger gives a reason. */
+/**
+ * A dishonest leader could say "wait for an hour". The submitter waits only while its own ledger gives a reason.
+ * `ownRefusal` is undefined if that ledger would accept the submission, and its `retryMs` is null if it never will.
+ */
 export const doubtRefusal = rule((m: Machine, live: Live, item: OutboxItem): void => {
   const ownRefusal = validateSubmission(m, live, item.submission, item.message.signer);
   if (ownRefusal?.retryMs !== null)

@@ -5,7 +5,10 @@
  * `m` is this node's whole state. For a guest, a contestant in a browser, `m` is its host's state with the guest as
  * `m.self`. Sealed means encrypted, so that the host cannot read it. A receipt is the log entry that records a
  * submission. The council, which commits the log, and the sages (the organizer's machines) each stamp the time at which
- * they had it.
+ * they had it. An attestation is such a signed time for a submission that has no receipt yet.
+ *
+ * `logged` is the submission as the log has it, `item` is its entry in the outbox, and `m.line` is this node's uplink.
+ * Read `rule(f)` as `f`: it only lets older contests replace the function.
  */
 import { DISPUTE_PANEL, type Hash, type Instant, rule, toHex } from "../../protocol/model/index.ts";
 import { readsAsOrganizer } from "../administration/reading.ts";
@@ -54,6 +57,7 @@ function viewOf(m: Machine, id: Hash, stored: Report | undefined, isSummary: boo
   if (logged === undefined) return item === undefined ? undefined : viewOfQueued(m, id, item);
 
   const detail = maySeeDetail(m, logged) ? detailOf(m, id, stored) : undefined;
+  // A shortage says which judges are lacking, and so why the submission waits.
   const shortage =
     logged.verdict === null && logged.phase !== "dead-letter" ? shortageMessage(m, detail?.shortage) : null;
   const waits = shortage === null ? {} : { waits: shortageText(shortage) };
@@ -66,6 +70,7 @@ function viewOf(m: Machine, id: Hash, stored: Report | undefined, isSummary: boo
     ...(claimedAt === undefined ? {} : { claimedAt }),
   };
 
+  // The subtasks' scores would give a hidden verdict away.
   const { groupScoresMicros: _groups, testValues: _values, ...withoutGroups } = view;
   if (isHidden(m, logged)) return { ...withoutGroups, ...HIDDEN_FIELDS };
 
@@ -98,10 +103,13 @@ function changesTo({ live }: Machine, logged: LedgerSubmission): Pick<Submission
   if (logged.dismissed)
     return { dismissed: { reason: actionInForce(live.ledger.facts.result.decided, "dismiss", fact.id)?.reason ?? "" } };
 
+  // The council's time is the one that the submitter saw first. It may differ from a sage's by `COUNCIL_LEAD_MS`.
   const councilAt = councilTimeOf(live.ledger, fact);
   const movedMs = logged.at - councilAt;
   if (movedMs > COUNCIL_LEAD_MS && awaitsSecondStamp(live.ledger.facts, fact.id, councilAt)) return {};
-  // An attestation that gives a delayed submission the team's own time back is what the team expects.
+
+  // An attestation that gives a delayed submission the team's own time back is what the team expects. An organizer's
+  // decision to accept that time is news.
   const isAccepted = live.ledger.facts.result.outcomes.get(fact.id)?.time.source === "accepted";
   const isExpected = movedMs < 0 && !isAccepted && Math.abs(logged.at - fact.signedAt) <= COUNCIL_LEAD_MS;
   return Math.abs(movedMs) > COUNCIL_LEAD_MS && !isExpected ? { movedMs } : {};
@@ -110,14 +118,19 @@ function changesTo({ live }: Machine, logged: LedgerSubmission): Pick<Submission
 /**
  * Whether a moved time is about to be corrected, and should not be shown. A sage that wakes up stamps a waiting
  * submission with the present time. A few seconds later it has read the log, and confirms the council's time.
+ *
+ * A mark is what one sage's stamp says about this submission. `inTouch` says until when each sage has followed the log.
  */
 function awaitsSecondStamp({ result, final, inTouch }: FactBook, id: Hash, councilAt: number): boolean {
   const marks = result.marks.get(id) ?? [];
   if (final !== null || marks.length === 0 || marks.some(isInOutage)) return false;
+
   const outages = [...result.outages.values()].filter((stamp) => isInOutage({ stamp, at: stamp.at, councilAt }));
-  return marks.every(
-    ({ at, stamp: { by } }) => outages.some((outage) => outage.by === by) && (inTouch.get(by)?.until ?? 0) < at,
-  );
+  return marks.every(({ at, stamp: { by: sage } }) => {
+    const wasAwayAtCouncilTime = outages.some((outage) => outage.by === sage);
+    const hasCaughtUp = (inTouch.get(sage)?.until ?? 0) >= at;
+    return wasAwayAtCouncilTime && !hasCaughtUp;
+  });
 }
 
 /** A host has all of its guests' details. Tests give a frozen verdict away, and a compiler quotes the source. */
@@ -126,6 +139,7 @@ function maySeeDetail(m: Machine, logged: LedgerSubmission): boolean {
   return isGuest ? logged.submitter === m.self : !isHidden(m, logged);
 }
 
+/** Whether an organizer's machine has run the submission again, and with what result. */
 export const confirmationOf = rule(
   ({ live }: Machine, logged: LedgerSubmission): Pick<SubmissionView, "confirmation"> => {
     if (live === null || logged.verdict === null) return {};
@@ -137,7 +151,10 @@ export const confirmationOf = rule(
 
 /** Its place in the queue, estimated without a scan: its receipt's number, less the submissions that are done. */
 function placeOf({ live, details }: Machine, { id, index, verdict }: LedgerSubmission): Pick<SubmissionView, "place"> {
-  if (live === null || verdict !== null || !live.ledger.pending.has(id) || details.get(id)?.progress != null) return {};
+  if (live === null || verdict !== null || !live.ledger.pending.has(id)) return {};
+  const isBeingJudged = details.get(id)?.progress != null;
+  if (isBeingJudged) return {};
+
   const { receipts, pending, administration } = live.ledger;
   // A submission that counts does not wait for the background queue of practice and rejudging.
   const overtaken = administration.waiting.has(id) ? 0 : administration.waiting.size;
@@ -293,6 +310,7 @@ export const waitOf = rule((m: Machine, id: Hash, item: OutboxItem): Pick<Submis
   if (live === null) return time;
   if (awaitsOwnAdmission(m, live)) return { ...time, waits: CATCHING_UP };
 
+  // In a rush, a host lets only some of its guests' submissions through at a time. The others wait for its window.
   const { waiting } = m.outbox.window;
   if (waiting.size > 0 && logShowsRush(m, live)) return attestedAt === undefined ? time : { ...time, waits: BUSY };
   // A leader that has lost its council still sends heartbeats.

@@ -6,6 +6,10 @@
  * to give commands. Then come the participants, and the jurors, who only judge. Guests take part from a browser. The
  * members judge in clusters, and a few of them, the council, acknowledge the blocks of the log. A study is an
  * experiment of `sim/laboratory/`.
+ *
+ * An evaluator is a node that judges. The manifest is the contest's signed rules, and the roster is the organizer's
+ * list of teams with logins. A session is a period in which the clusters stay the same. A run has two phases: faults
+ * happen in the first, and everything must settle in the second.
  */
 import type { Timing } from "../../sessions/index.ts";
 import type { PlacementRule } from "../../protocol/ledger/scheduling/scheduler.ts";
@@ -46,7 +50,7 @@ export interface PlannedSubmission {
   /** Node index. */
   readonly node: number;
   readonly problem: number;
-  /** Every evaluator abstains from a `JE`, so it becomes a dead letter. */
+  /** Every evaluator abstains from a `JE`, so it becomes a dead letter: a submission that cannot be judged. */
   readonly verdict: Verdict;
   /** The cost of judging it on an ordinary node. */
   readonly costMs: number;
@@ -189,16 +193,19 @@ export interface Scenario {
   readonly councilSize: number;
   /** How many members of a cluster judge at first. Null means the smallest majority. */
   readonly redundancy: number | null;
+  /** The share of verdicts that are drawn by lot and judged again. */
   readonly checksPercent: number;
   /** Who runs verdicts again in idle time, if not both the clusters' members and the sages. */
   readonly reruns?: "members" | "none" | undefined;
   /** The processor time of each received message; absent: none. */
   readonly messageMicros?: number;
+  /** How often a submission is assigned to a cluster before it becomes a dead letter. */
   readonly attemptsMax: number;
+  /** Which kinds of node judge. */
   readonly evaluators: Manifest["evaluators"];
   /** Whether every problem has final tests. */
   readonly finalTests?: boolean;
-  /** `samples` needs `finalTests`. */
+  /** How much contestants learn about their tests. `samples` needs `finalTests`. */
   readonly feedback?: "verdict" | "samples";
   readonly scoring?: Scoring;
   /** How many submissions a team has for each problem, and how far apart they must be. */
@@ -228,6 +235,7 @@ export interface Scenario {
   readonly fillsClusters: boolean;
   readonly sessionMs: number;
   readonly durationMs: number;
+  /** Replaces some of the protocol's timeouts. */
   readonly timing: Partial<Timing>;
   readonly latency: LatencyModel;
   /** The number of regions. Node i is in region i modulo this. If absent, nodes name no region. */
@@ -239,7 +247,7 @@ export interface Scenario {
   readonly duplication: number;
   readonly reordering: number;
   readonly uplinkBitsPerSecond: number;
-  /** Each node's own line, instead of that uplink. */
+  /** Each node's own link to the internet, in place of `uplinkBitsPerSecond`. */
   readonly lines?: readonly Line[];
   /** Nodes dial, relay and gossip as real ones do, which replaces `degree` and `detectionMicros`. */
   readonly peering?: Omit<PeeringOptions, "sages" | "roleOf">;
@@ -247,10 +255,11 @@ export interface Scenario {
   readonly lobby?: { readonly arrivalsMs: number; readonly startMs: number };
   /** How long it takes a node to notice that a connection is gone. */
   readonly detectionMicros: number;
-  /** Neighbours in the overlay. */
+  /** The number of neighbours that a node gossips with. */
   readonly degree: number;
   /** The typical time until a write is durable, in microseconds, or 0. */
   readonly diskMicros: number;
+  /** About one write in this many stalls, or none if this is 0. */
   readonly diskStallEvery: number;
   /** The maximum clock offset and drift, in either direction. */
   readonly clockOffsetMsMax: number;
@@ -272,8 +281,9 @@ export interface Scenario {
   readonly cartel?: { readonly members: readonly number[]; readonly attacks: readonly PlannedAttack[] };
   /** A node whose identity runs a second time, with unmodified code and its own disk, or null. */
   readonly twin: number | null;
-  /** How often a machine takes a legal but rare path at one of its sites. 0 is never, as in production. */
+  /** How often a machine takes a legal but rare path where its code calls `buggify`. 0 is never, as in production. */
   readonly maybe: number;
+  /** The nodes' submissions. */
   readonly workload: readonly PlannedSubmission[];
   /** The guests, who take part from a browser through host nodes. */
   readonly guests?: readonly PlannedGuest[];
@@ -291,7 +301,7 @@ export interface Scenario {
   readonly mishap?: Mishap;
   /** The organizer removes a machine, or replaces the recovery key. It needs an agenda and a standby. */
   readonly removal?: PlannedRemoval;
-  /** Faults stop here; the network heals and everything must settle within `livenessMs`. */
+  /** The end of the first phase. The network then heals, and everything must settle within `livenessMs`. */
   readonly safetyMs: number;
   readonly livenessMs: number;
   /** Nodes that stay down in the liveness phase. */
@@ -315,7 +325,7 @@ export function nodesFrom(first: number, count: number): number[] {
 
 /** False for nodes that lie, run twice or lose their disk, whose promises do not count. */
 export function isHonest(scenario: Scenario, node: number): boolean {
-  // The twin's second host comes after all others.
+  // The twin's second copy has the index after all other nodes.
   if (node >= nodeCount(scenario) || node === scenario.twin || scenario.liars[node] !== undefined) return false;
   if (scenario.cartel?.members.includes(node) === true) return false;
   if (scenario.removal?.isStolen === true && scenario.removal.removed === node) return false;
@@ -359,6 +369,7 @@ export function clockSpreadMs({ clockOffsetMsMax, faults }: Scenario): number {
   );
 }
 
+/** Whether the leader gives a submission to a cluster with little work, and not to one that is drawn by lot. */
 export function assignsByLoad({ protocol, manifest }: Scenario): boolean {
   return (protocol === undefined || protocol >= 5) && manifest?.scheduling !== "lot";
 }

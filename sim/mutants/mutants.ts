@@ -5,6 +5,9 @@
  *
  * This file is their table, and the files beside it hold the rows of single features. In the descriptions, a sage is an
  * organizer's machine, the council acknowledges the log's blocks, and a cluster is a group of evaluators.
+ * The central leader writes the log, and each cluster has a leader too. To stand is to be a candidate. A task is a
+ * submission to be judged, a receipt is its entry in the log, and a panel judges a disputed verdict again. After a
+ * fork, the losing branch's facts are merged into the log. A draw assigns the nodes to clusters, by a random beacon.
  */
 
 import { CONFIRMATION_MUTANTS } from "./confirmation.ts";
@@ -30,7 +33,7 @@ export interface Edit {
 
 export interface Mutant {
   readonly name: string;
-  /** What is left out. */
+  /** What goes wrong in the mutant. */
   readonly what: string;
   readonly edits: readonly Edit[];
 }
@@ -146,14 +149,14 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   singleEdit(
     "held-up-unchecked",
-    "no panel checks the verdict of a task that was held up",
+    "no panel checks the verdict of a task that was delayed",
     "protocol/ledger/disputes/spot-checks.ts",
     "isHeldUp ? 100 :",
     "false ? 100 :",
   ),
   singleEdit(
     "reveal-unwatched",
-    "the council lets a leader leave a reveal out",
+    "the council lets a leader omit a sage's share of the beacon",
     "sessions/joining/routes.ts",
     "watchRequest(m, m.live, message);",
     "",
@@ -234,7 +237,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...SCORE_MUTANTS.map((mutant) => singleEdit(...mutant)),
   singleEdit(
     "reserve-never-stands",
-    "where none of the clusters that stand first has a leader, no one stands",
+    "if the clusters whose leaders stand first have no leader, no other leader stands",
     "sessions/election/intervals.ts",
     "return m.timing.centralOpenMs + randomWait(",
     "return 1e12 + randomWait(",
@@ -271,7 +274,7 @@ export const MUTANTS: readonly Mutant[] = [
     "termOf(",
     singleEdit(
       "cluster-votes-twice",
-      "every candidate that asks gets a vote, though it was given away",
+      "a node votes for every candidate that asks, even if it has already voted",
       "sessions/election/cluster-voter.ts",
       'if (!mayVote(m, body.session, body.round)) return ignore("voted");',
       "",
@@ -320,7 +323,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   {
     name: "commit-without-majority",
-    what: "one acknowledgement commits a block, and everybody believes it",
+    what: "one acknowledgement commits a block, and every node accepts that",
     edits: [
       {
         file: "sessions/council/leading.ts",
@@ -336,7 +339,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: "sealed-head-ignored",
-    what: "a new leader continues without what its voters hold",
+    what: "a new leader does not fetch the blocks that its voters have and it lacks",
     edits: [
       {
         file: CENTRAL_ELECTION,
@@ -370,7 +373,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   singleEdit(
     "submission-not-retried",
-    "a submission is sent once, whatever becomes of it",
+    "a submission is sent only once, even if it is lost",
     "sessions/submissions/outbox.ts",
     'item.retryAt <= m.now && item.attestation.status !== "parked"',
     "item.attempts === 0",
@@ -410,7 +413,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
   {
     name: "verdict-of-one",
-    what: "one evaluator makes a verdict",
+    what: "one evaluator's result is enough for a verdict",
     edits: [
       {
         file: "sessions/evaluation/coordinator.ts",
@@ -461,35 +464,35 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   singleEdit(
     "election-not-repeated",
-    "a candidate that lost its round, or its requests, waits for ever",
+    "a candidate that lost its round, or whose vote requests were lost, never tries again",
     CLUSTER_ELECTION,
     "setTimer(m, CLUSTER_ELECTION_TIMER, Math.min(role.until - m.now, requestRetry(m, view.members, role.asks)));",
     "",
   ),
   singleEdit(
     "right-unused",
-    "a voter whose candidate is gone stands no more, even if its cluster elects it",
+    "a node that voted for a candidate that is gone never stands, even after its cluster has elected it",
     CENTRAL_ELECTION,
     'if (role.type !== "settled") election.role = { type: "idle" };',
     "",
   ),
   singleEdit(
     "right-unwatched",
-    "who comes back as its cluster's leader does not watch the central one",
+    "a node that becomes its cluster's leader again does not watch for the central leader's failure",
     CENTRAL_ELECTION,
     "if (isFollowed(m, live, election.role.certificate)) watchLeader(m, live);",
     "if (isFollowed(m, live, election.role.certificate)) return;",
   ),
   singleEdit(
     "leader-for-ever",
-    "voters keep to a leader that they heard once",
+    "voters never time out on a leader that they have heard once",
     CENTRAL_SCOPE,
     "hearsLeader(m, live, live.centralElection, m.timing);",
     "hearsLeader !== undefined;",
   ),
   singleEdit(
     "distrust-unsaid",
-    "the council gives a leader up, and does not tell the nodes that could stand",
+    "the council abandons a leader, and does not tell the nodes that could stand",
     "sessions/council/distrust.ts",
     'sendAll(m, receivers, "distrust", { term });',
     "",
@@ -510,7 +513,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   singleEdit(
     "jury-of-few",
-    "two jurors decide, however many there are",
+    "two members of a panel decide, however large it is",
     "protocol/ledger/disputes/panel.ts",
     "return Math.max(PANEL_SIZE_MIN, Math.ceil((2 * size) / 3), votes + 1);",
     "return 2;",
@@ -538,7 +541,7 @@ export const MUTANTS: readonly Mutant[] = [
   ),
   singleEdit(
     "outvoted-unheard",
-    "an outvoted evaluator is not heard",
+    "an outvoted evaluator does not challenge the verdict",
     "sessions/disputes/challenge.ts",
     "submitRequest(m, result.message);",
     "{}",

@@ -6,6 +6,8 @@
  * - Spares are the channels that are kept open for an outage.
  * - A carrier is a contestant's machine at the end of a channel. It only passes messages on, and is not trusted. Every
  *   other host is a full host.
+ * - To enter a host is to open a session there. It answers with an invitation, which names itself and the other hosts.
+ *   A connection's `readers()` are the organizer's machines.
  */
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals-core";
 import { currentTime, setTimeout } from "../../system/clock/index.ts";
@@ -33,6 +35,7 @@ export interface HostStatus {
   readonly hasSwitchedHost: boolean;
 }
 
+/** How long a path gets to answer before the next one is tried too. */
 const NEXT_HOST_MS = 3_000;
 /** How often a page that has failed over looks for a better path. */
 const RETURN_RETRIES = { firstMs: 4_000, limitMs: 16_000 };
@@ -59,22 +62,26 @@ export class Hosts {
   readonly #onEntered: (connection: HostConnection) => void;
   /** Gives one more address to try when no known path works. */
   readonly #lastResort: (() => Promise<string>) | undefined;
+  /** The connection in use, or the attempt to make one. Undefined once it is lost. */
   #connecting: Promise<HostConnection> | undefined;
+  /** The last connection that worked. It is kept when it is lost. */
   #latest: HostConnection | undefined;
+  /** The path that the next connection tries first. */
   #lastAddress: string;
   #spreadMs = 0;
   /** An address that the guest has typed. She vouches for it. */
   #typedAddress: string | undefined;
   /** True after leaving a host on purpose, which the page then does not return to. */
   #hasChosen = false;
-  /**
-   * The host that the page has left because it had no room. Behind a load balancer, the others have the same address.
-   */
-  #fullHost: NodeId | undefined;
+  /** The host that the page left because it had no room. Behind a load balancer, the others have the same address. */
+  #crowdedHost: NodeId | undefined;
   #returnTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #onReplaced = new Set<() => void>();
 
-  /** If the contest was not named, the first host that answers decides it. */
+  /**
+   * The guest's key for a contest, which may be inherited from the contests that it `replaces`. If the page's address
+   * names no contest, the first host that answers decides it.
+   */
   readonly #keyFor = (contest: string, replaces: readonly string[] = []): GuestKey => {
     this.#store.contest ??= contest;
     this.#store.inherit(replaces);
@@ -113,7 +120,7 @@ export class Hosts {
     return Math.random() * this.#spreadMs;
   }
 
-  /** Stands in for the last connection until a host answers. */
+  /** Treats this as the last connection until a host answers. */
   assume(connection: HostConnection): void {
     this.#latest ??= connection;
   }
@@ -189,19 +196,21 @@ export class Hosts {
     return this.#withWorkingAddress(this.#adopt(connection).invitation.host);
   }
 
+  /** Shows the host's message if it has refused a request for exceeding a rate limit. */
   noteFailure(error: unknown): void {
     this.limit.value = error instanceof NodeError && error.code === "DIKAST_GUEST_PACE" ? error.message : null;
   }
 
-  /** Makes the next connection begin with another host, because this one is full. */
+  /** Makes the next connection begin with another host, because this one has no room. */
   moveOn(): void {
     const other = this.#otherAddress();
     this.#hasChosen ||= other !== undefined;
     this.#lastAddress = other ?? this.#lastAddress;
-    this.#fullHost = this.#latest?.host;
+    this.#crowdedHost = this.#latest?.host;
   }
 
-  async #enter(address: string, avoided = this.#fullHost): Promise<HostConnection> {
+  /** Opens a session on one path, without making it the one in use. `avoided` is a host that should not answer. */
+  async #enter(address: string, avoided = this.#crowdedHost): Promise<HostConnection> {
     const { contest, memory } = this.#store;
     const node = nodeOfChannel(address);
     const send = node && this.spares?.sendTo(node);
@@ -212,14 +221,14 @@ export class Hosts {
       contest,
       memory.device(),
       this.#latest?.invitation,
-      send && onlyCarried(send, () => this.#isOrganizers(node)),
+      send && onlyCarried(send, () => this.#isOrganizersMachine(node)),
       avoided,
     );
 
     if (node !== undefined && connection.host !== node)
       throw new NodeError(UNREACHABLE, "another machine has answered");
     connection.contest = withKnownTransfers(memory, connection.contest, connection.invitation.authorities);
-    // With its own idea of the time, a rival could make a submission look late.
+    // A carrier's clock is not believed, because a rival could use it to make a submission look late.
     if (isCarrier(connection)) connection.offsetMs = this.#latest?.offsetMs ?? 0;
     return connection;
   }
@@ -232,7 +241,7 @@ export class Hosts {
   }
 
   /** Whether the node is one of the organizer's machines. */
-  #isOrganizers(node: NodeId | undefined): boolean {
+  #isOrganizersMachine(node: NodeId | undefined): boolean {
     return node !== undefined && this.#latest?.readers().includes(node) === true;
   }
 
@@ -242,23 +251,23 @@ export class Hosts {
 
   /** In random order to spread the load. Each host's best address comes before any second one. */
   #addressesOf(hosts: readonly GuestHost[]): readonly string[] {
-    const all = hosts.flatMap(({ addresses }) =>
-      addresses.map((address, index) => ({ address, at: index + Math.random() })),
+    const ranked = hosts.flatMap(({ addresses }) =>
+      addresses.map((address, index) => ({ address, rank: index + Math.random() })),
     );
-    return all.sort((a, b) => a.at - b.at).map(({ address }) => address);
+    return ranked.sort((a, b) => a.rank - b.rank).map(({ address }) => address);
   }
 
   /** A channel comes first, because it is known to work, and an address behind a router never answers. */
   #organizersPaths(): readonly string[] {
-    const channels = this.#channels().filter((address) => this.#isOrganizers(nodeOfChannel(address)));
-    return [...channels, ...this.#addressesOf(this.#store.hosts.filter(({ node }) => this.#isOrganizers(node)))];
+    const channels = this.#channels().filter((address) => this.#isOrganizersMachine(nodeOfChannel(address)));
+    return [...channels, ...this.#addressesOf(this.#store.hosts.filter(({ node }) => this.#isOrganizersMachine(node)))];
   }
 
   /** Tries the last host, the page's own, the organizer's other machines, and only then contestants'. */
   async #enterAny(): Promise<HostConnection> {
     // A carrier that has lost the page's stream once comes after the other one.
     const wasCarried =
-      nodeOfChannel(this.#lastAddress) !== undefined && !this.#isOrganizers(nodeOfChannel(this.#lastAddress));
+      nodeOfChannel(this.#lastAddress) !== undefined && !this.#isOrganizersMachine(nodeOfChannel(this.#lastAddress));
     const channels = this.#channels().toSorted(
       (a, b) => Number(a === this.#lastAddress) - Number(b === this.#lastAddress),
     );

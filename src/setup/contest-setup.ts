@@ -4,6 +4,7 @@
  * change the folder is read again (the `reading`), and the reference solutions are judged in the background.
  *
  * The library has the problems of the organizer's other contests. A rehearsal runs the contest with simulated teams.
+ * A finding is an error or a warning about the folder, and the `verifier` is what judges the reference solutions.
  */
 import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
@@ -62,6 +63,7 @@ const LIBRARY_PREVIEW = "library-preview";
 export class ContestSetup implements EditorTarget {
   /** The files of the library problem that was previewed last. */
   #libraryFiles: ShownFiles = [];
+  /** Files that the page has sent, and that are not part of the contest yet. */
   readonly uploads = new Uploads(() => this.#open?.folder ?? this.#tools.home);
   readonly editor: ProblemEditor;
   readonly #tools: SetupTools;
@@ -146,19 +148,22 @@ export class ContestSetup implements EditorTarget {
 
   /** Null while no folder is open. With `isFresh`, it reads the folder again first. */
   async view(isFresh = false): Promise<Setup | null> {
-    if (isFresh && this.#open !== undefined) await this.#change(async () => {});
+    if (isFresh && this.#open !== undefined) await this.#reread();
+    // Taking the lock waits for the changes that are under way.
     else await this.#lock.withLock(() => undefined);
     if (this.#open === undefined) return null;
+
+    // The folder may have been hosted before. The page names that contest, unless this setup is going to replace it.
     const { folder } = this.#open;
     const replaces = this.#tools.isRedrafted?.(folder) === true;
-    const served = replaces ? null : await this.#tools.servedFrom(folder);
+    const hostedName = replaces ? null : await this.#tools.servedFrom(folder);
 
     const available = this.#languages.view.filter(({ state }) => state === "ready").map(({ language }) => language);
     const view = viewOf({
       ...this.#open,
       verifier: this.#verifier,
       rehearsal: this.#rehearsal.view,
-      served,
+      served: hostedName,
       available,
     });
     return { ...view, languages: this.#languages.view, ...(replaces && { replaces }) };
@@ -166,29 +171,30 @@ export class ContestSetup implements EditorTarget {
 
   /**
    * Imports the packages of a finished upload. It adds nothing yet if the user must first see a preview, or agree to
-   * replace packages of the same name, which `replaces` confirms.
+   * replace packages of the same name, which `replaces` confirms. The reply lists those under `present`.
    */
   async endUpload(id: string, replaces: boolean, wantsPreview = false): Promise<Taken> {
     const upload = this.uploads.finished(id);
     return await this.#change(async ({ folder, reading }) => {
       try {
-        const found =
+        const imported =
           this.#converted.get(upload) ??
           (await findPackages(
             upload.directory,
             async () => await this.#verifier.sandbox(),
             await contestIgnoresPrompts(this.#requireOpen().folder),
           ));
-        this.#converted.set(upload, found);
+        this.#converted.set(upload, imported);
 
-        const names = [...found.packages.keys()];
+        const names = [...imported.packages.keys()];
         const existingNames = reading.packages.map(({ directory }) => path.basename(directory));
         const present = names.filter((name) => existingNames.includes(name));
         // The upload is kept until the user confirms.
-        if (wantsPreview && found.preview !== null) return { added: [], remarks: [], present, preview: found.preview };
+        if (wantsPreview && imported.preview !== null)
+          return { added: [], remarks: [], present, preview: imported.preview };
         if (present.length > 0 && !replaces) return { added: [], remarks: [], present };
 
-        const remarks = await addUpload(folder, reading, found);
+        const remarks = await addUpload(folder, reading, imported);
         await this.uploads.discard(upload);
         return { added: names, remarks, present: [] };
       } catch (error) {
@@ -219,16 +225,17 @@ export class ContestSetup implements EditorTarget {
   /** Shows a problem of the library without adding it. */
   async previewFromLibrary(directory: string): Promise<ProblemPage> {
     const { name, unpack } = await this.#findInLibrary(directory);
-    const work = unpack && (await mkdtemp(path.join(this.#requireOpen().folder, ".work-")));
+    // A problem with `unpack` is not a plain folder, and is first written to a temporary one.
+    const scratch = unpack && (await mkdtemp(path.join(this.#requireOpen().folder, ".work-")));
     try {
-      const place = work === undefined ? directory : path.join(work, LIBRARY_PREVIEW);
-      await unpack?.(place);
-      const read = await readPackage(place);
-      const files = await shownFiles(read.directory, read.problem);
+      const packageFolder = scratch === undefined ? directory : path.join(scratch, LIBRARY_PREVIEW);
+      await unpack?.(packageFolder);
+      const problemPackage = await readPackage(packageFolder);
+      const files = await shownFiles(problemPackage.directory, problemPackage.problem);
       this.#libraryFiles = files;
-      return this.#pageOf({ id: LIBRARY_PREVIEW, label: "", name }, read, files);
+      return this.#pageOf({ id: LIBRARY_PREVIEW, label: "", name }, problemPackage, files);
     } finally {
-      if (work !== undefined) await rm(work, { recursive: true, force: true });
+      if (scratch !== undefined) await rm(scratch, { recursive: true, force: true });
     }
   }
 
@@ -238,13 +245,13 @@ export class ContestSetup implements EditorTarget {
       // Reading the library takes a while, and registration must not open meanwhile.
       const problem = await this.#findInLibrary(directory);
       const id = freeId(NEUTRAL_NAME, [...idsOf(reading), ...(await readdir(folder))]);
-      const work = await mkdtemp(path.join(folder, ".work-"));
+      const scratch = await mkdtemp(path.join(folder, ".work-"));
       try {
-        if (problem.unpack !== undefined) await problem.unpack(path.join(work, id));
-        else await cp(directory, path.join(work, id), { recursive: true, dereference: true });
-        await placePackages({ packages: new Map([[id, path.join(work, id)]]) }, folder);
+        if (problem.unpack !== undefined) await problem.unpack(path.join(scratch, id));
+        else await cp(directory, path.join(scratch, id), { recursive: true, dereference: true });
+        await placePackages({ packages: new Map([[id, path.join(scratch, id)]]) }, folder);
       } finally {
-        await rm(work, { recursive: true, force: true });
+        await rm(scratch, { recursive: true, force: true });
       }
       await editProblemList(folder, reading, (list) => list.add(id));
     });
@@ -254,13 +261,13 @@ export class ContestSetup implements EditorTarget {
   async saveProblem(form: SavedProblem): Promise<string> {
     return await this.#change(async ({ folder, reading }) => {
       const id = form.problem ?? freeId(NEUTRAL_NAME, [...idsOf(reading), ...(await readdir(folder))]);
-      const work = await mkdtemp(path.join(folder, ".work-"));
+      const scratch = await mkdtemp(path.join(folder, ".work-"));
       try {
-        const packages = new Map([[id, await this.editor.write(id, form, work)]]);
+        const packages = new Map([[id, await this.editor.write(id, form, scratch)]]);
         await keepOriginal(await placeOf(folder, id));
         await placePackages({ packages }, folder);
       } finally {
-        await rm(work, { recursive: true, force: true });
+        await rm(scratch, { recursive: true, force: true });
       }
 
       await this.uploads.clear();
@@ -274,6 +281,7 @@ export class ContestSetup implements EditorTarget {
     });
   }
 
+  /** Says which tests an upload would add, change or remove, and changes nothing. */
   async planTests(problem: string, upload: string): Promise<TestChanges> {
     return (await planTests(this.#packageOf(problem), this.uploads.finished(upload).directory)).changes;
   }
@@ -286,6 +294,7 @@ export class ContestSetup implements EditorTarget {
     });
   }
 
+  /** Writes one setting to contest.yaml. Null removes it. */
   async set(key: string, value: string | readonly string[] | null): Promise<void> {
     await this.#change(async ({ folder }) => await editSettings(folder, (text) => withSetting(text, key, value)));
   }
@@ -304,16 +313,21 @@ export class ContestSetup implements EditorTarget {
     });
   }
 
+  /** A problem as contestants will see it. */
   async preview(id: string): Promise<ProblemPage> {
     const { problems } = (await this.view()) ?? { problems: [] };
-    const shown = problems.find((candidate) => candidate.id === id);
-    const read = this.#packageOf(id);
-    const named = { id, label: shown?.label ?? "", name: shown?.name ?? read.problem.name };
-    return this.#pageOf(named, read, await shownFiles(read.directory, read.problem));
+    const listed = problems.find((candidate) => candidate.id === id);
+    const problemPackage = this.#packageOf(id);
+    const heading = { id, label: listed?.label ?? "", name: listed?.name ?? problemPackage.problem.name };
+    return this.#pageOf(heading, problemPackage, await shownFiles(problemPackage.directory, problemPackage.problem));
   }
 
-  #pageOf(named: Pick<ProblemPage, "id" | "label" | "name">, read: ProblemPackage, files: ShownFiles): ProblemPage {
-    return packagePage(named, read, files, this.#requireOpen().reading.contest?.languages ?? undefined);
+  #pageOf(
+    heading: Pick<ProblemPage, "id" | "label" | "name">,
+    problemPackage: ProblemPackage,
+    files: ShownFiles,
+  ): ProblemPage {
+    return packagePage(heading, problemPackage, files, this.#requireOpen().reading.contest?.languages ?? undefined);
   }
 
   /** An image or attachment of a preview. */
@@ -340,7 +354,12 @@ export class ContestSetup implements EditorTarget {
     await this.#verifier.close();
     this.#verifier.forget();
     this.#reader = new FolderReader(this.#tools.rules);
-    if (this.#open !== undefined) await this.#change(async () => {});
+    if (this.#open !== undefined) await this.#reread();
+  }
+
+  /** An empty change reads the folder again. */
+  async #reread(): Promise<void> {
+    await this.#change(async () => {});
   }
 
   /** Ends the setup, and starts the contest from this folder. @throws SetupError if it is not ready */
@@ -372,6 +391,7 @@ export class ContestSetup implements EditorTarget {
       // Another program may have changed the folder.
       await this.#read(folder);
       try {
+        // Files that the change overwrites are backed up.
         return await keepingReplaced(this.#tools.home, folder, async () => await work(this.#requireOpen()));
       } finally {
         await this.#read(folder);
@@ -391,7 +411,10 @@ export class ContestSetup implements EditorTarget {
     const reading = await this.#reader.read(folder);
     this.#open = { folder, reading };
     this.#verifier.judge(
-      reading.packages.map((read) => ({ read, fingerprint: reading.fingerprints.get(read.directory) ?? "" })),
+      reading.packages.map((problemPackage) => ({
+        read: problemPackage,
+        fingerprint: reading.fingerprints.get(problemPackage.directory) ?? "",
+      })),
     );
   }
 
@@ -402,13 +425,15 @@ export class ContestSetup implements EditorTarget {
   }
 
   #packageOf(id: string): ProblemPackage {
-    const read = this.#requireOpen().reading.packages.find(({ directory }) => path.basename(directory) === id);
-    if (read === undefined)
+    const problemPackage = this.#requireOpen().reading.packages.find(
+      ({ directory }) => path.basename(directory) === id,
+    );
+    if (problemPackage === undefined)
       throw new SetupError(
         "DIKAST_MAKING_PROBLEM",
         `the package "${id.slice(0, 100)}" does not exist, or cannot be read`,
       );
-    return read;
+    return problemPackage;
   }
 
   #notify(): void {

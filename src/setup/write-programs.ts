@@ -1,4 +1,10 @@
-/** Decides where the form's programs and its editorial go, and which files of the earlier package they replace. */
+/**
+ * An organizer writes a problem in a form in the page. This decides at which paths of the problem's package the form's
+ * programs and its editorial are saved, and which files of the earlier package they replace. It writes nothing itself.
+ *
+ * The model solution is the accepted one that the form shows first. Unless generators.yaml names it, it is recognized
+ * by its file name (`modelAmong`). The starter is the code that contestants begin with.
+ */
 import path from "node:path";
 import type { ModelSolution, OtherSolution } from "../api/operations/types.ts";
 import { incomplete } from "./errors.ts";
@@ -34,41 +40,58 @@ export interface PlacedPrograms {
 
 const isAccepted = (file: string): boolean => file.startsWith("submissions/accepted/");
 
-/** `hasPlan` says whether generators.yaml will name the model solution and the generator. @throws SetupError */
+/**
+ * `old` lists the files of the earlier package, and is undefined for a new problem. `hasPlan` says whether
+ * generators.yaml will name the model solution and the generator.
+ * @throws SetupError if two programs would get the same name
+ */
 export function placePrograms(form: FormPrograms, old: FormFiles | undefined, hasPlan: boolean): PlacedPrograms {
   const files = new Map<string, string>();
-  const put = (file: string, source: string): string => {
+  const addFile = (file: string, source: string): string => {
     // Windows and macOS do not tell names apart by their letter case.
-    if ([...files.keys()].some((other) => other.toLowerCase() === file.toLowerCase()))
+    if ([...files.keys()].some((taken) => taken.toLowerCase() === file.toLowerCase()))
       throw incomplete(`two solutions would be saved as ${file}; rename one of them`);
     files.set(file, source);
     return file;
   };
-  const place = (program: ModelSolution | null | undefined, folder: string, stem: string, earlier?: ProgramFile) => {
+
+  // A program keeps its earlier file, unless its language has changed.
+  const addProgram = (
+    program: ModelSolution | null | undefined,
+    folder: string,
+    stem: string,
+    earlier?: ProgramFile,
+  ) => {
     if (program == null) return undefined;
     const keepsFile = earlier?.language === program.language;
-    return put(keepsFile ? earlier.file : `${folder}/${sourceFileName(stem, program.language)}`, program.source);
+    return addFile(keepsFile ? earlier.file : `${folder}/${sourceFileName(stem, program.language)}`, program.source);
   };
 
-  const others = (form.solutions ?? []).map((solution) => {
+  const otherSolutionFiles = (form.solutions ?? []).map((solution) => {
     const { name, expected, language } = solution;
-    const same = old?.solutions.find((each) => each.name === name && each.expected === expected);
-    return put(same?.language === language ? same.file : newSolutionFile(solution), solution.source);
+    const earlier = old?.solutions.find((candidate) => candidate.name === name && candidate.expected === expected);
+    return addFile(earlier?.language === language ? earlier.file : newSolutionFile(solution), solution.source);
   });
+
   // The model solution keeps its name only if it would be recognized under that name.
-  const accepted = [...others, old?.solution?.file ?? ""].filter(isAccepted);
+  const accepted = [...otherSolutionFiles, old?.solution?.file ?? ""].filter(isAccepted);
   const keepsName = hasPlan || modelAmong(accepted) === old?.solution?.file;
-  const solution = place(form.solution, "submissions/accepted", "solution", keepsName ? old?.solution : undefined);
-  if (solution !== undefined && !hasPlan && modelAmong([...others.filter(isAccepted), solution]) !== solution)
-    throw incomplete('the name "solution" belongs to the model solution; rename the other one');
+  const solution = addProgram(form.solution, "submissions/accepted", "solution", keepsName ? old?.solution : undefined);
+  const isOutrankedByName =
+    solution !== undefined && !hasPlan && modelAmong([...otherSolutionFiles.filter(isAccepted), solution]) !== solution;
+  if (isOutrankedByName) throw incomplete('the name "solution" belongs to the model solution; rename the other one');
 
-  const generator = place(form.generator, "generators", "generator", hasPlan ? old?.generator : undefined);
-  place(form.checker, CHECKER_FOLDER, "checker", old?.checker);
-  place(form.validator, "input_validators", "validator", old?.validator);
+  const generator = addProgram(form.generator, "generators", "generator", hasPlan ? old?.generator : undefined);
+  addProgram(form.checker, CHECKER_FOLDER, "checker", old?.checker);
+  addProgram(form.validator, "input_validators", "validator", old?.validator);
   if (form.starter !== null)
-    put(`attachments/starter${path.extname(sourceFileName("starter", form.starter.language))}`, form.starter.source);
-  if (form.editorial?.trim()) put(old?.editorial ?? NEW_EDITORIAL, form.editorial);
+    addFile(
+      `attachments/starter${path.extname(sourceFileName("starter", form.starter.language))}`,
+      form.starter.source,
+    );
+  if (form.editorial?.trim()) addFile(old?.editorial ?? NEW_EDITORIAL, form.editorial);
 
+  // The form always carries the first three. Any other file is replaced only if the form has its field.
   const replaced = [
     old?.solution?.file,
     old?.starter?.file,

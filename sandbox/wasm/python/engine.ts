@@ -4,6 +4,9 @@
  *
  * There are two builds. The usual one has a `machine` that compiles hot Python code to WebAssembly, and the *plain* one
  * only interprets. The *host* is our code outside the instance, and the *guest* is the instance's memory.
+ *
+ * Compiled code takes shortcuts, such as not keeping every object. If a program is about to notice one, its attempt is
+ * abandoned, and it starts again in the *exact* mode, which takes none.
  */
 import type { Program, RunInput, RunLimits, RunOutcome, RunStatus, ValidatorOutcome } from "../../engine.ts";
 import { isLibraryFile } from "../../judging/libraries.ts";
@@ -116,7 +119,10 @@ type Engine = Omit<PythonEngine, "loadPlain" | "warmPlain">;
 function engineOf(build: PythonBuild, options: PythonOptions): Engine {
   const settings = settingsOf(options, "python", build.name);
   const cache = new DiskCache(settings.cacheDirectory);
+  // Booting happens once, so it is not worth V8's optimizing compiler.
   const prepared = withQuickCodeOnly(() => preparePython(cache, settings.meter, build));
+
+  // V8's machine code for the interpreter is kept on disk, so that later processes need not compile it again.
   const learning = { cache, kind: `${build.name}-code`, wireHash: prepared.key, ...CODE_KEPT };
   const code = new LearningModule(prepared.module, learning);
   const instances = new Instances(prepared, code, settings);
@@ -130,9 +136,14 @@ function engineOf(build: PythonBuild, options: PythonOptions): Engine {
   ): ValidatorOutcome => {
     const execution = new Execution(instances, prepared, settings, limits);
     const compiling = options.compiling ?? "when-hot";
-    // What a program has told another one cannot be taken back, so it must never have to start again.
-    const attempt = (fuelLost?: number): Attempt =>
-      execution.run(command, program, input, io, { compiling, fuelLost, isExact: (fuelLost ?? io) !== undefined });
+    const attempt = (fuelLost?: number): Attempt => {
+      const isRestart = fuelLost !== undefined;
+      // What a program has told another one cannot be taken back, so it must never have to start again.
+      const isExact = isRestart || io !== undefined;
+      return execution.run(command, program, input, io, { compiling, fuelLost, isExact });
+    };
+
+    // V8 starts the interpreter's functions unoptimized, and optimizes them in the background.
     return withQuickStart(() => {
       const first = attempt();
       return first.fuelLost === undefined ? first.outcome : attempt(first.fuelLost).outcome;
@@ -152,6 +163,7 @@ function engineOf(build: PythonBuild, options: PythonOptions): Engine {
 
 interface Instance {
   readonly interpreter: Interpreter;
+  /** Resets the instance to the snapshot. */
   readonly fresh: FreshState;
 }
 
@@ -221,6 +233,7 @@ interface Attempt {
   readonly fuelLost: number | undefined;
 }
 
+/** One run of a program within its limits. Each call of `run` is an attempt. */
 class Execution {
   readonly #instances: Instances;
   readonly #prepared: PreparedPython;
@@ -285,6 +298,7 @@ class Execution {
       exit: (code) => account().end(statusOfExit(code)),
     });
 
+    // The snapshot says where the C stack is, and `entry` points to the Python text that starts the program.
     const { stackBase = 0, stackEnd = 0, stackPointer = 0, command: entry = 0 } = snapshot.state;
     opened.account = new RunAccount(meter.gauge(interpreter.instance), rate, limits);
     interpreter.useStack(stackBase, stackEnd, stackPointer);
@@ -299,6 +313,7 @@ class Execution {
       machine.session = new Session(machine, interpreter.guest, snapshot.state, account(), options);
     }
 
+    // A program ends by calling `exit` or by reaching a limit, and `settle` turns either into its status.
     const status = account().settle((): RunStatus => {
       account().charge(fuelLost);
       if (profile !== undefined) {

@@ -1,4 +1,14 @@
-/** Keeps the escrow current on every connected node. After a first comparison, a node gets only what changes. */
+/**
+ * Keeps the escrow current on every connected node. The escrow is an encrypted backup of what only the organizer's
+ * machines know, such as the logins, from which a contest is recovered if they are lost. This runs on those machines.
+ *
+ * The escrow consists of records, which are grouped into buckets, and its revision rises with each change. A delivery
+ * takes one of three ways:
+ *
+ * - Push: the peer has a known revision, and is sent the few records that have changed since.
+ * - Compare: the two exchange their buckets' digests, and the peer pulls the buckets that differ.
+ * - Whole: a peer of an earlier release knows no records, and pulls the escrow as one encrypted `box`.
+ */
 import type { Connection } from "@libp2p/interface";
 import { monotonicTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
@@ -34,18 +44,20 @@ interface Delivery {
 
 export interface Receivers {
   readonly connectionTo: (peer: NodeId) => Connection | undefined;
+  /** Whether the peer is another of the organizer's machines. Those do not wait for their turn. */
   readonly isHolder: (peer: NodeId) => boolean;
   readonly onError: (error: unknown) => void;
 }
 
 export class Deliveries {
-  readonly #own: OwnCopy;
+  /** This machine's copy of the escrow. */
+  readonly #ownCopy: OwnCopy;
   readonly #receivers: Receivers;
   readonly #deliveries = new Map<NodeId, Delivery>();
   #underWay = 0;
 
-  constructor(own: OwnCopy, receivers: Receivers) {
-    this.#own = own;
+  constructor(ownCopy: OwnCopy, receivers: Receivers) {
+    this.#ownCopy = ownCopy;
     this.#receivers = receivers;
   }
 
@@ -76,15 +88,15 @@ export class Deliveries {
   }
 
   #isCurrent({ revision }: Delivery): boolean {
-    return revision === this.#own.records.journal.revision;
+    return revision === this.#ownCopy.records.journal.revision;
   }
 
-  async #deliver(peer: Connection, delivery: Delivery): Promise<void> {
+  async #deliver(connection: Connection, delivery: Delivery): Promise<void> {
     this.#underWay += 1;
     delivery.notBeforeMs = Number.POSITIVE_INFINITY;
     let revision: number | null = null;
     try {
-      revision = (await this.#push(peer, delivery)) ?? (await this.#compare(peer, delivery));
+      revision = (await this.#push(connection, delivery)) ?? (await this.#compare(connection, delivery));
     } finally {
       this.#underWay -= 1;
       delivery.revision = revision;
@@ -94,64 +106,75 @@ export class Deliveries {
     }
   }
 
-  /** Like the other ways to deliver, it returns the revision that the peer now has, or null. */
-  async #push(peer: Connection, delivery: Delivery): Promise<number | null> {
-    const { records } = this.#own;
+  /** Each way to deliver returns the revision that the peer now has, or null if it has failed or does not apply. */
+  async #push(connection: Connection, delivery: Delivery): Promise<number | null> {
+    const { records } = this.#ownCopy;
     if (delivery.revision === null || delivery.wholeBytes !== undefined) return null;
     const { revision } = records.journal;
+    // The peer already has the records that came from it.
     const changed = [...records.journal.since(delivery.revision)]
       .filter(({ source }) => source !== delivery.peer)
       .map(({ key }) => records.get(key) as EscrowRecord);
-    const isMuch = bytesOf(changed) > Math.max(PUSH_BYTES_MAX, PUSHED_SHARE_MAX * records.bytes);
-    if (isMuch || changed.some((record) => bytesOf([record]) > PUSH_BYTES_MAX)) return null;
+    const areTooMany = bytesOf(changed) > Math.max(PUSH_BYTES_MAX, PUSHED_SHARE_MAX * records.bytes);
+    if (areTooMany || changed.some((record) => bytesOf([record]) > PUSH_BYTES_MAX)) return null;
 
-    for (const part of inParts(changed)) if (!(await pushRecords(peer, records.keyId, part))) return null;
+    for (const part of inParts(changed)) if (!(await pushRecords(connection, records.keyId, part))) return null;
     return revision;
   }
 
   /** A peer's copy may be newer than a restored machine's, so it is merged first. */
-  async #compare(peer: Connection, delivery: Delivery): Promise<number | null> {
-    const own = this.#own;
-    const theirs = await requestSummary(peer);
-    if (theirs === "unsupported") return await this.#deliverWhole(peer, delivery);
-    if (theirs === undefined) return null;
+  async #compare(connection: Connection, delivery: Delivery): Promise<number | null> {
+    const ownCopy = this.#ownCopy;
+    const summary = await requestSummary(connection);
+    if (summary === "unsupported") return await this.#deliverWhole(connection, delivery);
+    if (summary === undefined) return null;
     delete delivery.wholeBytes;
-    if (!(await this.#mergeFirst(delivery, async () => await own.mergeFrom(peer, delivery.peer, theirs)))) return null;
 
-    const { keyId, journal, buckets } = own.records;
+    const merge = async (): Promise<Merge> => await ownCopy.mergeFrom(connection, delivery.peer, summary);
+    if (!(await this.#mergeFirst(delivery, merge))) return null;
+
+    const { keyId, journal, buckets } = ownCopy.records;
     const { revision } = journal;
-    const differing = differingBuckets(buckets.digests(), theirs.keyId === keyId ? theirs.digests : new Map());
-    if (differing.length === 0 && theirs.box === null) return revision;
-    const bytes = bytesOf(differing.flatMap((bucket) => own.records.in(bucket)));
+    // Records that were encrypted with another recovery key are all replaced.
+    const differing = differingBuckets(buckets.digests(), summary.keyId === keyId ? summary.digests : new Map());
+    if (differing.length === 0 && summary.box === null) return revision;
+
+    // If the buckets are large and many peers need them, the peer first asks its neighbours for them.
+    const bytes = bytesOf(differing.flatMap((bucket) => ownCopy.records.in(bucket)));
     const isShared = isWorthSharing(bytes, this.#deliveries.size);
-    return (await requestPull(peer, { isShared, mergedBox: theirs.box })) ? revision : null;
+    return (await requestPull(connection, { isShared, mergedBox: summary.box })) ? revision : null;
   }
 
-  async #deliverWhole(peer: Connection, delivery: Delivery): Promise<number | null> {
-    const own = this.#own;
-    const theirs = await requestDigest(peer, "digest");
-    if (theirs === undefined) return null;
-    if (theirs !== null && !(await this.#mergeFirst(delivery, async () => await own.mergeWholeFrom(peer, theirs))))
+  async #deliverWhole(connection: Connection, delivery: Delivery): Promise<number | null> {
+    const ownCopy = this.#ownCopy;
+    // The digest is null if the peer has no copy, and undefined if it does not answer.
+    const peerDigest = await requestDigest(connection, "digest");
+    if (peerDigest === undefined) return null;
+    if (
+      peerDigest !== null &&
+      !(await this.#mergeFirst(delivery, async () => await ownCopy.mergeWholeFrom(connection, peerDigest)))
+    )
       return null;
 
-    const [{ revision }, whole] = [own.records.journal, own.whole()];
+    const [{ revision }, whole] = [ownCopy.records.journal, ownCopy.whole()];
     if (whole === undefined) return null;
     delivery.wholeBytes = whole.box.length;
-    if (theirs === whole.digest) return revision;
-    const shared = isWorthSharing(whole.box.length, this.#deliveries.size) ? whole.digest : "";
+    if (peerDigest === whole.digest) return revision;
+    const sharedDigest = isWorthSharing(whole.box.length, this.#deliveries.size) ? whole.digest : "";
     // The peer fetches the copy a moment later, so it may get a newer one than this.
-    return (await requestDigest(peer, "pull", shared)) == null ? null : revision;
+    return (await requestDigest(connection, "pull", sharedDigest)) == null ? null : revision;
   }
 
-  /** Returns false if the peer did not answer. */
+  /** Takes in what the peer's copy has and this one lacks. Returns false if the peer did not answer. */
   async #mergeFirst(delivery: Delivery, merge: () => Promise<Merge>): Promise<boolean> {
     const outcome = delivery.isUnreliable ? "unreadable" : await merge();
     delivery.isUnreliable = outcome === "unreadable";
-    await this.#own.update();
+    await this.#ownCopy.update();
     return outcome !== "unanswered";
   }
 }
 
+/** Splits the records into lists that each fit into one push. */
 function* inParts(records: readonly EscrowRecord[]): Generator<readonly EscrowRecord[]> {
   let part: EscrowRecord[] = [];
   let bytes = 0;

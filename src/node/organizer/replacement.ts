@@ -4,6 +4,9 @@
  *
  * `running` is the contest's manifest, with its signed rules and problems. `organized` has the keys that the
  * organizer's node has stored. Both are undefined without a data directory.
+ *
+ * A package is packed into a bundle, and sealed (encrypted). Each problem has a root key, from which the keys of its
+ * statement and of its secret tests are derived. A replacement also gets a fresh `key`, which its command carries.
  */
 import { randomBytes } from "node:crypto";
 import path from "node:path";
@@ -55,7 +58,7 @@ export interface Replacement {
   readonly announcement: string | undefined;
   /** True if the statement has changed, and the tests, the checker and the limits have not. */
   readonly hasSameTests: boolean;
-  /** Call it once the command has been accepted. */
+  /** Records the replacement, so that the next one is compared with it. Call it once the command is accepted. */
   readonly remember: () => Promise<void>;
   /** The admin command that applies it to the contest. */
   readonly wish: {
@@ -90,23 +93,23 @@ export async function replacementOf(
   const key = toHex(new Uint8Array(randomBytes(32)));
   const organized = dataDirectory === undefined ? undefined : await loadOrganized(dataDirectory);
   const running = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
-  const signed = running?.problems.map((candidate) => ({
+  const signedProblems = running?.problems.map((candidate) => ({
     ...candidate,
     shortName: organized?.folderNames?.[candidate.id],
   }));
 
   // Checking may regenerate tests, so the folder is read again afterwards.
-  const unchecked = packageFor(problemName, await generatedContestIn(directory, running, check), signed);
+  const unchecked = packageFor(problemName, await generatedContestIn(directory, running, check), signedProblems);
   const { findings } = await check(unchecked.package.directory, running?.deterministic !== false);
   requireUsableCheckers(findings);
   const folder = await contestIn(directory, running);
-  const incoming = packageFor(problemName, folder, signed);
+  const incoming = packageFor(problemName, folder, signedProblems);
   if (running?.deterministic === false) requireDockerProblem(incoming.package.problem);
 
   // What the contest has signed about this problem, and whether this is still the same one.
   const signedEntry = running?.problems.find(({ id }) => id === incoming.id);
-  const entry = signedEntry ?? { rootKeyHash: undefined };
-  const hasSecrets = entry.rootKeyHash !== undefined;
+  const keyedEntry = signedEntry ?? { rootKeyHash: undefined };
+  const hasSecrets = keyedEntry.rootKeyHash !== undefined;
   const rootKey = organized?.problemKeys.find((candidate) => candidate.problem === incoming.id)?.key;
   const signedName =
     (signedEntry && rootKey && openTitle(signedEntry, statementKeyOf(rootKey, signedEntry))) ?? signedEntry?.name;
@@ -119,29 +122,31 @@ export async function replacementOf(
   const newTitle = name === signedName ? undefined : name;
 
   // A different problem needs its own time limit. A corrected one keeps the contest's.
-  const measured =
-    isSwap || (isBeforeStart && newTitle !== undefined)
-      ? await measure?.(
-          { ...folder, problems: [{ ...incoming, id: incoming.package.problem.id }] },
-          running?.deterministic !== false,
-        )
-      : undefined;
+  const isDifferentProblem = isSwap || (isBeforeStart && newTitle !== undefined);
+  const measuredContest = isDifferentProblem
+    ? await measure?.(
+        { ...folder, problems: [{ ...incoming, id: incoming.package.problem.id }] },
+        running?.deterministic !== false,
+      )
+    : undefined;
   const limitMs =
-    measured?.problems[0]?.package.problem.limits.timeMs ?? (isSwap ? undefined : signedEntry?.expectedCostMs);
+    measuredContest?.problems[0]?.package.problem.limits.timeMs ?? (isSwap ? undefined : signedEntry?.expectedCostMs);
   const problem = withTimeLimit(withFeedback(incoming, running?.rules.feedback), limitMs);
 
-  const root = hasSecrets ? rootKey : undefined;
+  // Final tests are locked with keys that derive from a root key, to which the manifest must have committed.
+  const secretsKey = hasSecrets ? rootKey : undefined;
   const isEarly = isBeforeStart && supports(running ?? {}, "facts");
-  if (root === undefined && problem.finalTests !== undefined)
+  if (secretsKey === undefined && problem.finalTests !== undefined)
     throw new OrganizerError(
       "DIKAST_CONTEST_INVALID",
       `${problem.label} started without final tests, so it cannot get any now`,
     );
 
   // Graders that were generated for the original package stay as they were.
-  const { function: task, ignoresPrompts } = problem.package.problem;
+  const { function: functionTask, ignoresPrompts } = problem.package.problem;
+  const mayHaveGeneratedGraders = functionTask ?? ignoresPrompts;
   const original =
-    (task ?? ignoresPrompts) && dataDirectory !== undefined
+    mayHaveGeneratedGraders && dataDirectory !== undefined
       ? await originalOf(signedEntry, organized, dataDirectory)
       : undefined;
   const withGraders = withKeptGraders(
@@ -150,12 +155,19 @@ export async function replacementOf(
     running === undefined || supports(running, "declaredFunctions"),
   );
 
-  // The running contest's level applies, even if the folder now has another.
-  const statementKey = revisedKeyOf(running ?? {}, fromHex(key), rootKey && statementKeyOf(rootKey, entry), isEarly);
+  // The statement's key follows the running contest's rules of secrecy, even if the folder now has others.
+  const statementKey = revisedKeyOf(
+    running ?? {},
+    fromHex(key),
+    rootKey && statementKeyOf(rootKey, keyedEntry),
+    isEarly,
+  );
   if (statementKey === undefined)
     throw new OrganizerError("DIKAST_NO_CONTEST", "this machine lacks the problem's key; use the organizer's machine");
+
+  // Pack and seal the package under the id that the contest knows, with its own short name and title beside it.
   const shortName = incoming.package.problem.id;
-  const titled = {
+  const renamedProblem = {
     ...withGraders.package.problem,
     id: withGraders.id,
     ...(shortName !== withGraders.id && { shortName }),
@@ -163,12 +175,12 @@ export async function replacementOf(
   };
   const options = { evaluators: running?.evaluators, statementKey, hiddenTitle: signedEntry?.sealedTitle && name };
   const packed = await packContestProblem(
-    { ...withGraders, package: { ...withGraders.package, problem: titled } },
-    root ?? statementKey,
+    { ...withGraders, package: { ...withGraders.package, problem: renamedProblem } },
+    secretsKey ?? statementKey,
     files,
     options,
   );
-  const { id, sealedBundle, package: content, secretTests, finalTests } = packed;
+  const { id, sealedBundle, package: packageHash, secretTests, finalTests } = packed;
   if (signedEntry !== undefined) checkSameKind(signedEntry, packed, isSwap || newTitle !== undefined);
   if (sealedBundle === null) throw new OrganizerError("DIKAST_FAILURE", "the package could not be sealed");
 
@@ -176,7 +188,7 @@ export async function replacementOf(
     type: "replace",
     problem: id,
     sealedBundle,
-    package: content,
+    package: packageHash,
     key,
     reason,
     ...(isEarly && { isEarly }),
@@ -218,10 +230,10 @@ async function originalOf(
   organized: OrganizedContest | undefined,
   dataDirectory: string,
 ): Promise<Problem | undefined> {
-  const root = organized?.problemKeys.find(({ problem }) => problem === entry?.id)?.key;
-  if (entry?.sealedBundle == null || root === undefined) return undefined;
+  const rootKey = organized?.problemKeys.find(({ problem }) => problem === entry?.id)?.key;
+  if (entry?.sealedBundle == null || rootKey === undefined) return undefined;
   const chunks = new BundleFiles(path.join(dataDirectory, "bundles")).chunks(entry.sealedBundle);
-  return await readSealedProblem(chunks, statementKeyOf(root, entry), dataDirectory).catch(
+  return await readSealedProblem(chunks, statementKeyOf(rootKey, entry), dataDirectory).catch(
     logFailure("read the problem that is being replaced"),
   );
 }
