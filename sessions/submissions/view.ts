@@ -109,7 +109,7 @@ function changesTo({ live }: Machine, logged: LedgerSubmission): Pick<Submission
   if (movedMs > COUNCIL_LEAD_MS && awaitsSecondStamp(live.ledger.facts, fact.id, councilAt)) return {};
 
   // An attestation that gives a delayed submission the team's own time back is what the team expects. An organizer's
-  // decision to accept that time is news.
+  // decision to accept that time is always shown.
   const isAccepted = live.ledger.facts.result.outcomes.get(fact.id)?.time.source === "accepted";
   const isExpected = movedMs < 0 && !isAccepted && Math.abs(logged.at - fact.signedAt) <= COUNCIL_LEAD_MS;
   return Math.abs(movedMs) > COUNCIL_LEAD_MS && !isExpected ? { movedMs } : {};

@@ -1,6 +1,10 @@
 /**
  * Writes the tests that a package's *plan* (generators.yaml) describes. A *record* of what was written lets a later run
  * renew stale files and remove dropped ones. A file that is not in the record, or was edited since, is never touched.
+ *
+ * A file's *recipe* is a hash of all that it is made from, such as the generator's source and arguments. The file is
+ * stale when its recipe has changed. A test's id is its path below data/, without the extension. `tree` lists the
+ * package's files as they were before this run, and `generation` runs its programs in the sandbox.
  */
 import { createHash } from "node:crypto";
 import { mkdir, readFile, realpath, rm } from "node:fs/promises";
@@ -25,6 +29,7 @@ const SANDBOX_VERSION = "2";
 /** The files that a statement shows instead of a sample's input and answer. */
 const SHOWN_FILES = ["interaction", "out", "in.statement", "ans.statement"];
 const SEED = /\{seed(?::\d+)?\}/g;
+/** The tests on which submissions run. The plan's other tests only try out the validators. */
 export const JUDGED = /^(?:sample|secret)\//;
 const AT_PLAN = { file: GENERATORS_YAML };
 const NOTHING = new Uint8Array(0);
@@ -58,10 +63,11 @@ export class TestWriter {
   readonly #generation: Generation;
   readonly #record: Written;
   readonly #programs = new Map<string, Promise<GeneratorProgram>>();
-  /** The files that the plan has, and those that were written. */
-  readonly #wanted = new Set<string>();
-  readonly #written = new Set<string>();
-  #bytes = 0;
+  /** The files that the plan still has. Every other recorded file is removed. */
+  readonly #plannedFiles = new Set<string>();
+  /** The files that this run has written. */
+  readonly #writtenFiles = new Set<string>();
+  #writtenBytes = 0;
   #isRecordStale = false;
 
   constructor(tree: PackageTree, plan: GenerationPlan, constants: Constants, generation: Generation, record: Written) {
@@ -72,35 +78,41 @@ export class TestWriter {
     this.#record = record;
   }
 
+  /** Brings data/ up to date with the plan. Returns the number of tests whose input or answer was written. */
   async write(needsAnswers: boolean, needsInteractions: boolean): Promise<number> {
     const { tests, settings, included } = this.#plan;
     try {
-      for (const [path, text] of settings) await this.#put(path, hashOf(text), Buffer.from(text));
+      for (const [path, text] of settings) await this.#writeIfStale(path, hashOf(text), Buffer.from(text));
+
       const unanswered: PlannedTest[] = [];
       await this.#generation.each("inputs", tests, async (test) => {
-        if (!(await this.#input(test)) && (JUDGED.test(test.id) || test.id.includes("valid_output/")))
-          unanswered.push(test);
+        const hasAnswer = await this.#writeInput(test);
+        const takesAnswer = JUDGED.test(test.id) || test.id.includes("valid_output/");
+        if (!hasAnswer && takesAnswer) unanswered.push(test);
       });
-      await this.#answers(unanswered, needsAnswers);
+      await this.#writeAnswers(unanswered, needsAnswers);
+
+      // Some files repeat another file of their test, and some tests repeat a test of another group.
       for (const { id, links } of tests)
         for (const [extension, target] of Object.entries(links))
-          await this.#repeat(`${id}.${target}`, `${id}.${extension}`);
+          await this.#copy(`${id}.${target}`, `${id}.${extension}`);
       for (const [id, original] of included)
         for (const extension of ["in", "ans", "yaml", "args"])
-          await this.#repeat(`${original}.${extension}`, `${id}.${extension}`);
-      if (needsInteractions) await this.#interactions();
-      for (const path of this.#record.keys()) if (!this.#wanted.has(path)) await this.#remove(path);
+          await this.#copy(`${original}.${extension}`, `${id}.${extension}`);
+
+      if (needsInteractions) await this.#writeInteractions();
+      for (const path of this.#record.keys()) if (!this.#plannedFiles.has(path)) await this.#remove(path);
     } catch (error) {
       // An old answer must not stay beside a new input.
-      for (const path of this.#written) {
+      for (const path of this.#writtenFiles) {
         const answer = path.replace(/\.in$/, ".ans");
-        if (!this.#written.has(answer) && this.#record.has(answer)) await this.#remove(answer);
+        if (!this.#writtenFiles.has(answer) && this.#record.has(answer)) await this.#remove(answer);
       }
       throw error;
     } finally {
       if (this.#isRecordStale) await this.#saveRecord();
     }
-    return new Set([...this.#written].flatMap((path) => /^(.*)\.(?:in|ans)$/.exec(path)?.[1] ?? [])).size;
+    return new Set([...this.#writtenFiles].flatMap((path) => /^(.*)\.(?:in|ans)$/.exec(path)?.[1] ?? [])).size;
   }
 
   /** Records the inputs and answers that are there as if this writer had made them. */
@@ -126,47 +138,55 @@ export class TestWriter {
       .map(([path, hashes]) => [path, hashes.join(" ")] as const)
       .sort(([a], [b]) => (a < b ? -1 : 1));
     const text = `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`;
-    await writeAtomic(await this.#placeOf(GENERATION_RECORD), text);
+    await writeAtomic(await this.#safePathOf(GENERATION_RECORD), text);
   }
 
   /** What a test's input is made from, and the hash of all that. */
   async #inputRule({ id, copy, written, command, seed, retries }: PlannedTest) {
-    const given: Files = {};
+    // The plan can copy a test's files from generators/, or spell their text out.
+    const fixedFiles: Files = {};
     for (const extension of copy === undefined ? [] : [...TEST_FILES, "png", "jpg", "svg"]) {
       const path = `generators/${copy}.${extension}`;
       if (!this.#tree.has(path)) continue;
       await this.#tree.fileToImport(path);
-      given[extension] = await this.#tree.read(path, PACKAGE_FILE_BYTES_MAX);
+      fixedFiles[extension] = await this.#tree.read(path, PACKAGE_FILE_BYTES_MAX);
     }
-    if (copy !== undefined && Object.keys(given).length === 0)
+    if (copy !== undefined && Object.keys(fixedFiles).length === 0)
       cannotGenerate(`the test ${id} copies "generators/${copy}.in", which is missing`, AT_PLAN);
-    for (const [extension, text] of Object.entries(written)) given[extension] = Buffer.from(text);
+    for (const [extension, text] of Object.entries(written)) fixedFiles[extension] = Buffer.from(text);
+
     const [name, ...args] = shellWords(command ?? "");
     const program = name === undefined ? undefined : await this.#program(name);
     const files = program && (await filesNamedBy(this.#tree, folderOf(program.path), program, args));
     const parts = [
-      ...Object.entries({ ...files, ...given }).flat(),
+      ...Object.entries({ ...files, ...fixedFiles }).flat(),
       ...(program === undefined ? [] : [SANDBOX_VERSION, ...program.sources.map(({ bytes }) => bytes)]),
     ];
-    return { given, program, args, files, recipe: hashOf(`${command} ${seed} ${retries}`, ...parts) };
+    return { fixedFiles, program, args, files, recipe: hashOf(`${command} ${seed} ${retries}`, ...parts) };
   }
 
   /** Writes the files that the test's rule gives. Returns whether its answer is among them. */
-  async #input(test: PlannedTest): Promise<boolean> {
+  async #writeInput(test: PlannedTest): Promise<boolean> {
     const { id, links } = test;
-    const { given, program, args, files, recipe } = await this.#inputRule(test);
-    const own = TEST_FILES.filter((extension) => this.#record.get(`${id}.${extension}`)?.[0] === recipe);
+    const { fixedFiles, program, args, files, recipe } = await this.#inputRule(test);
+
+    // The generator need not run if the input is the user's own, or if all that it made from this recipe is there.
+    const currentExtensions = TEST_FILES.filter((extension) => this.#record.get(`${id}.${extension}`)?.[0] === recipe);
     const isPresent = (extension: string): boolean => this.#tree.has(`data/${id}.${extension}`);
-    const isCurrent = isPresent("in") && (own.includes("in") || !this.#record.has(`${id}.in`)) && own.every(isPresent);
-    const made = program === undefined || isCurrent ? {} : await this.#generate(test, program, args, files ?? {});
-    if (isCurrent) for (const extension of own) this.#wanted.add(`${id}.${extension}`);
-    const all = { ...made, ...given };
-    for (const [extension, bytes] of Object.entries(all)) await this.#put(`${id}.${extension}`, recipe, bytes);
-    if (!("in" in all) && !isPresent("in")) {
-      if (Object.keys(all).length === 0) cannotGenerate(`the test ${id} needs "generate", "copy" or "in"`, AT_PLAN);
+    const keepsInput = currentExtensions.includes("in") || !this.#record.has(`${id}.in`);
+    const isCurrent = isPresent("in") && keepsInput && currentExtensions.every(isPresent);
+    const generated = program === undefined || isCurrent ? {} : await this.#generate(test, program, args, files ?? {});
+    if (isCurrent) for (const extension of currentExtensions) this.#plannedFiles.add(`${id}.${extension}`);
+
+    const testFiles = { ...generated, ...fixedFiles };
+    for (const [extension, bytes] of Object.entries(testFiles))
+      await this.#writeIfStale(`${id}.${extension}`, recipe, bytes);
+    if (!("in" in testFiles) && !isPresent("in")) {
+      if (Object.keys(testFiles).length === 0)
+        cannotGenerate(`the test ${id} needs "generate", "copy" or "in"`, AT_PLAN);
       return true;
     }
-    return "ans" in all || "ans" in links || (isCurrent && own.includes("ans"));
+    return "ans" in testFiles || "ans" in links || (isCurrent && currentExtensions.includes("ans"));
   }
 
   /** A generator prints the input, or writes `testcase.in` and perhaps further files. */
@@ -180,28 +200,33 @@ export class TestWriter {
       const args = words.map((word) =>
         word.replaceAll("{name}", "testcase").replace(SEED, String((seed + attempt) % 2 ** 31)),
       );
+      // A generator that crashes is tried again with the next seed.
       const run = await this.#generation.generate({ program, args, files }).catch((error: unknown) => {
         if (attempt + 1 === retries || !isCrash(error)) throw error;
       });
       if (run === undefined) continue;
-      const made: Files = run.stdout.length > 0 ? { in: run.stdout } : {};
+
+      const generated: Files = run.stdout.length > 0 ? { in: run.stdout } : {};
       for (const extension of TEST_FILES) {
         const bytes = run.writtenFiles?.[`testcase.${extension}`];
-        if (bytes !== undefined) made[extension] = bytes;
+        if (bytes !== undefined) generated[extension] = bytes;
       }
-      return "in" in made ? made : cannotGenerate(`wrote no input for the test ${id}`, { file: program.path });
+      return "in" in generated
+        ? generated
+        : cannotGenerate(`wrote no input for the test ${id}`, { file: program.path });
     }
   }
 
+  /** The generator with this name. Each is read only once. */
   #program(name: string): Promise<GeneratorProgram> {
     const read = async (): Promise<GeneratorProgram> => {
       const listed = this.#plan.generators.get(name)?.map((file) => `generators/${file}`);
-      const found = this.#programAt(`generators/${name}`);
+      const located = this.#programAt(`generators/${name}`);
       const [main, ...others] =
         listed ??
-        (found?.language === undefined && this.#tree.has(`generators/${name}/run`)
+        (located?.language === undefined && this.#tree.has(`generators/${name}/run`)
           ? [`generators/${name}/run`]
-          : (found?.files ?? []));
+          : (located?.files ?? []));
       if (main === undefined) return cannotGenerate(`there is no generator "${name}"`, AT_PLAN);
       const program = await readGenerator(this.#tree, main, { others, followsLinks: true });
       const sources = program.sources.map((file) => ({ ...file, bytes: constantsInFile(file.bytes, this.#constants) }));
@@ -213,30 +238,34 @@ export class TestWriter {
 
   #programAt(path: string): FoundProgram | undefined {
     if (this.#tree.has(path) && path.endsWith(".sh")) return { path, files: [path], language: undefined };
-    const entry = this.#tree.list(folderOf(path)).find((each) => each.path === path);
+    const entry = this.#tree.list(folderOf(path)).find((candidate) => candidate.path === path);
     return entry && programAt(this.#tree, entry);
   }
 
-  async #answers(tests: readonly PlannedTest[], needsAnswers: boolean): Promise<void> {
+  /** Runs the model solution on the tests whose answers are stale. Without `needsAnswers`, the answers are empty. */
+  async #writeAnswers(tests: readonly PlannedTest[], needsAnswers: boolean): Promise<void> {
     const stale: { readonly id: string; readonly recipe: string; readonly submission: ModelSolution["submission"] }[] =
       [];
     const signature = await this.#signature();
     for (const { id, solution } of tests) {
       const path = `${id}.ans`;
-      if (!needsAnswers) await this.#put(path, "empty", NOTHING);
-      if (!needsAnswers || solution === null || (this.#tree.has(`data/${path}`) && !this.#record.has(path))) continue;
+      if (!needsAnswers) await this.#writeIfStale(path, "empty", NOTHING);
+      const isUsersOwn = this.#tree.has(`data/${path}`) && !this.#record.has(path);
+      if (!needsAnswers || solution === null || isUsersOwn) continue;
+
       const submission =
         this.#solution(solution) ?? cannotGenerate("the answers need a solution in submissions/accepted", AT_PLAN);
       const recipe = await this.#answerRecipe(id, submission, signature);
-      this.#wanted.add(path);
+      this.#plannedFiles.add(path);
       if (this.#tree.has(`data/${path}`) && this.#record.get(path)?.[0] === recipe) continue;
       stale.push({ id, recipe, submission });
     }
     if (stale.length === 0) return;
+
     const { problem } = await readPackage(this.#tree.directory, { withoutTests: true });
     await this.#generation.each("answers", stale, async ({ id, recipe, submission }) => {
       const input = (await this.#read(`${id}.in`)) ?? NOTHING;
-      await this.#put(
+      await this.#writeIfStale(
         `${id}.ans`,
         recipe,
         await this.#generation.answer({ problem, tree: this.#tree, submission }, input, id),
@@ -266,23 +295,23 @@ export class TestWriter {
 
   /** The contents of these files and of the graders. */
   async #sourcesOf(files: readonly string[]): Promise<Uint8Array[]> {
-    const all = [...files, ...this.#tree.below("include").map((entry) => entry.path)];
+    const paths = [...files, ...this.#tree.below("include").map((entry) => entry.path)];
     return await Promise.all(
-      all.map(async (file) => constantsInFile(await this.#tree.read(file, SOURCE_BYTES_MAX), this.#constants)),
+      paths.map(async (file) => constantsInFile(await this.#tree.read(file, SOURCE_BYTES_MAX), this.#constants)),
     );
   }
 
   /** The samples for which the package does not say what contestants see. */
   unshownSamples(): PlannedTest[] {
     const has = (path: string): boolean =>
-      this.#wanted.has(path) || (this.#tree.has(`data/${path}`) && !this.#record.has(path));
+      this.#plannedFiles.has(path) || (this.#tree.has(`data/${path}`) && !this.#record.has(path));
     return this.#plan.tests.filter(
       ({ id }) => id.startsWith("sample/") && !SHOWN_FILES.some((extension) => has(`${id}.${extension}`)),
     );
   }
 
   /** An interactor's input is often its secret, so samples show a conversation with the solution instead. */
-  async #interactions(): Promise<void> {
+  async #writeInteractions(): Promise<void> {
     for (const { id, solution } of this.unshownSamples()) {
       const submission = solution === null ? undefined : this.#solution(solution);
       if (submission === undefined) continue;
@@ -293,9 +322,9 @@ export class TestWriter {
       );
       const recipe = hashOf(...test, ...(await this.#sourcesOf([...submission.files, ...interactor])));
       const path = `${id}.interaction`;
-      this.#wanted.add(path);
+      this.#plannedFiles.add(path);
       if (this.#tree.has(`data/${path}`) && this.#record.get(path)?.[0] === recipe) continue;
-      await this.#put(
+      await this.#writeIfStale(
         path,
         recipe,
         Buffer.from(await this.#generation.interaction({ problem, tree: this.#tree, submission }, id)),
@@ -303,41 +332,44 @@ export class TestWriter {
     }
   }
 
-  async #repeat(from: string, to: string): Promise<void> {
+  async #copy(from: string, to: string): Promise<void> {
     const bytes = await this.#read(from);
-    if (bytes !== undefined) await this.#put(to, hashOf(bytes), bytes);
+    if (bytes !== undefined) await this.#writeIfStale(to, hashOf(bytes), bytes);
   }
 
   async #read(path: string): Promise<Uint8Array | undefined> {
     return await readFile(join(this.#tree.directory, "data", path)).catch(ifMissing(undefined));
   }
 
-  async #put(path: string, recipe: string, bytes: Uint8Array): Promise<void> {
-    this.#wanted.add(path);
+  /** Writes a file below data/, unless it is the user's own or already has this recipe. */
+  async #writeIfStale(path: string, recipe: string, bytes: Uint8Array): Promise<void> {
+    this.#plannedFiles.add(path);
     const [recorded, exists] = [this.#record.get(path), this.#tree.has(`data/${path}`)];
     if (exists && (recorded === undefined || recorded[0] === recipe)) return;
     if (exists && hashOf((await this.#read(path)) ?? NOTHING) !== recorded?.[1])
       cannotGenerate("was edited after it was generated, and is now out of date; move it away to get a new one", {
         file: `data/${path}`,
       });
-    if ((this.#bytes += bytes.length) > PACKAGE_BYTES_MAX)
+    if ((this.#writtenBytes += bytes.length) > PACKAGE_BYTES_MAX)
       cannotGenerate(`the tests are larger than ${PACKAGE_BYTES_MAX} bytes in all`, AT_PLAN);
-    await writeAtomic(await this.#placeOf(`data/${path}`), bytes);
+
+    await writeAtomic(await this.#safePathOf(`data/${path}`), bytes);
     this.#record.set(path, [recipe, hashOf(bytes)]);
     this.#isRecordStale = true;
-    this.#written.add(path);
+    this.#writtenFiles.add(path);
   }
 
+  /** Takes a file out of the record, and deletes it unless the user has edited it. */
   async #remove(path: string): Promise<void> {
     const bytes = this.#tree.has(`data/${path}`) ? await this.#read(path) : undefined;
     if (bytes !== undefined && hashOf(bytes) === this.#record.get(path)?.[1])
-      await rm(await this.#placeOf(`data/${path}`));
+      await rm(await this.#safePathOf(`data/${path}`));
     this.#record.delete(path);
     this.#isRecordStale = true;
   }
 
   /** Makes the file's folders one by one, so that a link in the package cannot lead a write out of it. */
-  async #placeOf(path: string): Promise<string> {
+  async #safePathOf(path: string): Promise<string> {
     const { directory } = this.#tree;
     let folder = directory;
     for (const name of dirname(path).split("/")) {

@@ -2,7 +2,9 @@
  * Turns one problem of an import's source into a package that can be judged.
  *
  * The *source* is what the user imports, and is never changed: whatever is written goes into the *work* folder. A
- * *draft* is a problem in memory, as the reader of another format has understood it.
+ * *draft* is a problem in memory, as the reader of another format has understood it. A *booklet* is a PDF
+ * with a whole contest's statements. `assigned` is the DOMjudge checker or interactor that belongs to the problem, and
+ * `generation` runs programs in the sandbox. It is undefined if none may run.
  */
 import { cp, mkdtemp, readdir, writeFile } from "node:fs/promises";
 import { basename, join, resolve, sep } from "node:path";
@@ -103,6 +105,7 @@ export class Converter {
     this.#ignored = ignored;
   }
 
+  /** A package is copied, Polygon has its own converter, and any other format becomes a draft. */
   async convert(problem: SourceProblem): Promise<FoundProblem> {
     const { name, format, source, path } = problem;
     const id = shortName(name);
@@ -151,6 +154,7 @@ export class Converter {
     // Names in other scripts leave nothing for a short name.
     if (draft.id === "problem" && id !== name) draft.id = `problem-${problem.number}`;
 
+    // Each file that the draft has not used is listed. `danger` says why leaving one out may change the judging.
     const danger = (file: string): string | undefined =>
       this.#ignored.includes(basename(file)) ? undefined : rules.danger?.(file);
     const files = accountForFiles(tree, usedBy(draft, tree), { ...rules, danger }, (message) => draft.warn(message));
@@ -208,6 +212,7 @@ export class Converter {
       problem.id === name ? [] : [`"${name}" was renamed, because short names contain only letters, digits, - _ and .`];
     warnings.push(...original.warnings);
 
+    // A package that gets new files is copied first.
     const hasGenerators = await exists(join(original.directory, "generators", "generators.yaml"));
     const generation = hasGenerators ? this.#generation : undefined;
     const lacksYaml = !(await exists(join(original.directory, "problem.yaml")));
@@ -280,11 +285,12 @@ export class Converter {
     if (problemPackage !== undefined) warnings.push(...(await doubtsAbout(problemPackage, this.#generation)));
     if (problemPackage !== undefined)
       warnings.push(...(await unusedPrograms(problemPackage, problem.files?.leftOut ?? [])));
+
     const statementSources = problem.statementSources ?? problemPackage?.statements.map(({ file }) => file) ?? [];
     if (summary?.tests === 0) errors.push(NO_HIDDEN_TESTS);
-    for (const finding of problemPackage && this.#generation
-      ? await compileJudgingPrograms(problemPackage, this.#generation)
-      : [])
+    const compilerFindings =
+      problemPackage && this.#generation ? await compileJudgingPrograms(problemPackage, this.#generation) : [];
+    for (const finding of compilerFindings)
       (finding.severity === "error" ? errors : warnings).push(formatWarning(finding));
 
     const summarized = { ...problem, warnings: [...warnings, ...errors], errors, summary, statementSources };

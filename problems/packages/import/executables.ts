@@ -1,6 +1,9 @@
 /**
  * DOMjudge takes a checker or an interactor as an "executable", a zip of its own, and the jury assigns it to a problem
  * on the server. A repository has only the names to say which belong together: `parts.zip` and `parts_compare.zip`.
+ *
+ * The *source* is what the user imports. An executable's *owner* is the problem that its name mentions. A problem
+ * *claims* an executable when it uses it or warns of it. `ini` is DOMjudge's file of a problem's settings.
  */
 import { readdir } from "node:fs/promises";
 import { basename, dirname, join, posix, resolve } from "node:path";
@@ -44,8 +47,10 @@ interface Assignment {
 const ROLE_WORD = "(?:(compare|cmp|checker|check|output[-_]validator)|(run|interactor))";
 const OWNER_FIRST = new RegExp(`^(?:(?<owner>.+)[-_.])?${ROLE_WORD}$`);
 const ROLE_FIRST = new RegExp(`^${ROLE_WORD}[-_.](?<owner>.+)$`);
-const SHELF = /^(?:executables?|checkers|interactors)$/i;
-const OF_PROBLEM = /\.(?:ans|out)$|(?:^|\/)(?:problem\.(?:yaml|xml)|domjudge-problem\.ini)$|(?:^|\/)data(?:\/|$)/;
+/** A folder that holds executables. */
+const EXECUTABLES_FOLDER = /^(?:executables?|checkers|interactors)$/i;
+/** A file that only a problem has, and no executable. */
+const PROBLEM_FILE = /\.(?:ans|out)$|(?:^|\/)(?:problem\.(?:yaml|xml)|domjudge-problem\.ini)$|(?:^|\/)data(?:\/|$)/;
 const INI_KEYS = { checker: "special_compare", interactor: "special_run" } as const;
 
 export interface Claim {
@@ -55,8 +60,9 @@ export interface Claim {
   readonly files: readonly string[];
 }
 
-/** Those of the folders that a search is in. */
+/** The executables that a search for problems can see. The search calls `enter` and `leave` for each folder. */
 export class Executables {
+  /** The executables of each folder from the source down to the current one. */
   readonly #levels: (readonly Executable[])[] = [];
   readonly #claimed = new Set<Executable>();
   /** The zips beside the source. They are no part of it, so they are only named. */
@@ -74,12 +80,12 @@ export class Executables {
   }
 
   has(path: string): boolean {
-    return this.#levels.some((level) => level.some((each) => each.path === path));
+    return this.#levels.some((level) => level.some((executable) => executable.path === path));
   }
 
   /** Returns the names of the folder's executables that no problem has claimed. */
   leave(): string[] {
-    return (this.#levels.pop() ?? []).filter((each) => !this.#claimed.has(each)).map(({ shown }) => shown);
+    return (this.#levels.pop() ?? []).filter((executable) => !this.#claimed.has(executable)).map(({ shown }) => shown);
   }
 
   /** Chooses the executable of the problem in `folder`. */
@@ -91,11 +97,12 @@ export class Executables {
 
     const [inside, around] = [await executablesIn(folder, ""), this.#levels.toReversed().flat()];
     const { assigned, doubtful } = assignmentOf({ name, ini, inside, around });
-    const isMentioned = (each: Executable): boolean =>
-      each.name === assigned?.executable.name || doubtful.includes(each);
+    const isMentioned = (executable: Executable): boolean =>
+      executable.name === assigned?.executable.name || doubtful.includes(executable);
     for (const executable of around.filter(isMentioned)) this.#claimed.add(executable);
     const files = inside.flatMap(({ shown }) => [shown, ...tree.below(shown).map(({ path }) => path)]);
-    if (["output_validator", "output_validators"].some((each) => tree.hasDirectory(each)))
+    // A package with its own checker needs none.
+    if (["output_validator", "output_validators"].some((directory) => tree.hasDirectory(directory)))
       return { assigned: undefined, warnings: [], files };
 
     const outside = assigned === undefined && this.#levels.length === 0 ? this.#outside : [];
@@ -104,9 +111,10 @@ export class Executables {
         ? `${shown} ${MAY_BE_CHECKER}; if it is, import a folder that has both, and call it ${name}_compare.zip or ${name}_run.zip`
         : `${shown} may be needed to judge submissions, but is not used; make ${assigned.executable.shown} do its work too`,
     );
+
     // A jury may build DOMjudge's zips from such a folder, each with a part of the tests.
-    const built = tree.list("").filter((each) => /\.zip$/i.test(each.name) && !files.includes(each.path));
-    const zips = built.map(({ path }) => path).filter((path) => isOwnedBy(name.toLowerCase(), stemOf(path)));
+    const otherZips = tree.list("").filter((entry) => /\.zip$/i.test(entry.name) && !files.includes(entry.path));
+    const zips = otherZips.map(({ path }) => path).filter((path) => isOwnedBy(name.toLowerCase(), stemOf(path)));
     if (zips.length > 0 && tree.hasDirectory("submissions") && !tree.has("problem.yaml") && !tree.has(INI))
       warnings.push(
         `the zips in its folder (${listed(zips)}) are left out, and may have other limits and tests; if the contest used them, import those instead`,
@@ -122,17 +130,17 @@ function isOwnedBy(owner: string | undefined, problem: string): boolean {
   );
 }
 
-/** Those in `folder` and in its `executables/`. */
+/** The executables in `folder` and in its `executables/`. `prefix` is the folder's path in the source. */
 async function executablesIn(folder: string, prefix: string): Promise<Executable[]> {
   const names = (await readdir(folder)).sort();
   const stems = new Set(names.map(stemOf));
-  const shelved: string[] = [];
-  for (const shelf of names.filter((name) => SHELF.test(name)))
-    for (const name of (await readdir(join(folder, shelf)).catch(ifMissing<string[]>([]))).sort())
-      shelved.push(`${shelf}/${name}`);
+  const inSubfolders: string[] = [];
+  for (const subfolder of names.filter((name) => EXECUTABLES_FOLDER.test(name)))
+    for (const name of (await readdir(join(folder, subfolder)).catch(ifMissing<string[]>([]))).sort())
+      inSubfolders.push(`${subfolder}/${name}`);
 
-  const found: Executable[] = [];
-  for (const file of [...names, ...shelved]) {
+  const executables: Executable[] = [];
+  for (const file of [...names, ...inSubfolders]) {
     const name = stemOf(posix.basename(file));
     const { role, owner } = meaningOf(name);
     const isZip = /\.zip$/i.test(file);
@@ -145,14 +153,15 @@ async function executablesIn(folder: string, prefix: string): Promise<Executable
     const files = isZip
       ? await filesInZip(path).catch(ifError(["ZipError", "EISDIR"], []))
       : await readdir(path).catch(ifMissing([]));
-    const hasScript = files.some((each) => /^(?:[^/]+\/)?(?:build|run)$/.test(each));
-    const isProgram = hasScript || (isZip && role !== undefined && files.some((each) => SOURCE.test(each)));
-    if (isProgram && !files.some((each) => OF_PROBLEM.test(each)))
-      found.push({ path, shown: prefix + file, name, role, owner, hasNamesake: stems.has(owner ?? "") });
+    const hasScript = files.some((member) => /^(?:[^/]+\/)?(?:build|run)$/.test(member));
+    const isProgram = hasScript || (isZip && role !== undefined && files.some((member) => SOURCE.test(member)));
+    if (isProgram && !files.some((member) => PROBLEM_FILE.test(member)))
+      executables.push({ path, shown: prefix + file, name, role, owner, hasNamesake: stems.has(owner ?? "") });
   }
-  return found;
+  return executables;
 }
 
+/** Reads a name such as `parts_compare` or `run-parts`. */
 function meaningOf(name: string): Pick<Executable, "role" | "owner"> {
   const match = OWNER_FIRST.exec(name) ?? ROLE_FIRST.exec(name);
   if (match === null) return { role: undefined, owner: undefined };
@@ -161,6 +170,7 @@ function meaningOf(name: string): Pick<Executable, "role" | "owner"> {
   return { role: /run|interactor/.test(word) ? "interactor" : "checker", owner };
 }
 
+/** The name in lower case, without `.zip` and the `(1)` of a repeated download. */
 function stemOf(file: string): string {
   return file.toLowerCase().replace(/(?: ?\(\d+\))?\.zip$/, "");
 }
@@ -174,27 +184,30 @@ interface Problem {
 }
 
 /** The problem's settings decide first, then its name. `parts_main` and `parts_bonus` share `parts_compare`. */
-function assignmentOf({ name: given, ini, inside, around }: Problem): Assignment {
-  const name = given.toLowerCase();
-  const all = [...inside, ...around];
-  const stated = (["interactor", "checker"] as const).flatMap((role) =>
-    all
-      .filter((each) => each.name === ini.get(INI_KEYS[role])?.toLowerCase())
+function assignmentOf({ name: problemName, ini, inside, around }: Problem): Assignment {
+  const name = problemName.toLowerCase();
+  const candidates = [...inside, ...around];
+  const chosenByIni = (["interactor", "checker"] as const).flatMap((role) =>
+    candidates
+      .filter((executable) => executable.name === ini.get(INI_KEYS[role])?.toLowerCase())
       .map((executable) => ({ executable, role })),
   );
-  const own = all.filter((each) => each.owner === name || (each.owner === "" && inside.includes(each)));
-  const shared = all
+
+  const owned = candidates.filter(
+    (executable) => executable.owner === name || (executable.owner === "" && inside.includes(executable)),
+  );
+  const shared = candidates
     .filter(({ owner }) => owner !== name && isOwnedBy(owner, name))
     .toSorted((a, b) => (b.owner?.length ?? 0) - (a.owner?.length ?? 0));
   // Beside `sum` and `sum_compare`, the problem `sum_hard` may be another one altogether.
-  const named = (own.length > 0 ? own : shared.filter(({ hasNamesake }) => !hasNamesake))
+  const chosenByName = (owned.length > 0 ? owned : shared.filter(({ hasNamesake }) => !hasNamesake))
     .flatMap((executable) => (executable.role === undefined ? [] : { executable, role: executable.role }))
     .toSorted((a, b) => Number(b.role === "interactor") - Number(a.role === "interactor"));
 
   // If the settings name a program that is not here, another one does not stand in for it.
   const isStated = ini.has(INI_KEYS.checker) || ini.has(INI_KEYS.interactor);
-  const [assigned, ...others] = isStated ? stated : named;
-  if (assigned === undefined) return { assigned, doubtful: [...new Set([...inside, ...own, ...shared])] };
+  const [assigned, ...others] = isStated ? chosenByIni : chosenByName;
+  if (assigned === undefined) return { assigned, doubtful: [...new Set([...inside, ...owned, ...shared])] };
   // A repository often has an executable both as a folder and as a zip.
   return {
     assigned,

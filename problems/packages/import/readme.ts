@@ -1,6 +1,10 @@
 /**
  * Finds the statement in a document whose name does not say what it is, such as a README. These often continue with the
  * solution, under any heading and in any language. So after the output section, only the usual sections count.
+ *
+ * The document may be Markdown, HTML, LaTeX or a PDF. Its *rest* is what follows the statement, and is kept from
+ * contestants. A *lead-in* is a few words that begin a paragraph and act as a heading, such as "Hint:". A *rule* is a
+ * horizontal line. An `offset` counts characters from the document's start.
  */
 import { SOLUTION_WORD } from "../statement-names.ts";
 import {
@@ -92,6 +96,7 @@ export function statementInText(text: string): Recognized | undefined {
   const rest = unmarkedRest(text.slice(0, end), closingLines, openings) ?? parts.rest;
   const keptLines = closingLines.filter(({ offset }) => offset < (rest?.offset ?? end));
   const closingProse = closingProseOf(text, keptLines, openings);
+
   const doubts = { storyHeading, ...(closingProse !== undefined && { closingProse }) };
   if (rest === undefined) return { text, restBegins: undefined, ...doubts };
   const kept = text.slice(0, rest.offset).trimEnd();
@@ -119,6 +124,7 @@ interface Parts {
   readonly storyHeading: string | undefined;
 }
 
+/** Undefined if the input or the output section is missing, or if a solution comes before them. */
 function partsOf(openings: readonly Opening[]): Parts | undefined {
   const input = openings.findIndex(({ words }) => isInputHeading(words));
   const output = openings.findIndex(({ words }) => isOutputHeading(words));
@@ -134,6 +140,7 @@ function partsOf(openings: readonly Opening[]): Parts | undefined {
   return { last, rest: openings.slice(end).find(isUnfamiliar), storyHeading: headings.find(isUnfamiliar)?.line };
 }
 
+/** Whether this opening is not one of a statement's usual sections, and so may begin the rest. */
 function isUnfamiliar({ words, isHeading }: Opening): boolean {
   // In a lead-in, such a letter is a variable. As a heading it is more likely a language, such as "C++" or "JS".
   if (isHeading && /^\P{L}*[a-z]{1,2}\P{L}*$/iu.test(words)) return true;
@@ -216,6 +223,7 @@ function isUnknownLeadIn(line: string, next: Line | undefined): boolean {
   return ANNOUNCEMENT.test(plain) && !hasStatementTopic(plain) && !FIGURE_OR_TABLE.test(next?.text ?? "");
 }
 
+/** The line without its markup. */
 function plainOf(line: string): string {
   return line.replace(DECORATION, "").replaceAll(MARKUP, "").trim();
 }
@@ -242,6 +250,7 @@ interface Surroundings {
   readonly heading: Opening | undefined;
 }
 
+/** What this line begins, or undefined if it only continues the text. */
 function openingAt(line: Line, { above, next, heading }: Surroundings): Opening | undefined {
   const { text, offset } = line;
   const opening = (words: string, isHeading = false): Opening => ({
@@ -257,6 +266,7 @@ function openingAt(line: Line, { above, next, heading }: Surroundings): Opening 
     const isData = DATA_LANGUAGE.test(code[2]?.trim() ?? "") || (heading !== undefined && isDataHeading(heading.words));
     return isData ? undefined : opening("");
   }
+
   // The page hides a comment, but contestants get the file.
   if (text.startsWith("<!--")) return opening("");
   // A rule above a heading is decoration. Above other text, it stands for a heading.
@@ -264,6 +274,7 @@ function openingAt(line: Line, { above, next, heading }: Surroundings): Opening 
     const isDecoration = next === undefined || RULE.test(next.text) || beginsWithMarkup(next.text);
     return isDecoration || heading !== undefined ? undefined : opening("");
   }
+
   const isUnderlined = next !== undefined && !next.beginsParagraph && UNDERLINE.test(next.text);
   const content = text.replace(DECORATION, "");
   if (HEADING.test(content) || (isUnderlined && line.beginsParagraph)) return opening(content, true);
@@ -314,8 +325,8 @@ function linesOutsideCode(document: string): Line[] {
   let offset = 0;
   let beginsParagraph = true;
   let codeEnd: string | undefined;
-  for (const whole of document.split(LINE_START)) {
-    const text = whole.slice(0, LINE_HEAD_CHARS).trim();
+  for (const fullLine of document.split(LINE_START)) {
+    const text = fullLine.slice(0, LINE_HEAD_CHARS).trim();
     const isCode = codeEnd !== undefined;
     if (!isCode && text !== "") {
       lines.push({ text, offset, beginsParagraph: beginsParagraph || /^<p\b/i.test(text) });
@@ -324,13 +335,14 @@ function linesOutsideCode(document: string): Line[] {
 
     // A fence is closed on a later line, but `<pre>` may be closed on its own.
     const mayClose = isCode || !/^[`~]/.test(text);
-    if (codeEnd !== undefined && mayClose && whole.toLowerCase().includes(codeEnd)) codeEnd = undefined;
+    if (codeEnd !== undefined && mayClose && fullLine.toLowerCase().includes(codeEnd)) codeEnd = undefined;
     beginsParagraph = isCode || text === "" || HEADING.test(text) || RULE.test(text);
-    offset += whole.length;
+    offset += fullLine.length;
   }
   return lines;
 }
 
+/** The text that closes the block of code that this line opens. Undefined if it opens none. */
 function codeEndOf(line: string): string | undefined {
   const [start, fence, , environment] = CODE_START.exec(line) ?? [];
   if (start === undefined) return undefined;

@@ -1,4 +1,8 @@
-/** Runs every solution on every test, and shows the results as one table with a suggested time limit. */
+/**
+ * The part of the problem editor that runs every solution on every test, and shows the results as one table with a
+ * suggested time limit. The `form` is the problem as the organizer is editing it. An invocation is one solution's run
+ * on one test, and a test's `refusal` is the input validator's complaint about it.
+ */
 import { useEffect, useRef, useState } from "preact/hooks";
 import { logFailure } from "../../../../system/errors/index.ts";
 import type { Invocation, Invocations } from "../../../../src/api/operations/index.ts";
@@ -20,12 +24,14 @@ const PROGRESS_INTERVAL_MS = 1_000;
 /** The node sends only this much of each text. */
 const SHOWN_CHARACTERS_MAX = 400;
 /** A change to any other field of the form outdates the table. */
-const UNJUDGED: readonly string[] = ["name", "statement", "images", "editorial", "starter", "isChanged"];
+const FIELDS_NOT_JUDGED: readonly string[] = ["name", "statement", "images", "editorial", "starter", "isChanged"];
 
-function isOutdated({ form: judged, results }: SolutionRun, form: Form): boolean {
+function isOutdated({ form: judgedForm, results }: SolutionRun, form: Form): boolean {
   const hasSameLimit = (form.timeMs ?? results.suggestion?.timeMs ?? results.timeMs) === results.timeMs;
-  const fields = (Object.keys(form) as (keyof Form)[]).filter((key) => key !== "timeMs" && !UNJUDGED.includes(key));
-  return !hasSameLimit || fields.some((key) => form[key] !== judged[key]);
+  const fields = (Object.keys(form) as (keyof Form)[]).filter(
+    (key) => key !== "timeMs" && !FIELDS_NOT_JUDGED.includes(key),
+  );
+  return !hasSameLimit || fields.some((key) => form[key] !== judgedForm[key]);
 }
 
 function nameOf({ path, isModel }: Solution): string {
@@ -50,6 +56,7 @@ function useProgress(isRunning: boolean): string {
   const isUnderWay = useRef(isRunning);
   isUnderWay.current = isRunning;
   useEffect(() => () => void (isUnderWay.current && stop()), []);
+
   useEffect(() => {
     setProgress("");
     if (!isRunning) return;
@@ -133,6 +140,7 @@ function Results({ run, form }: { readonly run: SolutionRun; readonly form: Form
   );
 }
 
+/** Says how a solution's result differs from the expected one. */
 function complaintAbout(solution: Solution, tests: Invocations["tests"]): string {
   const text = editorTexts().runs;
   const { verdict, runs, detail } = solution;
@@ -153,7 +161,9 @@ function ResultTable({ run: { results, form } }: { readonly run: SolutionRun }) 
       <small>{(text.others.results as Record<string, string>)[solution.path.split("/")[0] ?? ""]}</small>
     </>
   );
-  const cell = (solution: Solution, index: number, number: number) => {
+
+  // A failed run is a button that opens its details.
+  const cell = (solution: Solution, index: number, testNumber: number) => {
     const invocation = solution.runs[index];
     if (invocation == null) return <span class="muted">–</span>;
     const { verdict, timeMs } = invocation;
@@ -165,7 +175,7 @@ function ResultTable({ run: { results, form } }: { readonly run: SolutionRun }) 
           {badge} {time}
         </>
       );
-    const title = `${nameOf(solution)}: ${text.test(number)}`;
+    const title = `${nameOf(solution)}: ${text.test(testNumber)}`;
     const open = (): void => setOpened({ title, invocation, test: tests[index] });
     return (
       <button type="button" class="button plain compact" title={title} onClick={open}>
