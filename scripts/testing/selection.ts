@@ -13,7 +13,7 @@ export const USAGE = `Usage: npm test -- [OPTION …] [PART …]
 Runs the quick tests of the promises, of the foundations and of your uncommitted changes.
 A PART chooses among all quick files those whose path contains it.
 The path of a test file runs that file, whatever its tier. A source file runs the nearest quick tests that load it,
-or the integration tests if it has only those. If no test loads it, none is run.
+or the integration tests if its folder has only those. If no test loads it, none is run.
 
   --name=TEXT       run only the tests whose name contains TEXT
   --watch           run again whenever a source or a test is saved
@@ -103,10 +103,13 @@ function partsOf(argument: string): string | readonly string[] {
 function testsOfSource(source: string, nearest: string | undefined): readonly string[] {
   const all = allTests();
   // Integration tests start processes and browsers, so their imports do not show what they run.
-  if (nearest !== undefined && onlyLongTestsAt(nearest, all).length > 0) return [nearest];
+  const hasOnlyLongTests = nearest !== undefined && onlyLongTestsAt(nearest, all).length > 0;
+  if (hasOnlyLongTests && !source.startsWith("web/")) return [nearest];
 
   const quick = all.filter((file) => !isLong(file));
   const tests = nearestTestsLoading(source, quick);
+  // The quick tests that render the page run first, and report a broken view minutes before a browser does.
+  if (hasOnlyLongTests) return [...tests, nearest];
   if (tests.length > 0) return tests;
   const hint = nearest === undefined ? "" : ` Integration tests may run it: \`npm run test:long -- ${nearest}\`.`;
   throw new RangeError(`No quick test loads ${source}.${hint}`);

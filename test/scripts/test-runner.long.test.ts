@@ -274,6 +274,16 @@ test("test runner: any form of a path runs its nearest tests", async (t) => {
   for (const each of ["test/slow", "slow/source.ts"]) assert.equal(listed(each), "test/slow/only.long.test.ts\n", each);
 });
 
+test("test runner: a view of the page runs the quick tests that render it before its folder's long ones", async (t) => {
+  const { run: runner } = await project(t, {
+    "test/web/rendering.test.ts": `import "../../web/board/view.ts"; ${PASSES}`,
+    "test/web/board/browser.long.test.ts": PASSES,
+    "web/board/view.ts": "",
+  });
+  const { stdout } = runner("--list", "web/board/view.ts");
+  assert.equal(stdout, "test/web/rendering.test.ts\ntest/web/board/browser.long.test.ts\n");
+});
+
 test("test runner: --name: only matching tests run, and a name that matches none is an error", async (t) => {
   const { run: runner } = await project(t, {
     "test/a.test.ts": `${IMPORT} await 0; test("a C++ file", () => {}); test("other", () => assert.fail());`,

@@ -43,7 +43,7 @@ test("the page of a contest", async (t) => {
     await guest.find("main button", "Submit");
   });
 
-  await t.test("a contestant with a node: her verdict, the scoreboard and the network", async () => {
+  await t.test("a contestant with a node: her verdict, her source, the scoreboard and the network", async () => {
     await contestant.find("main", "Two Numbers");
     const source = path.join(contest.directory, "sum.py");
     await writeFile(source, "# @FAKE@ sum\n");
@@ -51,6 +51,9 @@ test("the page of a contest", async (t) => {
 
     await openTab(contestant, "Submissions");
     await contestant.find("main .verdict", "Accepted");
+    (await contestant.find("main a.row-link")).click();
+    await contestant.find(".submission .verdict", "Accepted");
+    await contestant.find(".submission .source", "# @FAKE@ sum");
     await openTab(contestant, "Scoreboard");
     await contestant.find("[role=row]", "Grace");
     await openTab(contestant, "Network");
