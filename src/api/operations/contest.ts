@@ -1,4 +1,16 @@
-/** Operations that read the contest, and clarification requests. */
+/**
+ * The contracts of the operations that read the contest, and of clarification requests. `typed` only declares a reply's
+ * type, and a `MachineReply` comes from the node's state machine.
+ *
+ * - `allow` lists who may call. The `owner` runs the node, and is an `organizer` if it may give admin commands.
+ *   `socket` is a command on this machine, a `guest` is a contestant in a browser, and `helper:jury` has a jury link.
+ * - `invalidatedBy` lists the events after which open pages read it again. With `isCached`, all guests share one reply
+ *   until then.
+ * - `when` is a precondition: the contest is running (`online`), or the caller's time has begun (`window-open`).
+ * - `team` applies to a node that has signed in as a team, and so passes requests on to the team's client. `local`
+ *   keeps a request on the node, `signs` lets the client sign it, and `if-sealed` passes it on only while the node
+ *   itself cannot decrypt the problems.
+ */
 import * as v from "valibot";
 import {
   type BoardPart,
@@ -21,6 +33,7 @@ import type { ResultCheck, ResultNotes } from "../../../protocol/contest/index.t
 type Outlined = Pick<ProblemView, "id" | "label" | "name" | "shortName"> & { readonly isOutputOnly?: boolean };
 type EncodedFile = { readonly path: string; readonly bytes: string };
 
+/** The events that can change any row of the scoreboard. `roster` announces the member list. */
 const RESETS_STANDINGS = [
   "roster",
   "latecomer",
@@ -111,7 +124,7 @@ export const CONTEST_OPERATIONS = {
     when: "window-open",
     team: "if-sealed",
   },
-  /** One of those files, or null. */
+  /** One file of a statement, in base64, or null. */
   file: {
     request: v.object({ problem, path: anyText }),
     reply: typed<{ type: "file"; bytes: string | null }>(),
