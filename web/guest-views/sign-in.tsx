@@ -2,6 +2,9 @@
  * The form in which a guest (a contestant in a browser) enters a name, or a login if the contest has a roster. Joining
  * by name may need the contest's token. That is either in the link, or is fetched for the short entry code that the
  * organizer shows.
+ *
+ * A host is a node that serves guests, and a sage is an organizer's node. `registered` remembers the key and the
+ * contest of this browser's last registration. `guest.isReset` is true after the organizers have reset its login.
  */
 import { signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
@@ -48,6 +51,7 @@ export function takeToken(): void {
 const isUnofficial = signal(false);
 const division = signal("");
 
+/** False while the code in the form is the one that came with the link. */
 let isCodeTyped = false;
 
 export function SignIn({ guest }: { readonly guest: Guest }) {
@@ -55,14 +59,15 @@ export function SignIn({ guest }: { readonly guest: Guest }) {
   return refusal === null ? <Entrance guest={guest} /> : <Refused contest={guest.contest.value} refusal={refusal} />;
 }
 
+/** Offers the ways in that this contest has: a login, a link by mail, a name, or a key from another browser. */
 function Entrance({ guest }: { readonly guest: Guest }) {
   const words = loginTexts().byName;
   const isBusy = useSignal(false);
-  const fault = useSignal("");
-  const isTaken = useSignal(false);
-  const file = useRef<HTMLInputElement>(null);
+  const errorMessage = useSignal("");
+  const isNameTaken = useSignal(false);
+  const keyFileInput = useRef<HTMLInputElement>(null);
   const contest = guest.contest.value;
-  const closed = guest.closed.value;
+  const closedReason = guest.closed.value;
   const isPractice = guest.isPractice.value;
   const needsToken = guest.needsToken.value;
   const hasLogins = guest.hasLogins.value;
@@ -70,14 +75,15 @@ function Entrance({ guest }: { readonly guest: Guest }) {
   const divisions = isPractice ? [] : guest.divisions.value;
   const isIncomplete = name.value.trim() === "" || (divisions.length > 0 && division.value === "");
 
+  // Disables the form during the work, and shows its error.
   const attempt = async (work: () => Promise<void>): Promise<void> => {
     isBusy.value = true;
-    fault.value = "";
+    errorMessage.value = "";
     try {
       await work();
     } catch (error) {
-      isTaken.value = (error as { readonly code?: string }).code === "DIKAST_REJECTED_NAME_TAKEN";
-      fault.value = errorText(error);
+      isNameTaken.value = (error as { readonly code?: string }).code === "DIKAST_REJECTED_NAME_TAKEN";
+      errorMessage.value = errorText(error);
     }
     isBusy.value = false;
   };
@@ -117,12 +123,13 @@ function Entrance({ guest }: { readonly guest: Guest }) {
   const asksForLogin = hasLogins || guest.isReset.value;
   const isByMail = guest.mail.value.confirmsAddresses === true;
   // The link's long token is not the entry code that the projector shows, so it appears only if it may be wrong.
-  const mayBeWrong = fault.value !== "" && !isTaken.value;
-  const hasLinksToken = enteredCode.value.length >= TOKEN_LENGTH_MIN && !isCodeTyped && !mayBeWrong;
-  const mayBeReturning = isTaken.value || closed !== null || loginFault.value !== "";
-  const byName = (
+  const mayTokenBeWrong = errorMessage.value !== "" && !isNameTaken.value;
+  const usesTokenFromLink = enteredCode.value.length >= TOKEN_LENGTH_MIN && !isCodeTyped && !mayTokenBeWrong;
+  const mayBeReturning = isNameTaken.value || closedReason !== null || loginFault.value !== "";
+
+  const nameForm = (
     <>
-      {closed !== null && <p class="message tone-slow">{words.closed}</p>}
+      {closedReason !== null && <p class="message tone-slow">{words.closed}</p>}
       <form
         class="card padded"
         onSubmit={(event) => {
@@ -142,7 +149,7 @@ function Entrance({ guest }: { readonly guest: Guest }) {
           />
         </label>
         {divisions.length > 0 && <DivisionField choices={divisions} chosen={division} />}
-        {needsToken && !hasLinksToken && (
+        {needsToken && !usesTokenFromLink && (
           <label class="field">
             {words.token}
             <input
@@ -165,10 +172,10 @@ function Entrance({ guest }: { readonly guest: Guest }) {
             {words.unofficial}
           </label>
         )}
-        {fault.value !== "" && (
+        {errorMessage.value !== "" && (
           <p class="message tone-bad" role="alert">
-            {fault.value}
-            {isTaken.value && <strong>{words.ifYours}</strong>}
+            {errorMessage.value}
+            {isNameTaken.value && <strong>{words.ifYours}</strong>}
           </p>
         )}
         <button type="submit" class="button primary" disabled={isBusy.value || isIncomplete}>
@@ -179,11 +186,11 @@ function Entrance({ guest }: { readonly guest: Guest }) {
         <summary>{words.elsewhere}</summary>
         <p>{words.elsewhereMore}</p>
         {!asksForLogin && <LoginForm guest={guest} name={name.value} />}
-        <button type="button" class="button plain" onClick={() => file.current?.click()}>
+        <button type="button" class="button plain" onClick={() => keyFileInput.current?.click()}>
           {words.openKey}
         </button>
         <input
-          ref={file}
+          ref={keyFileInput}
           type="file"
           hidden
           aria-label={words.openKey}
@@ -197,21 +204,24 @@ function Entrance({ guest }: { readonly guest: Guest }) {
     </>
   );
 
+  const leadsWithLogin = hasLogins && !isByMail;
+  const offersMailedLink = isByMail && closedReason === null && !guest.isReset.value;
+  const offersJoiningWithoutLogin = leadsWithLogin && !guest.isReset.value && !guest.isExam.value;
   return (
-    <div class={hasClub && hasLogins && !isByMail ? "sheet entrance of-club" : "sheet entrance"}>
+    <div class={hasClub && leadsWithLogin ? "sheet entrance of-club" : "sheet entrance"}>
       <header>
         <Mark />
         <h1>{contest}</h1>
-        {hasLogins && !isByMail && (hasClub ? <ClubLead /> : <p>{loginTexts().lead}</p>)}
+        {leadsWithLogin && (hasClub ? <ClubLead /> : <p>{loginTexts().lead}</p>)}
         {!asksForLogin && <p>{isPractice ? words.practice : words.lead}</p>}
       </header>
-      {isByMail && closed === null && !guest.isReset.value && <LinkRequest guest={guest} isForNewcomers />}
+      {offersMailedLink && <LinkRequest guest={guest} isForNewcomers />}
       {asksForLogin && <LoginForm guest={guest} name={hasLogins ? undefined : name.value} />}
-      {!asksForLogin && byName}
-      {hasLogins && !isByMail && !guest.isReset.value && !guest.isExam.value && (
-        <details class="without-login" open={fault.value !== "" || hasClub || undefined}>
+      {!asksForLogin && nameForm}
+      {offersJoiningWithoutLogin && (
+        <details class="without-login" open={errorMessage.value !== "" || hasClub || undefined}>
           <summary>{hasClub ? loginTexts().newcomer : loginTexts().without}</summary>
-          {byName}
+          {nameForm}
         </details>
       )}
       <Install />
