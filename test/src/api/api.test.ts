@@ -80,8 +80,8 @@ test("api: a submission: source in bytes, the letter of the problem becomes its 
   assert.deepEqual(
     commands.map((command) => command.body),
     [
-      { ...body, problem: "sum", companions: [] },
-      { ...body, problem: "B", companions },
+      { ...body, problem: "sum", companions: [], fingerprint: undefined },
+      { ...body, problem: "B", companions, fingerprint: undefined },
     ],
   );
   for (const { reply } of commands) reply({}, true);

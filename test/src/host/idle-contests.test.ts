@@ -8,7 +8,8 @@ test("a finished contest: it closes only without pending work, and opens when it
   const directory = await temporaryDirectory(t);
   await SCHEDULE_FILE.write(directory, { startsAt: 1, endsAt: 2, isFinal: false });
   const status = { pending: 1 };
-  const node = { status: () => status, state: { outbox: new Map(), requests: new Map() }, organizing: {} };
+  const mail = { isOn: true, hasWork: true };
+  const node = { status: () => status, state: { outbox: new Map(), requests: new Map() }, organizing: { mail } };
   const homework = { directory, node, backend: {}, guestsPort: 8080, activity: { idleMs: 60_000, touch() {} } };
   const runs = [{ guestsPort: 8080, activity: { idleMs: 0 } }, homework];
   const opener = {
@@ -26,6 +27,8 @@ test("a finished contest: it closes only without pending work, and opens when it
   };
   assert.ok(isOpenLater());
   status.pending = 0;
+  assert.ok(isOpenLater(), "mail is still waiting");
+  mail.hasWork = false;
   assert.ok(!isOpenLater());
   runs.pop();
   assert.ok(isOpenLater());

@@ -351,7 +351,7 @@ test("login cards: the link has the guests' address without its entry code, and 
 test("class lists: the meanings of columns keep their names in the API, and every encoding can be decoded", () => {
   assert.equal(
     rules.ROSTER_COLUMNS.join(" "),
-    "ignore team person first-name last-name members username password category organization country unofficial hidden division external-id label room seat icpc-id",
+    "ignore team person first-name last-name members username password category organization country unofficial hidden division external-id label room seat icpc-id email language unsubscribed",
   );
   for (const encoding of rules.ROSTER_ENCODINGS) assert.equal(new TextDecoder(encoding).encoding, encoding);
 });
