@@ -29,7 +29,7 @@ const GROUPS: readonly (readonly [Purpose, readonly string[]])[] = [
   [READS_STATE, ["status", "contest state", "clarify list", "peers", "log", "doctor", "limit", "judges list", "contest copy"]],
   [{ ...READS_STATE, needsOrganizer: true }, [
     ...teamCommands("list", "cards", "export"), "team devices", "registration list", "standby list", "helpers list", "helpers log",
-    "decide", "contest clock", "recovery-key", "forum post",
+    "decide", "contest clock", "recovery-key", "forum post", "mail status",
   ]],
   [READS_RESULTS, ["board", "problems", "statement", "test", "run", "stress", "submissions", "trace", "dispute", "grades", "combine"]],
   [reads("running", "upcoming", ...OVER), ["tui"]],
@@ -60,6 +60,7 @@ const GROUPS: readonly (readonly [Purpose, readonly string[]])[] = [
   ]],
   [DECIDES_ALWAYS, [
     ...teamCommands("reset"), "notice", "clarify answer", "contest weight", "directory add", "standby remove", "helpers add", "helpers revoke",
+    "mail setup", "mail send", "mail rate", "mail cancel", "mail off",
   ]],
 ];
 
