@@ -7,6 +7,9 @@
  * 3. The sages sign the member list, whose record is spelled `roster`, and the keys that decrypt the problems.
  * 4. The members sign the log. Folding it gives the `ledger`, with all verdicts and the scoreboard.
  * 5. The log and the manifest have the hashes of the sources and of the bundles, which hold the tests.
+ *
+ * A part is a run of records of one kind, and `RECORD` numbers the parts in their order. A bundle is an encrypted
+ * problem package, whose record is followed by its chunks. Materials are reference solutions and editorials.
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -104,14 +107,17 @@ class ArchiveAudit {
   readonly #options: AuditOptions;
   readonly #verifier: Verifier;
   #signatureCount = 0;
+  /** The number in `RECORD` of the part that is being read. */
   #part = 0;
   #manifestBytes = new Uint8Array();
   #manifest: Manifest | undefined;
   #judge: JudgeRecord | undefined;
   #contest: ContestId | undefined;
   #seats: Seats | undefined;
+  /** The log's audit so far. It begins with the member list. */
   #log: LogAudit | undefined;
   #keys = new Map<string, Uint8Array>();
+  /** What the log says. It is set once the whole log has been read. */
   #contents: AuditedContest | undefined;
   #comparison: ResultComparison | null = null;
   #sources: SourceAudit | undefined;
@@ -172,6 +178,8 @@ class ArchiveAudit {
     if (name !== "chunk" && unfinished !== undefined) {
       throw new Fault("bundle-cut", `the bundle of ${unfinished} is truncated`);
     }
+
+    // Bundles and chunks alternate, which is the only step back that is allowed.
     const isNextBundle = name === "bundle" && this.#part === RECORD.chunk;
     const isBack = part < this.#part && !isNextBundle;
     if (isBack) throw new Fault("order", `a ${name} record is out of order`);
@@ -255,6 +263,8 @@ class ArchiveAudit {
   #onLogEnd(): void {
     const manifest = this.#manifest;
     if (this.#log === undefined || manifest === undefined) throw new Fault("order", "there is no member list");
+
+    // Verdicts may be encrypted. They are opened with the keys in the log, or with those that the caller has given.
     const secrets = new ContestSecrets(this.#log.ledger, this.#options.keys);
     if (secrets.wrongKeys.length > 0)
       throw new Fault("keys", `the given key of ${secrets.wrongKeys.join(", ")} belongs to another contest`);
@@ -267,6 +277,7 @@ class ArchiveAudit {
       checkFinalBoard(this.#contents);
     if (supports(manifest, "facts")) this.#comparison = compareResults(this.#log.ledger);
 
+    // The log says which bundles and sources must follow.
     this.#bundles = new BundleAudit({
       directory: this.#options.directory,
       manifest,

@@ -1,6 +1,9 @@
 /**
  * A running node has already checked its log against the rules. Folding it again for an archive would take as much
  * memory as the node has, so it is enough to see that the disk still holds that very log.
+ *
+ * To fold a log is to compute the contest's state, the ledger, from it. The head is its last block. The log is stored
+ * in groups of blocks, each with `acks`: the members' signatures that have committed its last block.
  */
 import { ackDigestOf, parseBlocks } from "../../protocol/ledger/linked-block.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
@@ -20,6 +23,7 @@ export async function* groupsUpTo(head: LogHead, groups: AsyncIterable<Committed
     const blocks = parseBlocks(group.blocks);
     if (blocks === undefined) return false;
     for (const { block, hash } of blocks) {
+      // The first block has no predecessor to compare with.
       const follows = block.index === previous.index + 1 && block.previous === (previous.hash ?? block.previous);
       if (!follows) return false;
       previous = { index: block.index, hash };

@@ -2,6 +2,10 @@
  * Grades and combined standings as spreadsheets, from a running contest or from archives. An archive is a contest's
  * signed record, which may be handed out. Names, marks and the class list are private, so they are added from `home`,
  * the data directory, if the contest was hosted there. A platform is a learning system such as Moodle.
+ *
+ * A mark is the points that a teacher gives by hand, and `micros` are millionths of a point. The `registry` has the
+ * data directory's classes and people. The ledger is the contest's state, as computed from its log. A sage is an
+ * organizer's node.
  */
 import { addExternalIds } from "../../protocol/contest/export/index.ts";
 import { roundedPoints } from "../../protocol/contest/index.ts";
@@ -92,6 +96,7 @@ export async function gradesInArchive(file: string, home: string, platform?: Pla
   );
   const usernames = new Map(rows.flatMap(({ name, username }) => (username === "" ? [] : [[name, username] as const])));
 
+  // The class list has no keys, so its external IDs are matched to the scoreboard by name.
   const archived = resultsOf(audited, home);
   const idsByName = new Map(rows.map(({ name, externalId }) => [name, externalId]));
   const ids = new Map(archived.board.rows.map(({ team, displayName }) => [team, idsByName.get(displayName)]));
@@ -205,6 +210,7 @@ function standingsOf(
     };
   });
 
+  // Clues show that two contests' rows are one contestant: a person's id, a login, or the columns of a class list.
   const cluesOf: CombinedContest["cluesOf"] = ({ team, displayName }) => {
     const row = rosterRows.get(displayName);
     const person = grades.get(team)?.person ?? (isPseudonym(displayName) ? displayName : undefined);
@@ -239,6 +245,7 @@ function archiveWarnings(
   return [...new Set([...(saved?.outage ?? []), ...unfinalized, ...logged])];
 }
 
+/** Equal for two sets of grades that differ only in their order, or in teams that have done nothing. */
 function comparableGrades({ teams }: ContestGrades): string {
   return teams
     .filter(({ submissions, adjustedMicros }) => submissions > 0 || adjustedMicros !== undefined)
@@ -255,7 +262,7 @@ function savedGradesOf(contest: string, home: string): SavedGrades | undefined {
 }
 
 /** Marks and a class's names are private, so only the host's data directory has them. */
-function resultsOf({ contest, log, ledger, titles: signed }: AuditedArchive, home: string): ContestResults {
+function resultsOf({ contest, log, ledger, titles: signedTitles }: AuditedArchive, home: string): ContestResults {
   const saved = savedGradesOf(contest, home);
   const registry = readRegistry(home);
   const entrants = new Map(
@@ -265,7 +272,10 @@ function resultsOf({ contest, log, ledger, titles: signed }: AuditedArchive, hom
     ]),
   );
   const results = resultsIn(ledger, entrants);
-  const titles = new Map([...signed, ...(saved?.problems.map(({ label, name }) => [label, name] as const) ?? [])]);
+  const titles = new Map([
+    ...signedTitles,
+    ...(saved?.problems.map(({ label, name }) => [label, name] as const) ?? []),
+  ]);
   return {
     ...results,
     rules: withTitles(results.rules, titles, results.rules.problems),

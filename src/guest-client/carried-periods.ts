@@ -1,8 +1,14 @@
-/** Remembers when a page has worked through contestants' nodes, because that part of an outage is no lost time. */
+/**
+ * Remembers when a page has worked through contestants' nodes, because that part of an outage is no lost time.
+ *
+ * When a browser loses its host, other contestants' nodes may pass its messages on. Its connection is then `carried`.
+ * The page reports these periods later, so that its team is not given that time back.
+ */
 import { CARRIED_PERIODS_MAX } from "../../protocol/model/second-paths.ts";
 import type { ConnectionState } from "./connection.ts";
 
 export class CarriedPeriods {
+  /** When the present period began, if the page is being carried now. */
   #since: number | undefined;
   #periods: { readonly from: number; readonly until: number }[] = [];
 

@@ -1,4 +1,8 @@
-/** Asks an address for its contests. From outside, a host names only those that the caller knows or may join. */
+/**
+ * Asks an address for its contests. From outside, a host names only those that the caller knows or may join.
+ *
+ * A host is a node that serves browsers, and outside means from another network.
+ */
 import { timeoutSignal } from "../../system/clock/index.ts";
 import { toBase64 } from "../../protocol/model/base64.ts";
 import { encode } from "../../protocol/model/codec.ts";
@@ -24,13 +28,18 @@ const LIST_MS_MAX = 20_000;
 /** @throws NodeError */
 export async function findContests(address: string, { known = [], code, login }: Credentials): Promise<ContestList> {
   const request = { known: known.slice(-KNOWN_CONTESTS_MAX), code };
-  const list = await ask(address, request);
+  const list = await requestList(address, request);
   if (login === undefined || list.readers === undefined || list.readers.length === 0) return list;
+
+  // A login travels encrypted, and only the first reply says for which nodes, so it takes a second request.
   const plain = encode(loginRequest, { ...login, replyKey: secretBytes(32) });
-  return await ask(address, { ...request, login: toBase64(newKey().box.seal(list.readers as NodeId[], plain)) });
+  return await requestList(address, {
+    ...request,
+    login: toBase64(newKey().box.seal(list.readers as NodeId[], plain)),
+  });
 }
 
-async function ask(address: string, request: object): Promise<ContestList> {
+async function requestList(address: string, request: object): Promise<ContestList> {
   const signal = timeoutSignal(LIST_MS_MAX);
   const headers = { "content-type": "application/json" };
   const sent = fetch(`${address}/guest/contests`, { method: "POST", headers, body: JSON.stringify(request), signal });

@@ -52,6 +52,7 @@ function assemble({
   saved,
   PeerConnection,
 }: GuestOptions): Guest {
+  // A link from another host brings the guest's key along in its address.
   const store = new GuestStore(storage, contest);
   const keyInAddress = takeKeyFromAddress();
   if (keyInAddress !== undefined) store.saveKey(knownKey(keyInAddress));
@@ -93,6 +94,7 @@ function assemble({
     collectsDrafts.value = registration.collectDrafts === true;
   }
 
+  /** Runs whenever the guest has got a session, also after a fail-over. */
   function onEntered(connection: HostConnection): void {
     learnContest(connection);
     // What a carrier says about the guest and her login counts for nothing.
@@ -130,6 +132,7 @@ function assemble({
     store.contest ??= list?.found?.at(-1) ?? null;
   }
 
+  // Polls tell the host what work this page still holds. The page replaces `pageReport` to add what it knows.
   const workReport = (): WorkReport => ({ ...guest.pageReport(), hasUndelivered: saver.hasUndelivered() });
   const guest: Guest = {
     get id(): NodeId {

@@ -63,11 +63,13 @@ export class HostConnection {
   contest: Contest;
   /** The contest clock minus the local clock. */
   offsetMs: number;
+  /** The guest's name. Null until a sage has admitted her key. */
   readonly name: string | null;
   /** True if the key belongs to a login that has been reset. */
   readonly isReset: boolean;
   /** Null unless the contest limits its logins, and this device may not use the key. */
   readonly refusal: LoginRefusal | null;
+  /** Her registration in the contest that this one has replaced, if she had one. */
   readonly inherited: GuestReplyOf<"enter">["inherited"];
   readonly #session: string;
   readonly #send: Send;
@@ -114,9 +116,10 @@ export class HostConnection {
     const endpoint = { address, send, contest: expected };
     const timeout = timeoutSignal(ENTER_MS_MAX);
     try {
+      // Fetch and verify the invitation. The host is assumed to have read its clock halfway through the request.
       const askedAt = currentTime();
-      const known = earlier === undefined ? {} : { known: earlier.contest };
-      const received = await post(endpoint, "", "invitation", known, () => {}, timeout);
+      const request = earlier === undefined ? {} : { known: earlier.contest };
+      const received = await post(endpoint, "", "invitation", request, () => {}, timeout);
       const invitation = received.manifest === "" ? { ...received, manifest: earlier?.manifest ?? "" } : received;
       const offsetMs = invitation.at - (askedAt + currentTime()) / 2;
       const contest = contestOf(invitation);
@@ -138,7 +141,7 @@ export class HostConnection {
         return new HostConnection(endpoint, host, contest, offsetMs, entered);
       };
 
-      // A channel leads to one machine, past the load balancer.
+      // Try her preferred homes first. A WebRTC channel has no such choice, because it leads to one machine.
       for (const home of send === overHttp ? betterHomes(invitation, key.signer.id, avoided) : []) {
         const connection = await enterAt(home).catch(logRoutine(FETCH_ERRORS, "enter at home"));
         if (connection !== undefined) return connection;
@@ -202,6 +205,8 @@ export class HostConnection {
           .then(resolve, reject)
           .finally(() => this.#pending.delete(reject));
       });
+
+    // A browser has few connections to a host, so submissions and some reads wait in queues of their own.
     if (name === "present" || name === "deliver") return await inQueue(this.address, "submission", send, signal);
     return await (READ_LANES.has(name) ? inQueue(this.address, "read", send, signal) : send(signal));
   }
@@ -234,6 +239,8 @@ export class HostConnection {
     let timer = setTimeout(onSilence, SILENCE_MS_MAX);
     try {
       signal.throwIfAborted();
+
+      // A paged stream leaves long lists to be read in parts, and sends each status as a patch to the last one.
       let status: Status | undefined;
       const flags = isPaged ? ["paged", "patches"] : [];
       await readEvents({ endpoint: this.#endpoint, session: this.#session, flags, signal: stop.signal }, (event) => {

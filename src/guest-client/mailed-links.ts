@@ -1,4 +1,10 @@
-/** Asks the organizers for a link by mail, and uses one. The host cannot read the request or the reply. */
+/**
+ * Asks the organizers for a link by mail, and uses one. The host cannot read the request or the reply.
+ *
+ * A link lets someone register with a confirmed address, or reset a password. The host is the node that serves this
+ * browser. The request is sealed (encrypted) for the `readers`, which are the organizers' nodes, and has a fresh key
+ * with which they encrypt the reply.
+ */
 import {
   ACCOUNT_REPLY_BYTES_MAX,
   type AccountAction,

@@ -7,6 +7,9 @@
  * - An unlogged message has a `view`, which is its row in the guest's list, only if it is a submission.
  * - A spare path is a WebRTC channel to another machine, and to spread is to send by all of them. A carrier is a
  *   contestant's machine at the end of one. It may be a rival, so neither its acceptance nor its refusal is final.
+ *
+ * A sage is an organizer's node. A busy host refuses a message for now. A full one (`DIKAST_HOST_BUSY`) has no room for
+ * any submission.
  */
 import { currentTime } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
@@ -76,6 +79,7 @@ export class GuestOutbox {
   readonly #hosts: Hosts;
   readonly #store: GuestStore;
   readonly #repeats: Repeats;
+  /** The questions that have been encrypted again, each with its new readers. */
   readonly #sealedAgain = new Set<string>();
   /** By problem, the index of the newest key with which sources are to be encrypted. */
   readonly #sourceKeys = new Map<string, number>();
@@ -87,8 +91,11 @@ export class GuestOutbox {
   #hasFailed = false;
   /** The last question or print request, if it is sent in the background. Asking it again must not post it twice. */
   #undelivered: { readonly wording: string; readonly message: SignedMessage } | undefined;
+  /** When the guest's time ends, according to the last status. */
   #endsAt: number | null | undefined;
+  /** Each `…Due` flag is set while its timer runs. A resend goes to another host, and a retry to the same busy one. */
   #isResendDue = false;
+  /** This and `#busyRetries` count the attempts in a row, to lengthen the waits. */
   #resends = 0;
   #isRetryDue = false;
   #isReconnectDue = false;
@@ -124,6 +131,7 @@ export class GuestOutbox {
     this.#store.keep({ id: submission, message: toBase64(encodeMessage(message)), view });
     this.#resendLater();
 
+    // The submission is on its way as soon as either the host or a spare path has taken it.
     const spread = this.#spreadUnlessLogged(submission, body.at);
     try {
       if (this.#fullHost !== undefined) throw this.#fullHost;
@@ -164,6 +172,7 @@ export class GuestOutbox {
     return untilEndMs < 0 ? SPREAD_AFTER_MS : Math.max(0, Math.min(SPREAD_AFTER_MS, untilEndMs - SPREAD_MS));
   }
 
+  /** Sends all waiting messages by every spare path. Calls `onTaken` when one has accepted the message `id`. */
   #spread(id = "", onTaken = (): void => {}): void {
     for (const entering of this.#hosts.enterSpares()) {
       const deliver = async (host: HostConnection): Promise<void> => {
@@ -174,6 +183,7 @@ export class GuestOutbox {
     }
   }
 
+  /** Sends a question or a print request, and resolves when it is logged. */
   async ask(question: RequestOf<"ask">, onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
     const host = await this.#hosts.known();
     const context = this.contextAt(host);
@@ -224,6 +234,7 @@ export class GuestOutbox {
     );
   }
 
+  /** What is needed to sign a message now, on the contest's clock. */
   contextAt({ contest, offsetMs }: HostConnection): SigningContext {
     const at = Math.round(currentTime() + offsetMs);
     return {
@@ -298,6 +309,7 @@ export class GuestOutbox {
     const stalled = new Set<string>();
     let isFull = false;
     for (const unlogged of messages) {
+      // A problem's submissions form one queue, which stalls at its first failure. Any other message stands alone.
       const queue = unlogged.view?.problem ?? unlogged.id;
       if (stalled.has(queue)) continue;
       // Every refused request would use up some of the guest's own rate, which it may need at the end.
@@ -361,12 +373,14 @@ export class GuestOutbox {
       this.#fullHost = undefined;
       this.#showBusy(id, false);
     } catch (error) {
+      // First schedule the next attempt.
       if (isBusy(error) && view !== null) this.#onBusy(id, error, host);
       else this.#hasFailed ||= !isFinal(error);
       // A busy host also drops connections.
       if (isUnreachable(error) && view?.isHostBusy === true) this.#retryLater(host);
       if (isUnreachable(error) && view === null) this.#reconnectLater();
       if (!isFinal(error)) throw error;
+
       // The guest was told that the submission is saved, so it stays in the list with the reason.
       if (view === null) this.#store.logged(id);
       else if (this.#waiting().some((unlogged) => unlogged.id === id))

@@ -1,4 +1,10 @@
-/** Recognizes a `submit` that is repeated with its idempotency key, also after a team's node has restarted. */
+/**
+ * Recognizes a `submit` that is repeated with its idempotency key, also after a team's node has restarted.
+ *
+ * A fingerprint is the hash of that key and the program, and is undefined without a key. The store has an entry
+ * `team/fingerprint/submission` for each recent request, so a repeat gets the first submission's id, and nothing is
+ * signed twice.
+ */
 import type { Hash } from "../../protocol/model/ids.ts";
 import type { Submission } from "../../protocol/model/messages/evaluation.ts";
 import type { SignedMessage } from "../../protocol/model/signing.ts";
@@ -25,15 +31,19 @@ interface Steps {
 
 export class Repeats {
   readonly #store: GuestStore;
+  /** The submissions that are being sent, by entry. */
   readonly #underWay = new Map<string, Promise<void>>();
-  /** Answers that did not fit into the storage, and may have arrived. A host recognizes the same message. */
+  /**
+   * An output-only submission that did not fit into the storage, and got no reply. It may have arrived, so a repeat
+   * sends the same message, which a host recognizes.
+   */
   #unanswered: { readonly prefix: string; readonly signed: Signed } | undefined;
 
   constructor(store: GuestStore) {
     this.#store = store;
   }
 
-  /** @throws NodeError */
+  /** Signs and sends the program, unless this request was made before. Returns its id. @throws NodeError */
   async once(program: Program, { sign, send }: Steps): Promise<Hash> {
     const fingerprint = fingerprintOf(program);
     const prefix = `${this.#store.key().signer.id}/${fingerprint}/`;
@@ -47,6 +57,7 @@ export class Repeats {
     const sending = send(signed);
     if (fingerprint === undefined) return await sending.then(() => signed.submission);
 
+    // The entry is written at once, so that a repeat finds it, and is withdrawn if sending fails.
     const entry = prefix + signed.submission;
     this.#unanswered = undefined;
     this.#underWay.set(entry, sending);

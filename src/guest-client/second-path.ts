@@ -1,4 +1,9 @@
-/** What a page tells its host about its paths to other machines. It names only those that it has seen work. */
+/**
+ * What a page tells its host about its paths to other machines. It names only those that it has seen work.
+ *
+ * The host is the node that serves this browser. If it fails, the page needs a second path: a spare, which is an open
+ * WebRTC channel to another machine, or else the spare address, which is another host's web address.
+ */
 import { currentTime } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import type { ChannelFault } from "../../protocol/model/second-paths.ts";
@@ -7,8 +12,11 @@ import type { Hosts } from "./hosts.ts";
 
 /** A report without any of these says that the page is still trying. */
 export interface PathReport {
+  /** The number of open channels. */
   readonly spares?: number;
+  /** Why there is no channel. */
   readonly channelFault?: ChannelFault;
+  /** Whether the spare address has answered. */
   readonly hasSpareAddress?: boolean;
 }
 
@@ -36,6 +44,8 @@ export function pathReportOf(hosts: Hosts): PathReport {
 export async function testSpareAddress(hosts: Hosts, contest: string, address: string | undefined): Promise<boolean> {
   const last = addressTests.get(hosts);
   if (last !== undefined && last.address === address && currentTime() - last.atMs < TEST_VALID_MS) return false;
+
+  // The test is recorded before it runs, so that no second one starts. The last result stands meanwhile.
   const hadAnswered = last?.hasAnswered === true;
   const test = { address, atMs: currentTime(), hasAnswered: hadAnswered };
   addressTests.set(hosts, test);

@@ -23,29 +23,42 @@ const SANDBOX_STOP_MS_MAX = 500;
 export interface Parts {
   /** True once the contest is known to exist. Otherwise its folder is removed when the node stops. */
   isKept: boolean;
+  /** Removes what the start has created, unless the contest is kept. */
   startupFiles?: StartupFiles;
   lock?: Lock;
+  /** Waits for the writes to the contest's folder that are under way. */
   finishWrites?: () => Promise<void>;
   log?: Log;
   store?: Store;
   sandbox?: Promise<Sandbox>;
   node?: RunningNode;
+  /** Lets the node's owner act as a team of the roster. */
   teamLogin?: TeamLogin;
+  /** The local socket, over which commands reach the node. */
   api?: ApiServer;
+  /** Keeps a summary on disk, so that the contest can be described without being opened. */
   summary?: SummaryKeeper;
+  /** Stops watching the open items, which are the things that wait for the organizer's decision. */
   stopSupervising?: () => Promise<void>;
+  /** Lets machines on the local network find the contest. */
   responder?: MdnsResponder | undefined;
   allowSleep?: () => void;
+  /** Answers the operations of the owner's page. */
   backend?: PageBackend;
+  /** The HTTP API for other programs. */
   tools?: ServedTools;
   stopTraces?: () => void;
+  /** Serves helpers such as the jury. */
   helpers?: Helpers;
+  /** Serves contestants in browsers at a web address. */
   guests?: Guests;
+  /** Serves browsers over WebRTC channels. */
   carrier?: Carrier;
 }
 
 /** Closes each part once, however often it is called. */
 export async function closeParts(open: Parts): Promise<void> {
+  // The parts are taken out first, so that a second call finds only what has been opened since.
   const parts = { ...open };
   for (const name of Object.keys(open)) if (name !== "isKept") Reflect.deleteProperty(open, name);
   const { logger } = parts.log ?? {};
@@ -72,6 +85,7 @@ export async function closeParts(open: Parts): Promise<void> {
   await close("the store", parts.store?.close());
   await parts.finishWrites?.();
 
+  // Only the process that holds the lock may remove the files. The lock is in the folder, so the folder goes last.
   const isDiscarded = !open.isKept && parts.lock !== undefined;
   if (isDiscarded) await close("the cleanup", parts.startupFiles?.remove());
   await close("the lock", parts.lock?.release());

@@ -1,5 +1,8 @@
 /**
  * What a command says about a contest that this process is to run, and what it gets back once the contest is served.
+ *
+ * A sage is an organizer's node, and a guest is a contestant in a browser. In a hand-over, a node that stops passes its
+ * work to others.
  */
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { NodeService, TeamLogin } from "../api/service/index.ts";
@@ -15,19 +18,24 @@ import type { Follow } from "./follow.ts";
 import type { ResourceMeter } from "./resource-meter.ts";
 import type { SharedSandboxes } from "./shared-sandboxes.ts";
 
+/** The contest that a plan has chosen, and how this node takes part in it. */
 export interface Prepared extends Membership {
+  /** The organizer's signed rules and secrets. Only a sage has them. */
   readonly organized?: OrganizedContest;
+  /** Without a start time, a sage opens the contest when this many nodes have registered. */
   readonly openAtRegistered?: number | null;
+  /** The time from opening the contest to its start. */
   readonly leadMs?: number;
 }
 
+/** What `prepare` may use. */
 export interface DaemonContext {
   /** Its `dataDirectory` is the contest's own folder. */
   readonly settings: Settings;
-  /** Holds the key, and a sage's card. */
+  /** The data directory, which holds the key and a sage's card. */
   readonly root: string;
   readonly signer: Signer;
-  /** 32 bytes. */
+  /** The signer's key, of 32 bytes. */
   readonly secretKey: Uint8Array;
   readonly sandbox: () => Promise<Sandbox>;
   readonly store: Store;
@@ -36,10 +44,11 @@ export interface DaemonContext {
 /** What the node serves. An address is null if its server is off. */
 export interface Served {
   readonly service: NodeService;
+  /** Lets the node's owner act as a team of the roster. */
   readonly teamLogin: TeamLogin;
   /** Aborts when the contest begins to stop. */
   readonly stopped: AbortSignal;
-  /** Includes the browser's access token. */
+  /** The address of the owner's page, with the browser's access token. */
   readonly page: string | null;
   /** The HTTP API. */
   readonly api: string | null;
@@ -54,7 +63,7 @@ export interface ContestPlan {
   readonly settings: Settings;
   /** Chooses the contest. At this point its folder is locked and the key is loaded. */
   readonly prepare: (context: DaemonContext) => Promise<Prepared>;
-  /** `end` stops the contest: with an error it becomes the command's failure. */
+  /** Called once the contest is served. `end` stops it, and with an error makes the command fail. */
   readonly onReady?: (node: RunningNode, end: (reason: unknown) => void, served: Served, follow: Follow) => void;
   /** Plans the same command again, because another contest may have taken its folder meanwhile. */
   readonly again?: () => Promise<ContestPlan>;

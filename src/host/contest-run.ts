@@ -27,6 +27,7 @@ export class ContestRun {
   readonly ready: Promise<void>;
   /** Resolves with the reason when everything is closed. Rejects with a failure. */
   readonly ended: Promise<unknown>;
+  /** Tracks whether anyone is using the contest. */
   readonly activity = new Activity();
   readonly #ending = Promise.withResolvers<unknown>();
   readonly #handedOver = Promise.withResolvers<void>();
@@ -40,6 +41,7 @@ export class ContestRun {
     this.ready = started.promise;
     this.ended = this.#run(shared, started.resolve);
 
+    // Once `ready` has resolved, rejecting it has no effect.
     const stopped = new Error("the contest was stopped while it started");
     this.ended.then(() => started.reject(stopped), started.reject);
     this.ready.catch(handledElsewhere);
@@ -58,6 +60,7 @@ export class ContestRun {
     return this.#handedOver.promise;
   }
 
+  /** Aborts when the contest begins to stop. */
   get stopped(): AbortSignal {
     return this.#stopping.signal;
   }
@@ -113,6 +116,7 @@ export class ContestRun {
       if (reason instanceof Error) throw reason;
 
       parts.log?.logger.info({ reason }, "the node is stopping");
+      // After a clean stop, the owner is warned of any messages that are still undelivered.
       if (parts.node !== undefined && isCleanStop(reason)) {
         const outcome = await handOver(parts.node, shared.hurried, this.plan.onSlowStop ?? this.plan.onWarning);
         parts.log?.logger.info({ outcome }, "the hand-over has ended");

@@ -1,6 +1,10 @@
 /**
  * Starts one contest of this process: locks its folder, opens its store, starts its node, and then its servers. Each
  * part is recorded in `parts` as soon as it is open, so that it is closed even if a later step fails.
+ *
+ * `plan` is what the command has asked for, and `shared` is what the process's contests have in common. A guest is a
+ * contestant in a browser. A contest in the room answers only the local network. The membership records how this node
+ * has joined, so that it can resume.
  */
 import { flushCompileCache } from "node:module";
 import process from "node:process";
@@ -67,6 +71,8 @@ export async function startContest<Run extends StartingRun>(
   parts.finishWrites = allowWrites(directory);
   await markForGuests(directory, plan.isForGuests === true);
   if (plan.startsInRoom === true) await saveRoomChoice(directory, true);
+  // The organizer's earlier choice of the room holds, unless this very command opens the contest. It is worth a
+  // warning, except in a new contest.
   const onKeptInRoom = plan.startsInRoom === true ? undefined : plan.onWarning;
   const settings = isOpenedByCommand ? plan.settings : await withinChosenReach(plan.settings, onKeptInRoom);
 
@@ -127,6 +133,7 @@ export async function startContest<Run extends StartingRun>(
   const { service } = parts.api;
   run.stopped.throwIfAborted();
 
+  // What the next start needs in order to resume the contest.
   if (!isReadOnly)
     await writeIn(directory, async () => {
       await keepSpareKey(root);
@@ -157,6 +164,8 @@ export async function startContest<Run extends StartingRun>(
     const warn = plan.onWarning ?? ((text: string): void => logger.warn(text));
     parts.helpers = await openHelpers(options, parts.guests ?? service, settings, warn);
   }
+
+  // The owner's page, the optional integrations, and mail.
   parts.backend =
     settings.web === "off" || parts.helpers === undefined ? service : await pageOf(parts.helpers, directory, sandbox);
   const isOfCommand = (): boolean => shared.isOfCommand(run);
@@ -205,6 +214,7 @@ async function pageOf(helpers: Helpers, directory: string, sandbox: DaemonContex
   return new HostedContestPage(helpers, directory, sandbox);
 }
 
+/** Starts what the settings ask for: invites for machines, the HTTP API, traces, discovery and keeping awake. */
 async function startIntegrations(parts: Parts, options: Omit<ToolsOptions, "at">, settings: Settings): Promise<void> {
   const { node, service, logger } = options;
   if (settings.judgeSecretFile || settings.standbySecretFile) {

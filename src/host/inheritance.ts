@@ -1,4 +1,10 @@
-/** What the organizer has set up for a contest passes to the contest that replaces it before the start. */
+/**
+ * What the organizer has set up for a contest passes to the contest that replaces it before the start.
+ *
+ * A contest's rules are signed, so changing them makes a new contest, the successor. The desk is the private store that
+ * the organizer's machines share beside the log. A standby is a second machine of the organizer's, which can take over.
+ * The recovery key is a printed secret with which an empty machine can do that too.
+ */
 import { ApiError } from "../api/client/index.ts";
 import { equalBytes, type NodeId, openManifest, type Signer } from "../../protocol/model/index.ts";
 import type { KnownContest, Settings } from "../node/config/index.ts";
@@ -14,7 +20,7 @@ import { whileReading } from "./reading.ts";
 
 /** Marks a machine that was a standby of an earlier contest, and had not been removed. */
 const FOLLOWER_PREFIX = "may-follow/";
-/** Marks a round that has taken over the last one's switches, so that what is turned off in it stays off. */
+/** Marks a club's round that has copied the last round's switches, so that what is turned off in it stays off. */
 export const INHERITED_KEY = "inherited-choices";
 const KEPT_PREFIXES = ["name/", "place/", "enrollment/", VENUE_PREFIX, FOLLOWER_PREFIX];
 const KEPT_KEYS = new Set(["recovery-key-shown", "late-work", STUN_KEY, INHERITED_KEY, ...MAIL_SETTINGS_KEYS]);
@@ -44,6 +50,7 @@ export async function inherit(old: KnownContest, successor: Successor): Promise<
   await inheritPeople(old.directory, { contest: organized.contest, signer, store, keepsRoster });
   await inheritFiles(old.directory, settings.dataDirectory);
 
+  // The rest is read from the old contest's node: the admin commands, the desk and the helpers' links.
   await whileReading(old, settings, async (node) => {
     assertSameRecoveryKey(node, organized);
     const keepsProblem = (id: string): boolean => isSameProblem(id, node.organized, organized);
@@ -57,7 +64,7 @@ export async function inherit(old: KnownContest, successor: Successor): Promise<
   });
 }
 
-/** The successor was signed while the old contest ran. A key that was replaced since would work again. */
+/** The successor was signed while the old contest ran. If the key was replaced since, the old one would work again. */
 function assertSameRecoveryKey({ organized: old }: RunningNode, { recoverySecret }: OrganizedContest): void {
   if (old?.recoverySecret === undefined || recoverySecret === undefined) return;
   if (equalBytes(old.recoverySecret, recoverySecret)) return;
@@ -77,6 +84,7 @@ async function inheritDesk(old: RunningNode, { organized, signer, store, keepsRo
   await desk.merge(old.organizing.desk.entries().filter(({ key }) => isKeptEntry(key)));
   await new MailQueue(desk, signer.id).inherit(old.organizing.desk, keepsRoster);
 
+  // The old contest's standbys may follow to the new one without an invite.
   const standbys = old.organizing.organizerMachines().current.filter((machine) => machine !== old.id);
   const followers = standbys.map((machine) => [followerKeyOf(machine), "true"] as const);
   await desk.writeAll(new Map([...followers, ...old.forum.entriesFor(organized.contest, signer)]), "");

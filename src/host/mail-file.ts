@@ -3,7 +3,7 @@ import { expectError } from "../../system/errors/index.ts";
 import { readServerFile } from "../node/mail/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 
-/** A contest runs without mail, so a faulty file is only a warning. A standby gets the server from the sage. */
+/** A contest runs without mail, so a faulty file is only a warning. A standby gets the server from the main machine. */
 export async function applyMailFile(
   { settings, organizing }: RunningNode,
   warn: (text: string) => void,

@@ -1,4 +1,10 @@
-/** "Next round": makes a finished contest the first round of a club, unless it has one, and drafts the next. */
+/**
+ * "Next round": makes a finished contest the first round of a club, unless it has one, and drafts the next.
+ *
+ * A club is a lasting list of people, and its contests are its rounds. The `registry` stores it as a kind of class, and
+ * says which class each contest belongs to. A draft is a contest's folder whose registration has not opened. A sage is
+ * an organizer's node.
+ */
 import { ApiError } from "../api/client/index.ts";
 import { presetIn } from "../api/service/index.ts";
 import { nameKey } from "../../protocol/model/index.ts";
@@ -18,6 +24,7 @@ const CLUB_CHARACTERS_MAX = 50;
 export interface NextRound {
   /** By default, the round's name with the next free number. */
   readonly name?: string | undefined;
+  /** Whether the draft begins with this round's problems. */
   readonly keepsProblems: boolean;
 }
 
@@ -42,8 +49,9 @@ export async function draftNextRound(host: ClassHost, round: KnownContest, choic
   return begun?.folder ?? (await copiedFolder(root, source, { ...choices, name, classId, roster: undefined }));
 }
 
+/** Makes a club with this contest as its first round, and returns its id. @throws ApiError */
 async function foundClub({ options, opener }: ClassHost, round: KnownContest): Promise<string> {
-  // A club shows its members' names and results to each other.
+  // A club shows its members' names and results to each other, which a classroom preset must not.
   if ((await presetIn(round.directory)) !== undefined)
     throw new ApiError("DIKAST_NO_CONTEST", "a lesson, homework or an exam has no next round; copy it instead");
   const count = await opener.withNode(round, async (node) => node.state.live?.ledger.standings.teams.size ?? 0);
@@ -60,6 +68,7 @@ async function foundClub({ options, opener }: ClassHost, round: KnownContest): P
   });
 }
 
+/** The round's name without its number, made unique among the classes. */
 function clubName({ classes }: Registry, { name }: KnownContest): string {
   const stem = (name ?? "").replace(NUMBERING, "").slice(0, CLUB_CHARACTERS_MAX).toWellFormed().trim() || "Club";
   const taken = new Set(Array.from(classes.values(), (record) => nameKey(record.name)));

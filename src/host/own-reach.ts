@@ -1,4 +1,10 @@
-/** Keeps the tunnel or the forwarded port of one contest's command from opening the other contests of its process. */
+/**
+ * Keeps the tunnel or the forwarded port of one contest's command from opening the other contests of its process.
+ *
+ * A contest is in the room if it answers only the local network. The organizer chooses that, or Elsewhere, in the page.
+ * The settings that open it are `internet` (a forwarded port), and `guestsUrl` and `trustedProxies` (a tunnel or a
+ * proxy). `guests` is where it listens for browsers, and `explicit` lists the settings that the user gave.
+ */
 import type { Settings } from "../node/config/index.ts";
 import { isRoomChosen, savedSettings } from "./saved-settings.ts";
 

@@ -1,4 +1,13 @@
-/** How far a contest reaches on the port for nodes, which it may share with others. */
+/**
+ * How far a contest reaches on the port for nodes, which it may share with others.
+ *
+ * - `room`: only the local network.
+ * - `forwarded`: other networks too, because the organizer has opened the contest to them.
+ * - `unstated`: nothing shows which of the two she wants.
+ *
+ * `choice` is what she has chosen for browsers: this network (`room`), a forwarded port (`elsewhere`), or a tunnel or
+ * proxy. `announce` has the addresses that the node tells others to dial.
+ */
 import type { Settings } from "../node/config/index.ts";
 import { isPublic, type PortReach } from "../node/network/index.ts";
 import type { Guests } from "../servers/guests/index.ts";

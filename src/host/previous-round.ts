@@ -1,12 +1,17 @@
-/** What a club's new round takes over from its last one, apart from the members. */
+/**
+ * What a club's new round takes over from its last one, apart from the members.
+ *
+ * A club is a lasting list of people, and its contests are its rounds. The registry in `root`, the data directory,
+ * stores it as a kind of class. A standby is a second machine of the organizer's, which can take over.
+ */
 import { classNamed, readRegistry } from "../classroom/store/index.ts";
 import { contestsIn, isFinished, type KnownContest, scheduleIn, type Settings } from "../node/config/index.ts";
 import { loadOrganized, nextRoundSecret, type OrganizeOptions } from "../node/organizer/index.ts";
 import { wasPublic } from "./own-reach.ts";
 import { chosenSettings, savedSettings } from "./saved-settings.ts";
 
-const OF_LISTENER = ["guests", "tlsCert", "tlsKey"] as const;
-const OF_PROXY = ["guestsUrl", "trustedProxies"] as const;
+const LISTENER_SETTINGS = ["guests", "tlsCert", "tlsKey"] as const;
+const PROXY_SETTINGS = ["guestsUrl", "trustedProxies"] as const;
 
 /** Undefined for a class, and for a club that has no finished round. @throws TeamError */
 function lastRoundOf(root: string, className: string): KnownContest | undefined {
@@ -18,7 +23,10 @@ function lastRoundOf(root: string, className: string): KnownContest | undefined 
     .toSorted((a, b) => startOf(b) - startOf(a))[0];
 }
 
-/** @throws TeamError */
+/**
+ * Names the club's last round. If its standbys are to follow, the new round's recovery secret is derived from that
+ * round's, so that they can work it out too. @throws TeamError
+ */
 export async function previousRoundOf(root: string, className: string): Promise<OrganizeOptions["previousRound"]> {
   const round = lastRoundOf(root, className);
   if (round === undefined) return undefined;
@@ -39,15 +47,21 @@ function startOf({ directory }: KnownContest): number {
 export async function lastRoundAddress(
   root: string,
   folder: string,
-  given: Settings,
+  current: Settings,
 ): Promise<{ readonly settings: Partial<Settings>; readonly isPublic: boolean } | undefined> {
-  const draft = (await (await import("../setup/index.ts")).draftsIn(root)).find((each) => each.folder === folder);
+  const draft = (await (await import("../setup/index.ts")).draftsIn(root)).find(
+    (candidate) => candidate.folder === folder,
+  );
+  // A draft with a preset is a lesson, homework or an exam, and so is not a round.
   const round = draft?.class === undefined || draft.hasPreset ? undefined : lastRoundOf(root, draft.class);
   if (round === undefined) return undefined;
 
   const saved = await savedSettings(round.directory);
   const isPublic = await wasPublic(round.directory);
-  const own = new Set([...(given.explicit ?? []), ...Object.keys(chosenSettings(given))]);
-  const keys = [...OF_LISTENER, ...(isPublic ? OF_PROXY : [])].filter((key) => key in saved && !own.has(key));
+  // What the user has chosen for this process wins. A proxy is taken over only from a round that was public.
+  const chosenKeys = new Set([...(current.explicit ?? []), ...Object.keys(chosenSettings(current))]);
+  const keys = [...LISTENER_SETTINGS, ...(isPublic ? PROXY_SETTINGS : [])].filter(
+    (key) => key in saved && !chosenKeys.has(key),
+  );
   return { settings: Object.fromEntries(keys.map((key) => [key, saved[key]])), isPublic };
 }

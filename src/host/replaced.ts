@@ -1,10 +1,16 @@
-/** Completes a change before the start that was interrupted when both contests were stored. */
+/**
+ * Completes a change before the start that was interrupted when both contests were stored.
+ *
+ * A contest's rules are signed, so changing them makes a new contest that replaces the old one. After a crash between
+ * storing the new one and deleting the old, the data directory has both. A contest's `stamp` says since when it exists,
+ * and which earlier contests of the same folder it supersedes.
+ */
 import { contestIdOf } from "../../protocol/model/index.ts";
 import { hasLeft, isFinished, type KnownContest, markLeft } from "../node/config/index.ts";
 
 /**
- * Otherwise both would be resumed, and the standby and the guests would stay with the old one. It is only left, not
- * deleted, because no one has checked since that it is unused.
+ * Marks each replaced contest as left, so that it is not resumed. Otherwise the standby and the guests would stay with
+ * it. It is not deleted, because no one has checked since that it is unused.
  */
 export async function leaveReplaced(contests: readonly KnownContest[]): Promise<void> {
   for (const { directory, stamp } of contests) {

@@ -1,23 +1,31 @@
-/** What the organizer has switched on in a club's round stays on in its next one: balloons, printing and mail. */
+/**
+ * What the organizer has switched on in a club's round stays on in its next one: balloons, printing and mail.
+ *
+ * A club is a lasting list of people, and its contests are its rounds. The desk is the private store that the
+ * organizer's machines share beside the log. It notes under `INHERITED_KEY` that the switches were copied, so that
+ * happens only once. `venue` has the switches for balloons and printing.
+ */
 import type { ClassHost } from "../classroom/operations/contests.ts";
 import { contestsIn } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 import { INHERITED_KEY } from "./inheritance.ts";
 
-/** It opens the last round, which may be closed, so the new one does not wait for this. */
+/** This may have to open the last round, which takes a while, so the new round's start does not wait for it. */
 export async function inheritChoices({ options, opener }: ClassHost, node: RunningNode): Promise<void> {
   const { desk, venue, mail } = node.organizing;
   if (desk.get(INHERITED_KEY) !== undefined) return;
-  const last = contestsIn(options.root).find(({ contest }) => contest === node.organized?.previousRound);
-  if (last === undefined) return;
+  const lastRound = contestsIn(options.root).find(({ contest }) => contest === node.organized?.previousRound);
+  if (lastRound === undefined) return;
 
   const { services, server } = await opener.withNode(
-    last,
+    lastRound,
     async ({ organizing }) =>
       await Promise.resolve({ services: organizing.venue.choices(), server: organizing.mail.settings }),
   );
-  const own = venue.choices();
-  for (const [service, isOn] of services) if (!own.has(service)) await venue.set(service, isOn, "");
+
+  // What the organizer has already chosen in the new round wins.
+  const ownChoices = venue.choices();
+  for (const [service, isOn] of services) if (!ownChoices.has(service)) await venue.set(service, isOn, "");
   if (server !== undefined && !mail.isOn) await mail.configure(server);
-  await desk.write(INHERITED_KEY, last.contest, "");
+  await desk.write(INHERITED_KEY, lastRound.contest, "");
 }

@@ -39,6 +39,7 @@ export async function pageHtml(manual: Manual, page: Page): Promise<string> {
   const parser: MarkdownIt = new Parser({ html: true });
   const tokens = parser.parse(withWebLinks(manual, page), {});
 
+  // A page has one section for each heading, in the same order.
   const headings = tokens.filter(({ type }) => type === "heading_open");
   for (const [index, token] of headings.entries()) token.attrSet("id", page.sections[index]?.anchor ?? "");
   return layout(manual, page.file, page.title, parser.renderer.render(tokens, parser.options, {}));
@@ -67,6 +68,7 @@ function withWebLinks({ pages }: Manual, { file, markdown }: Page): string {
   });
 }
 
+/** Puts the search form and the table of contents around `main`, which is HTML. `file` is the page's own path. */
 function layout({ contents }: Manual, file: string, title: string, main: string, query = ""): string {
   const root = "../".repeat(file.split("/").length - 1) || "./";
   const chapters = contents.map((chapter) => {

@@ -24,7 +24,7 @@ export interface Manual {
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
-/** What guests get. An anchor selects one section of a page. */
+/** What contestants in a browser get. An anchor selects one section of a page. */
 const CONTESTANTS_PART = [
   "docs/guides/participants.md",
   "docs/guides/troubleshooting.md#competing",
@@ -65,12 +65,14 @@ async function allFiles(): Promise<readonly string[]> {
   return ["README.md", ...docs.sort(), "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"];
 }
 
+/** `part` is a file, with an anchor if only that section is to be read. */
 async function readPart(part: string): Promise<Page> {
   const [file = "", anchor] = part.split("#");
   const page = parsePage(file, await readFile(path.join(ROOT, file), "utf8"));
   return anchor === undefined ? page : parsePage(file, `# ${page.title}\n\n${sectionText(page, anchor) ?? ""}`);
 }
 
+/** The files that the page `from` shows as pictures, or else those that it links to. */
 function linkedFiles(from: string, markdown: string, wantsPictures: boolean): readonly string[] {
   const files: string[] = [];
   replaceLinks(markdown, (text, href, isPicture) => {

@@ -1,5 +1,6 @@
 /** The part of the manual that Help opens, by the reader's role and the first segment of the page's path. */
 
+/** The manual's part for each screen. `usual` is for the screens that have none of their own. */
 type Parts = { readonly usual: string } & Readonly<Record<string, string>>;
 
 const CONTESTANT = {
@@ -31,7 +32,7 @@ const ORGANIZER = {
   season: "clubs.md#the-seasons-standings",
 };
 
-/** Relative to `docs/guides/`. The last two roles are states of the page, which has no contest of its own then. */
+/** The parts by role, relative to `docs/guides/`. With the last two roles, the page has no contest of its own. */
 export const SCREENS: Readonly<Record<string, Parts>> = {
   contestant: CONTESTANT,
   organizer: ORGANIZER,

@@ -31,7 +31,9 @@ const EXCERPT_LENGTH_MAX = 260;
 
 /** What a term is worth outside the passage, where one occurrence is worth 1. */
 const WEIGHTS = { heading: 3, title: 0.7, section: 0.3 } as const;
+/** BM25's k1: the lower it is, the less a repeated term adds. */
 const SATURATION = 1.2;
+/** In a passage with more terms than this, each counts for less. */
 const USUAL_PASSAGE_TERMS = 20;
 
 const STOP_WORDS: ReadonlySet<string> = new Set(
@@ -72,6 +74,7 @@ export class SearchIndex {
       .map(({ entry: { page, section }, text }) => ({ page, section, excerpt: shortened(text) }));
   }
 
+  /** BM25's inverse document frequency, with sections as the documents. */
   #rarityOf(term: string): number {
     const count = this.#entries.filter(({ context }) => context.has(term)).length;
     return Math.log(1 + (this.#entries.length - count + 0.5) / (count + 0.5));
@@ -82,8 +85,8 @@ function scoreOf({ terms }: Passage, { context }: Entry, rarities: ReadonlyMap<s
   // A passage of three words is no better an answer than one of twenty.
   const dilution = 0.5 + 0.5 * Math.max(1, terms.length / USUAL_PASSAGE_TERMS);
   let score = 0;
-  for (const [wanted, rarity] of rarities) {
-    const frequency = terms.filter((term) => term === wanted).length / dilution + (context.get(wanted) ?? 0);
+  for (const [queryTerm, rarity] of rarities) {
+    const frequency = terms.filter((term) => term === queryTerm).length / dilution + (context.get(queryTerm) ?? 0);
     score += (rarity * frequency) / (frequency + SATURATION);
   }
   return score;
@@ -95,6 +98,7 @@ function weightOf({ file }: Page): number {
   return /\/internals\/|\/releases|\/performance|ARCHITECTURE|CHANGELOG|CONTRIBUTING/.test(file) ? 0.6 : 1;
 }
 
+/** Drops the tables' headers, and splits at blank lines, table rows and list items. */
 function passagesOf(markdown: string): readonly string[] {
   return markdown
     .replaceAll(/^\|.*\n\|[-|: ]+\|$/gm, "")

@@ -1,4 +1,9 @@
-/** Searches the contest's people. */
+/**
+ * Searches the contest's people for the organizer's page.
+ *
+ * The listing has one entry for each person or team. An entry's `text` is what a search looks at, in lower case. A
+ * guest is a contestant in a browser, and a member is a node. A grouping is a field such as category or room.
+ */
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { LIST_ROWS_MAX, type PeopleView, type PersonRow, type RosterTeam, type TeamGroupView } from "../views/index.ts";
@@ -15,10 +20,12 @@ function matching({ entries }: Listing, search: string): readonly Entry[] {
   return entries.filter(({ id, text, team }) => text.includes(part) || id === exact || team?.externalId === exact);
 }
 
+/** Whether the team's name looks the same as another team's. */
 function isLookAlike({ team }: Entry): boolean {
   return team?.lookAlike != null;
 }
 
+/** Returns the first `limit` matches, with look-alike names first so that the organizer notices them. */
 export async function peopleAt(node: ServiceNode, search: string, limit: number): Promise<PeopleView> {
   const listing = await listingAt(node);
   const found = matching(listing, search);
@@ -26,6 +33,7 @@ export async function peopleAt(node: ServiceNode, search: string, limit: number)
   const usual = found.slice(0, limit + alike.length).filter((entry) => !isLookAlike(entry));
   const shown = [...alike, ...usual].slice(0, limit);
 
+  // Only a list of groups that is too long to show is narrowed by the search, and only if a group matches.
   const part = search.trim().toLowerCase();
   const shownGroups = (groups: readonly TeamGroupView[]): readonly TeamGroupView[] => {
     const named = groups.length > LIST_ROWS_MAX ? groups.filter(({ name }) => name.toLowerCase().includes(part)) : [];
@@ -42,6 +50,7 @@ export async function peopleAt(node: ServiceNode, search: string, limit: number)
   return { people: await viewsOf(node, shown), ...counts };
 }
 
+/** Adds each entry's machine and its start and end times. */
 async function viewsOf(node: ServiceNode, entries: readonly Entry[]): Promise<readonly PersonRow[]> {
   if (entries.length === 0) return [];
   const ids = entries.map(({ id }) => id);
@@ -67,7 +76,7 @@ export interface TeamFilter {
   readonly organization?: string | undefined;
 }
 
-/** By name. */
+/** The teams that pass every given filter, sorted by name. */
 export async function teamsMatching(
   node: ServiceNode,
   { search = "", category, organization }: TeamFilter,

@@ -11,12 +11,14 @@ export interface ShownQuestions {
 
 /** Leaves out other people's answered questions, except for the latest that match. The order stays as it is. */
 export function withLatestAnswered(
-  all: readonly QuestionView[],
+  questions: readonly QuestionView[],
   reader: NodeId,
   answeredMax: number,
   search: string,
 ): ShownQuestions {
-  const answered = all.filter(({ asker, answers, isComment }) => answers.length > 0 && asker !== reader && !isComment);
+  const answered = questions.filter(
+    ({ asker, answers, isComment }) => answers.length > 0 && asker !== reader && !isComment,
+  );
   const latest = answered
     .filter((question) => matchesQuestion(question, search))
     .sort((a, b) => (b.answers.at(-1)?.at ?? 0) - (a.answers.at(-1)?.at ?? 0))
@@ -24,6 +26,6 @@ export function withLatestAnswered(
 
   const omitted = new Set(answered);
   for (const question of latest) omitted.delete(question);
-  if (omitted.size === 0) return { questions: all };
-  return { questions: all.filter((question) => !omitted.has(question)), omitted: omitted.size };
+  if (omitted.size === 0) return { questions };
+  return { questions: questions.filter((question) => !omitted.has(question)), omitted: omitted.size };
 }

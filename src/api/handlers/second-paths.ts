@@ -1,4 +1,11 @@
-/** Counts the guests whose pages have seen a path to another machine work. An announced address proves nothing. */
+/**
+ * Counts the guests whose pages have seen a path to another machine work. An announced address proves nothing.
+ *
+ * - A guest is a contestant in a browser, and a host is a node that serves guests at a web address.
+ * - A channel is a WebRTC connection from a page to another machine, which is called a carrier.
+ * - A guest has a second path if she could keep submitting without this machine: by a channel, or else at the spare
+ *   address, which is another host's.
+ */
 import type { NodeId } from "../../../protocol/model/index.ts";
 import {
   CARRIED_PERIODS_MAX,
@@ -21,9 +28,13 @@ interface GuestCounts {
   readonly secondPaths: readonly SecondPath[];
 }
 
+/** What a page says about its paths when it polls its host. */
 interface PathReport {
+  /** The number of its open channels. */
   readonly spares?: number | undefined;
+  /** Why it has no channel. Absent while it is still trying. */
   readonly channelFault?: ChannelFault | undefined;
+  /** Whether the spare address has answered it. */
   readonly hasSpareAddress?: boolean | undefined;
 }
 
@@ -32,6 +43,7 @@ const ANNOUNCED_WITHIN_MS = 25_000;
 
 const counts = new WeakMap<ServiceNode, GuestCounts>();
 
+/** Registers the service from which {@link secondPathsAt} reads this node's guests. */
 export function setGuestCounts(node: ServiceNode, service: GuestCounts): void {
   counts.set(node, service);
 }
@@ -53,20 +65,26 @@ export async function spareAddressToTest(
   return scopeOf(clientAddress) === "public" ? outside : nearby;
 }
 
+/** An answer from the spare address counts only while this host still offers one. */
 export function secondPathIn(report: PathReport, spareAddress: string | undefined): SecondPath {
   const { spares = 0, channelFault = "untested", hasSpareAddress = false } = report;
   return spares > 0 || (hasSpareAddress && spareAddress !== undefined) ? "works" : channelFault;
 }
 
-/** The page repeats these periods with each poll. They can only reduce the time that its own team gets back. */
+/**
+ * Records the periods of an outage in which a page could work through carriers, with the visit of its device. The page
+ * repeats them with each poll. They need no proof, because they can only reduce the time that its own team gets back.
+ */
 export async function noteCarried(
   node: ServiceNode,
   team: NodeId,
   device: string,
   periods: readonly Period[] = [],
 ): Promise<void> {
-  const visit = periods.length === 0 ? undefined : visitsOf(node, team).find((each) => each.device === device);
+  const visit =
+    periods.length === 0 ? undefined : visitsOf(node, team).find((candidate) => candidate.device === device);
   if (visit === undefined || wasJustWritten(node, team)) return;
+
   const { carried = [] } = visit;
   const lastEnd = carried.at(-1)?.until ?? 0;
   const added = periods.filter(({ from, until }) => lastEnd <= from && from < until);
@@ -85,9 +103,13 @@ function awaitsAnnouncement(node: ServiceNode): boolean {
   return node.organizing.organizers().some((machine) => machine !== node.id && isNew(machine));
 }
 
+/** Counts this node's guests by whether they have a second path, and if not, why. */
 export async function secondPathsAt(options: Options): Promise<CountedPaths> {
   const hasCarriers = (await offeredCarriers(options)).length > 0 || awaitsAnnouncement(options.node);
   const hasOtherMachines = hasCarriers || offeredHosts(options.node).length > 0;
+
+  // If no machine takes channels, that is the cause, whatever a page has reported. Only a page that has reached another
+  // host's address still has a path.
   const paths = (counts.get(options.node)?.secondPaths ?? []).map((path): SecondPath | PathFault =>
     hasCarriers || (hasOtherMachines && path === "works") ? path : "no-machine",
   );

@@ -1,4 +1,10 @@
-/** A live contest's published solutions, in the form that an archive gives them. */
+/**
+ * A live contest's published solutions, in the form that an archive gives them.
+ *
+ * After the end, the organizer may publish the contestants' accepted programs and each problem's materials, which are
+ * its editorial and its authors' reference solutions. A program's usage is its exact time and memory, and measuring it
+ * may take another run. `guest` is the browser that asks, or null for the node's owner.
+ */
 import type { LedgerSubmission } from "../../../protocol/ledger/submission.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import { isListedSolution } from "../../node/runtime/index.ts";
@@ -17,7 +23,10 @@ import { sourceReply, type SourceReply } from "./source-reply.ts";
 /** Each listed program may have to be run again. The others open from the scoreboard. */
 const PROGRAMS_MAX = 50;
 
-/** By problem. Everyone opens the same few lists after a round, so the log is searched once for each block. */
+/**
+ * The accepted submissions by problem, as of the log's block `head`. Everyone opens the same few lists after a round,
+ * so the log is searched once for each block.
+ */
 const latest = new WeakMap<ServiceNode, { head: string; accepted: Map<string, readonly LedgerSubmission[]> }>();
 
 /** Returns false if this machine lacks the contest's folder. @throws ApiError, PackageError or OrganizerError */
@@ -33,10 +42,12 @@ export async function publishSolutions(node: ServiceNode): Promise<boolean> {
   }
 }
 
-/** @throws ApiError */
+/** The editorial and the list of solutions for the problem with this name. @throws ApiError */
 export async function solutionsAt(node: ServiceNode, name: string, guest: NodeId | null): Promise<SolutionsReply> {
   const problem = await publishedProblem(node, name);
   const materials = await node.solutions.materials(problem);
+
+  // The editorial is rendered like a statement, under an id of its own.
   const id = problem + LIVE_EDITORIAL;
   const text = { ...(await node.statement(problem)), id, files: asStatement(materials ?? []) };
   const page = await renderPage(text, [], guest === null ? undefined : guestFolderOf(node, id));
@@ -56,6 +67,7 @@ export async function solutionsAt(node: ServiceNode, name: string, guest: NodeId
       ...(usage === null || usage === "measuring" ? { costMax: null, memoryBytesMax: null } : usage),
     };
   });
+
   const references = referenceSolutionsIn(materials ?? []).map(({ solution }) => solution);
   return {
     type: "solutions",
@@ -68,7 +80,7 @@ export async function solutionsAt(node: ServiceNode, name: string, guest: NodeId
   };
 }
 
-/** @throws ApiError */
+/** The source of one solution. `id` names a submission or a reference solution. @throws ApiError */
 export async function solutionAt(node: ServiceNode, name: string, id: string): Promise<SourceReply> {
   const problem = await publishedProblem(node, name);
   if (node.solutions.isListed(id as Hash)) return sourceReply(await sourceFiles(node, id as Hash));
@@ -78,6 +90,7 @@ export async function solutionAt(node: ServiceNode, name: string, id: string): P
   return sourceReply(files.map(({ name: filename, bytes }) => ({ filename, source: bytes })));
 }
 
+/** Returns the problem's id. @throws ApiError unless its solutions are public */
 async function publishedProblem(node: ServiceNode, name: string): Promise<string> {
   await node.solutions.askForDecision();
   if (!node.solutions.isOpen) throw notPublished("the organizer has not published the solutions");
@@ -93,6 +106,7 @@ function acceptedIn(node: ServiceNode, problem: string): readonly LedgerSubmissi
   const cached = latest.get(node);
   const accepted = cached?.head === head ? cached.accepted : new Map<string, readonly LedgerSubmission[]>();
   latest.set(node, { head, accepted });
+
   const search = (): readonly LedgerSubmission[] =>
     [...ledger.submissions.values()]
       .filter((submission) => submission.problem === problem && isListedSolution(ledger, submission))

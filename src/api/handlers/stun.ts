@@ -1,4 +1,8 @@
-/** The STUN servers of a contest, through which a browser and a machine behind two routers find each other. */
+/**
+ * The STUN servers of a contest, through which a browser and a machine behind two routers find each other.
+ *
+ * The desk is the private store that the organizer's machines share beside the log.
+ */
 import { SETTINGS } from "../../node/config/index.ts";
 import { STUN_KEY } from "../../node/desk/index.ts";
 import { PUBLIC_STUN } from "../../../protocol/model/if-stopped.ts";
@@ -9,6 +13,7 @@ import type { ServiceNode } from "./node-info.ts";
 /** Pages and nodes would ignore further ones. */
 const CHOSEN_MAX = 2;
 
+/** `isMissing` warns that guests have a public link, but no STUN server that works from the internet. */
 export async function stunViewAt(node: ServiceNode): Promise<StunView> {
   // Commands that import the service must not load libp2p.
   const { hostAndPort, isPublicUrl } = await import("../../node/network/index.ts");
@@ -22,6 +27,8 @@ export async function chooseStun(node: ServiceNode, choice: string): Promise<voi
   const word = choice.trim().toLowerCase();
   const text = word === "public" ? PUBLIC_STUN : word === "none" ? "" : word;
   const servers = SETTINGS.stun.read(text);
+
+  // A local address would lead each browser to its own machine.
   const { scopeOf } = await import("../../node/network/index.ts");
   const isUsable = servers?.every(({ host }) => scopeOf(host) !== "local") === true && servers.length <= CHOSEN_MAX;
   if (word === "" || !isUsable)

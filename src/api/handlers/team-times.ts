@@ -1,4 +1,9 @@
-/** When each team's time starts and ends. */
+/**
+ * When each team's time starts and ends.
+ *
+ * In a contest with individual windows, each team presses Start and then has `windowMs`. Otherwise `windowMs` is null,
+ * and all start together. In both cases, the organizer can give a team extra time.
+ */
 import { currentStart, endOf, ownTimeline, type Timeline } from "../../../protocol/contest/index.ts";
 import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
@@ -36,6 +41,7 @@ export function teamTimesAt(node: ServiceNode, limit: number | undefined): TeamT
   } = live.ledger;
   if (limit === undefined) return { windowMs, teams: rankedOf(maps).map(({ id }) => namedTimeOf(node, timeline, id)) };
 
+  // Without windows, only the teams with extra time differ from the rest.
   const ids =
     windowMs === null ? (Object.keys(timeline.extraMs ?? {}) as NodeId[]) : rankedOf(maps).map(({ id }) => id);
   const teams = ids

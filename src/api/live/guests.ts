@@ -6,6 +6,9 @@
  * - A guest presents her own signed messages. Any browser may deliver those that others have left in its storage.
  * - A carrier is another node that a browser can reach by a WebRTC channel if this one fails.
  * - A copy is a submission with its receipt, which the browser gives back if the log has lost it.
+ *
+ * A sage is an organizer's node. `askMachine` sends a command to the node's state machine. `operations/guests.ts`
+ * describes each request and reply.
  */
 import { compareCopies, wantedSources, guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
 import {
@@ -56,7 +59,7 @@ const OFFERED_CARRIERS_MAX = 6;
 const LOGINS_ONLY = "this exam is only for the class list; sign in with your login";
 
 export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting> = {
-  invitation: async ({ node, state, addresses, partners }, { known }) => {
+  invitation: async ({ node, state, addresses, partners }, { known: knownContest }) => {
     const homes = partners.homes();
     const [hasLogins, { divisions, hasMail }] = await Promise.all([hasLoginsAt(node), node.organizing.logins.terms()]);
     const { manifestMessage, manifest, joining, now } = state;
@@ -65,7 +68,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     return {
       type: "invitation",
       contest: node.contest,
-      manifest: known === node.contest ? "" : toBase64(encodeMessage(manifestMessage)),
+      manifest: knownContest === node.contest ? "" : toBase64(encodeMessage(manifestMessage)),
       authorities: (joining.seats?.chain ?? []).map((message) => toBase64(encodeMessage(message))),
       host: hostForVisitors(node, hostOf(node, node.id, addresses)),
       others: offeredHosts(node).map((host) => hostForVisitors(node, host)),
@@ -85,6 +88,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       closed: hasLogins && isExam(node) ? LOGINS_ONLY : closedReason(node),
     };
   },
+  // Every open page polls this, so it also carries the page's report on its clock, its work and its paths.
   hosts: async (context, { clock, ...report }) => {
     const { node, state, addresses, caller, device, openPages } = context;
     const isRegistered = guestNameOf(node.state, caller) !== undefined;
@@ -92,6 +96,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       node.command({ type: "guest-clock", guest: caller, at: clock } as ParticipantCommand, () => {});
     if (state.live === null) node.command({ type: "guest-waiting" }, () => {});
 
+    // The organizer learns from these who has lost time in an outage, and whose work has not arrived yet.
     const recordReport = async (): Promise<void> => {
       await noteCarried(node, caller, device, report.carried);
       if (!report.hasUndelivered)
@@ -100,6 +105,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     };
     if (isRegistered) void recordReport();
 
+    // A page without a channel is given another host's address to test.
     const spareAddress = isRegistered ? await spareAddressToTest(context, context.clientAddress, report) : undefined;
     if (isRegistered) context.noteSecondPath(secondPathIn(report, spareAddress));
     return {
@@ -125,6 +131,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
   },
   enter: async ({ node, enter, partners, signal }, { entry, device }) => {
     const { guest, session, isReset, refusal } = enter(entry, device);
+    // A guest of the contest that this one has replaced is told her registration there, so that she can repeat it.
     const inherited = isReset ? undefined : await inheritedRegistration({ node, signal }, guest, partners.isPossible);
     return {
       type: "entered",
@@ -147,6 +154,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     return { type: "account", box: toBase64(box) };
   },
   register: async ({ node, caller, signal }, { sealed }) => {
+    // In an exam with logins, a stranger may not join by choosing a name.
     const isKnown = guestNameOf(node.state, caller) !== undefined || node.organizing.roster.recordOf(caller) !== null;
     if (!isKnown && isExam(node) && (await hasLoginsAt(node)))
       throw new ApiError("DIKAST_LOGIN_REFUSED", LOGINS_ONLY, { status: 403 });
@@ -172,6 +180,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const isTaken = receipt && (await askMachine<"taken-back">({ node, signal }, { ...command, receipt })).isTaken;
     if (isTaken !== true) await presentForAuthor(node, message, signal);
 
+    // The browser keeps a submission until the log has it.
     const logged = node.state.live?.ledger.submissions;
     return {
       type: "delivered",

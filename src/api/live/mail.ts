@@ -1,4 +1,9 @@
-/** Handlers for mail to the contestants. */
+/**
+ * Handlers for mail to the contestants.
+ *
+ * A mailing is one message to many teams. Its id is drawn for the preview, so a repeated `mail-send` sends nothing
+ * twice.
+ */
 import { randomBytes } from "node:crypto";
 import { ApiError } from "../client/errors.ts";
 import { mailStatusOf, previewOf } from "../handlers/mail.ts";
@@ -8,15 +13,16 @@ import type { Context } from "./context.ts";
 
 export const MAIL_HANDLERS: Handlers<typeof MAIL_OPERATIONS, Context> = {
   mail: ({ node }) => mailStatusOf(node),
-  "mail-setup": async ({ node }, { testTo, ...given }) => {
+  "mail-setup": async ({ node }, { testTo, ...entered }) => {
     const { mail } = node.organizing;
-    const before = mail.settings;
+    const stored = mail.settings;
     // The stored password must never be offered to another server.
-    const isSameAccount = before?.server === given.server.trim() && before.username === given.username?.trim();
-    const password = given.password ?? (isSameAccount ? before.password : undefined);
-    const settings = { ...given, password, perMinute: given.perMinute ?? before?.perMinute };
+    const isSameAccount = stored?.server === entered.server.trim() && stored.username === entered.username?.trim();
+    const password = entered.password ?? (isSameAccount ? stored.password : undefined);
+    const settings = { ...entered, password, perMinute: entered.perMinute ?? stored?.perMinute };
 
-    const testedWith = await mail.test(settings, testTo || given.from);
+    // Settings are saved only after a test message has gone through, by default to the sender.
+    const testedWith = await mail.test(settings, testTo || entered.from);
     await mail.configure(settings);
     return { ...mailStatusOf(node), testedWith };
   },

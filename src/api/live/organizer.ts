@@ -83,6 +83,7 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
     return reply;
   },
   doubts: ({ node, state }) => {
+    // Nothing is left to wait for before the start, after the finalization, or in a read-only copy.
     const isOpen = state.live?.ledger.administration.finalized === null && !node.isReadOnly;
     const doubts = state.live !== null && isOpen ? namedDoubts(node, standingDoubts(state, state.live)) : [];
     return { type: "doubts", doubts, withholdsFinalTests: state.guard.withholdsFinalTests };
@@ -91,6 +92,7 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
   "time-records": ({ node }) => timeRecordsAt(node),
   "decide-held": async ({ node, signal }, request) => {
     await askMachine({ node, signal }, { type: "decide-held", ...request });
+    // A held command that the organizer has confirmed may no longer be applicable.
     const failure = failureOf(node.state, request.command);
     if (failure !== undefined) throw refused(failure);
   },
@@ -120,6 +122,8 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
   judges: async (context) => {
     const { node, state } = context;
     const { organized } = node;
+
+    // Before the start there is no log, so only a sage knows the judges, who register with the role `juror`.
     const isSageBeforeStart = state.live === null && organized !== undefined;
     const registrations = isSageBeforeStart
       ? (await askMachine<"registrations">(context, { type: "registrations" })).registrations
@@ -129,6 +133,7 @@ export const ORGANIZER_HANDLERS: Handlers<Omit<typeof ORGANIZER_OPERATIONS, "res
       registrations.filter(({ role, removed }) => role === "juror" && !removed),
     );
 
+    // A machine that joins with this invite becomes a trusted judge.
     const invite =
       token === null || organized === undefined
         ? null

@@ -1,4 +1,9 @@
-/** Handlers for the time after the contest. Few processes need them, so their code loads on first use. */
+/**
+ * Handlers for the time after the contest. Few processes need them, so their code loads on first use.
+ *
+ * Solutions are `waiting` if the organizer has published them, but they are not open yet, as during a freeze. `guest`
+ * is the browser that asks, or null for the node's owner.
+ */
 import type { Handlers } from "../operations/router.ts";
 import type { SOLUTION_OPERATIONS } from "../operations/solutions.ts";
 import type { Context } from "./context.ts";

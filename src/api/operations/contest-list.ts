@@ -1,4 +1,9 @@
-/** The request and the reply of `POST /guest/contests`, which the guests' server answers for all its contests. */
+/**
+ * The request and the reply of `POST /guest/contests`, which the guests' server answers for all its contests.
+ *
+ * A guest is a contestant in a browser. To a caller from outside, which means from another network, the server names
+ * only the contests that the caller knows or may join.
+ */
 import * as v from "valibot";
 import { KNOWN_CONTESTS_MAX } from "../../../protocol/model/contest-path.ts";
 import { LOGIN_BYTES_MAX } from "../../../protocol/model/login.ts";
@@ -19,10 +24,11 @@ export type ListRequest = v.InferOutput<typeof listRequest>;
 
 /** A row of the guests' home page. */
 export interface ListedContest {
+  /** The contest's id. */
   readonly contest: string;
   readonly name: string;
   readonly stage: "upcoming" | "running" | "finished";
-  /** Null while the contest is closed on this machine. */
+  /** Whether teams sign in with a username and a password. Null while the contest is closed on this machine. */
   readonly hasLogins: boolean | null;
   /** The contests that this one has replaced before their start. */
   readonly replaces?: readonly string[];

@@ -7,6 +7,8 @@
  * - `sealed` is base64, encrypted for a single reader: the host or the guest (`sealPayload`).
  * - A sage is an organizer's node. A channel is a WebRTC connection to another machine, which is called a carrier.
  * - A copy is a submission that the browser keeps with its receipt, in case the log loses it.
+ *
+ * `progress` is the type of the updates that may precede a reply, and `isLarge` lets a request carry source code.
  */
 import * as v from "valibot";
 import type { Hash, Instant, NodeId, Problem } from "../../../protocol/model/index.ts";
@@ -27,6 +29,7 @@ import type { VerdictProofReply } from "../handlers/verdict-proof.ts";
 
 export type { GuestHost, OwnGrade };
 
+/** What both the invitation and each poll say about the host that answers, and about the others. */
 interface Hosts {
   readonly host: GuestHost;
   readonly others: readonly GuestHost[];

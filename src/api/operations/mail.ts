@@ -1,4 +1,10 @@
-/** Operations for mail to the contestants (docs/guides/mail.md). */
+/**
+ * Operations for mail to the contestants (docs/guides/mail.md).
+ *
+ * Each row is a contract (`operation.ts`). `allow` lists the roles that may call it, and `when: "online"` means that
+ * the contest must be running on this machine. A mailing is one message to many teams: their logins, an announcement or
+ * their results.
+ */
 import * as v from "valibot";
 import { ADDRESS_CHARACTERS_MAX, MAIL_LANGUAGES } from "../../classroom/rules/roster/index.ts";
 import {
@@ -15,6 +21,7 @@ import { nodeId, text } from "./schemas.ts";
 
 const status = typed<{ type: "mail" } & MailStatus>();
 export const mailingId = v.pipe(v.string(), v.regex(/^[\da-f]{12}$/, "must be the id of a mailing"));
+// Without `teams`, a mailing goes to everyone. `subject` and `text` are an announcement's.
 const mailing = {
   kind: v.picklist(MAILING_KINDS),
   subject: v.optional(line(SUBJECT_CHARACTERS_MAX), ""),

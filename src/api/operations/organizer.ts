@@ -6,6 +6,10 @@
  * must be, and `invalidatedBy` lists the events after which a page reads it again. `MachineReply` is a reply of the
  * node's state machine. `order` and `wish` are released spellings of an admin command, and the event `roster` announces
  * the member list.
+ *
+ * The role `owner` is the person who runs the node, `organizer` an owner who may issue admin commands, and `socket` a
+ * program on the same machine. `online` means that the contest must be running here. A `progress` update may precede
+ * the reply.
  */
 import * as v from "valibot";
 import type {

@@ -1,4 +1,10 @@
-/** The counts and rows of the organizer's page. No reply grows with the contest. */
+/**
+ * The counts and rows of the organizer's page. No reply grows with the contest.
+ *
+ * Each row is a contract (`operation.ts`). `allow` lists the roles that may call it, and `invalidatedBy` lists the
+ * events after which a page reads it again. The event `roster` announces the member list, `latecomer` a late joiner,
+ * `caught-up` that this node has fetched the log, and `desk-changed` a change in the organizers' private store.
+ */
 import * as v from "valibot";
 import { type ActivityView, LIST_ROWS_MAX, type PeopleView, type ProblemStatistics } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
@@ -7,7 +13,7 @@ import { flag, integer, text } from "./schemas.ts";
 export const rowLimit = integer(0, LIST_ROWS_MAX);
 export const searchText = text(200);
 
-const CHANGES_RESULTS = [
+const RESULT_EVENTS = [
   "standings-changed",
   "roster",
   "caught-up",
@@ -22,13 +28,13 @@ export const OVERVIEW_OPERATIONS = {
     request: v.object({ full: flag }),
     reply: typed<{ type: "activity" } & ActivityView>(),
     allow: ["organizer"],
-    invalidatedBy: [...CHANGES_RESULTS, "latecomer"],
+    invalidatedBy: [...RESULT_EVENTS, "latecomer"],
   },
   /** Each problem's submissions over time. */
   statistics: {
     reply: typed<{ type: "statistics"; problems: readonly ProblemStatistics[] }>(),
     allow: ["organizer"],
-    invalidatedBy: CHANGES_RESULTS,
+    invalidatedBy: RESULT_EVENTS,
   },
   /** Finds people by a part of their name, username, category, organization or members, or by an id. */
   people: {

@@ -1,4 +1,12 @@
-/** What contestants learn from after the contest: solutions, exact figures, and who has upsolved what. */
+/**
+ * What contestants learn from after the contest: solutions, exact figures, and who has upsolved what.
+ *
+ * To upsolve is to solve a problem in practice after the end. A problem's keys decrypt its tests and sources.
+ *
+ * Each row is a contract (`operation.ts`). `allow` lists the roles that may call it: the node's owner, an owner who
+ * organizes the contest, or a guest in a browser. `when` requires a running node (`online`), or that the guest's own
+ * time has started (`window-open`). `invalidatedBy` lists the events after which a page reads it again.
+ */
 import * as v from "valibot";
 import { FAVOURITE_CHARACTERS, PART_ROWS_MAX } from "../../../protocol/contest/index.ts";
 import type { Solution } from "../archive/training/published-contest.ts";
@@ -7,6 +15,7 @@ import type { ProblemPage } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { problem, text } from "./schemas.ts";
 
+/** The most that a program has used on any test. `costMax` is its executed instructions, at fixed prices. */
 export interface Usage {
   readonly costMax: number;
   readonly memoryBytesMax: number;

@@ -4,6 +4,10 @@
  * one object, so that servers can also encode it once.
  *
  * Most data is not pushed. A trigger makes the replies of some operations stale, and pages then read those again.
+ *
+ * A guest is a contestant in a browser. A voucher is a signed copy of her receipt, which the browser keeps in case the
+ * log is lost. A submission's details are its test results and compiler output, which an evaluator (a judge) sends
+ * after the verdict. A summary is a submission's view without them.
  */
 import { currentTime, defer, monotonicTime, poll, setInterval } from "../../../system/clock/index.ts";
 import {
@@ -149,6 +153,7 @@ export class EventHub {
 
     // A notice about a problem must not reach a viewer whose own time has not started.
     const recipient = this.#audience.recipientOf(notice);
+    // `notice-posted` is an announcement, which may be about the contest as a whole.
     const isAboutProblem =
       notice.type === "notice-posted" ? notice.problem !== null : notice.type === "question-answered";
     const viewers =
@@ -184,6 +189,7 @@ export class EventHub {
     return !isClosed(this.#audience.stateOf(viewer));
   }
 
+  /** Tells pages to read the operations again that this trigger has made stale. */
   #invalidate(trigger: Trigger, viewer = ANYONE): void {
     const what = STALE_AFTER.get(trigger)?.filter((name) => allows(name, this.#audience.roles())) ?? [];
     if (what.length === 0) return;
@@ -202,6 +208,7 @@ export class EventHub {
     defer(this.#node, "telling its pages what has changed", announce, delayMs);
   }
 
+  /** Sends what the latest batch of notices has changed. */
   #flush(): void {
     this.#isFlushScheduled = false;
     for (const id of this.#noticed) this.#emitSubmission(id);
@@ -229,6 +236,7 @@ export class EventHub {
     }
   }
 
+  /** Computes the change for each viewer, because their times differ. */
   #emitOwnStandings(): void {
     for (const viewer of this.#listeners.keys())
       this.#emit(viewer, {
@@ -245,12 +253,14 @@ export class EventHub {
     const listeners = submitter && this.#listeners.get(submitter);
     if (submitter === undefined || listeners === undefined) return;
 
+    // All of the submitter's pages get the same event, so one that needs the details decides for all.
     const isSummary = [...listeners].every((listener) => this.#takingSummaries.has(listener));
     const submission = (isSummary ? submissionSummaryOf : submissionOf)(this.#audience.stateOf(submitter), id);
     if (submission === undefined) return;
     const voucher = isNew && isSummary ? this.#audience.voucherFor?.(submitter, id) : undefined;
     this.#emit(submitter, { type: "submission", submission, ...(voucher && { voucher }) });
 
+    // Follow its place while it waits, and wait for its details once it is judged.
     if (submission.place !== undefined) this.#queuePlaces.set(id, submission.place);
     if (submission.phase !== "settled" || submission.compileLog !== null || this.#detailDeadlines.has(id)) return;
     this.#detailDeadlines.set(id, monotonicTime() + DETAILS_TIMEOUT_MS);
@@ -263,6 +273,8 @@ export class EventHub {
     const now = monotonicTime();
     if (now - this.#placesSentAt < PLACE_MS * Math.min(outbox.size, live?.ledger.pending.size ?? 0)) return;
     this.#placesSentAt = now;
+
+    // The outbox has the submissions that were made through this node. `pending` has those without a verdict.
     for (const [id, { message }] of outbox) {
       if (live?.ledger.pending.has(id) !== true || !this.#listeners.has(message.signer)) continue;
       const place = submissionSummaryOf(this.#audience.stateOf(message.signer), id)?.place;
@@ -282,6 +294,7 @@ export class EventHub {
     }, DETAILS_POLL_INTERVAL_MS).unref();
   }
 
+  /** Sends each status that differs from the last one sent. */
   #emitStatus(): void {
     for (const viewer of this.#viewers()) {
       const status = this.#audience.status(viewer);

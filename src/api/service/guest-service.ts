@@ -8,6 +8,9 @@
  *   another machine, for the case that this one fails.
  * - Partners are the organizer's other machines behind the same address.
  * - A paged stream belongs to a page that reads long lists in parts.
+ *
+ * A sealed statement is encrypted, so that it can be sent before the start. A team's place is the one device on which a
+ * limited login may work.
  */
 import Mutex from "p-mutex";
 import { currentTime } from "../../../system/clock/index.ts";
@@ -90,6 +93,7 @@ export class GuestService {
   /** What each registered guest has last reported. */
   readonly #secondPaths = new Map<NodeId, SecondPath>();
 
+  /** With `isAnnounced` false, other nodes are not told its addresses, and the organizer's page does not count it. */
   constructor(options: ServiceOptions, { isAnnounced = true } = {}) {
     this.#isAnnounced = isAnnounced;
     const { node } = options;
@@ -116,6 +120,7 @@ export class GuestService {
     this.#followProblems();
   }
 
+  /** Drops the cached and the sealed statements when a problem changes. */
   #followProblems(): void {
     this.#unsubscribe ??= this.#options.node.subscribe(({ type }) => {
       const isStale = STALE_AFTER.get(type)?.some((name) => ROUTES[name]?.isCached) === true;
@@ -249,6 +254,8 @@ export class GuestService {
   async call(name: string, request: unknown, call: GuestCall): Promise<unknown> {
     this.#assertOpen();
     this.#options.activity?.touch();
+
+    // Only an operation with a row in the access table exists for guests. A public one needs no session.
     const access = OPERATION_ACCESS.get(name);
     if (access === undefined) throw unknownOperation(name);
     const isPublic = access.needs === "address";
@@ -257,6 +264,8 @@ export class GuestService {
     this.#gate.check(guest, origin, access);
     if (access.purpose === "work") this.#noteVisit(guest, origin);
 
+    // The handler's reply is adapted to this guest. It gets her own addresses for pictures and the names that she may
+    // know, and loses the organizer's reasons for decisions about other teams.
     const target = { ...contextOf(this.#options, guest), ...this.#hosting(guest, origin, call.signal) };
     const answering = route(ROUTES, name, request, {
       ...call,
@@ -275,10 +284,11 @@ export class GuestService {
     });
 
     // With `since`, the page names the version of the reply that it has, and may get only the difference.
+    // Her paged streams are told of every read, but learn the reply only in that case.
     const { since } = (request ?? {}) as { readonly since?: unknown };
-    const noteUnknown = (): void => this.#paged.noteRead(guest, name, request);
-    if (typeof since !== "string" || isPublic) return await answering.finally(noteUnknown);
-    whenRejected(answering, noteUnknown);
+    const noteReadWithoutReply = (): void => this.#paged.noteRead(guest, name, request);
+    if (typeof since !== "string" || isPublic) return await answering.finally(noteReadWithoutReply);
+    whenRejected(answering, noteReadWithoutReply);
     const reply = (await answering) as object;
     this.#paged.noteRead(guest, name, request, { reply, again: this.#createRereader(guest, name, request) });
     return this.#versions.answer(guest, name, since, reply);
@@ -304,7 +314,7 @@ export class GuestService {
     const guest = this.#guestOf(session);
     const origin = { device: this.#sessions.deviceOf(session), address };
     const shorten = createEventShortener();
-    let announced = "";
+    let lastAnnouncement = "";
     let hasEnded = false;
 
     // Encrypted statements are sent ahead. Their keys are announced as soon as this guest may read them.
@@ -320,11 +330,12 @@ export class GuestService {
       hasLimits(node) ? personalFolderOf(node, problem, guest, origin.device) : guestFolderOf(node, problem);
     const announce = (): void => {
       const event = hasEnded ? undefined : this.#statements.eventFor(admitReader, folderOf);
-      if (event === undefined || JSON.stringify(event) === announced) return;
-      announced = JSON.stringify(event);
+      if (event === undefined || JSON.stringify(event) === lastAnnouncement) return;
+      lastAnnouncement = JSON.stringify(event);
       listener(event);
     };
 
+    // Her own window may open later than the contest, so each change of it is a reason to announce the keys.
     let isClosedToGuest: boolean | undefined;
     let isSubscribed = false;
     const onEvent = (event: PageEvent): void => {
@@ -335,6 +346,7 @@ export class GuestService {
       if (isSubscribed) announce();
     };
 
+    // `listen` sends the first status at once. The keys are announced only after that.
     const stop = this.listen(session, onEvent, true, address, true);
     const unsubscribe = this.#statements.subscribe(announce);
     isSubscribed = true;
@@ -379,6 +391,7 @@ export class GuestService {
     );
     this.#noteVisit(guest, origin);
 
+    // An open page counts as activity of this contest, and shows the organizer that the guest is online.
     const deliver = isPaged ? this.#paged.open(guest, send) : send;
     const stop = this.#events.listen(guest, deliver, takesSummaries);
     const leave = this.#options.activity?.begin();
@@ -417,6 +430,8 @@ export class GuestService {
   async file(folder: string, path: string, address = ""): Promise<ProblemFile | undefined> {
     const { node } = this.#options;
     const [problem = "", guest = "", device = ""] = folder.split("~");
+    // A browser sends no session for a picture, so a personal folder names the guest and her device instead. The shared
+    // folder will do only if no login is needed, and may have a secret name too.
     if (folder === personalFolderOf(node, problem, guest as NodeId, device))
       this.#gate.admit(guest as NodeId, { device, address }, "hints");
     else if (this.#gate.needsLogin) return undefined;

@@ -1,6 +1,10 @@
 /**
  * The organizer's other machines that were given the same address for guests, and so stand behind one load balancer.
  * A guest's session stays on one of them, her *home*, and its name begins with that machine's tag.
+ *
+ * A guest is a contestant in a browser. A request that reaches the wrong machine is passed to her home through a pipe,
+ * which is a stream between the two nodes. A probe is an event that a page echoes, so that its host can measure the
+ * link.
  */
 import type { Duplex } from "node:stream";
 import { hostsOf } from "../../../sessions/index.ts";
@@ -9,7 +13,7 @@ import type { NodeId } from "../../../protocol/model/index.ts";
 import type { ServiceNode } from "../handlers/node-info.ts";
 
 export class Partners {
-  /** This machine's own. */
+  /** This machine's tag, which is derived from its node id. */
   readonly tag: string;
   readonly #node: ServiceNode;
   #address: string | undefined;
@@ -29,11 +33,12 @@ export class Partners {
     return this.#address !== undefined && this.#node.organizing.isOrganizer;
   }
 
-  /** Those that answer now. */
+  /** The partners that answer now. */
   list(): readonly NodeId[] {
     const { guestPipes, organizing, state } = this.#node;
     if (!this.isPossible) return [];
     const organizers = organizing.organizers();
+    // `pages` are the addresses at which a node serves guests, best first.
     return hostsOf(state)
       .filter(({ node, pages }) => pages[0] === this.#address && organizers.includes(node) && guestPipes.reaches(node))
       .map(({ node }) => node);

@@ -9,9 +9,11 @@ const CACHED_PAGES_MAX = 200;
 
 export class ProblemCache {
   readonly #node: ServiceOptions["node"];
+  /** The rendered replies, by operation and request. */
   readonly #pages = new Map<string, Promise<unknown>>();
   /** Responses that wait for a slow link share one copy of a picture, which is freed when the last has been sent. */
   readonly #files = new Map<string, WeakRef<ProblemFile["bytes"]>>();
+  /** The reads of files that are under way. */
   readonly #reads = new Map<string, Promise<ProblemFile | undefined>>();
 
   constructor(node: ServiceOptions["node"]) {

@@ -4,6 +4,9 @@
  *
  * If the owner has signed in with a team's login, the team's operations go to a host as a guest's would, and the rest
  * stays here. `node.named` replaces the log's pseudonyms with the names that the viewer may know.
+ *
+ * A guest is a contestant in a browser, and a host is a node that serves guests. The role `socket` is a command on this
+ * machine. An operation's `when` says whether it needs a running contest (`online`) or an undamaged log (`complete`).
  */
 import { problemFile } from "../handlers/problem-page.ts";
 import { seenBy } from "../../../sessions/index.ts";
@@ -92,6 +95,8 @@ export class NodeService {
       target: contextOf(this.#options, null),
       around: async (run, contract) => {
         if (team === null) return node.named(await run());
+
+        // The owner has signed in as a team. The replies that describe both the team and this node are combined.
         const reply = await (isForTeam(contract, node) ? callAsTeam(team, name, request, hooks) : run());
         if (name === "problems") node.learnTitles((reply as ReplyOf<"problems">).problems);
         if (name === "node") return infoAsTeam(reply as NodeInfo, team);

@@ -1,16 +1,21 @@
-/** A contest's mail, as its organizer sees it. */
+/**
+ * A contest's mail, as its organizer sees it.
+ *
+ * A mailing is one message to many teams. Messages wait in a queue, and go out at a limited rate.
+ */
 
 export const MAILING_KINDS = ["logins", "announcement", "results"] as const;
 export type MailingKind = (typeof MAILING_KINDS)[number];
 
-/** Microsoft 365 takes no more. */
+/** Microsoft 365 accepts no more messages than this in a minute. */
 export const DEFAULT_PER_MINUTE = 30;
 export const SUBJECT_CHARACTERS_MAX = 150;
 /** A mailing must fit into one entry of the organizers' shared map. */
 export const ANNOUNCEMENT_CHARACTERS_MAX = 2_000;
+/** How many teams a mailing may name, if it is not for everyone. */
 export const MAILING_TEAMS_MAX = 40;
 
-/** It never has the password. */
+/** The mail server's settings, without its password. */
 export interface MailServerView {
   readonly server: string;
   readonly from: string;
@@ -24,10 +29,11 @@ export interface MailingView {
   /** Empty unless it is an announcement. */
   readonly subject: string;
   readonly createdAt: number;
-  /** When it was created. Each is looked up again when her turn comes. */
+  /** The number of recipients when it was created. Each is looked up again when her turn comes. */
   readonly recipients: number;
   /** The mail server has accepted these. */
   readonly sent: number;
+  /** These will be tried again. */
   readonly deferred: number;
   readonly failed: number;
   /** `held`: the results are not final or not public at present. */
@@ -52,6 +58,7 @@ export interface MailingPreview {
   /** Addresses that have declined announcements. */
   readonly declined: number;
   readonly withoutAddress: number;
+  /** How long sending will take at the present rate. */
   readonly minutes: number;
   /** When everyone was last sent the same, or null. */
   readonly sentAt: number | null;

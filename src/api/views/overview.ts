@@ -1,4 +1,9 @@
-/** What the organizer's page reads: counts, and the rows that it shows. */
+/**
+ * What the organizer's page reads: counts, and the rows that it shows.
+ *
+ * A guest is a contestant in a browser. During the freeze, the public scoreboard hides new verdicts. `elapsedMs` is a
+ * time on the contest's clock. A team gets a balloon for each problem that it solves.
+ */
 import type { BoardPart, JudgedSubmission } from "../../../protocol/contest/index.ts";
 import type { Instant, NodeId } from "../../../protocol/model/index.ts";
 import type { Bucket } from "./buckets.ts";
@@ -27,18 +32,20 @@ export interface CheckProgress {
 
 export interface ProblemStatistics {
   readonly problem: string;
+  /** The counts for each time interval of the chart. */
   readonly buckets: readonly Bucket[];
   readonly submissions: number;
-  /** In teams. */
+  /** `tried` and `solved` count teams. */
   readonly tried: number;
   readonly solved: number;
+  /** The first team to solve it. */
   readonly first: { readonly displayName: string; readonly elapsedMs: number } | null;
 }
 
 /** The guests who take part, without the teams that have signed in on a node. */
 export interface GuestCounts {
   readonly count: number;
-  /** At this machine. */
+  /** How many of them are at this machine now. */
   readonly online: number;
   /** Some of those, the last to register first. */
   readonly newestOnline: readonly Pick<MachineView, "displayName" | "registeredAt">[];
@@ -49,6 +56,7 @@ export interface TeamTime {
   readonly startedAt: Instant | null;
   /** Null until then, and during a pause. */
   readonly endsAt: Instant | null;
+  /** The extra time that the organizer has given it. */
   readonly extraMs: number;
 }
 
@@ -97,6 +105,6 @@ export interface BalloonCounts {
   /** Those of the waiting balloons that the freeze hides. */
   readonly hidden: number;
   readonly brought: number;
-  /** By problem. */
+  /** The balloons' colours, by problem. */
   readonly colours: Readonly<Record<string, string>>;
 }

@@ -1,4 +1,4 @@
-/** The owner's page reads these again after every change, and is sent only what differs. */
+/** The operations whose long replies the organizer's page reads after every change. It is sent only what differs. */
 export const ORGANIZER_LISTS: ReadonlySet<string> = new Set([
   "activity",
   "balloons",

@@ -1,10 +1,14 @@
-/** Shortens the preview of a rejudging, which can move every team. */
+/**
+ * Shortens the preview of a rejudging, which can move every team.
+ *
+ * A preview has `rows`, which give teams' standings before and after, and `changes`, which are the changed verdicts.
+ */
 import { groupedBy } from "../../../protocol/model/grouping.ts";
 import type { RejudgingPreview } from "../../../sessions/index.ts";
 
 type Row = RejudgingPreview["rows"][number];
 
-/** In teams. */
+/** How many teams rise, and how many fall. */
 export interface Movements {
   readonly gained: number;
   readonly lost: number;
@@ -15,6 +19,8 @@ export function directionOf({ before, after }: Row): "rises" | "falls" | "stays"
   const one = before?.rank ?? Number.POSITIVE_INFINITY;
   const two = after?.rank ?? Number.POSITIVE_INFINITY;
   if (one !== two) return two < one ? "rises" : "falls";
+
+  // At the same rank, the first difference decides: more problems, more points, or less penalty time.
   const [old, now] = [before, after];
   if (old === null || now === null) return "stays";
   const gain =

@@ -5,6 +5,8 @@
  * - The `registry` has all classes and people of a data directory, and says which class each contest belongs to.
  * - A person has a place in every class that she is or was in. A club is a class whose contests are ranked.
  * - A mover has left one class for another, and takes her grades with her.
+ *
+ * A mark is the points that a teacher gives by hand. A contest's summary is its `grades.json`.
  */
 import * as v from "valibot";
 import { currentTime } from "../../../system/clock/index.ts";
@@ -32,6 +34,7 @@ import {
 /** In a smaller group, even a majority that moves together is taken for single movers. */
 const NEW_YEAR_MOVERS_MIN = 3;
 
+/** A contest's grades as its summary stores them. */
 export interface SavedGrades extends ContestGrades {
   /** Null before the start, and during a pause. */
   readonly endsAt: number | null;

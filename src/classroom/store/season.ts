@@ -1,4 +1,10 @@
-/** A club's standings as its contestants see them. They come from the summaries that its rounds keep. */
+/**
+ * A club's standings as its contestants see them. They come from the summaries that its rounds keep.
+ *
+ * A club is a lasting list of people, and its contests are its rounds. The `registry` has the data directory's people
+ * and clubs. A grade book has a row for each person and a column for each round, and `best` is how many of a person's
+ * rounds count.
+ */
 import { currentTime, monotonicTime } from "../../../system/clock/index.ts";
 import type { Season } from "../../api/views/index.ts";
 import { contestsIn, scheduleIn, stageOf } from "../../node/config/index.ts";
@@ -18,12 +24,13 @@ interface Round {
   readonly isOnline: boolean;
 }
 
+/** What was read from the disk at `readMs`. */
 interface Reading {
   readonly readMs: number;
   readonly registry: Registry;
   /** Oldest first. */
   readonly rounds: readonly Round[];
-  /** By how many of the rounds they cover. */
+  /** The grade books that have been computed from it, by the number of rounds that they cover. */
   readonly books: Map<number, GradeBook>;
 }
 
@@ -32,6 +39,7 @@ export class SeasonReader {
   readonly #contest: string;
   #latest: Reading | undefined;
 
+  /** `root` is the data directory, and `contest` is the round in which the standings are shown. */
   constructor(root: string, contest: string) {
     this.#root = root;
     this.#contest = contest;
@@ -45,13 +53,14 @@ export class SeasonReader {
 
   /** A round's code opens only that round, so someone who is not a member learns nothing about later ones. */
   seenBy(club: ClassRecord, team: string, person?: string): Season {
-    const { registry, rounds: all, books } = this.#read(club);
-    const here = all.findIndex(({ grades }) => grades.contest === this.#contest);
-    const rounds = this.isMember(club, team, person) ? all : all.slice(0, here + 1);
+    const { registry, rounds: allRounds, books } = this.#read(club);
+    const thisRoundIndex = allRounds.findIndex(({ grades }) => grades.contest === this.#contest);
+    const rounds = this.isMember(club, team, person) ? allRounds : allRounds.slice(0, thisRoundIndex + 1);
     const book = books.get(rounds.length) ?? bookOf(registry, [club], rounds.flatMap(publicGrades), club.best);
     books.set(rounds.length, book);
 
-    const own = personBehind(registry, team, person)?.id ?? team;
+    const viewerId = personBehind(registry, team, person)?.id ?? team;
+    // Only those who have taken part in a round are ranked.
     const ranked = book.rows.filter(({ cells }) => cells.some(Boolean));
     const current = rounds.find(({ isOver, isOnline }) => !isOver && isOnline)?.grades;
     return {
@@ -59,16 +68,17 @@ export class SeasonReader {
       best: club.best,
       hasPoints: book.hasPoints,
       rounds: book.contests.map(({ contest, name }) => ({ contest, name })),
+      // These are over, but their scoreboards are still frozen.
       hiddenRounds: rounds.flatMap(({ grades, isOver }) => (isOver && grades.publicTeams == null ? grades.name : [])),
       count: ranked.length,
       rows: ranked
-        .filter(({ id }, index) => index < ROWS_MAX || id === own)
+        .filter(({ id }, index) => index < ROWS_MAX || id === viewerId)
         .map(({ id, name, rank, total, penalty, cells }) => ({
           name,
           rank,
           total,
           penalty,
-          isOwn: id === own,
+          isOwn: id === viewerId,
           points: cells.map((cell) =>
             cell !== null && hasResult(cell) && !cell.flags.includes("missing") ? cell.points : null,
           ),

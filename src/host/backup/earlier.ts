@@ -19,6 +19,7 @@ import { setAside } from "./set-aside.ts";
 
 const EARLIER = "earlier.dikast-backup";
 
+/** Where the automatic backup goes. `passphrase` is null if it is not encrypted. */
 export interface Target {
   readonly folder: string;
   readonly passphrase: string | null;

@@ -1,4 +1,11 @@
-/** Makes a standby the standby of the contest that has replaced its own. The recovery key stands in for an invite. */
+/**
+ * Makes a standby the standby of the contest that has replaced its own. The recovery key stands in for an invite.
+ *
+ * A standby is a second machine of the organizer's, which can take over from the sage, her main one. Changing the rules
+ * before the start replaces a contest with a new one, which has the same recovery secret. The escrow is a contest's
+ * keys and logins, encrypted so that the recovery secret opens them. Its notes name the standbys that may follow.
+ * `organized` is what an organizer's machine stores about its contest.
+ */
 import { timeoutSignal } from "../../../system/clock/index.ts";
 import { type ContestId, InvariantError } from "../../../protocol/model/index.ts";
 import {
@@ -38,11 +45,12 @@ export async function fetchAsStandby(
   const secret = organized?.recoverySecret;
   if (organized === undefined || secret === undefined || !node.organizing.isOrganizer) return "refused";
 
+  // Ask the sages for the new contest's escrow, with a new key for this machine.
   const machine = await newMachine({ listen: organized.listen, announce: settings.announce });
   const search = { contest, secretKey: machine.secretKey, peers: sages, signal: timeoutSignal(ANSWER_WAIT_MS) };
-  const found = await askAround(search, async (connection, peer) => await escrowAt(connection, peer, secret));
-  if (found === undefined) return undefined;
-  const { contents } = found;
+  const escrow = await askAround(search, async (connection, peer) => await escrowAt(connection, peer, secret));
+  if (escrow === undefined) return undefined;
+  const { contents } = escrow;
   if (contents.contest !== contest || !contents.notes.some(({ key }) => key === followerKeyOf(node.id)))
     return "refused";
 
@@ -50,7 +58,7 @@ export async function fetchAsStandby(
     const directory = placeOfContest(rootOf(old.directory), contest);
     // The process may have stopped before it deleted the old contest.
     if ((await loadOrganized(directory))?.predecessors !== undefined) return;
-    await setUp("standby", found, machine, settings);
+    await setUp("standby", escrow, machine, settings);
     const [stored, membership] = [await loadOrganized(directory), membershipIn(directory)];
     if (stored === undefined || membership === undefined) throw new InvariantError("the standby was not set up");
 

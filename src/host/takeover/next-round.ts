@@ -1,4 +1,13 @@
-/** Makes the standby of a finished round the standby of its club's next one. */
+/**
+ * Makes the standby of a finished round the standby of its club's next one.
+ *
+ * A club is a lasting list of people, and its contests are its rounds. A standby is a second machine of the
+ * organizer's, which can take over from the sage, her main one.
+ *
+ * The escrow is a contest's keys and logins, encrypted so that the recovery secret opens them. The next round's secret
+ * is derived from this one's, and so is an alias under which the standby can ask for the round without knowing its id.
+ * `organized` is what an organizer's machine stores about its contest, and only a standby's has `nodeKeys`.
+ */
 import * as v from "valibot";
 import { delay, timeoutSignal } from "../../../system/clock/index.ts";
 import { stateFile, writeIn } from "../../../system/files/index.ts";
@@ -38,6 +47,8 @@ async function fetchNextRound(node: RunningNode): Promise<ContestId | undefined>
   const { organized, settings } = node;
   const organizer = node.peers().filter(({ id }) => id === node.manifest()?.organizer);
   if (organized?.recoverySecret === undefined) return undefined;
+
+  // Ask the organizer's machine for the next round's id. `movedTo` adapts its addresses, which may name a contest.
   const secret = nextRoundSecret(organized.recoverySecret);
   const alias = roundAliasOf(secret);
   const [sage] = movedTo(alias, node.contest, organizer);
@@ -48,14 +59,16 @@ async function fetchNextRound(node: RunningNode): Promise<ContestId | undefined>
   // Its owner may have joined it already, even as a contestant.
   if (membershipIn(directory) !== undefined) return contest;
 
+  // Fetch that round's escrow, with a new key for this machine.
   const [{ newMachine }, { escrowAt, setUp }] = await Promise.all([import("./appoint.ts"), import("./from-escrow.ts")]);
   const machine = await newMachine({ listen: organized.listen, announce: settings.announce });
   const peers = movedTo(contest, node.contest, organizer);
   const search = { contest, secretKey: machine.secretKey, peers, signal: timeoutSignal(ANSWER_WAIT_MS) };
-  const found = await askAround(search, async (connection, peer) => await escrowAt(connection, peer, secret));
-  if (found?.contents.contest !== contest) return undefined;
+  const escrow = await askAround(search, async (connection, peer) => await escrowAt(connection, peer, secret));
+  if (escrow?.contents.contest !== contest) return undefined;
 
-  await setUp("standby", found, machine, settings);
+  // Store the round, with the name and the files that this machine has in the present one.
+  await setUp("standby", escrow, machine, settings);
   const membership = membershipIn(directory);
   if (membership === undefined) throw new InvariantError("the standby was not set up");
   const displayName = membershipIn(settings.dataDirectory)?.displayName ?? null;

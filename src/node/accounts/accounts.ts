@@ -1,4 +1,14 @@
-/** Decides a browser's request about an account, on one of the organizer's machines. */
+/**
+ * Decides a browser's request about an account, on one of the organizer's machines.
+ *
+ * Someone types an email address and is mailed a link, with which she registers or gets a new password.
+ *
+ * - A grant is what a link allows. It is signed, and a reset's grant has a stamp that changes with the password.
+ * - A box is a request that is encrypted for the organizer's machines. It has the key for the reply.
+ * - A mailbox is an address in a form that its different spellings share. `client` is the browser's IP address.
+ * - `machine` is the node's state machine. The desk is the private store that the organizer's machines share beside the
+ *   log.
+ */
 import Mutex from "p-mutex";
 import { currentTime, delay, monotonicTime } from "../../../system/clock/index.ts";
 import { clientOf, type Rate, RateLimiter } from "../../../system/platform/index.ts";
@@ -33,16 +43,18 @@ import { REGISTER_HOURS, registerMessage, RESET_HOURS, resetMessage } from "./me
 
 const HOUR_MS = 3_600_000;
 /** The links that were sent stay valid, so a stranger who uses up someone's allowance does not lock her out. */
-const OF_MAILBOX: Rate = { burst: 3, perSecond: 1 / 3_600 };
+const MAILBOX_RATE: Rate = { burst: 3, perSecond: 1 / 3_600 };
 /** A school's computer lab has one network address. */
-const OF_CLIENT: Rate = { burst: 100, perSecond: 1 / 60 };
+const CLIENT_RATE: Rate = { burst: 100, perSecond: 1 / 60 };
 /** With a longer queue, the links would be stale when they arrive. */
 const WAITING_MAX = 2_000;
 /** Longer than it takes to queue a message, so that the time of the reply does not show whether there was one. */
 const SEND_REPLY_MS = 400;
 /** A coach's address can belong to several teams, and each gets its own message. */
 const TEAMS_OF_REQUEST_MAX = 5;
+/** How long the organizer is warned after a network was turned away. */
 const WARNING_MS = 300_000;
+/** The desk's entries for the registration links that have been used. */
 const USED_PREFIX = "used-link/";
 
 const INVALID = "this link is not valid; copy all of it from the message, or ask for a new one";
@@ -74,12 +86,12 @@ interface Account {
 }
 
 /** The contests of this process. A pupil has one login in all of her class's. */
-const running = new Set<Accounts>();
+const runningContests = new Set<Accounts>();
 
 export class Accounts {
   readonly #options: AccountsOptions;
-  readonly #mailboxes = new RateLimiter(OF_MAILBOX);
-  readonly #clients = new RateLimiter(OF_CLIENT);
+  readonly #mailboxes = new RateLimiter(MAILBOX_RATE);
+  readonly #clients = new RateLimiter(CLIENT_RATE);
   /** Held from checking a link until it is used up. */
   readonly #lock = new Mutex();
   #turnedAwayAtMs = Number.NEGATIVE_INFINITY;
@@ -89,11 +101,11 @@ export class Accounts {
   }
 
   start(): void {
-    running.add(this);
+    runningContests.add(this);
   }
 
   stop(): void {
-    running.delete(this);
+    runningContests.delete(this);
   }
 
   get canSend(): boolean {
@@ -167,11 +179,13 @@ export class Accounts {
       );
     }
 
+    // A mailbox that has had its share of links gets none, but the reply does not show that.
     const isAllowed = this.#mailboxes.take(mailboxOf(address), monotonicTime()) === 0;
     await Promise.all([isAllowed && this.#send(address, readLanguage(language) ?? "", base), delay(SEND_REPLY_MS)]);
     return { type: "sent" };
   }
 
+  /** Mails a link to register if the address has no team, and otherwise a link to reset for each of its teams. */
   async #send(address: string, language: string, base: string): Promise<void> {
     const { machine, contest, store, mail } = this.#options;
     const contestName = machine.manifest()?.name ?? "";
@@ -191,7 +205,7 @@ export class Accounts {
       if (account === undefined) continue;
       const { team, login } = account;
       // The link goes to the address on record. At some provider, the typed spelling may be someone else's.
-      const to = addressesOf(team).find((own) => mailboxOf(own) === mailboxOf(address));
+      const to = addressesOf(team).find((recorded) => mailboxOf(recorded) === mailboxOf(address));
       const until = currentTime() + RESET_HOURS * HOUR_MS;
       const link = linkFor({ type: "reset", team: id, stamp: stampOf(login, team.email), until });
       const content = { language: team.language || language, contest: contestName, link };
@@ -266,12 +280,13 @@ export class Accounts {
     if (team === undefined || login === undefined || stampOf(login, team.email) !== grant.stamp)
       throw new TeamError("DIKAST_LINK_INVALID", USED);
     // A reset frees the login for another device, which is for the organizers to decide.
-    const sharing = team.person === undefined ? [this] : [...running];
+    const sharing = team.person === undefined ? [this] : [...runningContests];
     if (sharing.some((contest) => contest.#tiesToDevice(team)))
       throw new TeamError("DIKAST_LOGIN_REFUSED", "this login is tied to one device for now; ask the organizers");
     return team;
   }
 
+  /** Whether this contest still limits the team's login to one device. */
   #tiesToDevice(team: TeamRecord): boolean {
     const { machine, roster } = this.#options;
     const { live } = machine.participant;

@@ -1,6 +1,9 @@
 /**
  * The secret in a mailed link: what it allows, signed by one of the organizer's machines. Nothing is stored until it is
  * used, so strangers cannot fill the disk, and a link works after a restart and on the other machines.
+ *
+ * What a link allows is its grant: to register with an address, or to reset a team's password, `until` a certain time.
+ * The secret is the signature followed by the encoded grant, in base64url.
  */
 import {
   codec,

@@ -1,4 +1,10 @@
-/** Messages that were not delivered. They change no result, so only lists that ask for them have them. */
+/**
+ * Turns mail that was not delivered into open items, which are the things that wait for the organizer's decision.
+ *
+ * Mail changes no result, so the snapshot of the contest has `mail` only if the caller has asked for these items. An
+ * item's `subject` tells it from others of its kind. `accept` and `decline` are its two answers, each a plan of steps.
+ * `say` names a text that the page translates.
+ */
 import { say } from "../index.ts";
 import { type Item, NAMES_MAX, type Plan } from "./item.ts";
 import type { MailFailure, Snapshot } from "./situation.ts";
@@ -10,9 +16,11 @@ export function mailItems({ mail }: Snapshot): readonly Item[] {
   if (mail === undefined) return [];
   const { fault, failures } = mail;
   const groups = failures.length > SEPARATE_MAX ? [failures] : failures.map((failure) => [failure]);
+
   const refusals = groups.map((group): Item => {
     const names = new Map(group.map(({ team, name }) => [team, name]));
     const shown = [...names.values()].slice(0, NAMES_MAX);
+    // Only a mailing's message can be written again, unlike a link that someone has asked for.
     const canRetry = group.some(({ isOfMailing }) => isOfMailing);
     return {
       kind: "mail",
@@ -24,6 +32,8 @@ export function mailItems({ mail }: Snapshot): readonly Item[] {
       decline: planFor(group, "dismiss"),
     };
   });
+
+  // A fault keeps all mail from going out, so it comes first.
   if (fault === undefined) return refusals;
   return [
     { kind: "mail", subject: "server", text: say("mailWaits", fault), advice: say("checkMailServer"), isWaiting: true },

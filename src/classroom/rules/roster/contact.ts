@@ -14,8 +14,9 @@ const LOCAL_CHARACTERS_MAX = 64;
 export const ADDRESS_CHARACTERS_MAX = 254;
 /** A team's whole record must fit into one entry of the organizers' shared map. */
 export const EMAIL_CHARACTERS_MAX = 300;
-/** Without ! and %, which some servers read as a route to another mailbox. */
+/** One part of the name before the @, without ! and %, which some servers read as a route to another mailbox. */
 const ATOM = "[\\w#$&'*+/=?^`{|}~-]+";
+/** One part of a domain name, of up to 63 characters. */
 const LABEL = "[\\p{L}\\p{N}](?:[\\p{L}\\p{M}\\p{N}-]{0,61}[\\p{L}\\p{M}\\p{N}])?";
 const ADDRESS = new RegExp(`^(${ATOM}(?:\\.${ATOM})*)@((?:${LABEL}\\.)+${LABEL})$`, "u");
 
