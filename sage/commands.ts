@@ -3,6 +3,10 @@
  *
  * A sage is one of the organizer's machines, and `s` is its state. Its seat is its right to sign for the contest. It
  * can transfer the seat to another machine, or reclaim it from one that is lost.
+ *
+ * An admission is a sage's signed record that a node or a guest (who takes part from a browser) has registered. To
+ * enroll a team is to admit it on the organizer's word. A sage "listens" while it waits to hear of a member list that
+ * may exist already.
  */
 import { type Admission, divisionAmong } from "../protocol/model/messages/registration.ts";
 import { type Instant, type NodeId, unreachable } from "../protocol/model/index.ts";
@@ -59,6 +63,7 @@ export function onCommand(s: Sage, command: SageCommand): SageReply {
   }
 }
 
+/** Closes the registration, and starts the contest in `inMs`, or after the configured lead if that is null. */
 function openByCommand(s: Sage, inMs: number | null): SageReply {
   if (!isSage(s)) return NO_AUTHORITY;
   if (s.closed) return { type: "failed", code: "already-open", reason: "the contest is already open or opening" };
@@ -82,6 +87,7 @@ function openByCommand(s: Sage, inMs: number | null): SageReply {
   return { type: "opening" };
 }
 
+/** Reclaims the seat, and then resumes a holder's work: it asks for the admissions and sets its timers. */
 function takeOwnSeatBack(
   s: Sage,
   { addresses, head, accepts }: Extract<SageCommand, { readonly type: "reclaim" }>,

@@ -1,6 +1,9 @@
 /**
- * Before the start, the sages regularly repair what was lost between them. A long list of admissions is compared by
- * buckets, and only those that differ are sent.
+ * Before the start, the sages regularly repair what was lost between them. A sage is one of the organizer's machines,
+ * and `s` is its state. An admission is a sage's signed record that a node has registered, and a removal takes it back.
+ *
+ * A short list of these records is sent whole. A long one is divided into buckets by the hash of each node's id. A sage
+ * then sends a summary, with one checksum for each bucket, and gets back the records of the buckets that differ.
  */
 import {
   ADMISSIONS_GOSSIPED_MAX,
@@ -13,14 +16,16 @@ import {
 import { sendAdmissions, sendInParts } from "./registration.ts";
 import { othersOf, type Sage, send } from "./state.ts";
 
-/** It travels among the admissions, where releases up to 0.10.0 skip a kind that they do not know. */
+/** A summary travels among the admissions, where releases up to 0.10.0 skip a kind that they do not know. */
 const SUMMARY_KIND = "admissions-summary";
 const BUCKETS = 256;
 const CHECKSUM_BYTES = 4;
 /** An admission that is younger may still be on its way, so its bucket says nothing yet. */
 const TRAVEL_MS = 2_000;
+/** The checksum of a bucket with such a young record. That bucket is left out of the comparison. */
 const UNSETTLED = 0xffffffff;
 
+/** An admission or a removal, with its place in a summary. */
 interface Item {
   readonly message: SignedMessage;
   readonly at: number;
@@ -28,16 +33,17 @@ interface Item {
   readonly checksum: number;
 }
 
-const items = new WeakMap<SignedMessage, Item>();
+const itemCache = new WeakMap<SignedMessage, Item>();
 
-function itemOf(message: SignedMessage, node: NodeId, at: number, content: () => string): Item {
-  const item = items.get(message) ?? {
+/** `contentHash` returns the hash from which the checksum is taken. It is called only if the item is not cached. */
+function itemOf(message: SignedMessage, node: NodeId, at: number, contentHash: () => string): Item {
+  const item = itemCache.get(message) ?? {
     message,
     at,
     bucket: Number.parseInt(hashOfText(node).slice(0, 2), 16),
-    checksum: Number.parseInt(content().slice(0, 2 * CHECKSUM_BYTES), 16),
+    checksum: Number.parseInt(contentHash().slice(0, 2 * CHECKSUM_BYTES), 16),
   };
-  items.set(message, item);
+  itemCache.set(message, item);
   return item;
 }
 
@@ -53,11 +59,12 @@ function itemsOf({ admitted, removed }: Sage): readonly Item[] {
   ];
 }
 
-function checksumsOf(s: Sage, all: readonly Item[]): DataView {
+/** A bucket's checksum is the XOR of its items' checksums, so their order does not matter. */
+function checksumsOf(s: Sage, items: readonly Item[]): DataView {
   const checksums = new DataView(new ArrayBuffer(BUCKETS * CHECKSUM_BYTES));
-  for (const { bucket, checksum } of all)
+  for (const { bucket, checksum } of items)
     checksums.setUint32(bucket * CHECKSUM_BYTES, checksums.getUint32(bucket * CHECKSUM_BYTES) ^ checksum);
-  for (const { bucket, at } of all)
+  for (const { bucket, at } of items)
     if (Math.abs(s.now - at) < TRAVEL_MS) checksums.setUint32(bucket * CHECKSUM_BYTES, UNSETTLED);
   return checksums;
 }
@@ -78,12 +85,12 @@ export function compareAdmissions(s: Sage): void {
 export function answerSummary(s: Sage, { kind, body }: SignedMessage, sage: NodeId): void {
   if (kind !== SUMMARY_KIND || body.length !== BUCKETS * CHECKSUM_BYTES) return;
   s.comparing.add(sage);
-  const all = itemsOf(s);
-  const both = [checksumsOf(s, all), new DataView(body.buffer, body.byteOffset, body.length)];
+  const items = itemsOf(s);
+  const summaries = [checksumsOf(s, items), new DataView(body.buffer, body.byteOffset, body.length)];
   const differs = ({ bucket }: Item): boolean => {
-    const [own, theirs] = both.map((checksums) => checksums.getUint32(bucket * CHECKSUM_BYTES));
-    return own !== theirs && own !== UNSETTLED && theirs !== UNSETTLED;
+    const [ours, theirs] = summaries.map((checksums) => checksums.getUint32(bucket * CHECKSUM_BYTES));
+    return ours !== theirs && ours !== UNSETTLED && theirs !== UNSETTLED;
   };
-  const missing = all.filter(differs).map(({ message }) => message);
+  const missing = items.filter(differs).map(({ message }) => message);
   sendInParts(s, sage, missing);
 }

@@ -4,7 +4,9 @@
  * entry point only dispatches events.
  *
  * `s` is the sage's state. Its seat is its right to sign for the contest, and `authorities` are the messages that
- * transfer seats. A sage "listens" while it waits to hear of a member list that may exist already.
+ * transfer seats. A sage "listens" while it waits to hear of a member list that may exist already. An admission is its
+ * signed record that a node has registered. A ballot is one attempt to agree on the member list, which fields and
+ * messages call `roster`, and `s.certificate` is the agreed list with its votes.
  */
 import {
   contestIdOf,
@@ -208,6 +210,7 @@ function onMessage(s: Sage, message: SignedMessage, from: NodeId): Validity {
   // The signer is not a known guest, so replies reach it without a host.
   if (isCarried && !s.guests.has(signer)) s.carriers.delete(signer);
 
+  // Any valid message shows that its signer is alive.
   if (code === "ok") s.heardAt.set(message.signer, s.now);
   if (code === "ok" && message.kind !== "goodbye") s.stopped.delete(signer);
   return { outcome: code === "ok" ? "accept" : code === "ignored" ? "ignore" : "reject", code };
@@ -225,6 +228,7 @@ function dispatch(s: Sage, event: Exclude<SageEvent, { readonly type: "message-r
       if (s.admitted.has(event.peer)) s.heardAt.set(event.peer, s.now);
       // A former holder that was offline may still believe that it holds the seat.
       if (s.seats.wasSage(event.peer)) sendAuthorities(s, event.peer);
+      // A machine that has signed itself into its seat may lack admissions that this peer has.
       if (s.seats.wasSage(event.peer) && !s.closed && s.config.authorities !== undefined) askForAdmissions(s);
       return;
     case "peer-disconnected":
@@ -246,12 +250,14 @@ function reply(s: Sage, request: string, body: SageReply): void {
 }
 
 function onStarted(s: Sage): void {
+  // While this sage was away, its seat may have moved, or another one may have opened the contest.
   if (mayHaveMissed(s)) beginListening(s);
   if (s.config.authorities !== undefined) announce(s);
   askForAdmissions(s);
   setTimer(s, SYNC_TIMER, s.timing.syncMs);
   scheduleOpening(s);
   scheduleContest(s);
+  // A member list that was agreed before the restart is published again, and an unfinished agreement resumes.
   if (s.certificate !== null) s.effects.push({ type: "publish", message: signed(s, "roster", s.certificate) });
   else if (s.closed) setTimer(s, BALLOT_TIMER, s.timing.ballotMs);
 }
@@ -260,11 +266,13 @@ function onTimer(s: Sage, timer: string): void {
   switch (timer) {
     case OPEN_TIMER:
       if (plannedStartOf(s) === null) return;
+      // A machine that has been cut off may have missed a postponement, so `mustWaitToOpen` reads this time.
       if (isAlone(s)) s.aloneAt = s.now;
       if (mustWaitToOpen(s)) setTimer(s, OPEN_TIMER, s.timing.syncMs);
       else openContest(s, null);
       return;
     case BALLOT_TIMER:
+      // A node that is repairing its store may have forgotten a list that it signed, so it must not propose another.
       if (s.isRepairing === true) setTimer(s, BALLOT_TIMER, s.timing.ballotMs);
       else if (s.certificate === null && s.closed) propose(s);
       return;

@@ -7,7 +7,8 @@
  *
  * A sage is one of the organizer's machines, and `s` is its state. Its seat is its right to sign for the contest. A
  * seat can be transferred, and reclaimed from a holder that is lost. A sage "listens" while it waits to hear of a list
- * that may exist already. Messages call the member list `roster`.
+ * that may exist already. Messages call the member list `roster`. An admission is a sage's signed record that a node
+ * has registered. A standby is a further machine that can act for a seat.
  *
  * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.
  */
@@ -118,6 +119,7 @@ export const mayGoAhead = rule((s: Sage, machines: ReadonlyMap<NodeId, unknown>)
   return s.now - (s.proposingSince ?? s.now) >= s.timing.listenMs;
 });
 
+/** Promises to accept no lower ballot, and tells the proposer what this sage has accepted and whom it has heard. */
 export function onPrepare(s: Sage, body: codec.ShapeOf<typeof memberListPrepare>, proposer: NodeId): void {
   if (!isSage(s) || isListening(s) || body.epoch !== s.ballots.epoch) return;
   if (s.certificate !== null && certificateHolds(s, s.certificate)) {
@@ -167,6 +169,9 @@ export function reopenRegistration(s: Sage): void {
   store(s, { key: CLOSED_KEY, value: undefined });
 }
 
+/**
+ * The first link of this sage's hash chain after its tip. Null if it has no chain, or does not hold the chain's seat.
+ */
 function ownReveal(s: Sage): Reveal | null {
   const preimage = s.config.chain[1];
   const seat = s.config.seat ?? s.self;
@@ -175,7 +180,7 @@ function ownReveal(s: Sage): Reveal | null {
 
 /**
  * Names the nodes that were heard lately. Tens of thousands of ids would leave no room for a member list in the same
- * message, so a crowd is sent as short marks.
+ * message, so a crowd is sent as marks, which are shortened ids.
  */
 function encodeHeard(nodes: readonly NodeId[]): { readonly heard: readonly NodeId[]; readonly marks?: Uint8Array } {
   return nodes.length <= HEARD_MAX ? { heard: nodes } : { heard: [], marks: heardMarks.encode(nodes) };
@@ -188,6 +193,7 @@ function heardLately(s: Sage): readonly NodeId[] {
     .sort();
 }
 
+/** Counts a promise, and proposes a list once there are enough. */
 export function onPromise(s: Sage, body: codec.ShapeOf<typeof memberListPromise>, sage: NodeId): void {
   const { proposing } = s.ballots;
   if (proposing === null || body.ballot !== proposing.ballot || proposing.proposal !== null) return;
@@ -251,7 +257,7 @@ function ownMemberList(s: Sage, proposing: Proposing): MemberList {
     .map((promise) => promise.reveal)
     .filter((reveal) => reveal !== null)
     // A standby shows the same reveal as the seat's holder.
-    .filter(({ sage }, index, all) => all.findIndex((other) => other.sage === sage) === index)
+    .filter(({ sage }, index, all) => all.findIndex((reveal) => reveal.sage === sage) === index)
     .sort((a, b) => (a.sage < b.sage ? -1 : 1));
 
   return {
@@ -311,7 +317,7 @@ export function onVote(s: Sage, body: codec.ShapeOf<typeof memberListVote>, sage
 
 /**
  * Handles another node's member list. If only holders before a reclaim signed it, this sage must propose it again, so
- * that the nodes that have it continue with the same contest.
+ * that the nodes that have it continue with the same contest. Returns whether this sage has adopted the certificate.
  */
 export function learnMemberList(s: Sage, certificate: MemberListCertificate): boolean {
   if (s.certificate !== null) return renew(s, certificate);
@@ -339,6 +345,7 @@ function renew(s: Sage, certificate: MemberListCertificate): boolean {
   const { certificate: current } = s;
   if (s.seats.lastReclaimed === null || current === null) return false;
   if (certificateHolds(s, current) || !certificateHolds(s, certificate)) return false;
+  // The new holders have signed another list than this sage's.
   if (hashOf(current.roster) !== hashOf(certificate.roster)) {
     s.effects.push({ type: "notify", notice: { type: "roster-superseded" } });
     return false;
@@ -375,6 +382,7 @@ function storeBallots(s: Sage): void {
   store(s, { key: BALLOTS_KEY, value: codec.encode(storedBallots, { epoch, promised, accepted }) });
 }
 
+/** Restores one stored record, if it belongs to the agreement. */
 export function restoreAgreement(s: Sage, key: string, value: Uint8Array): void {
   if (key === CLOSED_KEY) s.closed = true;
   if (key === BALLOTS_KEY) {
@@ -392,6 +400,7 @@ function certificateHolds(s: Sage, certificate: MemberListCertificate): boolean 
   return isGenuine(s, certificate, (voters) => s.seats.maySign(hashOf(certificate.roster), voters));
 }
 
+/** Whether distinct sages, present or former, have signed the list in its ballot, and satisfy `areEnough`. */
 function isGenuine(
   s: Sage,
   certificate: MemberListCertificate,

@@ -35,6 +35,7 @@ export function refuse(code: Rejection, reason: string): Refused {
   return { code, reason };
 }
 
+/** Why this request to register is refused, or undefined if the node may be admitted. */
 export const refusalOf = rule((s: Sage, request: Register, node: NodeId): Refused | undefined => {
   const { registration } = s.manifest;
   const removal = s.removed.get(node);
@@ -52,8 +53,8 @@ export const refusalOf = rule((s: Sage, request: Register, node: NodeId): Refuse
     if (fault !== undefined) return fault;
   }
   if (needsConfirmedAddress(registration)) {
-    const next = isGuest ? "" : ", then join with --role observer and run `dikast login`";
-    return refuse("not-allowed", `this contest needs a confirmed email address; register on its page${next}`);
+    const nextStep = isGuest ? "" : ", then join with --role observer and run `dikast login`";
+    return refuse("not-allowed", `this contest needs a confirmed email address; register on its page${nextStep}`);
   }
   if (registration.policy === "allow-list" && !registration.allowed.includes(node)) {
     return refuse("not-allowed", `this node is not on this contest's allow list; give the organizer its id: ${node}`);
@@ -87,6 +88,7 @@ function closedRefusal(s: Sage, isGuest: boolean): Refused | undefined {
     );
   }
 
+  // Late joiners are allowed, but only once the contest runs: the member list is being signed, or waits for its start.
   const isAboutToStart = s.closed && (s.roster === null || s.now < s.roster.startsAt);
   if (isAboutToStart)
     return refuse(
@@ -107,11 +109,13 @@ function placeRefusal(s: Sage, displayName: string, node: NodeId, isGuest: boole
   return undefined;
 }
 
+/** Says why the name is not free: another node has it, or one that looks like it. Undefined if it is free. */
 export const nameConflict = rule((s: Sage, name: string, node: NodeId): string | undefined => {
   const keys = lookAlikeKeys(name);
   for (const key of keys) {
     const holder = s.names.get(key);
     if (holder === undefined || holder === node) continue;
+    // The first key is that of the name itself.
     if (key === keys[0]) return `the name ${name} is taken`;
     return `the name ${name} looks too much like ${s.admitted.get(holder)?.admission.displayName}, which is taken`;
   }

@@ -5,7 +5,8 @@
  *
  * A sage is one of the organizer's machines, and `s` is its state. Its seat is its right to sign for the contest. A
  * guest takes part from a browser. An enrolled team is one that the organizer has listed on the roster, and that is
- * admitted as a guest without asking.
+ * admitted as a guest without asking. The field `s.roster` is something else: the signed member list. A judge profile
+ * is a hash of everything in the sandbox that can affect a verdict.
  *
  * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.
  */
@@ -88,6 +89,7 @@ export function onRegister(s: Sage, original: Register, node: NodeId): void {
 
   if (request.addresses.length > 0) s.addresses.set(node, request.addresses.slice(0, ADDRESSES_MAX));
   if (request.team !== undefined) return registerForTeam(s, request, request.team, node);
+  // A node that repeats its request gets the same admission again.
   if (previous !== undefined && !s.removed.has(node) && isSettled(s, previous, request)) {
     greet(s, node, previous);
     return;
@@ -172,6 +174,7 @@ function isSettled(s: Sage, { admission: previous, message }: Admitted, request:
   if (isEnrolled(previous)) return true;
   if (!s.closed) return isUnchanged(previous, request) && divisionFault(s.divisionChoices, request) === undefined;
 
+  // Registration has closed, so an admission stands as it is while the member list is being agreed, or if it is listed.
   const { roster: memberList } = s;
   const isThisNode = ({ id }: { readonly id: NodeId }): boolean => id === previous.node;
   if (memberList === null) return true;
@@ -210,6 +213,7 @@ export function enroll(s: Sage, teams: readonly { readonly id: NodeId; readonly 
 
 /** Sends the admission with everything that a new node needs. */
 function greet(s: Sage, node: NodeId, { message }: Admitted): void {
+  // The newcomer gets the addresses of a few peers, from a random place in the list on.
   const peers = [...s.addresses].filter(([peer]) => peer !== node);
   const first = Math.floor(jitter(s, peers.length));
   const neighbours = [...peers.slice(first), ...peers.slice(0, first)].slice(0, PEERS_IN_WELCOME);
@@ -240,10 +244,12 @@ export function answerContest(s: Sage, node: NodeId, missing: Missing): void {
   if (missing.memberList) {
     const hasMemberList = certificate !== null;
     // Another sage must learn of the list before it proposes its own.
+    // Other nodes get it only while the allowance for such copies lasts.
     if (hasMemberList && (s.seats.wasSage(node) || takeListCopy(s, node, certificate.roster.length)))
       send(s, node, "roster", certificate);
     else if (!missing.manifest) send(s, node, "contest-status", { hasMemberList });
   }
+  // With individual windows or in an exam, a node gets the keys only on request.
   if (s.keysReleased && !withholdsStatements(s.manifest)) forward(s, node, keysMessage(s));
 }
 
@@ -366,8 +372,8 @@ export function sendAdmissions(s: Sage, to: NodeId): void {
   );
 }
 
-export function sendInParts(s: Sage, to: NodeId, all: readonly SignedMessage[]): void {
-  for (let from = 0; from < all.length; from += ADMISSIONS_GOSSIPED_MAX) {
-    send(s, to, "admissions", { messages: all.slice(from, from + ADMISSIONS_GOSSIPED_MAX) });
+export function sendInParts(s: Sage, to: NodeId, messages: readonly SignedMessage[]): void {
+  for (let from = 0; from < messages.length; from += ADMISSIONS_GOSSIPED_MAX) {
+    send(s, to, "admissions", { messages: messages.slice(from, from + ADMISSIONS_GOSSIPED_MAX) });
   }
 }

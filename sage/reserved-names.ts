@@ -1,4 +1,10 @@
-/** A club's member who has a node is not enrolled in advance, so her name must wait for her. */
+/**
+ * Names that only certain nodes may register with. A club is a lasting list of people. Its members who have a node of
+ * their own register themselves, so their names must be kept free for them until then.
+ *
+ * `s` is the state of a sage, which is one of the organizer's machines. A name's `lookAlikeKeys` are shared by the
+ * names that look like it, so those are kept free too.
+ */
 import { lookAlikeKeys, type NodeId } from "../protocol/model/index.ts";
 import { refuse, type Refused } from "./refusals.ts";
 import type { Sage } from "./state.ts";
@@ -11,6 +17,7 @@ export function reserveNames(s: Sage, names: readonly ReservedName[]): void {
     for (const key of lookAlikeKeys(name)) s.reservedNames.set(key, [...(s.reservedNames.get(key) ?? []), ...nodes]);
 }
 
+/** Refuses a name that is reserved for other nodes, unless this node has it already. */
 export function reservationRefusal(s: Sage, name: string, node: NodeId): Refused | undefined {
   const isForAnother = (key: string): boolean =>
     s.names.get(key) !== node && s.reservedNames.get(key)?.includes(node) === false;

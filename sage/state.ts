@@ -3,7 +3,8 @@
  *
  * A sage is one of the organizer's machines. It admits nodes and guests (who take part from a browser), and agrees with
  * the other sages on the member list, which fields call `roster`. Its seat is its right to sign for the contest. A
- * reveal is its share of the randomness that draws a session's clusters.
+ * reveal is its share of the randomness that draws a session's clusters. An admission is a sage's signed record that a
+ * node has registered. "Its node" is the program that runs this state machine.
  */
 import type {
   Admission,
@@ -54,10 +55,12 @@ export interface Proposing {
     {
       readonly accepted: AcceptedMemberList | null;
       readonly reveal: Reveal | null;
+      /** The nodes that the promising sage has heard lately. A crowd comes as `marks`, which are shortened ids. */
       readonly heard: readonly NodeId[];
       readonly marks: Uint8Array | undefined;
     }
   >;
+  /** The encoded member list, once enough sages have promised. */
   proposal: Uint8Array | null;
   /** The signature of each sage that has voted for `proposal`. */
   readonly votes: Map<NodeId, Uint8Array>;
@@ -68,11 +71,13 @@ export interface Sage {
   readonly timing: SageTiming;
   readonly contest: ContestId;
   readonly manifest: Manifest;
+  /** The functions that an older protocol replaces. */
   readonly rulebook: Rulebook<"sage">;
   readonly self: NodeId;
   readonly seats: Seats;
   readonly random: RandomState;
   now: Instant;
+  /** What the current step asks its node to do, such as sending and storing. */
   effects: SageEffect[];
   /** The messages that this sage has sent to itself, and has not handled yet. */
   readonly local: SignedMessage[];
@@ -116,12 +121,14 @@ export interface Sage {
   /** When this sage began to wait for the other machines' promises. */
   proposingSince: Instant | null;
   ballots: Ballots;
+  /** The agreed member list with the sages' votes, and the same list decoded. Both are null until then. */
   certificate: MemberListCertificate | null;
   roster: MemberList | null;
   /** How much of its allowance for copies of the member list the sage had used at that time. */
   listCopies: { readonly at: number; readonly spentBytes: number };
   /** The last session whose reveal this sage has published. */
   revealed: number;
+  /** Whether the keys that open the problems have been published. */
   keysReleased: boolean;
   /** How much earlier than `now` it may really be. The start and every secret wait that much longer. */
   doubtMs: number;

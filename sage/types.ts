@@ -65,7 +65,7 @@ export interface SageTiming {
   readonly closeLeadMs: number;
   /** A registered node that was silent for this long is `absent` on the member list. */
   readonly absentMs: number;
-  /** A ballot without a majority is followed by the next proposer's. */
+  /** How long a ballot on the member list may wait for a majority before the next one begins. */
   readonly ballotMs: number;
   /**
    * No member list is proposed for this long after a reclaim, or after the start of a node that may have missed one.
@@ -75,7 +75,7 @@ export interface SageTiming {
   readonly revealLeadMs: number;
 }
 
-/** When a machine loses its seat: the ids of the last facts that it signed and that still count. */
+/** When a machine loses its seat: the ids of the last facts (signed statements) of that machine that still count. */
 export type Accepted = readonly Hash[] | undefined;
 
 export type SageCommand =
@@ -106,6 +106,7 @@ export type SageCommand =
   | {
       readonly type: "reclaim";
       readonly addresses: readonly string[];
+      /** The end of the log as this machine has it, if a person removes the holder. */
       readonly head?: LogHead | undefined;
       readonly accepts?: Accepted;
     }
@@ -119,6 +120,7 @@ export type SageCommand =
   | { readonly type: "check-newcomer"; readonly node: NodeId; readonly displayName: string }
   /** Admits teams of the organizer's roster as guests, whatever the registration policy, or renames known teams. */
   | { readonly type: "enroll"; readonly teams: readonly { readonly id: NodeId; readonly displayName: string }[] }
+  /** Removes a registered node or guest. */
   | { readonly type: "ban"; readonly node: NodeId; readonly reason: string };
 
 export type SageReply =

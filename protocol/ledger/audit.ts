@@ -45,13 +45,16 @@ export interface LogError {
 
 export interface LogAudit {
   readonly ledger: Ledger;
+  /** The blocks that are linked so far, and what is needed to check the next ones. */
   readonly chain: Chain;
   readonly rules: LogRules;
   /** Counts of void entries by kind and cause. Honest nodes log some when leaders change. */
   readonly voids: Map<string, number>;
+  /** Counts of all entries by kind. */
   readonly entries: Map<string, number>;
   /** The time of the current term's first block. */
   termBeganAt: Instant;
+  /** The number of terms so far. */
   terms: number;
 }
 
@@ -64,6 +67,7 @@ export function beginLogAudit(
   certificate: MemberListCertificate,
 ): LogAudit | undefined {
   const memberList = openMemberList(verifier, contest, manifest, seats, certificate);
+  // Epoch 0 is the list with which the contest started.
   if (memberList === undefined || memberList.epoch !== 0) return undefined;
   const memberListHash = hashOf(certificate.roster);
   const basis = {
@@ -138,6 +142,7 @@ function auditBlock(audit: LogAudit, { block }: LinkedBlock): LogError | undefin
     audit.terms += 1;
   }
 
+  // A receipt is the entry that records when a submission arrived.
   const receipt = findMisdatedReceipt(ledger, block, audit.termBeganAt);
   if (receipt !== undefined) {
     const reason = `the receipt of ${receipt.submission} names a time outside the term that logged it`;
@@ -169,14 +174,17 @@ export interface AuditedSubmission {
   readonly at: Instant;
   /** Since the team's own start, without pauses. */
   readonly elapsedMs: number;
+  /** Its place in the order in which submissions were logged. */
   readonly index: number;
+  /** Whether it is judged but not scored, as after the end. */
   readonly practice: boolean;
   /** The current verdict, or null. */
   readonly statement: Statement | null;
+  /** The judges that signed that verdict. */
   readonly voters: readonly NodeId[];
   /** Revision of the test data behind the verdict in force. */
   readonly revision: number;
-  /** The source key that its digest is keyed with, unless it is the first. */
+  /** Which of the problem's successive source keys protects its results. Absent for the first key. */
   readonly keyIndex?: number;
   /** The jury's ruling, which counts instead of the statement. */
   readonly override?: Override;
@@ -194,6 +202,7 @@ export interface AuditedContest {
   readonly frozen: boolean;
   readonly finalized: Finalized | null;
   readonly unfinished: Unfinished;
+  /** The nodes whose votes and results no longer count. */
   readonly excluded: readonly NodeId[];
   /** The outcomes of disputes. Both certificates of each are in the log and were checked. */
   readonly disputes: readonly Heard[];

@@ -7,7 +7,8 @@
  * - The central leader signs the blocks of its term, and the council is the few members that acknowledge them.
  * - A session is a period with its own clusters, the groups of members that judge. A draw chooses them at random.
  * - A fact is a signed statement that the result depends on, such as a submission or an organizer's decision.
- * - A sage is one of the organizer's machines.
+ * - A sage is one of the organizer's machines. A dead letter is a submission that no one could judge.
+ * - An assignment gives a submission to a cluster. A biased one names another cluster than the rules give.
  *
  * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.
  */
@@ -111,6 +112,7 @@ export interface BlockContext {
   readonly choices: ReadonlyMap<LogEntry, Choice>;
 }
 
+/** Folds one entry. A biased assignment is void, and so is most of what a banned leader has logged. */
 export const foldEntry = rule((ledger: Ledger, entry: LogEntry, context: BlockContext): readonly LedgerChange[] => {
   const { block, verifier, isBanned, favoured, choices } = context;
   if (favoured.has(entry)) return [voided("assignment", "not-least-loaded")];
@@ -119,6 +121,7 @@ export const foldEntry = rule((ledger: Ledger, entry: LogEntry, context: BlockCo
   return applyEntry(ledger, entry, block, verifier);
 });
 
+/** Folds what follows from a finalization once all entries of a block are applied. */
 export const afterEntries = rule((ledger: Ledger, block: Block): readonly LedgerChange[] => {
   return followFinalization(ledger, ledger.facts, block);
 });
@@ -267,6 +270,7 @@ export const validateAccusation = rule(
   },
 );
 
+/** Excludes the accused node, if the entry proves its offence. */
 function applyEvidence(ledger: Ledger, entry: EntryOf<"evidence">, block: Block, verifier: Verifier): LedgerChange {
   const { contest, manifest } = ledger.basis;
   const fault = validateAccusation(ledger, entry);

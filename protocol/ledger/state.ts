@@ -71,6 +71,7 @@ export interface Ledger {
   readonly basis: LedgerBasis;
   /** The functions that an older protocol replaces. It is empty for a current contest. */
   readonly rulebook: Rulebook<"ledger">;
+  /** The term of the last block, or −1 before the first. */
   term: number;
   /** The votes that elected the central leader. */
   central: LeaderCertificate | null;
@@ -78,6 +79,7 @@ export interface Ledger {
   council: readonly NodeId[];
   /** Leaders of the clusters of the term's session. */
   readonly leaders: Map<number, LeaderCertificate>;
+  /** The members and guests, and each session's map, which is its division into clusters. */
   readonly maps: MapHistory;
   /** Nodes that were proved to have lied. They cannot lead or count towards a quorum. */
   readonly excluded: Set<NodeId>;
@@ -86,15 +88,16 @@ export interface Ledger {
   readonly pending: Map<Hash, LedgerSubmission>;
   readonly scheduler: Scheduler;
   readonly standings: Standings;
-  /** The number of each submitter's last receipt. */
+  /** The place of each submitter's last receipt in the order of all receipts. */
   readonly lastReceipts: Map<NodeId, number>;
+  /** The number of receipts so far. */
   receipts: number;
   readonly limits: Limits;
   /** The time of the last block. */
   blockAt: number;
   /** The number of submissions that have got a verdict. */
   judged: number;
-  /** Every verdict in the order in which it took effect. These are the leaves of a checkpoint. */
+  /** Every verdict in the order in which it took effect. A checkpoint is a signed Merkle root over this list. */
   readonly verdicts: LedgerVerdict[];
   /** Maintained by `administration/`. */
   readonly administration: ContestAdministration;
@@ -104,6 +107,7 @@ export interface Ledger {
   readonly facts: FactBook;
   /** Maintained by `disputes/`. */
   readonly disputes: DisputeBook;
+  /** The judges that have contradicted verdicts, and those whose results do not count. */
   readonly quarantine: QuarantineBook;
   /** Maintained by `secrecy/`: who may see the tests, and which results are encrypted. */
   readonly secrecy: SecrecyBook;
@@ -133,6 +137,7 @@ export interface Attendance {
 export interface Mandate {
   /** Null from a reset until a node signs in with the new login. */
   readonly holder: NodeId | null;
+  /** How often it has been claimed. A claim must name this number, so that an old one cannot be replayed. */
   readonly serial: number;
   /** Every node that has held it. */
   readonly nodes: readonly NodeId[];
@@ -148,6 +153,7 @@ export interface NextDraw {
   readonly absent: readonly NodeId[];
   /** Absent nodes whose team's mandate has moved on. Unlike the others, they are not drawn again if the log stalls. */
   readonly withoutMandate?: readonly NodeId[];
+  /** The members that were admitted after the start. */
   readonly latecomers: readonly ListedMember[];
   readonly work: ReadonlyMap<NodeId, Work>;
   /** The reveals logged so far, sorted by sage. Null until a map is logged. */

@@ -4,6 +4,8 @@
  * - Its receipt is the log entry that records its arrival.
  * - An assignment gives it to a cluster, a group of members that judge together. Each assignment is one attempt.
  * - A dead letter is a submission that no one could judge.
+ * - A verdict's figures are the values that the scoreboard reads, such as its score and its time.
+ * - After a fork the log has two branches. One of them loses, and its submissions are carried into the other.
  * - Sealed means encrypted. At a secret level, where only trusted machines see the tests, a freeze seals the verdicts.
  */
 import { type JudgedSubmission, measuredIn, record, type Standings } from "../contest/index.ts";
@@ -68,12 +70,13 @@ export interface LedgerSubmission {
   practice: boolean;
   /** The nodes that surely have its source: the council that acknowledged the receipt. */
   readonly council: readonly NodeId[];
-  /** Assignments before this one do not count towards `attemptsMax` (replayed, rejudged). */
+  /** This many assignments do not count towards the manifest's `attemptsMax`, for example those before a rejudging. */
   triesFrom: number;
-  /** Verdicts of assignments before this one no longer settle it (rejudged). */
+  /** Verdicts of attempts up to this number no longer settle it, because it has been rejudged since. */
   validFrom: number;
   /** The id of the rejudging in progress. `verdict` is still the old one. */
   rejudging: Hash | null;
+  /** Whether the organizer has dismissed it, which keeps it off the scoreboard. */
   dismissed: boolean;
   /** Why a dead letter has no verdict, as far as the leader knew. Empty if it did not know. */
   noVerdictReason: string;
@@ -144,6 +147,7 @@ export function openedVerdict(verdict: LedgerVerdict, resultKey: Uint8Array): Le
 }
 
 export interface LedgerVerdict {
+  /** The result, as the judges in `voters` signed it. */
   readonly statement: Statement;
   readonly voters: readonly NodeId[];
   readonly at: Instant;
@@ -216,6 +220,7 @@ export function judged(submission: LedgerSubmission): JudgedSubmission {
 function boardEntryOf(submission: LedgerSubmission): JudgedSubmission {
   const { id, submitter, problem, at, index, verdict, override, finalFigures } = submission;
   const figures = finalFigures ?? verdict?.statement;
+  // Without a readable verdict, the scoreboard shows it as pending.
   if (figures === undefined || isSealed(submission)) return { id, submitter, problem, at, index };
 
   if (override !== undefined) {
@@ -225,6 +230,7 @@ function boardEntryOf(submission: LedgerSubmission): JudgedSubmission {
     return { id, submitter, problem, at, index, verdict: override.verdict, ...points, ...measured };
   }
 
+  // A cached entry serves only while the submission's team, problem, time and place are unchanged.
   const cached = boardEntries.get(finalFigures ?? (verdict as LedgerVerdict));
   const isSameReceipt = cached?.id === id && cached.submitter === submitter && cached.problem === problem;
   if (isSameReceipt && cached.at === at && cached.index === index) return cached;

@@ -37,6 +37,7 @@ import { fitsProblem } from "./disputes/finding.ts";
 import { hasAllowedProfile } from "./profiles.ts";
 import { revisionFor } from "./secrecy/tests.ts";
 
+/** Folds an assignment. `choice` has the clusters' loads, if those decided which cluster got it. */
 export function applyAssignment(
   ledger: Ledger,
   entry: EntryOf<"assignment">,
@@ -50,12 +51,15 @@ export function applyAssignment(
   if (entry.session !== sessionOfTerm(block.term)) return voided("assignment", "wrong-session");
   const clusterExists = entry.cluster === TRUSTED || ledger.scheduler.clusters[entry.cluster] !== undefined;
   if (!clusterExists) return voided("assignment", "unknown-cluster");
+  // This block has drawn new clusters, so the assignment may have been meant for an old one.
   if (ledger.scheduler.drawn.index === block.index) return voided("assignment", "clusters-changed");
 
   // A submission that was judged on the losing branch of a fork gets the same tests as it had there.
   const latestRevision = revisionFor(ledger, submission, block.at);
   const revision =
     submission.verdict === null ? Math.min(latestRevision, submission.revision ?? latestRevision) : latestRevision;
+
+  // `delegationOf` says whether a trusted judge or a panel of solvers gets it.
   if (entry.cluster === TRUSTED) {
     const { session } = entry;
     const assigned = { session, at: block.at as Instant, revision, index: block.index };
@@ -66,6 +70,7 @@ export function applyAssignment(
   }
 
   submission.phase = "assigned";
+  // Rejudgings and practice wait in a queue of low priority, which this submission now leaves.
   if (ledger.administration.waiting.delete(submission.id)) ledger.administration.inWork.add(submission.id);
   recordAssigned(ledger.scheduler, submission.id, entry.cluster, costOf(ledger, submission));
   return { type: "assigned", submission, attempt: entry.attempt };
@@ -108,6 +113,8 @@ export function applyVerdict(
   const { statement } = entry.certificate;
   const submission = ledger.pending.get(statement.submission);
   if (submission === undefined) return voided("verdict", "not-pending");
+
+  // The statement must answer an assignment of this log that is still valid, and have the form that it requires.
   const assignment = submission.assignments[statement.attempt - 1];
   if (assignment?.session !== statement.session || assignment.cluster !== statement.cluster) {
     return voided("verdict", "not-assigned");
@@ -145,6 +152,7 @@ export function applyVerdict(
   }
   recordDone(ledger.scheduler, submission.id);
 
+  // The verdict of a rejudging is only recorded. The old one stays in force until the organizer applies it.
   const verdict = verdictOf(entry.certificate, submission, cluster, block);
   removeFromQueues(ledger, submission);
   if (submission.rejudging !== null) {
@@ -211,6 +219,7 @@ function provesFailure(
 ): boolean {
   // The organizer can look at what a trusted judge could not decide.
   if (isReservedCluster(submission.assignments.at(-1)?.cluster)) return true;
+  // An abstention is an evaluator's signed statement that it cannot judge. One that is `busy` blames only the load.
   const lastingAbstentions = abstentions.filter(({ body }) => decodeBody("abstention", body)?.busy !== true);
   return isDeclined(ledger, submission, lastingAbstentions, verifier);
 }

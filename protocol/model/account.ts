@@ -1,6 +1,9 @@
 /**
- * What a browser asks about an account by mail (docs/internals/people.md). A request is sealed for the organizers, and
- * its reply is encrypted with `replyKey`, so a contestant's node that passes them on can read neither.
+ * The requests with which a browser registers by email or resets its password, and the replies
+ * (docs/internals/people.md). Both begin with a `link` that the organizer's machine mails to the address.
+ *
+ * A request is encrypted for the organizers, and its reply is encrypted with `replyKey`, so a contestant's node that
+ * passes them on can read neither. A sage is one of the organizer's machines.
  */
 import { bytes, list, literal, type ShapeOf, struct, text, union } from "./codec.ts";
 import type { Manifest } from "./messages/manifest.ts";

@@ -8,7 +8,10 @@ export const DISPLAY_NAME_CHARACTERS_MAX = 60;
 export const DISPLAY_NAME =
   /^(?! )(?:[^\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|(?<=[^\p{ASCII}\p{Cf}\p{Z}])(?:\u200c|\u200d))+(?<! )$/u;
 
-/** Undefined if no registration could carry it. Line breaks and tabs become spaces, and invisible marks are dropped. */
+/**
+ * Cleans a name as someone typed it. Line breaks and tabs become spaces, and invisible marks are dropped. Returns
+ * undefined if it is still not a valid name.
+ */
 export function readDisplayName(text: string): string | undefined {
   const line = text.replaceAll(/[\t\n\r\p{Zl}\p{Zp}]+/gu, " ").trim();
   const name = DISPLAY_NAME.test(line) ? line : line.replaceAll(/\p{Cf}/gu, "").trim();

@@ -4,7 +4,9 @@
  *
  * A sage is one of the organizer's machines, and holds a seat. The council is the few members that acknowledge the
  * log's blocks, and a cluster is a group that judges. A fork is a log with two branches, of which one loses. A mandate
- * is the right of one of a team's nodes to vote and judge for it.
+ * is the right of one of a team's nodes to vote and judge for it. A guest takes part from a browser, through a host.
+ * The beacon is the random value that draws a session's clusters. To attest a submission is to sign when one first had
+ * it. A profile is a hash of everything in the sandbox that can affect a verdict.
  */
 
 /** The protocol version of new contests. */
@@ -38,6 +40,7 @@ export const CAPABILITIES = {
   teams: 3,
   /** Overrides, extra time and individual windows. */
   overrides: 3,
+  /** A language's compiler and library can travel with the contest. */
   languagePacks: 3,
   /** A host may serve its guests under a sub-path. */
   hostPaths: 3,
@@ -55,7 +58,7 @@ export const CAPABILITIES = {
   mandates: 4,
   /** An organizer can let a team open its individual window again. */
   restarts: 4,
-  /** The manifest can turn off checked runs and profiles. */
+  /** The manifest can forbid that test runs are repeated with checks or with a profiler. */
   checkedRuns: 4,
   /** Output-only and optimization problems, whose verdicts carry a value for each test. */
   testValues: 4,

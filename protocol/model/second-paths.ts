@@ -1,4 +1,10 @@
-/** What guests' pages have found out about their paths to other machines, and how the organizer is told. */
+/**
+ * What guests' pages have found out about their paths to other machines, and how the organizer is told.
+ *
+ * A guest takes part from a browser. Its second path is a way to keep submitting if the machine that serves it fails:
+ * another machine's web address, or a channel, which is a WebRTC connection to a node. To open a channel, a browser
+ * learns its public address from a STUN server.
+ */
 
 /** A page reports this many of the latest periods in which it has worked through contestants' nodes. */
 export const CARRIED_PERIODS_MAX = 3;
@@ -10,6 +16,7 @@ export type ChannelFault = (typeof CHANNEL_FAULTS)[number];
 /** With `works`, the page has an open channel, or another machine has answered it at a web address. */
 export type SecondPath = "works" | "untested" | ChannelFault;
 
+/** With `no-machine`, the contest has no other machine that the page could reach. */
 export type PathFault = ChannelFault | "no-machine";
 
 export interface SecondPaths {
@@ -20,7 +27,7 @@ export interface SecondPaths {
   readonly without?: Readonly<Partial<Record<PathFault, number>>>;
 }
 
-/** The page has these in each of its languages. */
+/** The sentences in English. The page has them in each of its languages. */
 export const SECOND_PATH_TEXTS = {
   count: (withSecondPath: number, guests: number): string =>
     `Guests who can keep submitting through another machine: ${withSecondPath} of ${guests}.`,
@@ -41,11 +48,11 @@ export const SECOND_PATH_TEXTS = {
 /** One line with the count, and one for each cause. */
 export function secondPathLines(
   { guests, withSecondPath, without = {} }: SecondPaths,
-  words = SECOND_PATH_TEXTS,
+  texts = SECOND_PATH_TEXTS,
 ): readonly string[] {
   const faults = Object.entries(without) as readonly [PathFault, number][];
   return [
-    words.count(withSecondPath, guests),
-    ...faults.map(([fault, count]) => words.without(count, words.reasons[fault])),
+    texts.count(withSecondPath, guests),
+    ...faults.map(([fault, count]) => texts.without(count, texts.reasons[fault])),
   ];
 }

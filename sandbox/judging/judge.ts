@@ -5,6 +5,9 @@
  * The *engine* is the sandbox's compiler and runner. The *validator* is the problem's checker or interactor. *Cost* is
  * the count that stands for running time. Scores are in *micros*, millionths of a point. The verdicts are AC
  * (accepted), WA (wrong answer), CE (compilation error), JE (judge error) and those for limits and crashes.
+ *
+ * The *walk* goes through the tree of test groups, and asks for the tests that it needs. A task that `verifies` checks
+ * a problem package instead of a contestant, so every test runs and is reported.
  */
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import { earlierPricesIn } from "../../protocol/model/earlier-prices.ts";
@@ -111,7 +114,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Sched
   const limits = runLimits(task, engine);
   const explain = (outcome: RunOutcome): Explanation | undefined =>
     explainOutcome(outcome, { ...task, lineMaps: compiled.lineMaps }, engine.costMaxFor(task.language, 1));
-  const numbers = new Map(tests.map((test, number) => [test, number]));
+  const testNumbers = new Map(tests.map((test, number) => [test, number]));
 
   // In a quick turn (a submission's short first turn), a test is interrupted after this long.
   const quickMs = options.schedule && task.turn?.quickTestMs;
@@ -142,6 +145,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Sched
 
   const judgeTest = async (test: TestCase): Promise<TestOutcome> => {
     options.signal?.throwIfAborted();
+    // The remaining tests are skipped once the results so far decide all that the caller has asked for.
     const mayStopEarly =
       task.earlyStop !== undefined &&
       problem.optimization === undefined &&
@@ -154,7 +158,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Sched
     const outcome =
       options.schedule === undefined
         ? await run(test, recorder)
-        : await options.schedule(numbers.get(test) as number, (number) => run(tests[number] as TestCase));
+        : await options.schedule(testNumbers.get(test) as number, (number) => run(tests[number] as TestCase));
 
     for (const hint of hintsFor(task, validator, test, outcome, results)) log = `${hint}\n${log}`;
     if (recorder !== undefined) {
@@ -166,6 +170,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Sched
     return outcome;
   };
 
+  // An optimization problem needs the value of every test. Any other is graded group by group.
   const grader = customGrader(problem, task.packageDirectory, engine, options.signal);
   const walk: GroupWalk = new GroupWalk(problem, judgeTest, grader, task.verifies === true);
   if (problem.optimization !== undefined && isJudged(task))
@@ -175,6 +180,7 @@ async function judgeOrThrow(task: JudgeTask, engine: JudgeEngine, options: Sched
   });
   options.signal?.throwIfAborted();
 
+  // Judging has stopped early, so the result has only the points earned so far.
   if (graded === undefined) {
     const verdict = firstError(results.map((test) => test.verdict));
     return { ...resultOf(engine, { verdict, scoreMicros: earnedMicros(walk.points) }, results, log), isStopped: true };

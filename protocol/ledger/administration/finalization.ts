@@ -2,7 +2,8 @@
  * What the organizer's command `finalize` depends on: the work that must be done first, and the hashes that it signs.
  *
  * A dead letter is a submission that no one could judge. A sage is one of the organizer's machines. A sealed verdict is
- * one that is encrypted during the freeze.
+ * one that is encrypted during the freeze. A fact is a signed statement that the result depends on, such as a
+ * submission. A merge carries the facts of a forked log's losing branch into the winning one.
  */
 import { isOverForAll, newStandings, signedBoardOf, type Board } from "../../contest/index.ts";
 import { type Hash, hashOf, hashOfText, toHex } from "../../model/index.ts";
@@ -16,9 +17,12 @@ import { awaitedDisputes } from "./settling.ts";
 /** The work that prevents finalizing the contest. */
 export interface Unfinished {
   readonly isRunning: boolean;
+  /** This and `deadLetters` count only submissions that can reach the scoreboard. */
   readonly unjudged: number;
   readonly deadLetters: number;
+  /** The number of questions without an answer. */
   readonly unanswered: number;
+  /** The number of rejudgings that are neither applied nor cancelled. */
   readonly rejudgings: number;
   /** The number of verdicts with an open dispute. */
   readonly disputes: number;
@@ -58,6 +62,7 @@ export function hasEncryptedVerdicts({ secrecy, submissions }: Ledger): boolean 
  * first. Opening an encrypted verdict does not change it, because a sage may be doing that at the same time.
  */
 export function verdictsHashOf({ submissions, standings: { rules, teams } }: Ledger): Hash {
+  // Readable verdicts count through the scoreboard that they give. Encrypted ones count by their ciphertext.
   const plainStandings = { ...newStandings(rules, []), teams };
   const encrypted: string[] = [];
   for (const submission of submissions.values()) {

@@ -65,6 +65,7 @@ export const belongsToLog = rule((_ledger: Ledger, { action, decision }: Order):
   return decision === undefined && !isDecision(action);
 });
 
+/** Folds an `order` entry: checks its signer and its signature, and carries the command out if it is valid. */
 export function applyAdminCommand(
   ledger: Ledger,
   entry: EntryOf<"order">,
@@ -106,14 +107,17 @@ export const validateAdminCommand = rule(
 
 /** Whether this action is still allowed after the contest has been finalized. */
 export const staysPossible = rule((ledger: Ledger, action: Action): boolean => {
+  // The only change to a team that remains possible is a reset of its login.
   if (action.type === "teams") return isFinalReset(ledger, action.teams);
   if (AFTER_FINALIZING.has(action.type)) return true;
   // These correct the facts, and take effect with the next finalization.
   if (CORRECTIONS.has(action.type)) return true;
+  // A ruling on a submission is possible only if the submission arrived too late for the finalization.
   if (action.type === "override" || action.type === "dismiss") return ledger.facts.late.has(action.submission);
   return SETTLING.has(action.type) && hasLateFacts(ledger);
 });
 
+/** The actions that correct when a fact happened, or whether it counts. */
 const CORRECTIONS = new Set<Action["type"]>(["accept-time", "correct-clock", "discard", "reject-outage"]);
 /** The actions that settle open work. They are needed again if facts arrive after the finalization. */
 const SETTLING = new Set<Action["type"]>([
@@ -196,6 +200,7 @@ export const validateAction = rule((ledger: Ledger, action: Action, at: number):
       return maySettle(ledger, at) ? undefined : "cannot-settle";
     case "replace":
       if (!isProblem(ledger, action.problem)) return "unknown-problem";
+      // The command's key is public. Before the start it must be an early one, which opens nothing on its own.
       if (at < ledger.basis.startsAt && action.isEarly !== true) return "not-started";
       return (administration.revisions.get(action.problem)?.length ?? 0) >= REVISIONS_MAX ? "too-many" : undefined;
     case "teams":
@@ -205,6 +210,7 @@ export const validateAction = rule((ledger: Ledger, action: Action, at: number):
       // The team is already disqualified, or already is not. The code for this is part of the frozen fold.
       return administration.disqualified.has(action.node) === action.out ? "unknown-node" : undefined;
     case "reject-outage": {
+      // `out` says whether the reported outage is to be rejected. A command that would change nothing is void.
       const outage = outagesOf(ledger).find(({ machine, from }) => machine === action.machine && from === action.from);
       return outage === undefined || outage.isRejected === action.out ? "nothing-selected" : undefined;
     }
@@ -295,6 +301,7 @@ export const carryOut = rule((ledger: Ledger, command: LoggedAdminCommand): void
       // Views read messages from the list of commands.
       return;
     case "answer": {
+      // `asked` is the text of the question, if it is published with the answer.
       const { toAll, asked, content } = action;
       const question = answerable(ledger, action.question, toAll);
       question?.answers.push({ id, by, at, toAll, asked, content });
@@ -323,6 +330,7 @@ export const carryOut = rule((ledger: Ledger, command: LoggedAdminCommand): void
       const { type: _type, reason: _reason, problem, ...bundles } = action;
       const revision = { ...bundles, at };
       administration.revisions.set(problem, [...(administration.revisions.get(problem) ?? []), revision]);
+      // Solvers hold the key to this problem's sources. Their solves were on the old tests, so the key is replaced.
       if (ledger.secrecy.solves.has(problem)) rotateSourceKey(ledger, problem);
       return;
     }

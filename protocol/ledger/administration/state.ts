@@ -45,6 +45,7 @@ export interface LoggedAnswer {
   readonly at: Instant;
   /** Whether every team may read the answer, and not only the one that asked. */
   readonly toAll: boolean;
+  /** The text of the question, if it is published with an answer to all. */
   readonly asked: string | null;
   readonly content: Letter;
 }
@@ -67,6 +68,7 @@ export interface Rejudging {
   readonly id: Hash;
   readonly by: NodeId;
   readonly at: Instant;
+  /** Which submissions the organizer has chosen. */
   readonly selection: Selection;
   readonly reason: string;
   /** In the order of their receipts. */
@@ -89,9 +91,10 @@ export interface Revision {
   readonly sealedBundle: Hash | null;
   readonly package: Hash | null;
   readonly key: Uint8Array | null;
-  /** @see revisedKeyOf */
+  /** It was prepared before the start, so `key` works only together with the problem's first key (`revisedKeyOf`). */
   readonly isEarly?: true | undefined;
   readonly at: Instant;
+  /** The encrypted tests that only judges get, and those that run after the end. */
   readonly secretTests?: LockedBundle;
   readonly finalTests?: LockedBundle;
 }
@@ -112,6 +115,7 @@ export interface Finalized {
 export interface ContestAdministration {
   /** The holders of the sages' seats, according to the log. */
   readonly seats: Seats;
+  /** The start, the duration and the pauses. */
   timeline: Timeline;
   freeze: Freeze;
   /** The reason for the current pause, or empty. */
@@ -132,7 +136,7 @@ export interface ContestAdministration {
   readonly disqualified: Map<NodeId, string>;
   /** The latest entry of each team that a `teams` command named. */
   readonly teams: Map<NodeId, TeamEntry>;
-  /** By problem; the n-th is revision n. */
+  /** Each problem's replaced tests, the oldest first. The first one is revision 1, because the manifest's are 0. */
   readonly revisions: Map<string, Revision[]>;
   finalized: Finalized | null;
   /**

@@ -1,10 +1,17 @@
-/** Finds logins among the teams' entries. The index is built on first use, so only hosts of guests have one. */
+/**
+ * Finds logins among the teams' entries. The index is built on first use, so only hosts of guests have one.
+ *
+ * - A guest takes part from a browser, and a host is a node that serves guests.
+ * - An enrolled team is one from the organizer's roster. Its entry has a `login` only after its login has been reset.
+ * - A vault holds a team's keys, encrypted with its password, so that the team can sign in while no organizer is
+ *   online. Its locator is the hash under which it is looked up.
+ */
 import type { Hash, NodeId, TeamEntry } from "../../model/index.ts";
 import type { Ledger } from "../state.ts";
 
 type Entries = Ledger["administration"]["teams"];
 
-/** It may name entries that have changed or gone, so readers check what they find. */
+/** The index may name entries that have changed or gone, so readers check what they find. */
 interface Index {
   readonly byLocator: Map<Hash, Set<NodeId>>;
   readonly withFirstLogin: Set<NodeId>;
@@ -16,13 +23,13 @@ function indexOf(entries: Entries): Index {
   let index = indexes.get(entries);
   if (index === undefined) {
     index = { byLocator: new Map(), withFirstLogin: new Set() };
-    for (const entry of entries.values()) add(index, entry);
+    for (const entry of entries.values()) addToIndex(index, entry);
     indexes.set(entries, index);
   }
   return index;
 }
 
-function add({ byLocator, withFirstLogin }: Index, entry: TeamEntry): void {
+function addToIndex({ byLocator, withFirstLogin }: Index, entry: TeamEntry): void {
   const { id, vault } = entry;
   if (vault !== undefined) byLocator.set(vault.locator, (byLocator.get(vault.locator) ?? new Set<NodeId>()).add(id));
   if (hasFirstLogin(entry)) withFirstLogin.add(id);
@@ -33,10 +40,11 @@ function hasFirstLogin(entry: TeamEntry | undefined): boolean {
   return entry?.enrolled === true && entry.login === undefined;
 }
 
+/** Stores a team's entry, and keeps the index current if there is one. */
 export function setTeamEntry({ administration: { teams } }: Ledger, entry: TeamEntry): void {
   teams.set(entry.id, entry);
   const index = indexes.get(teams);
-  if (index !== undefined) add(index, entry);
+  if (index !== undefined) addToIndex(index, entry);
 }
 
 export function teamsWithVault({ administration: { teams } }: Ledger, locator: Hash): readonly TeamEntry[] {

@@ -73,6 +73,7 @@ export function isUnauthorizedStart(
   { roster, votes }: MemberListCertificate,
 ): boolean {
   if (!supports(manifest, "removals")) return false;
+  // Every voter must have been removed before the list's start. `departure` is the record of that removal.
   return votes.every(({ sage }) => {
     const departure = seats.wasRemoved(sage) ? seats.departureOf(sage) : undefined;
     // A removal that names a block was decided in a contest that had its member list.
@@ -87,7 +88,7 @@ export function memberListHashOf({ roster: bytes }: MemberListCertificate): Hash
   return hash;
 }
 
-/** Returns the stored form. */
+/** Encodes the certificate as it is stored. */
 export function encodeCertificate(certificate: MemberListCertificate): Uint8Array {
   const bytes = encodedCertificates.get(certificate) ?? codec.encode(memberListCertificate, certificate);
   encodedCertificates.set(certificate, bytes);

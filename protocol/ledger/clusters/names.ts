@@ -1,6 +1,9 @@
 /**
  * The names that members and guests have, so that admitting one more does not read them all. The index is built on
  * first use, because most contests admit no one after the start.
+ *
+ * A member is a machine that takes part, and a guest takes part from a browser. Names are compared by their `nameKey`,
+ * which ignores letter case and character width.
  */
 import { distinctName, type ListedGuest, type ListedMember, nameKey, type NodeId } from "../../model/index.ts";
 
@@ -11,9 +14,11 @@ interface People {
 
 type Named = ListedGuest & Pick<ListedMember, "team">;
 
-/** How many have each `nameKey`. A team's nodes are counted apart, because they bear the team's name. */
+/** How many people have each `nameKey`. */
 interface Names {
+  /** Counts those who go by a name of their own. */
   readonly own: Map<string, number>;
+  /** Counts the nodes on which a team has signed in, which bear that team's name. */
   readonly borrowed: Map<string, number>;
 }
 
@@ -23,7 +28,7 @@ function namesIn({ members, guests }: People): Names {
   let names = indexes.get(guests);
   if (names === undefined) {
     names = { own: new Map(), borrowed: new Map() };
-    for (const people of [members, guests]) for (const person of people.values()) count(names, person, 1);
+    for (const people of [members, guests]) for (const person of people.values()) adjustCount(names, person, 1);
     indexes.set(guests, names);
   }
   return names;
@@ -33,11 +38,11 @@ function namesIn({ members, guests }: People): Names {
 export function noteName({ guests }: People, before: Named | undefined, after: Named): void {
   const names = indexes.get(guests);
   if (names === undefined) return;
-  if (before !== undefined) count(names, before, -1);
-  count(names, after, 1);
+  if (before !== undefined) adjustCount(names, before, -1);
+  adjustCount(names, after, 1);
 }
 
-function count(names: Names, { displayName, team }: Named, change: number): void {
+function adjustCount(names: Names, { displayName, team }: Named, change: number): void {
   const counts = team === undefined ? names.own : names.borrowed;
   const key = nameKey(displayName);
   const total = (counts.get(key) ?? 0) + change;
@@ -45,7 +50,7 @@ function count(names: Names, { displayName, team }: Named, change: number): void
   else counts.set(key, total);
 }
 
-/** Returns the name as {@link distinctName} would, given everyone's names. */
+/** Returns the name, with a number appended if someone has it. The result is not marked as taken. */
 export function freeNameIn(people: People, name: string): string {
   const { own, borrowed } = namesIn(people);
   return distinctName({ has: (key) => own.has(key) || borrowed.has(key), add: () => {} }, name);
@@ -56,12 +61,13 @@ export function distinctNamesFor(people: People, teams: ReadonlyMap<NodeId, Name
   const { own } = namesIn(people);
   const givenUp: Names = { own: new Map(), borrowed: new Map() };
   for (const id of teams.keys())
-    for (const person of [people.members.get(id), people.guests.get(id)]) if (person) count(givenUp, person, 1);
+    for (const person of [people.members.get(id), people.guests.get(id)]) if (person) adjustCount(givenUp, person, 1);
 
-  const given = new Set<string>();
+  // A name is taken if an earlier team of this call has got it, or if someone outside this call still has it.
+  const assignedKeys = new Set<string>();
   const taken = {
-    has: (key: string) => given.has(key) || (own.get(key) ?? 0) > (givenUp.own.get(key) ?? 0),
-    add: (key: string) => given.add(key),
+    has: (key: string) => assignedKeys.has(key) || (own.get(key) ?? 0) > (givenUp.own.get(key) ?? 0),
+    add: (key: string) => assignedKeys.add(key),
   };
   return new Map([...teams].map(([id, { displayName }]) => [id, distinctName(taken, displayName)]));
 }

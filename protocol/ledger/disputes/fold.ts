@@ -4,7 +4,8 @@
  *
  * - A challenge is a contestant's complaint, or a dissent: the signed result of an evaluator that was outvoted.
  * - The beacon is a session's random value. It draws the panel, so it must be unknown when the hearing opens.
- * - A hearing's field `jury` holds its panel.
+ * - A hearing's field `jury` holds its panel, `before` the disputed verdict, and `heard` the number of draws so far.
+ * - Testimony is the record of who signed which result, from which an organizer's machine later decides who lied.
  * - A contest "keeps secrets" if only trusted judges and solvers may see the tests.
  *
  * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.
@@ -64,6 +65,9 @@ function voided(fault: string): readonly LedgerChange[] {
   return [{ type: "void", entry: "dispute", fault }];
 }
 
+/**
+ * Folds a challenge. It opens a hearing if it may, and a dissent also counts against its signer until it is cleared.
+ */
 export function applyDispute(
   ledger: Ledger,
   { message }: EntryOf<"dispute">,
@@ -88,11 +92,13 @@ export function applyDispute(
   const { signer, result } = challenge;
   const contradicted = { type: "contradicted", submission, node: signer, challenge: challenge.id } as const;
   recordTestimony(ledger, submission, [signer], result);
+  // If a panel has decided this verdict already, the dissent contradicts that panel, and convicts its signer.
   const decision = decisionOn(ledger, submission);
   const isSettledByPanel =
     decision !== undefined && decision.outcome !== "undecided" && !disputes.open.has(submission.id);
   if (isSettledByPanel) return [contradicted, ...convictByPanel(ledger, [signer], submission.id, block.index)];
 
+  // Otherwise it is a fault for now. It joins the open hearing, or opens one if that is allowed.
   const changes = [contradicted, ...addFault(ledger, signer, submission.id, block.index)];
   disputes.open.get(challenge.submission)?.dissents.set(signer, result);
   const hearingFault = validateHearing(ledger, submission, submission.verdict as LedgerVerdict, challenge);
@@ -151,6 +157,7 @@ export function drawDisputePanels(ledger: Ledger, session: number, block: Block)
   const checks = drawChecks(ledger, session, beacon, at, unknownLeadMs(ledger));
   const changes = [...checks, ...reopenTainted(ledger, at, session)];
   for (const hearing of ledger.disputes.open.values()) {
+    // This session's beacon may have been known when the hearing opened, so a later one draws its panel.
     if (session < hearing.from) continue;
     hearing.jury = null;
     const hasHadItsChances = hearing.heard >= HEARINGS_MAX || isOutOfAttempts(ledger, hearing.submission);
@@ -197,14 +204,16 @@ export function applyDisputeVerdict(
 
 /** Whether the panel's result decides the hearing. Otherwise the hearing ends undecided, and the verdict stays. */
 function isDecisive(ledger: Ledger, { submission, before }: Hearing, { statement }: LedgerVerdict): boolean {
-  const old = before.statement;
+  const disputed = before.statement;
   // The panel has run the tests of the disputed verdict, which a rejudging may have replaced meanwhile.
   if (isOutdated(ledger, submission, before)) return false;
   // The organizer's machines outrank the peers. If one has confirmed the verdict, a panel can only agree.
-  if (wasRerun(submission) && !keepsSecrets(ledger) && !sameFinding(old, statement)) return false;
-  if (areComparable(ledger, submission, old, statement)) return true;
+  if (wasRerun(submission) && !keepsSecrets(ledger) && !sameFinding(disputed, statement)) return false;
+  if (areComparable(ledger, submission, disputed, statement)) return true;
   // With another sandbox, only a trusted judge may replace a verdict, and only if more than time and memory differ.
-  return keepsSecrets(ledger) && (old.verdict !== statement.verdict || old.scoreMicros !== statement.scoreMicros);
+  return (
+    keepsSecrets(ledger) && (disputed.verdict !== statement.verdict || disputed.scoreMicros !== statement.scoreMicros)
+  );
 }
 
 export function validateDisputeVerdict(
@@ -222,6 +231,7 @@ export function validateDisputeVerdict(
   if (!namesItsBlock(ledger, statement, hearing.submission.assignments[disputePanel.attempt - 1], head))
     return "other-branch";
 
+  // The witness proves that the panel ran the program, because it cannot be derived from the disputed verdict.
   if (statement.witness === null) return "no-witness";
   if (!isSealedAsRequired(hearing.submission, statement)) return "wrongly-sealed";
   if (!hasAllowedProfile(ledger, hearing.submission, statement)) return "other-profile";
@@ -256,6 +266,7 @@ function closeHearing(
   const isUpheld = panelResult !== undefined && sameFinding(panelResult, before.statement);
   const outcome = panelResult === undefined ? "undecided" : isUpheld ? "upheld" : "overturned";
 
+  // Results from different sandboxes are not comparable. They may differ honestly, so they convict no one.
   const liars = new Set<NodeId>();
   if (panelResult !== undefined && areComparable(ledger, submission, panelResult, before.statement)) {
     if (!isUpheld) for (const voter of before.voters) liars.add(voter);
@@ -290,6 +301,7 @@ function closeHearing(
   if (submission.verdict !== null && !isOutdated(ledger, submission, before))
     disputes.decided.set(submission.verdict, heard);
 
+  // A dissenter whose result the panel has confirmed is cleared of its fault.
   const vindicated = panelResult === undefined ? [] : [...dissents.keys()].filter((node) => !liars.has(node));
   const cleared = vindicated.flatMap((node) => clearFault(ledger, node, submission.id, index));
   return [

@@ -22,7 +22,10 @@ import { isSignedByTrustedJudge, needsConfirmation } from "../secrecy/solvers.ts
 import { decisionOn } from "./challenges.ts";
 import { wasRerun } from "../confirmation/status.ts";
 
-/** A verdict with a single signature deserves a closer look than one of a cluster. */
+/**
+ * A stand-in verdict is one that an organizer's machine gave for absent peers. It has a single signature, and so
+ * deserves a closer look than one of a cluster.
+ */
 const STAND_IN_CHECKS_PERCENT = 20;
 /** How much more often a verdict is checked if the loads chose its cluster instead of the lot. */
 const DIVERTED_CHECKS_FACTOR = 5;
@@ -40,6 +43,7 @@ export function drawChecks(
   const changes: LedgerChange[] = [];
   let confirmations = 0;
   const diverted: LedgerSubmission[] = [];
+  // A panel needs members beyond those of the smallest cluster.
   const hasPanelMembers = (mapOf(ledger.maps, session)?.map.clusterOf.size ?? 0) > CLUSTER_SIZE_MIN;
 
   for (const submission of disputes.unchecked) {
@@ -59,6 +63,7 @@ export function drawChecks(
     const hasOtherReview =
       disputes.open.has(id) || submission.rejudging !== null || decisionOn(ledger, submission) !== undefined;
     if (!deterministic || administration.finalized !== null || verdict === null || hasOtherReview) continue;
+    // No hearing opens without room. Where the tests are secret, a trusted judge's verdict needs no check.
     if (disputes.open.size >= HEARINGS_OPEN_MAX || (keepsSecrets(ledger) && isSignedByTrustedJudge(verdict))) continue;
 
     // A trusted judge confirms a solve before its submitter may judge others. These hearings have their own limit.
@@ -70,12 +75,14 @@ export function drawChecks(
       continue;
     }
 
+    // An organizer's machine has run it again, and peers cannot overturn that.
     if (wasRerun(submission)) continue;
     if (!isHeldUp && !isStandIn && wasDiverted(submission)) {
       diverted.push(submission);
       continue;
     }
 
+    // The lot decides about the rest. A check opens only if a panel can be drawn for it.
     const percent = isHeldUp ? 100 : isStandIn ? Math.max(STAND_IN_CHECKS_PERCENT, checksPercent) : checksPercent;
     if (percent === 0 || changes.length - confirmations >= CHECKS_MAX) continue;
     if (lotOf(beacon, id) % 100 >= percent) continue;

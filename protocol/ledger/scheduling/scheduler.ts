@@ -17,6 +17,7 @@ export interface SchedulerCluster {
   fit: boolean;
   /** Sum of the expected costs of its unsettled tasks, in ms. */
   load: number;
+  /** The number of its unsettled tasks. */
   tasks: number;
   /**
    * How much it can judge: 100 is one slot at the usual speed on each machine. Absent until {@link setShares} is
@@ -32,7 +33,10 @@ export interface Scheduler {
   drawn: { readonly index: number; readonly at: number };
   /** The running total of the clusters' capacities. */
   shares: readonly number[];
-  /** When the last full group of receipts was logged, and when one last filled quickly. Only retries use it. */
+  /**
+   * Receipts are counted in groups of `RUSH_RECEIPTS`. `groupAt` is when the last group was full, and `rushAt` when one
+   * last filled within `RUSH_MS`. Only retries use them.
+   */
   arrivals: { readonly groupAt: number; readonly rushAt: number };
   /** Expected cost by problem and language: a running mean of what the log shows. */
   readonly expected: Map<string, number>;
@@ -91,6 +95,7 @@ export function resetClusters(scheduler: Scheduler, session: number, languages: 
   scheduler.byLanguage.clear();
 }
 
+/** Records that the log has named a leader for this cluster. */
 export function markLed(scheduler: Scheduler, cluster: number): void {
   const entry = scheduler.clusters[cluster];
   if (entry === undefined) return;
@@ -132,6 +137,7 @@ export function setShares(scheduler: Scheduler, shares: readonly number[]): void
   scheduler.byLanguage.clear();
 }
 
+/** The clusters' weights for this language, in a structure that finds the lowest. It is built on first use. */
 export function loadsFor({ clusters, byLanguage }: Scheduler, language: string): LeastLoaded {
   let loads = byLanguage.get(language);
   if (loads === undefined) {
@@ -165,6 +171,7 @@ export function expectedCost(scheduler: Scheduler, problem: string, language: st
   return scheduler.expected.get(`${problem}/${language}`) ?? firstGuessMs;
 }
 
+/** Adds a task's cost to a cluster's load. An earlier assignment of the same submission stops counting. */
 export function recordAssigned(scheduler: Scheduler, submission: Hash, cluster: number, cost: number): void {
   recordDone(scheduler, submission);
   const entry = scheduler.clusters[cluster];
@@ -187,6 +194,7 @@ export function planAssigned(scheduler: Scheduler, submission: Hash, cluster: nu
   };
 }
 
+/** Takes a task's cost off its cluster's load, if the task is assigned in this session. */
 export function recordDone(scheduler: Scheduler, submission: Hash): void {
   const task = scheduler.assigned.get(submission);
   if (task === undefined) return;

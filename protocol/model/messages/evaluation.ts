@@ -6,7 +6,8 @@
  * sends a commitment, which is a hash of its result, and reveals the result only when the commitments are fixed, so
  * that it cannot copy another's. Equal results from a majority form the verdict's certificate.
  *
- * A sage is one of the organizer's machines. At a secret level, only trusted judges and solvers see the tests.
+ * A sage is one of the organizer's machines. At a secret level, only trusted judges and solvers see the tests. A deputy
+ * sends the verdict if its cluster's leader does not. The council is the few members that acknowledge the log's blocks.
  */
 import {
   bytes,
@@ -63,10 +64,12 @@ export const submission = struct({
   language: oneOf(SUBMISSION_LANGUAGES),
   /** The main file, which is the entry point in languages that have one. */
   ...sourceFile,
+  /** The program's other files. */
   companions: list(struct(sourceFile), COMPANIONS_MAX),
   /** Distinguishes two submissions of the same source. */
   nonce: bytes(16, 16),
   at: integer(0, INSTANT_MAX),
+  /** After a team's login was reset: the signature of its new login key. */
   login: countersignature,
   /** Since protocol 7: the signed {@link submissionHeader}. */
   header: optional(signedMessage),
@@ -110,6 +113,7 @@ export function hasMatchingHeader(program: Submission, signer: NodeId): boolean 
   return header.source === sourceHashOf(program);
 }
 
+/** The id that a submission's header gives it. Undefined if it has no header that describes it. */
 function idByHeader({ signer, body }: SignedMessage): Hash | undefined {
   const program = decode(submission, body, SUBMISSION_BYTES_MAX);
   return program?.header !== undefined && hasMatchingHeader(program, signer) ? idOfHeader(program.header) : undefined;
@@ -176,9 +180,11 @@ export const statement = struct({
   scoreMicros: integer(0, VALUE_MICROS_MAX),
   /** The points of each test group, which sum to `scoreMicros`. Empty if the problem does not sum them. */
   groupScoresMicros: list(integer(0, SCORE_MICROS_MAX), SCORED_GROUPS_MAX),
+  /** The cost, which stands for running time, and the memory of the most demanding tests. */
   costMax: integer(0, Number.MAX_SAFE_INTEGER),
   memoryBytesMax: integer(0, Number.MAX_SAFE_INTEGER),
   testsDone: integer(0, 100_000),
+  /** A hash over the verdict, the score and every test's result, by which evaluators' runs are compared. */
   digest: hash,
   /**
    * Only in a dispute panel (§7): a hash of the task and every test's result. It cannot be derived from the disputed
@@ -191,7 +197,7 @@ export const statement = struct({
   block: optional(hash),
   /** Since protocol 5: the judge profile of the submission's language. */
   profile: optional(hash),
-  /** Since protocol 4: see `JudgeResult.testValues`. */
+  /** Since protocol 4: the value of each test, for an output-only or optimization problem. */
   testValues: optional(list(nullable(integer(0, VALUE_MICROS_MAX)), TEST_VALUES_MAX, 1)),
 });
 /** The size of a statement with the most groups and test values, plus a little room. */
@@ -296,6 +302,7 @@ export const refusal = struct({ submission: hash, code: oneOf(REFUSALS), retryMs
  */
 export const shortage = struct({
   submission: hash,
+  /** The number of evaluators that are available. */
   there: integer(0, 1000),
   needed: integer(1, 1000),
   /** The missing machine is a trusted judge. */

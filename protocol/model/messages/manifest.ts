@@ -186,6 +186,7 @@ export const manifest = struct({
   durationMs: integer(1000, DURATION_MS_MAX),
   /** Present if each contestant competes for this long from its own start (docs/guides/homework.md). */
   windowMs: optional(integer(1000, DURATION_MS_MAX)),
+  /** The length of a session, after which new clusters are drawn. */
   sessionMs: integer(1000, DURATION_MS_MAX),
   problems: list(problemEntry, PROBLEMS_MAX, 1),
   languages: list(oneOf(LANGUAGES), LANGUAGES.length, 1),
@@ -201,14 +202,16 @@ export const manifest = struct({
   deterministic: boolean,
   rules: contestRules,
   clusterSize: integer(1, 99),
-  /** The number of members who are asked first. Null means the smallest majority. */
+  /** How many of a cluster's members get a task at first. Null means the smallest majority. */
   redundancy: nullable(integer(1, 99)),
   /** The percentage of settled verdicts that are drawn by lot and run again by a dispute panel (§9). */
   checksPercent: integer(0, 100),
   councilSize: integer(1, 15),
   /** Clusters are drawn inside regions where possible (§3). */
   keepRegions: boolean,
+  /** Who judges. A juror is a node that judges and does not submit, and a solver one that has solved the problem. */
   evaluators: oneOf(["all", "jurors", "jurors-first", "organizers", "solvers"]),
+  /** How often a submission is assigned before it is given up as one that no one could judge. */
   attemptsMax: integer(1, 16),
   /** False: the organizer's machines neither order nor judge when too few peers are left. Absent: they do. */
   fallback: optional(boolean),
@@ -223,11 +226,12 @@ export const manifest = struct({
   recoveryKey: optional(nodeId),
   registration: struct({
     opensAt: nullable(integer(0, INSTANT_MAX)),
-    /** Null: until the member list of epoch 0 is signed. */
+    /** Null: until the member list for the start is signed. */
     closesAt: nullable(integer(0, INSTANT_MAX)),
     policy: oneOf(["open", "token", "allow-list"]),
     /** sha256 of the invitation token, for the policy `token`. */
     tokenHash: nullable(hash),
+    /** The nodes that may register, for the policy `allow-list`. */
     allowed: list(nodeId, 1000),
     /** Whether nodes may still be admitted after the start, with the next epoch. */
     late: boolean,
@@ -243,7 +247,7 @@ export const manifest = struct({
     /** True if guests' browsers let the organizers read the last draft of each problem. */
     collectDrafts: optional(boolean),
   }),
-  /** Tips of the sages' hash chains (§3), sorted by sage. */
+  /** Tips of the sages' hash chains (§3), sorted by sage. Their links are the randomness for the draws of clusters. */
   beacon: list(struct({ sage: nodeId, tip: hash }), SAGES_MAX),
   /** Distinguishes two contests with the same settings. */
   nonce: bytes(32, 32),
@@ -345,8 +349,8 @@ export function measureOf({
 /** The decimal places of the totals, or undefined if the contest does not round them. */
 export function scorePrecisionOf(value: Pick<Manifest, "protocol" | "rules" | "problems">): number | undefined {
   if (value.rules.type !== "ioi" || !supports(value, "precision")) return undefined;
-  const ofProblems = value.problems.map(({ scorePrecision = 0 }) => scorePrecision);
-  return value.rules.scorePrecision ?? Math.max(SCORE_PRECISION_DEFAULT, ...ofProblems);
+  const problemPrecisions = value.problems.map(({ scorePrecision = 0 }) => scorePrecision);
+  return value.rules.scorePrecision ?? Math.max(SCORE_PRECISION_DEFAULT, ...problemPrecisions);
 }
 
 /** Whether a problem's verdicts may carry `testValues`. */
@@ -359,6 +363,7 @@ export function withholdsStatements({ windowMs, registration }: Partial<Manifest
   return windowMs !== undefined || registration?.exam === true;
 }
 
+/** Checks that the settings fit the level of secrecy, and that each problem was packed with its keys and tests. */
 function validateSecrets(value: Manifest): string | undefined {
   const isSecret = value.evaluators === "organizers" || value.evaluators === "solvers";
   if (value.registration.exam === true && value.evaluators !== "organizers")

@@ -7,7 +7,13 @@
  * - A sage is one of the organizer's machines. Its seat is its right to sign for the contest, which it can transfer.
  * - A member is a registered machine. A guest takes part from a browser, through a host.
  * - The central leader writes the log, and the council is the few members that acknowledge its blocks.
- * - A cluster is a group of members that judge together. Its leader collects the results of its evaluators.
+ * - A cluster is a group of members that judge together. Its leader collects the results of its evaluators, and a
+ *   deputy sends the verdict if the leader does not.
+ *
+ * The terms in the descriptions:
+ * - A fact is a signed statement that the result depends on. A receipt is the log's record of a submission.
+ * - The beacon is the sages' randomness for drawing clusters. A mandate is one node's right to vote for its team.
+ * - A branch is one side of a log that has forked. A node's line is its network connection.
  *
  * The kinds' names are sent, so they keep their first spellings: `roster` is the member list, and `order` a command.
  */
@@ -140,6 +146,7 @@ interface MessageRow<T> extends Sending<T> {
   /** The maximum length of the body, which is checked before parsing. */
   readonly bytesMax: number;
   readonly priority: Priority;
+  /** This and the next two fields are descriptions for people. */
   readonly sender: string;
   /** `-` if it is only sent inside other messages. */
   readonly receiver: string;
@@ -159,6 +166,7 @@ function row<T>(
 }
 
 export const MESSAGES = {
+  // Registration, and the time before the start.
   register: row(
     register,
     REGISTER_BYTES_MAX,
@@ -243,6 +251,8 @@ export const MESSAGES = {
     "any node",
     "all transfers of seats so far",
   ),
+
+  // The agreement on the member list, and the start.
   "roster-prepare": row(memberListPrepare, 64, "normal", "sage", "sage", "begins a ballot about the member list"),
   "roster-promise": row(
     memberListPromise,
@@ -272,6 +282,8 @@ export const MESSAGES = {
     "any node",
     "a link of the beacon's chain, for the next session's clusters",
   ),
+
+  // Elections, liveness and clocks.
   "vote-request": row(
     voteRequest,
     ELECTION_BYTES_MAX,
@@ -335,6 +347,8 @@ export const MESSAGES = {
   header: row(submissionHeader, HEADER_BYTES_MAX, "urgent", "member", "council", "goes ahead of a slow source"),
   "slow-leader": row(slowLeader, 128, "urgent", "member", "leader, voters", "other peers answer much sooner"),
   sightings: row(sightings, SIGHTINGS_BYTES_MAX, "urgent", "member", "sage", "names the facts that are on their way"),
+
+  // The log, and the repair of forks.
   append: row(append, MESSAGE_BYTES_MAX, "urgent", "central leader", "council", "a block to be acknowledged", {
     ...ONLY_NEWEST,
     sources: (body) => body()?.bodies ?? [],
@@ -412,6 +426,8 @@ export const MESSAGES = {
     "sage, council",
     "answers with it",
   ),
+
+  // Who is present.
   suspects: row(suspects, REPORT_BYTES_MAX, "normal", "central leader", "council", "members that do not answer"),
   absence: row(
     absence,
@@ -433,6 +449,8 @@ export const MESSAGES = {
   departure: row(departure, 64, "normal", "member, sage", "central leader, sage", "this node is stopping"),
   "departure-refused": row(departure, 64, "normal", "central leader", "node that is stopping", "no one can take over"),
   presence: row(presence, 64, "normal", "absent member", "central leader, council, sage", "this member is back"),
+
+  // Submissions that have no receipt yet.
   reminder: row(
     submissionRequest,
     32 * 1024,
@@ -458,6 +476,8 @@ export const MESSAGES = {
     "when the signer first had a submission",
   ),
   "in-time": row(inTime, 128, "normal", "host", "sage, council", "a guest's late submission was here before the end"),
+
+  // Guests.
   "checkpoint-request": row(
     checkpointRequest,
     CHECKPOINT_BYTES_MAX,
@@ -490,6 +510,8 @@ export const MESSAGES = {
     "any node",
     "where guests open the page (since protocol 3 also under a sub-path), so that they can fail over",
   ),
+
+  // From a submission to its verdict.
   submission: row(submission, SUBMISSION_BYTES_MAX, "normal", "submitter", "central leader", "a program to be judged", {
     sources: (_body, message) => [message],
   }),
@@ -595,6 +617,8 @@ export const MESSAGES = {
     "asks for encrypted details without their padding",
   ),
   sandbox: row(sandboxReport, 128, "normal", "member", "sage, member", "its sandbox is not the contest's"),
+
+  // Trusted judges and keys.
   "judge-status": row(
     judgeStatus,
     32 * 1024,
@@ -614,6 +638,8 @@ export const MESSAGES = {
   ),
   "key-request": row(keyRequest, 8 * 1024, "normal", "trusted judge, solver", "holder of the keys", "asks for keys"),
   keys: row(keyDelivery, 17 * 1024, "normal", "holder of the keys", "trusted judge, solver", "the keys, encrypted"),
+
+  // Lies and disputes.
   evidence: row(evidence, EVIDENCE_BYTES_MAX, "normal", "any member", "any node", "two signatures that prove a lie"),
   dispute: row(dispute, DISPUTE_BYTES_MAX, "normal", "member", "central leader", "challenges a verdict"),
   confirmation: row(
@@ -632,6 +658,8 @@ export const MESSAGES = {
     "central leader",
     "what a quarantined evaluator found",
   ),
+
+  // Running the contest: the organizer's commands and records, and the contestants' requests.
   order: row(
     order,
     ORDER_BYTES_MAX,
@@ -660,6 +688,8 @@ export const MESSAGES = {
     "holder of the keys",
     "asks for the statement keys",
   ),
+
+  // Replacing a council that is lost.
   "recovery-vote": row(
     recoveryStatement,
     RECOVERY_BYTES_MAX,

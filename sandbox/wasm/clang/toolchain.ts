@@ -67,6 +67,7 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
 
   const loadLlvm = (): Llvm => (llvm ??= new Llvm(installation, cache, { module: options.module }));
 
+  /** Sets up the compiler on first use. The snapshot is made only when a compilation asks for it. */
   const prepare = (): Prepared & LazySysroot => {
     const profile = madeUnder(installation);
     const { usr, runtime } = installation;
@@ -95,6 +96,7 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
   const warmPart = (language: "c" | "cpp", step: number): boolean => {
     const compiler = compilerFor(language);
     const samples = SAMPLES[language];
+    // A compiler that has done this many compilations before the first step needs no further samples.
     const isWarmAlready = step === 0 && compiler.llvm.compiles >= samples.length;
     const source = samples[step];
     if (source === undefined) return false;

@@ -34,6 +34,7 @@ const EXTRA_MS_MAX = 12_000;
 
 interface QueuedRequest {
   readonly message: ToCompileProcess;
+  /** How long the answer may take, in real time. */
   readonly wallMs: number;
   readonly resolve: (message: FromCompileProcess) => void;
   readonly onDeferred: (() => void) | undefined;
@@ -48,10 +49,11 @@ interface InFlight {
 }
 
 export interface CompileServiceOptions {
+  /** The number of regular compilers. */
   readonly processes: number;
   readonly cacheDirectory: string;
   readonly execArgv: readonly string[];
-  /** Warms up with one sample only. */
+  /** The caller ends soon, so it warms up with one sample only, and gets no extra compiler. */
   readonly shortLived?: boolean | undefined;
   /** Warming only loads a compiler, and leaves out the steps that get it optimized. Default: `shortLived`. */
   readonly warmsBriefly?: boolean;
@@ -67,6 +69,7 @@ export class CompileService {
   readonly #idle: Child<ToCompileProcess, FromCompileProcess>[] = [];
   readonly #children = new Set<Child<ToCompileProcess, FromCompileProcess>>();
   readonly #waiting: QueuedRequest[] = [];
+  /** The compilations that are queued or running, by `keyOf` their request. */
   readonly #inFlight = new Map<string, InFlight>();
   /** The slow compilations that are running, the oldest first. */
   readonly #slow = new Set<QueuedRequest>();
@@ -89,6 +92,7 @@ export class CompileService {
     if (this.#children.size > processes) void this.release();
   }
 
+  /** Replaces the compilers with ones of normal priority: the idle ones now, and the busy ones when they finish. */
   raisePriority(): void {
     this.#options = { ...this.#options, lowPriority: false };
     this.#outdated = new WeakSet(this.#children);
@@ -118,6 +122,7 @@ export class CompileService {
     return { reply, deferred };
   }
 
+  /** Has the compilers compile samples, one step per request, so that a real compilation can go in between. */
   async warm(languages: readonly Language[], packs: readonly PackReference[] = []): Promise<void> {
     // Even an empty request would wait for a compiler that is building its header.
     if (languages.length === 0) return;
@@ -205,6 +210,7 @@ export class CompileService {
     return this.#slow.size >= this.#processes;
   }
 
+  /** The number of compilers that may run now, including the extra one. */
   get #capacity(): number {
     return this.#processes + Number(this.#isAllSlow);
   }
@@ -214,6 +220,7 @@ export class CompileService {
     const compilationIndex = this.#waiting.findIndex(
       ({ message, isDeferred }) => message.type === "compile" && !(isDeferred && this.#isAllSlow),
     );
+    // The extra compiler neither warms up nor takes a deferred compilation.
     if (compilationIndex < 0 && this.#isAllSlow) return undefined;
     return this.#waiting.splice(Math.max(0, compilationIndex), 1)[0];
   }
@@ -223,6 +230,7 @@ export class CompileService {
     if (queued.message.type !== "compile" || this.#options.shortLived === true || workedMs < SLOW_MS) return true;
     this.#slow.add(queued);
     void this.#serveNext();
+    // The oldest slow compilations count as those of the regular compilers, which have no such limit.
     return workedMs < EXTRA_MS_MAX || [...this.#slow].indexOf(queued) < this.#processes;
   }
 
@@ -232,6 +240,7 @@ export class CompileService {
     const queued = this.#takeWaiting();
     if (queued === undefined) return;
 
+    // It takes an idle compiler that is still alive, or starts one.
     let child = this.#idle.pop();
     while (child?.isAlive === false) {
       this.#children.delete(child);
@@ -251,6 +260,7 @@ export class CompileService {
     const answer = await exchange(child, queued.message, queued.wallMs, this.#options.onWorking, mayContinue);
     this.#slow.delete(queued);
 
+    // A progress report as the answer means that the compilation may not continue. Only killing its process stops it.
     const isStopped = answer?.type === "working";
     const isNeeded = this.#children.size <= this.#capacity && !this.#outdated.has(child);
     if (answer === undefined || isStopped || !isNeeded) {
@@ -258,6 +268,7 @@ export class CompileService {
       await child.kill();
     } else this.#idle.push(child);
 
+    // A stopped compilation is deferred, and starts from the beginning when its turn comes.
     if (isStopped && !this.#closed) {
       queued.isDeferred = true;
       this.#waiting.push(queued);

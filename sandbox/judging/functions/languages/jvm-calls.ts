@@ -1,6 +1,11 @@
 /**
- * Writes the Java or Kotlin code with which the grader calls a contestant's function. A *candidate* is one definition
- * that could be that function, together with the code that would call it.
+ * Writes the Java or Kotlin code with which the grader calls a contestant's function.
+ *
+ * - The *grader* is the generated main program, which reads the arguments, makes the call and prints the result.
+ * - A *candidate* is one definition that could be that function, together with the code that would call it.
+ * - `scopes` are the classes and objects around a definition, the outermost first. Its `head` is the tokens before its
+ *   name, such as modifiers.
+ * - A *node* is an element of a linked list or a tree. In the grader's template, `@Name@` stands for a node's class.
  */
 import { contains, nodesOf, type Signature } from "../../../../protocol/model/functions/signature.ts";
 import { graderWith, type Submission } from "../binding.ts";
@@ -18,12 +23,14 @@ import { ArgumentReaders, type Declared, declaredType } from "./jvm-readers.ts";
 const KOTLIN_PRIMITIVES = ["Int", "Long", "Short", "Double", "Float", "Boolean", "Char"];
 
 export const isKotlin = ({ language }: Source): boolean => language === "kotlin";
+/** The qualified name, such as `Outer.Inner`. */
 const pathOf = (scopes: readonly Scope[]): string =>
   scopes
     .map(({ name }) => name)
     .filter(Boolean)
     .join(".");
 
+/** The type in `int[] values` (Java), or in `values: IntArray = default` (Kotlin). */
 function parameterType(parameter: readonly Token[], source: Source): Declared {
   if (!isKotlin(source)) return declaredType(parameter.toSpliced(parameter.findLastIndex(isWord), 1));
   const end = has(parameter, "=") ? parameter.findIndex(({ text }) => text === "=") : undefined;
@@ -32,21 +39,27 @@ function parameterType(parameter: readonly Token[], source: Source): Declared {
 
 export const isVariadic = (parameter: readonly Token[] = []): boolean => has(parameter, "...", "vararg");
 
-/** A variadic parameter takes the last argument if that is a list, and otherwise all that are left. */
+/**
+ * The type as which argument `index` is passed, and Kotlin's spread operator as `prefix` if it needs one. A variadic
+ * parameter takes the last argument if that is a list, and otherwise all that are left.
+ */
 function receiverOf(
   { parameters = [] }: Pick<Definition, "parameters">,
   index: number,
   signature: Signature,
   source: Source,
 ): { readonly declared: Declared; readonly prefix?: string } {
-  const place = parameters.findIndex((each) => isVariadic(each));
-  if (place < 0 || index < place) return { declared: parameterType(parameters[index] ?? [], source) };
+  const variadicIndex = parameters.findIndex((parameter) => isVariadic(parameter));
+  if (variadicIndex < 0 || index < variadicIndex) return { declared: parameterType(parameters[index] ?? [], source) };
+
   const element = parameterType(
-    parameters[place]!.filter((token) => !isVariadic([token])),
+    parameters[variadicIndex]!.filter((token) => !isVariadic([token])),
     source,
   );
-  if (place < signature.parameters.length - 1 || signature.parameters[index]?.type.depth === 0)
+  if (variadicIndex < signature.parameters.length - 1 || signature.parameters[index]?.type.depth === 0)
     return { declared: element };
+
+  // The argument is the last one and a list, so it is passed as the whole array.
   if (!isKotlin(source)) return { declared: { name: "Array", parts: [element] } };
   const isPrimitive = KOTLIN_PRIMITIVES.includes(element.name) && !element.isNullable;
   return { declared: { name: isPrimitive ? `${element.name}Array` : "Array", parts: [element] }, prefix: "*" };
@@ -56,21 +69,26 @@ function receiverOf(
 function constructorOf(scopes: readonly Scope[], source: Source): string {
   const { name, head, keyword } = scopes.at(-1)!;
   const outer = scopes.slice(0, -1);
-  const creates = isKotlin(source) ? "" : "new ";
+  const newKeyword = isKotlin(source) ? "" : "new ";
   const isInner = isKotlin(source)
     ? has(head.slice(-2), "inner")
     : keyword === "class" && outer.at(-1)?.keyword === "class" && !has(head, "static");
-  return isInner && outer.length > 0 ? `${constructorOf(outer, source)}().${creates}${name}` : creates + pathOf(scopes);
+  return isInner && outer.length > 0
+    ? `${constructorOf(outer, source)}().${newKeyword}${name}`
+    : newKeyword + pathOf(scopes);
 }
 
 /** The expression that makes a node. A Java class may have no constructor for the value alone. */
 function makerOf(scopes: readonly Scope[], { functions }: Declarations, source: Source): string {
   const { name: node, members } = scopes.at(-1)!;
-  const constructors = functions.filter(({ name, scopes: own }) => name === node && own.at(-1)?.name === node);
-  const [fewest] = constructors.flatMap(({ parameters }) => parameters?.length || []).sort((a, b) => a - b);
+  const constructors = functions.filter(
+    ({ name, scopes: enclosing }) => name === node && enclosing.at(-1)?.name === node,
+  );
+  const [fewestParameters] = constructors.flatMap(({ parameters }) => parameters?.length || []).sort((a, b) => a - b);
   const creation = constructorOf(scopes, source);
-  if (fewest === undefined && members.length > 0 && !isKotlin(source)) return `dikast_filled(${creation}())`;
-  return `${creation}(dikast_int()${", null".repeat((fewest ?? 1) - 1)})`;
+  // Without a constructor that takes the value, the grader's `dikast_filled` sets it afterwards.
+  if (fewestParameters === undefined && members.length > 0 && !isKotlin(source)) return `dikast_filled(${creation}())`;
+  return `${creation}(dikast_int()${", null".repeat((fewestParameters ?? 1) - 1)})`;
 }
 
 /** An abstract class or an interface may lack nothing, so that an empty subclass will do. */
@@ -84,6 +102,10 @@ function nullOf(scopes: readonly Scope[], source: Source): string {
   return `(null as ${pathOf(scopes)}${stars.length > 0 ? `<${stars.join()}>` : ""})`;
 }
 
+/**
+ * The expression that names the function, without its arguments. With `assumesInstance` it is called on null, so that
+ * the call compiles without a constructor.
+ */
 function calleeOf(definition: Definition, source: Source, assumesInstance: boolean): string {
   const { name, head, scopes } = definition;
   if (assumesInstance) return `${nullOf(scopes, source)}.${name}`;
@@ -92,6 +114,8 @@ function calleeOf(definition: Definition, source: Source, assumesInstance: boole
     if (!isKotlin(source)) return `${base}() {}.${name}`;
     return `(object : ${base}${scopes.at(-1)?.keyword === "class" ? "()" : ""} {}).${name}`;
   }
+
+  // An enum's method is called on its first constant, and another instance method on a new instance.
   const owner = scopes.at(-1);
   const isEnum = owner !== undefined && (owner.keyword === "enum" || has(owner.head.slice(-1), "enum"));
   if (isEnum && !has(head, "static")) return `${pathOf(scopes)}.values()[0].${name}`;
@@ -112,7 +136,7 @@ function recordsOf(
   });
 }
 
-/** The grader's method that takes them apart. The embedded JVM has no reflection on members. */
+/** The grader's method that lists the members of such a record. The embedded JVM has no reflection on members. */
 function membersMethod(records: readonly (readonly Scope[])[], source: Source): string {
   const cases = records.map((path) => {
     const members = splitAtCommas(path.at(-1)!.bases![0]!.inside).map((member, index) =>
@@ -128,46 +152,59 @@ function membersMethod(records: readonly (readonly Scope[])[], source: Source): 
 
 export interface Candidate {
   readonly definition: Definition;
+  /** How far its parameters are from those of the starter code. It is 0 if they are the same. */
   readonly distance: number;
+  /** The grader's source. */
   readonly grader: string;
   /** The classes that the grader uses. */
   readonly scopes: readonly Scope[];
 }
 
+/** Writes the grader for one definition. Returns undefined if an argument cannot be read as its parameter's type. */
 export function candidateOf(
   definition: Definition,
   declarations: Declarations,
   { source, signature, code }: Submission,
   assumesInstance = false,
 ): Candidate | undefined {
+  // The starter code is what the contestant was given. A Kotlin property has no parameters, and gets the starter's.
   const [starter] = declarationsOf(new Source(fileOf("", `${code.declaration} {}`), source.language)).functions;
-  const usual = starter?.parameters ?? [];
-  const { head, parameters = usual } = definition;
+  const starterParameters = starter?.parameters ?? [];
+  const { head, parameters = starterParameters } = definition;
+
+  // A node's class is looked for in the definition's own class first, then in the whole submission.
   const nodeClass = (name: string): readonly Scope[] =>
     declarations.classes.find((path) => pathOf(path) === `${pathOf(definition.scopes)}.${name}`) ??
     classNamed(declarations, name) ?? [{ keyword: "class", name, head: [], members: [] }];
-  const variables = typeVariablesIn(head);
-  const isOpen = (name: string): boolean => variables.includes(name) || source.mentions("typealias", name);
+
+  // Each argument gets an expression that reads it. A type variable or an alias is open: it may stand for any type.
+  const typeVariables = typeVariablesIn(head);
+  const isOpen = (name: string): boolean => typeVariables.includes(name) || source.mentions("typealias", name);
   const readers = new ArgumentReaders(isKotlin(source), isOpen, (node) => pathOf(nodeClass(node)));
-  const values: string[] = [];
-  let distance = Math.abs(parameters.length - usual.length);
+  const argumentExpressions: string[] = [];
+  let distance = Math.abs(parameters.length - starterParameters.length);
   for (const [index, { type }] of signature.parameters.entries()) {
     const { declared, prefix = "" } = receiverOf({ parameters }, index, signature, source);
-    const reading = readers.reading(type, declared, parameterType(usual[index] ?? [], source));
+    const reading = readers.reading(type, declared, parameterType(starterParameters[index] ?? [], source));
     if (reading === undefined) return undefined;
     distance += reading.distance;
-    values.push(
+    // If the function changes its first argument in place, the grader keeps that argument as the result.
+    argumentExpressions.push(
       prefix + (signature.inPlace && index === 0 ? `dikast_keep(${reading.expression})` : reading.expression),
     );
   }
+
+  // The grader needs helper methods for these arguments, records and nodes.
   const records = recordsOf(definition, declarations, signature);
   const methods = [...readers.methods, membersMethod(records, source)];
   for (const node of nodesOf(signature))
     if (makerOf(nodeClass(node), declarations, source).startsWith("dikast_filled"))
       methods.push(`  static @${node}@ dikast_filled(@${node}@ node) { node.val = dikast_int(); return node; }\n`);
+
+  // The call and the methods go into the template, and then the nodes' classes replace their placeholders.
   let grader = graderWith(
     code,
-    `${calleeOf(definition, source, assumesInstance)}(${values.join(", ")})`,
+    `${calleeOf(definition, source, assumesInstance)}(${argumentExpressions.join(", ")})`,
     methods.join(""),
   );
   for (const node of nodesOf(signature))
@@ -182,13 +219,16 @@ export function candidateOf(
   };
 }
 
+/** The names of the type parameters, such as `T` and `U` in `static <T, U>`. */
 function typeVariablesIn(head: readonly Token[]): readonly string[] {
   const modifiers = ["fun", "public", "private", "protected", "static", "final"];
-  const open = head.findLastIndex(({ text }, at) => text === "<" && (at === 0 || has([head[at - 1]!], ...modifiers)));
-  if (open < 0) return [];
+  const openIndex = head.findLastIndex(
+    ({ text }, at) => text === "<" && (at === 0 || has([head[at - 1]!], ...modifiers)),
+  );
+  if (openIndex < 0) return [];
   const list = head.slice(
-    open,
-    head.findIndex(({ text }, at) => at > open && text === ">"),
+    openIndex,
+    head.findIndex(({ text }, at) => at > openIndex && text === ">"),
   );
   return list.filter((_, at) => at > 0 && has([list[at - 1]!], "<", ",", "reified")).map(({ text }) => text);
 }
