@@ -1,6 +1,10 @@
-/** The messages that carry a link. A stranger can cause one, so they contain nothing that a stranger has typed. */
+/**
+ * The emails with a link that confirms a registration or resets a password. A stranger can cause one, so they contain
+ * nothing that a stranger has typed.
+ */
 import { textsIn } from "../mail/index.ts";
 
+/** How long each kind of link is valid. */
 export const REGISTER_HOURS = 24;
 export const RESET_HOURS = 2;
 
@@ -11,6 +15,7 @@ interface Message {
 
 interface Content {
   readonly language: string;
+  /** The contest's name. */
   readonly contest: string;
   readonly link: string;
 }

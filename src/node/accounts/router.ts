@@ -1,6 +1,10 @@
 /**
- * `/dikast/account/1`: takes a browser's sealed request to the first of the organizer's machines that is running. Their
- * desks can be seconds apart, so if each decided for itself, a link would work once on every one of them.
+ * `/dikast/account/1`: takes a browser's request about an account, such as a registration or a password reset, to the
+ * first of the organizer's machines that is running. The request is a `box`: it is encrypted, and other nodes only pass
+ * it on.
+ *
+ * The organizer's machines keep accounts in a shared map, whose copies can be seconds apart. So if each decided for
+ * itself, a mailed link would work once on every one of them.
  */
 import type { Connection, Stream } from "@libp2p/interface";
 import { timeoutSignal } from "../../../system/clock/index.ts";
@@ -33,7 +37,7 @@ export interface RouterOptions {
   readonly host: Libp2pHost;
   /** In the same order on every machine. */
   readonly organizers: () => readonly NodeId[];
-  /** Null if the box cannot be read. */
+  /** Handles the request on this machine, and returns the encrypted reply. Null if the box cannot be read. */
   readonly decide: (box: Uint8Array, client: string) => Promise<Uint8Array | null>;
 }
 
@@ -79,14 +83,17 @@ export class AccountRouter {
     return null;
   }
 
+  /** Decides what another of the organizer's machines has sent, and routes what any other node has sent. */
   async #answer(stream: Stream, { remotePeer }: Connection): Promise<void> {
     const { contest, self, organizers, decide } = this.#options;
     try {
       const [frames, signal] = [framesOf(stream, { maxDataLength: FRAME_BYTES_MAX }), timeoutSignal(ANSWER_MS)];
-      const asked = codec.decode(question, (await frames.read({ signal })).subarray(), FRAME_BYTES_MAX);
-      if (asked?.contest !== contest || !organizers().includes(self)) throw new PeerError("not for this node");
+      const request = codec.decode(question, (await frames.read({ signal })).subarray(), FRAME_BYTES_MAX);
+      if (request?.contest !== contest || !organizers().includes(self)) throw new PeerError("not for this node");
       const isFromOrganizer = organizers().some((id) => remotePeer.equals(peerIdOf(id)));
-      const answer = isFromOrganizer ? await decide(asked.box, asked.client) : await this.ask(asked.box, OTHER_NODES);
+      const answer = isFromOrganizer
+        ? await decide(request.box, request.client)
+        : await this.ask(request.box, OTHER_NODES);
       await frames.write(codec.encode(answerShape, answer), { signal });
       await stream.close({ signal });
     } catch (error) {

@@ -47,6 +47,7 @@ const FAILED_MS = 3_000;
 /** What a chunk is assumed to take from a contestant that has not been timed yet. That is about 2 Mbit/s. */
 const UNMEASURED_CHUNK_MS = 1_000;
 const TICK_MS = 100;
+/** A bitmap without chunks. In `#lastHave`, this very object marks a peer that has failed. */
 const NOTHING = new Uint8Array();
 
 export interface FetchOptions {
@@ -54,7 +55,9 @@ export interface FetchOptions {
   readonly files: BundleFiles;
   /** Connected peers; called again as peers come and go. */
   readonly sources: () => readonly NodeId[];
-  /** Without it, sages are asked like any other peer. */
+  /**
+   * Says which peers are sages, and how many contestants there are. Without it, sages are asked like any other peer.
+   */
   readonly swarm?: Swarm | undefined;
   /** While it holds, the bundle is not needed yet, and peers send it only if they have capacity to spare. */
   readonly isSpare?: () => boolean;
@@ -95,7 +98,7 @@ async function attempt(id: Hash, options: FetchOptions): Promise<boolean> {
   return partial.missing.size === 0;
 }
 
-/** A peer with the index has chunks as well, or soon will. */
+/** Asks one peer after another for the index, direct ones first. A peer with the index has chunks too, or soon will. */
 async function findIndex(
   id: Hash,
   options: FetchOptions,
@@ -121,9 +124,11 @@ async function findIndex(
 class Download {
   readonly #partial: PartialBundle;
   readonly #options: FetchOptions;
+  /** The peers that are being asked now. `have` is undefined until a peer's first reply. */
   readonly #active = new Map<NodeId, { have: Uint8Array | undefined }>();
   /** What each peer had when it last answered; empty if it failed. */
   readonly #lastHave = new Map<NodeId, Uint8Array>();
+  /** When each peer may be asked again. */
   readonly #restUntilMs = new Map<NodeId, number>();
   /** Chunks that have been requested and have not arrived. */
   readonly #requested = new Set<number>();
@@ -134,11 +139,13 @@ class Download {
   /** How long each peer took for its last chunk. */
   readonly #chunkMs = new Map<NodeId, number>();
   readonly #openStreams = new Set<PeerStream>();
+  /** When bytes of a chunk last arrived. */
   #progressAt = currentTime();
   /** When a chunk last arrived without insisting at a sage. */
   #sharedProgressAt = currentTime();
   /** Varies how long sages are spared, so that not all nodes insist at once. */
   readonly #jitter = Math.random();
+  /** An error of the disk, which ends the download. */
   #failure: Error | undefined;
   /** The peer to ask first. */
   #firstPeer: NodeId | undefined;
@@ -154,6 +161,7 @@ class Download {
     const working = new Set<Promise<void>>();
     while (!this.#isOver()) {
       const nowMs = currentTime();
+      // Each pass gives the free places to peers that are neither being asked nor resting.
       const free = shuffled(this.#sources()).filter(
         (peer) => !this.#active.has(peer) && (this.#restUntilMs.get(peer) ?? 0) <= nowMs,
       );
@@ -173,7 +181,7 @@ class Download {
       }
 
       await Promise.race([...working, delay(TICK_MS)]);
-      if (working.size === 0 && this.#nobodyIsLeft()) break;
+      if (working.size === 0 && this.#isNoPeerLeft()) break;
     }
 
     // A slow peer may still be sending what a faster one has supplied.
@@ -224,6 +232,7 @@ class Download {
     return Math.min(SOURCES_MAX, this.#partial.missing.size);
   }
 
+  /** Whether the peer has sent so many replies without a chunk that another should get its place. */
   #givesTooLittle(peer: NodeId, emptyReplies: number): boolean {
     const have = this.#active.get(peer)?.have;
     const hasNothing = have !== undefined && have.every((byte) => byte === 0);
@@ -239,7 +248,7 @@ class Download {
   }
 
   /** True if every peer has recently failed or disconnected. */
-  #nobodyIsLeft(): boolean {
+  #isNoPeerLeft(): boolean {
     const soonMs = currentTime() + FAILED_MS / 2;
     const hasFailed = (peer: NodeId): boolean =>
       this.#lastHave.get(peer) === NOTHING && (this.#restUntilMs.get(peer) ?? 0) > soonMs;
@@ -247,6 +256,7 @@ class Download {
   }
 
   #isOver(): boolean {
+    // A bundle that is not needed yet is put off at the point where another download would insist.
     if (this.#options.isSpare?.() === true && currentTime() - this.#progressAt > INSIST_MS) return true;
     if (this.#partial.missing.size === 0 || this.#options.signal.aborted || this.#failure !== undefined) return true;
     // A stalled download ends only after insisting at the sages has had its chance.
@@ -277,6 +287,7 @@ class Download {
     return Math.min(leftMs > 0 ? leftMs : INSIST_MS, SAGE_REST_MS * (this.#options.swarm?.knownContestants ?? 0));
   }
 
+  /** Asks one peer until it has nothing more to give or fails, and then lets it rest. */
   async #fetchFrom(peer: NodeId): Promise<void> {
     let source: PeerStream | undefined;
     try {
@@ -307,12 +318,14 @@ class Download {
 
   /** Sends one request, and stores the chunks that come. `bad` means that the peer has broken the protocol. */
   async #askOnce(peer: NodeId, source: PeerStream): Promise<"some" | "none" | "bad"> {
+    // Chunks that no other peer was asked for come first. If there are none, the request is a hedge.
     const state = this.#active.get(peer);
     const unasked = this.#wantedFrom(peer);
     const overdue = unasked.length > 0 ? [] : this.#overdueFor(peer).filter((chunk) => this.#canGive(peer, chunk));
     const isHedge = overdue.length > 0;
     const wanted = isHedge ? overdue.slice(0, WANTED_PER_QUESTION) : unasked;
 
+    // The chunks are marked, so that other peers are not asked for them meanwhile.
     const requested = isHedge ? this.#hedged : this.#requested;
     // The sage may turn out to be slow too, so a contestant can still be the third.
     const marked = new Set(isHedge && this.#isSage(peer) ? [] : wanted.filter((chunk) => !requested.has(chunk)));
@@ -336,6 +349,7 @@ class Download {
       if (state !== undefined) state.have = reply.have;
       this.#lastHave.set(peer, reply.have);
 
+      // The reply names the chunks that will follow. The rest are free for other peers again.
       const coming = new Set(reply.chunks);
       if (reply.chunks.some((chunk) => !wanted.includes(chunk))) return this.#distrust(peer);
       for (const chunk of wanted) if (!coming.has(chunk)) release(chunk);
@@ -396,7 +410,8 @@ class Download {
     const free = [...this.#partial.missing].filter(
       (chunk) => !this.#requested.has(chunk) && hasBit(have, chunk) && !hasBit(atRelay, chunk),
     );
-    // A sage decides for itself whether it has capacity to spare.
+    // A contestant with the whole bundle is spared while partial copies keep delivering. A sage decides for itself
+    // whether it has capacity to spare.
     const isSpared = this.#isWhole(have) && !this.#isSage(peer);
     if (isSpared && currentTime() - this.#progressAt < ASK_AGAIN_MS * 4 && this.#othersCanGive()) return [];
     return shuffled(free).slice(0, this.#isSage(peer) ? CHUNKS_WANTED_MAX : WANTED_PER_QUESTION);
@@ -408,6 +423,7 @@ class Download {
     return true;
   }
 
+  /** Whether an active peer with only a part of the bundle has a missing chunk that is not requested yet. */
   #othersCanGive(): boolean {
     const missing = [...this.#partial.missing];
     return [...this.#active.values()].some(

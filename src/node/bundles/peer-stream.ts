@@ -1,4 +1,8 @@
-/** One stream to one peer during the download of a bundle: a request, its reply, and then the chunks. */
+/**
+ * One stream to one peer during the download of a bundle: a request, its reply, and then the chunks.
+ *
+ * A bundle has a problem's or a compiler's files. It travels in chunks, and its index lists their hashes.
+ */
 import type { Stream } from "@libp2p/interface";
 import { setTimeout, timeoutSignal } from "../../../system/clock/index.ts";
 import { PeerError } from "../../../system/errors/index.ts";
@@ -20,8 +24,8 @@ export class PeerStream {
   private constructor(stream: Stream, signal: AbortSignal) {
     this.#stream = stream;
     this.#signal = signal;
-    const largest = Math.max(ANSWER_BYTES_MAX, BUNDLE_CHUNK_BYTES);
-    this.#frames = framesOf(stream, { maxDataLength: largest, maxBufferSize: 8 * largest });
+    const frameBytesMax = Math.max(ANSWER_BYTES_MAX, BUNDLE_CHUNK_BYTES);
+    this.#frames = framesOf(stream, { maxDataLength: frameBytesMax, maxBufferSize: 8 * frameBytesMax });
   }
 
   static async open(
@@ -30,12 +34,15 @@ export class PeerStream {
   ): Promise<PeerStream> {
     const connection = bestConnection(host, peer);
     if (connection === undefined) throw new PeerError("not connected");
-    const limited = AbortSignal.any([signal, timeoutSignal(BUNDLE_READ_TIMEOUT_MS)]);
-    const stream = await connection.newStream(BUNDLE_PROTOCOL, { signal: limited, runOnLimitedConnection: true });
+    const openSignal = AbortSignal.any([signal, timeoutSignal(BUNDLE_READ_TIMEOUT_MS)]);
+    const stream = await connection.newStream(BUNDLE_PROTOCOL, { signal: openSignal, runOnLimitedConnection: true });
     return new PeerStream(stream, signal);
   }
 
-  /** `index` also asks for the list of chunk hashes, and `insist` for chunks that the peer would leave to others. */
+  /**
+   * Requests the chunks with the numbers in `wanted`. The reply says which of them follow, and is undefined if it is
+   * malformed. `index` also asks for the index, and `insist` for chunks that the peer would leave to others to send.
+   */
   async ask(
     bundle: Hash,
     wanted: readonly number[],
@@ -47,18 +54,18 @@ export class PeerStream {
     return codec.decode(answer, frame.subarray(), ANSWER_BYTES_MAX);
   }
 
-  /** A chunk may take minutes on a slow link, as long as its bytes keep arriving. */
+  /** Reads the next chunk. It may take minutes on a slow link, as long as its bytes keep arriving. */
   async chunk(onProgress: () => void): Promise<Uint8Array> {
     const stalled = new AbortController();
-    const watch = (): NodeJS.Timeout => setTimeout(() => stalled.abort(), BUNDLE_READ_TIMEOUT_MS);
-    let timer = watch();
+    const startTimer = (): NodeJS.Timeout => setTimeout(() => stalled.abort(), BUNDLE_READ_TIMEOUT_MS);
+    let timer = startTimer();
     let bytes = 0;
     const onBytes = ({ data }: { readonly data: { readonly byteLength: number } }): void => {
       bytes += data.byteLength;
       if (bytes < PROGRESS_BYTES) return;
       bytes = 0;
       clearTimeout(timer);
-      timer = watch();
+      timer = startTimer();
       onProgress();
     };
     this.#stream.addEventListener("message", onBytes);

@@ -1,8 +1,12 @@
-/** Validates a multiaddr without libp2p's parser, which short commands do not load. */
+/**
+ * Validates a multiaddr, which is libp2p's form of an address, such as `/ip4/192.0.2.7/tcp/9000`. It does so without
+ * libp2p's parser, which short commands do not load.
+ */
 import { isIP } from "node:net";
 import { parseNodeId } from "../../../protocol/model/ids.ts";
 import { ADDRESS_CHARACTERS_MAX } from "../network/limits.ts";
 
+/** Captures the address family, the host, the port, and the layers after it. */
 const ENDPOINT = /^\/(ip4|ip6|dns|dns4|dns6)\/([^/]+)\/tcp\/(\d{1,5})(.*?)\/?$/;
 /** What may follow the port, such as `/tls/ws/http-path/nodes`. */
 const LAYERS = /^(?:\/(?:tls|wss?|https?|p2p-circuit|sni\/[\w.-]+|http-path\/[!-.0-~]+|p2p\/\w+))*$/;

@@ -1,4 +1,4 @@
-/** Reads `dikast.yaml` into the texts that flags would give. */
+/** Reads `dikast.yaml`. Each value becomes the text that its command-line flag would have, so one parser reads both. */
 import { readFile } from "node:fs/promises";
 import type { Document } from "yaml";
 import { decodeText, likelyEncoding } from "../../../protocol/model/text.ts";
@@ -22,9 +22,9 @@ const BYTES_MAX = 64 * 1024;
 
 /** Undefined if there is no such file. `keys` are the settings' names. @throws SettingsError */
 export async function readSettingsFile(name: string, keys: readonly string[]): Promise<SettingsFile | undefined> {
-  const found = await statOf(name);
-  if (found === undefined) return undefined;
-  if (found.size > BYTES_MAX) throw new SettingsError(`${name} is too large`);
+  const stats = await statOf(name);
+  if (stats === undefined) return undefined;
+  if (stats.size > BYTES_MAX) throw new SettingsError(`${name} is too large`);
   const { text, guessedEncoding } = decode(name, await readFile(name));
 
   // Loaded only when there is a file, because most commands have none.
@@ -42,6 +42,7 @@ export async function readSettingsFile(name: string, keys: readonly string[]): P
     const parts: unknown[] = Array.isArray(value) ? value : [value];
     if (parts.some((part) => !["string", "number", "boolean"].includes(typeof part)))
       throw new SettingsError(`${name}: ${key} must be text, a number, or a list of them`);
+    // A flag has `on` and `off` for booleans, and commas between the items of a list.
     const converted = parts.map((part) => (part === true ? "on" : part === false ? "off" : part)).join(",");
     values.set(key, { written: [written[key]].flat().join(","), converted });
     if (guessedEncoding !== undefined && /\P{ASCII}/u.test(converted)) {
@@ -61,6 +62,7 @@ function decode(name: string, bytes: Uint8Array): { readonly text: string; reado
   return { text: new TextDecoder(guessedEncoding).decode(bytes), guessedEncoding };
 }
 
+/** The document's keys with their values. `name` is the file's name, for errors. */
 function contentOf(name: string, document: Document): Readonly<Record<string, unknown>> {
   let content: unknown;
   try {

@@ -113,7 +113,9 @@ export interface Setting<T> {
   readonly help: string;
   /** Returns undefined if the text is invalid. */
   readonly read: (text: string) => T | undefined;
+  /** Describes the valid texts, for error messages. */
   readonly expected: string;
+  /** The default. */
   readonly fallback: T;
   /** The default in words, where `fallback` does not speak for itself. */
   readonly fallbackText?: string;
@@ -126,7 +128,7 @@ const splitList = (text: string): readonly string[] =>
     .filter((entry) => entry !== "");
 
 const multiaddrs = (text: string): readonly string[] | undefined => {
-  // Such a node dials others, and is reached through relays.
+  // A node without addresses dials others, and is reached through relays.
   if (text.trim() === "none") return [];
   const addresses = splitList(text);
   return addresses.every(isNodeAddress) ? addresses : undefined;
@@ -148,6 +150,7 @@ function hostAndPort(text: string): HostAndPort | undefined {
   return isHost && isPort(port) ? { host: name ?? ipv6, port: Number(port) } : undefined;
 }
 
+/** Reads a list of multiaddrs, in which `HOST:PORT` may stand for one. */
 function announced(text: string): readonly string[] | undefined {
   const addresses = splitList(text).map((entry) => {
     const endpoint = hostAndPort(entry);
@@ -156,6 +159,7 @@ function announced(text: string): readonly string[] | undefined {
   return multiaddrs(addresses.join());
 }
 
+/** Reads `off`, a port, or an IP address with a port. A name is refused, because the node listens there. */
 function websocketPlace(text: string): HostAndPort | "off" | undefined {
   if (text === "off") return "off";
   const endpoint = isPort(text) ? { host: "0.0.0.0", port: Number(text) } : hostAndPort(text);
@@ -190,6 +194,7 @@ export function webPort(text: string): number | "off" | undefined {
 /** The port of the HTTP API if the setting is just `on`. */
 export const TOOLS_PORT = 9080;
 
+/** Reads where the HTTP API for other tools listens. A bare port means loopback. */
 function toolsAddress(text: string): ToolsAddress | "off" | undefined {
   if (text === "off") return "off";
   if (text === "on") return { address: "127.0.0.1", port: TOOLS_PORT };

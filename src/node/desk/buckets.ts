@@ -1,6 +1,10 @@
 /**
  * Lets two machines that meet find where their maps differ. The keys are spread over buckets, and each bucket has a
  * digest. Only the entries that have changed are hashed again.
+ *
+ * An entry's digest is a hash of its encoding, and a bucket's digest is a hash of its entries' digests. A summary lists
+ * the buckets' digests, so two machines exchange summaries first, and then only the buckets that differ. The journal
+ * says which keys have changed, and its revision counts the changes.
  */
 import { hash } from "node:crypto";
 import { codec, type Hash } from "../../../protocol/model/index.ts";
@@ -15,10 +19,10 @@ export const bucketShape = codec.integer(0, BUCKETS - 1);
 /** For each bucket that is not empty, its number in one byte and then its digest. */
 export const summaryShape = codec.bytes(BUCKETS * (1 + DIGEST_BYTES));
 
-/** By bucket, in hex. */
+/** The digest of each bucket that is not empty, in hex. */
 export type Digests = ReadonlyMap<number, string>;
 
-/** FNV-1a, folded to one byte. */
+/** The key's FNV-1a hash, folded to one byte. */
 export function bucketOf(key: string): number {
   let state = 0x811c9dc5;
   for (let index = 0; index < key.length; index += 1) state = Math.imul(state ^ key.charCodeAt(index), 0x01000193);
@@ -33,6 +37,7 @@ export function bucketDigestOf(entryDigests: Iterable<string>): string {
   return digestOf([...entryDigests].sort().join(""));
 }
 
+/** Parses a summary. */
 export function digestsIn(summary: Uint8Array): Digests {
   const digests = new Map<number, string>();
   for (let at = 0; at + DIGEST_BYTES < summary.length; at += 1 + DIGEST_BYTES)
@@ -40,7 +45,7 @@ export function digestsIn(summary: Uint8Array): Digests {
   return digests;
 }
 
-/** The buckets of `offered` that `held` lacks or has otherwise, in ascending order. */
+/** The buckets of `offered` that `held` lacks or has with another digest, in ascending order. */
 export function differingBuckets(offered: Digests, held: Digests): number[] {
   return [...offered.keys()].filter((bucket) => held.get(bucket) !== offered.get(bucket)).sort((a, b) => a - b);
 }
@@ -51,6 +56,7 @@ export class Buckets {
   /** The digest of each entry, by bucket and key. */
   readonly #entries = new Map<number, Map<string, string>>();
   readonly #digests = new Map<number, string>();
+  /** The journal's revision up to which the digests are current. */
   #revision = 0;
 
   /** `bytesOf` encodes the current entry of a key that the journal names. */
@@ -74,12 +80,13 @@ export class Buckets {
   }
 
   keysIn(bucket: number): Iterable<string> {
+    // This brings `#entries` up to date.
     this.digests();
     return this.#entries.get(bucket)?.keys() ?? [];
   }
 
   summary(): Uint8Array {
-    const sorted = [...this.digests()].sort(([one], [other]) => one - other);
+    const sorted = [...this.digests()].sort(([a], [b]) => a - b);
     return Buffer.from(sorted.map(([bucket, digest]) => bucket.toString(16).padStart(2, "0") + digest).join(""), "hex");
   }
 

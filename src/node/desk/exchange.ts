@@ -1,4 +1,13 @@
-/** `/dikast/desk/1`: one of the organizer's machines asks another for the changes of a map. */
+/**
+ * `/dikast/desk/1`: one of the organizer's machines asks another for the changes of a map.
+ *
+ * - There are two such maps, in which the last writer wins (LWW). `desk` is the organizers' private store, with logins
+ *   and marks. `online` says which contestants in browsers are online at a machine.
+ * - A map's revision counts its changes. It begins again at each start of the process, and the `run` is a random id
+ *   that tells these starts apart.
+ * - The keys are spread over buckets. A summary has a digest of each, and so shows where two maps differ.
+ * - A reply is a page of changed entries, oldest first.
+ */
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
 import type { Libp2pHost } from "../network/host.ts";
 import { bestConnection } from "../network/paths.ts";
@@ -16,6 +25,7 @@ const request = codec.struct({
   map: codec.oneOf(["desk", "online"]),
   /** The run of the map that `after` refers to. Any other run answers from its beginning. */
   run,
+  /** The revision up to which the client has the changes. */
   after: revision,
   /** The client's buckets, until it has caught up with this run. Entries in equal buckets are left out. */
   summary: codec.nullable(summaryShape),
@@ -23,14 +33,15 @@ const request = codec.struct({
 type Request = codec.ShapeOf<typeof request>;
 export type MapName = Request["map"];
 
+/** `until` is the `after` of the next request. `isCut` says that more changes follow. */
 const page = codec.struct({ run, until: revision, entries: lwwEntriesShape, isCut: codec.boolean });
 export type Page = codec.ShapeOf<typeof page>;
 
 const PROTOCOL = { name: "/dikast/desk/1", request, requestBytesMax: 8 * 1024, timeoutMs: 10_000 };
 
 /**
- * `mapFor` returns undefined unless the client speaks for the contest. `onAsked` hears the revision up to which the
- * client has the map.
+ * `mapFor` returns undefined unless the client is one of the organizer's machines. `onAsked` hears the revision up to
+ * which the client has the map.
  */
 export async function serveChanges(
   host: Libp2pHost,
@@ -54,8 +65,9 @@ function pageOf(map: LwwMap, asked: Request, client: NodeId): Page {
   const entries: LwwEntry[] = [];
   let bytes = 0;
   for (const { key, revision: until, source } of map.changesSince(isSameRun ? asked.after : 0)) {
-    const hasIt = differing === null ? source === client : !differing.has(bucketOf(key));
-    if (hasIt) continue;
+    // With a summary, the client has what is in equal buckets. Without one, it has what it has sent here itself.
+    const clientHasEntry = differing === null ? source === client : !differing.has(bucketOf(key));
+    if (clientHasEntry) continue;
     entries.push(map.get(key) as LwwEntry);
     bytes += map.bytesOf(key).length;
     if (bytes >= PAGE_BYTES) return { run: map.run, until, entries, isCut: true };

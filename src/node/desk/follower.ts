@@ -1,4 +1,8 @@
-/** Keeps a map up to date with that of one other machine. */
+/**
+ * Keeps a map up to date with that of one other machine of the organizer, by fetching pages of its changes. The map is
+ * either the desk, which is the organizers' private store, or says which guests (contestants in browsers) are online
+ * there. In both, the last writer wins (LWW).
+ */
 import type { ContestId, Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { Libp2pHost } from "../network/host.ts";
 import { requestSharedNotes, requestSharedNotesDigest } from "../sages/index.ts";
@@ -18,8 +22,11 @@ export class Follower {
   readonly #followed: Followed;
   readonly #name: MapName;
   #map: LwwMap;
+  /** Identifies the peer's process, whose revisions begin again at a restart. Empty before the first page. */
   #run = "";
+  /** The peer's revision up to which its changes are merged here. */
   #after = 0;
+  /** Until it is true, requests carry a summary of this map, so that the peer leaves out what is equal. */
   #hasCaughtUp = false;
   /** The digest of the whole desk that a machine of an earlier release has last sent. */
   #wholeDigest: Hash | undefined;
@@ -40,8 +47,8 @@ export class Follower {
     const { host, contest, peer } = this.#followed;
     for (let pages = 0; pages < PAGES_MAX; pages += 1) {
       const summary = this.#hasCaughtUp ? null : this.#map.buckets.summary();
-      const asked = { contest, map: this.#name, run: this.#run, after: this.#after, summary };
-      const page = await requestChanges(host, peer, asked);
+      const request = { contest, map: this.#name, run: this.#run, after: this.#after, summary };
+      const page = await requestChanges(host, peer, request);
       if (page === "unsupported") return this.#name === "desk" && (await this.#fetchWhole());
       if (page === undefined) return false;
 
@@ -50,6 +57,7 @@ export class Follower {
         [this.#map, this.#run, this.#hasCaughtUp] = [LwwMap.unstored(), "", false];
         continue;
       }
+      // A cut page is followed by more. It undoes having caught up only if the peer has restarted.
       await this.#map.merge(page.entries, peer);
       this.#hasCaughtUp = !page.isCut || (this.#hasCaughtUp && page.run === this.#run);
       [this.#run, this.#after] = [page.run, page.until];
@@ -58,6 +66,7 @@ export class Follower {
     return true;
   }
 
+  /** Releases up to 0.10.0 send only the whole desk, so it is fetched whenever its digest has changed. */
   async #fetchWhole(): Promise<boolean> {
     const { host, contest, peer } = this.#followed;
     const digest = await requestSharedNotesDigest(host, contest, peer);

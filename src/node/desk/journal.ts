@@ -1,4 +1,6 @@
-/** Which keys of a map have changed since some moment. It has one line for each key, however often that changes. */
+/**
+ * Says which keys of a map have changed since some revision. It names each key once, however often that has changed.
+ */
 
 export interface Change {
   readonly key: string;
@@ -9,6 +11,7 @@ export interface Change {
 }
 
 export class Journal {
+  /** The last change of each key. */
   readonly #latest = new Map<string, Change>();
   /** In order. A change that is no longer its key's latest stays until the list has doubled. */
   #changes: Change[] = [];
@@ -28,6 +31,7 @@ export class Journal {
 
   /** The latest change of each key that has changed after this revision, oldest first. */
   *since(revision: number): Generator<Change> {
+    // A binary search finds the first change after the revision.
     const changes = this.#changes;
     let [low, high] = [0, changes.length];
     while (low < high) {

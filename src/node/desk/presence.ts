@@ -1,4 +1,7 @@
-/** Which guests are online at the organizer's machines. It is never stored, and only arrivals and departures travel. */
+/**
+ * Which guests (contestants in browsers) are online at the organizer's machines. Each machine writes its own guests
+ * into a last-writer-wins map, which the others follow. It is never stored, and only arrivals and departures travel.
+ */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
@@ -6,6 +9,7 @@ import { LwwMap } from "./lww-map.ts";
 
 /** A guest counts as online for this long after her last request, or after her last page was closed. */
 const ONLINE_MS = 120_000;
+/** The value of an online guest's entry. After she has left, it is empty. */
 const ONLINE = "1";
 
 export class Presence {
@@ -13,6 +17,7 @@ export class Presence {
   readonly #here = LwwMap.unstored();
   /** The last request of each guest who is online, oldest first. */
   readonly #seenAtMs = new Map<NodeId, number>();
+  /** How many pages each guest has open. */
   readonly #openPages = new Map<NodeId, number>();
   readonly #elsewhere: () => readonly LwwMap[];
 
@@ -21,8 +26,9 @@ export class Presence {
     this.#elsewhere = elsewhere;
   }
 
-  /** Only registered guests may be noted, which bounds the list. */
+  /** Records a request of the guest. Only registered guests may be noted, which bounds the list. */
   note(guest: NodeId): void {
+    // Deleting her first moves her to the end of the order.
     if (!this.#seenAtMs.delete(guest)) this.#set(guest, ONLINE);
     this.#seenAtMs.set(guest, monotonicTime());
   }
@@ -34,12 +40,13 @@ export class Presence {
     return () => {
       if (!isOpen) return;
       isOpen = false;
-      const left = (this.#openPages.get(guest) ?? 1) - 1;
-      if (left === 0) this.#openPages.delete(guest);
-      else this.#openPages.set(guest, left);
+      const stillOpen = (this.#openPages.get(guest) ?? 1) - 1;
+      if (stillOpen === 0) this.#openPages.delete(guest);
+      else this.#openPages.set(guest, stillOpen);
     };
   }
 
+  /** This machine's map. Reading it marks as gone those who have been silent for too long and have no page open. */
   get here(): LwwMap {
     const since = monotonicTime() - ONLINE_MS;
     for (const [guest, atMs] of this.#seenAtMs) {

@@ -1,4 +1,14 @@
-/** The escrow as a node without the recovery key stores it. */
+/**
+ * The escrow as a node without the recovery key stores it. The escrow is the contest's keys and logins, encrypted with
+ * the organizer's recovery key, so that she can recover the contest from any node.
+ *
+ * - It consists of records, each with a slot (its opaque name), a version and a `box` (its encrypted bytes). `keyId`
+ *   names the key that opens them.
+ * - The records are spread over buckets, whose digests show where two copies differ.
+ * - A whole copy is the same in one box, as releases up to 0.10.0 deliver it.
+ * - The copy comes from a sage (an organizer's node) or its standby. Neighbours, which are other nodes, can supply
+ *   parts of it.
+ */
 import type { Connection } from "@libp2p/interface";
 import Mutex from "p-mutex";
 import { codec, equalBytes, type Hash, hashOf, type StoreWrite } from "../../../protocol/model/index.ts";
@@ -8,6 +18,7 @@ import { readFromNeighbour } from "./neighbours.ts";
 import { readBuckets, requestSummary } from "./record-exchange.ts";
 import { bytesOf, COPY_BYTES_MAX, type EscrowRecord, RECORD_BYTES_MAX, Records, recordShape } from "./records.ts";
 
+/** The keys in the store: of the whole copy, of the key's id, and of the records. */
 const BOX = "box";
 const KEY_ID = "key";
 const RECORD_PREFIX = "record/";
@@ -65,7 +76,10 @@ export class HeldCopy {
     });
   }
 
-  /** Fetches what the sage has otherwise, and stores all of it or nothing. */
+  /**
+   * Fetches the buckets in which the sage's copy differs, and stores all of them or nothing. Returns whether it has
+   * stored them. `mergedBox` is the digest of a whole copy that the sage has merged, and that can therefore go.
+   */
   async pull(sage: Connection, neighbours: readonly Connection[], mergedBox: Hash | null): Promise<boolean> {
     if (this.#isPulling) return false;
     this.#isPulling = true;
@@ -73,11 +87,12 @@ export class HeldCopy {
       const offered = await requestSummary(sage);
       if (typeof offered !== "object" || offered.keyId === null) return false;
       const { keyId, digests } = offered;
-      const held = this.#records?.keyId === keyId ? this.#records.buckets.digests() : new Map<number, string>();
-      const wanted = differingBuckets(digests, held);
+      const heldDigests = this.#records?.keyId === keyId ? this.#records.buckets.digests() : new Map<number, string>();
+      const differing = differingBuckets(digests, heldDigests);
 
-      const pages = await readFromNeighbour(neighbours, keyId, wanted, digests);
-      const buckets = wanted.filter((bucket) => !pages.has(bucket));
+      // Neighbours are asked first, to spare the sage. It sends the buckets that they have not delivered.
+      const pages = await readFromNeighbour(neighbours, keyId, differing, digests);
+      const buckets = differing.filter((bucket) => !pages.has(bucket));
       const fetched = [...pages.values()];
       let bytes = 0;
       const isComplete = await readBuckets(sage, { keyId, buckets, isBulk: neighbours.length > 0 }, (records) => {
@@ -92,6 +107,7 @@ export class HeldCopy {
     }
   }
 
+  /** Stores the records that are newer, in one write. Memory changes only once that is durable. */
   async #keep(keyId: Hash, records: readonly EscrowRecord[], mergedBox: Hash | null): Promise<void> {
     const before = this.#records;
     const kept = before?.keyId === keyId ? before : new Records(keyId);
@@ -115,7 +131,7 @@ export class HeldCopy {
 }
 
 /** A standby that is a moment behind must not take back a password that the sage has just reset. */
-function replaces(record: EscrowRecord, held: EscrowRecord | undefined): boolean {
-  if (held === undefined || record.version > held.version) return true;
-  return record.version === held.version && !equalBytes(record.box, held.box);
+function replaces(record: EscrowRecord, heldDigests: EscrowRecord | undefined): boolean {
+  if (heldDigests === undefined || record.version > heldDigests.version) return true;
+  return record.version === heldDigests.version && !equalBytes(record.box, heldDigests.box);
 }

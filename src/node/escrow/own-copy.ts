@@ -1,4 +1,13 @@
-/** The escrow on a machine that has the recovery key. It is made from the desk, and is not stored. */
+/**
+ * The escrow on a machine that has the recovery key. The escrow is the contest's secrets, encrypted with that key and
+ * handed to every node, so that the organizer can recover the contest from any of them. This copy is made from the desk
+ * (the organizers' private map), and is not stored.
+ *
+ * - A note is an entry of the desk, such as a login. The head has everything else, such as the problems' keys.
+ * - Sealing encrypts each of them into a record. The records are spread over buckets, whose digests show where two
+ *   copies differ.
+ * - A whole copy is the same in one encrypted `box`, for releases up to 0.10.0.
+ */
 import { setImmediate } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
 import Mutex from "p-mutex";
@@ -18,6 +27,7 @@ import { type EscrowRecord, Records } from "./records.ts";
 const LEFT_OUT = /^(?:balloon|print|pages\/|jury-(?:host|link)\/|mail\/password$)/;
 /** Encrypting this many notes does not stall the node noticeably. */
 const SEALED_AT_ONCE = 200;
+/** Beyond this, the remembered digests are forgotten, which only costs fetching something again. */
 const MERGED_MAX = 100_000;
 /** Releases up to 0.10.0 take no more. */
 const WHOLE_NOTES_MAX = 100_000;
@@ -34,9 +44,12 @@ export class OwnCopy {
   /** The digests of the buckets and whole copies whose notes this machine already has. */
   readonly #merged = new Set<string>();
   #head: EscrowHead;
+  /** The desk's revision up to which the notes are sealed. */
   #deskRevision = 0;
+  /** The last whole copy, and the records' revision at which it was made. */
   #whole: { readonly revision: number; readonly copy: WholeCopy | undefined } | undefined;
 
+  /** `secret` is the recovery key. */
   constructor(secret: Uint8Array, head: EscrowHead, desk: LwwMap) {
     this.#secret = secret;
     this.#desk = desk;
@@ -55,13 +68,13 @@ export class OwnCopy {
   async update(): Promise<void> {
     await this.#sealLock.withLock(async () => {
       if (this.#deskRevision === this.#desk.revision) return;
-      while (!this.#sealSome()) await setImmediate();
+      while (!this.#sealBatch()) await setImmediate();
       for (const digest of this.records.buckets.digests().values()) this.#remember(digest);
     });
   }
 
-  /** Returns whether that was all. */
-  #sealSome(): boolean {
+  /** Seals the next few changed notes. Returns true if none is left. */
+  #sealBatch(): boolean {
     let count = 0;
     for (const { key, revision, source } of this.#desk.changesSince(this.#deskRevision)) {
       this.#deskRevision = revision;
@@ -94,6 +107,7 @@ export class OwnCopy {
     return notes !== undefined;
   }
 
+  /** Merges the notes of a whole copy. Returns false if it does not open. */
   async mergeBox(box: Uint8Array): Promise<boolean> {
     const contents = openEscrow(this.#secret, box);
     if (contents === undefined) return false;
@@ -104,8 +118,8 @@ export class OwnCopy {
 
   /** Takes whatever is newer in a peer's copy. */
   async mergeFrom(peer: Connection, id: NodeId, { keyId, digests, box }: Summary): Promise<Merge> {
-    const ofBox = box === null ? "merged" : await this.mergeWholeFrom(peer, box);
-    if (ofBox === "unanswered" || keyId !== this.records.keyId) return ofBox;
+    const wholeOutcome = box === null ? "merged" : await this.mergeWholeFrom(peer, box);
+    if (wholeOutcome === "unanswered" || keyId !== this.records.keyId) return wholeOutcome;
 
     const differing = differingBuckets(digests, this.records.buckets.digests());
     const buckets = differing.filter((bucket) => !this.#merged.has(digests.get(bucket) as string));
@@ -114,8 +128,9 @@ export class OwnCopy {
       isReadable = await this.mergeRecords(records, id);
       return isReadable;
     });
+
     if (!isReadable) return "unreadable";
-    return isComplete ? ofBox : "unanswered";
+    return isComplete ? wholeOutcome : "unanswered";
   }
 
   async mergeWholeFrom(peer: Connection, digest: Hash): Promise<Merge> {

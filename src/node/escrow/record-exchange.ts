@@ -1,6 +1,13 @@
 /**
- * `/dikast/escrow/2`, which moves single records and buckets of them. Requests name no contest, because a machine that
- * has only the recovery key knows none.
+ * `/dikast/escrow/2`, which moves the escrow between nodes. The escrow is the contest's keys and logins, encrypted with
+ * the organizer's recovery key and stored on every node.
+ *
+ * It consists of records, and `keyId` names the key that opens them. The records are spread over buckets. A summary has
+ * each bucket's digest, so it shows where two copies differ. The organizer's machine pushes a few changed records, or
+ * asks a node to pull the buckets that differ. A whole copy is the escrow in one `box`, as releases up to 0.10.0 have
+ * it.
+ *
+ * Requests name no contest, because a machine that has only the recovery key knows none.
  */
 import type { Connection } from "@libp2p/interface";
 import {
@@ -34,7 +41,10 @@ const request = codec.union(
     isBulk: codec.boolean,
   }),
   codec.struct({ type: codec.literal("push"), keyId: codec.hash, records: recordsShape }),
-  /** Asks a node to fetch the buckets that differ. The client has merged the whole copy with the digest `mergedBox`. */
+  /**
+   * Asks a node to fetch the buckets that differ; with `isShared`, from its neighbours first. The client has merged the
+   * whole copy with the digest `mergedBox`.
+   */
   codec.struct({ type: codec.literal("pull"), isShared: codec.boolean, mergedBox: codec.nullable(codec.hash) }),
 );
 type Request = codec.ShapeOf<typeof request>;
@@ -49,9 +59,11 @@ const PROTOCOL = {
 };
 
 const keyId = codec.nullable(codec.hash);
+/** The contest's signed rules, and the signed transfers of its organizer's authority. */
 const contest = codec.struct({ manifest: signedMessage, chain: codec.list(signedMessage, AUTHORITIES_MAX) });
 export type SignedContest = codec.ShapeOf<typeof contest>;
 const summary = codec.struct({ keyId, buckets: summaryShape, box: codec.nullable(codec.hash) });
+/** `buckets` says how many of the requested buckets the page covers, counted from the first. */
 const page = codec.struct({ buckets: codec.integer(1, BUCKETS), records: recordsShape });
 
 export interface Summary {
@@ -62,6 +74,7 @@ export interface Summary {
   readonly box: Hash | null;
 }
 
+/** The node's side of the requests that it serves. */
 export interface RecordSource {
   contest(): SignedContest | undefined;
   records(): Promise<Records | undefined>;
@@ -81,20 +94,20 @@ export async function serveRecords(host: Libp2pHost, source: RecordSource): Prom
       return signed && codec.encode(contest, signed);
     }
 
-    const held = await source.records();
-    if (asked.type === "key") return codec.encode(keyId, held?.keyId ?? null);
+    const copy = await source.records();
+    if (asked.type === "key") return codec.encode(keyId, copy?.keyId ?? null);
     if (asked.type === "read")
-      return held?.keyId === asked.keyId ? codec.encode(page, pageOf(held, asked.buckets)) : undefined;
-    const buckets = held?.buckets.summary() ?? new Uint8Array();
-    return codec.encode(summary, { keyId: held?.keyId ?? null, buckets, box: source.storedBoxDigest() });
+      return copy?.keyId === asked.keyId ? codec.encode(page, pageOf(copy, asked.buckets)) : undefined;
+    const buckets = copy?.buckets.summary() ?? new Uint8Array();
+    return codec.encode(summary, { keyId: copy?.keyId ?? null, buckets, box: source.storedBoxDigest() });
   });
 }
 
-function pageOf(held: Records, wanted: readonly number[]): codec.ShapeOf<typeof page> {
+function pageOf(copy: Records, requestedBuckets: readonly number[]): codec.ShapeOf<typeof page> {
   const buckets: (readonly EscrowRecord[])[] = [];
   let bytes = 0;
-  for (const bucket of wanted) {
-    const records = held.in(bucket);
+  for (const bucket of requestedBuckets) {
+    const records = copy.in(bucket);
     buckets.push(records);
     bytes += bytesOf(records);
     if (bytes >= PAGE_BYTES) break;

@@ -1,6 +1,10 @@
 /**
- * A copy of the escrow as nodes hold it: one encrypted record for each note of the desk, and one for everything else.
- * A node can replace a record with a newer version of it, but cannot tell what it is about.
+ * A copy of the escrow, from which the organizer can recover a contest, as nodes hold it. It has one encrypted record
+ * for each entry of the desk (the organizers' private map), and one, the head, for everything else. A node can replace
+ * a record with a newer version of it, but cannot tell what it is about.
+ *
+ * The journal says which records have changed. Buckets group the records, and their digests show where two copies
+ * differ.
  */
 import { codec, type Hash } from "../../../protocol/model/index.ts";
 import { Buckets } from "../desk/buckets.ts";
@@ -11,17 +15,20 @@ import { LWW_ENTRIES_MAX } from "../desk/lww-map.ts";
 export const RECORD_BYTES_MAX = 9 * 1024 * 1024;
 /** What a full desk takes, with a margin. */
 export const COPY_BYTES_MAX = 256 * 1024 * 1024;
+/** An upper bound for a record's slot, version and framing. */
 const OVERHEAD_BYTES = 64;
 
 export const recordShape = codec.struct({
+  /** The record's name, which reveals nothing about the entry's key. */
   slot: codec.text(32, /^[0-9a-f]{32}$/),
   version: codec.integer(0, Number.MAX_SAFE_INTEGER),
+  /** The encrypted content. */
   box: codec.bytes(RECORD_BYTES_MAX),
 });
 export type EscrowRecord = codec.ShapeOf<typeof recordShape>;
 export const recordsShape = codec.list(recordShape, LWW_ENTRIES_MAX + 1);
 
-/** At least what they take in a message. */
+/** An upper bound for what the records take in a message. */
 export function bytesOf(records: readonly EscrowRecord[]): number {
   return records.reduce((sum, { box }) => sum + box.length + OVERHEAD_BYTES, 0);
 }

@@ -1,4 +1,10 @@
-/** Reads a node's whole escrow with the recovery key. */
+/**
+ * Reads a node's escrow with the recovery key (`secret`). The escrow is the contest's secrets, which every node stores
+ * encrypted. Its notes are the entries of the desk (the organizers' private map), and its head is everything else.
+ *
+ * A node holds it as single records, which are read in groups called buckets, or whole, in one `box`, as releases up to
+ * 0.10.0 deliver it. It may have both forms, and its summary says which.
+ */
 import type { Connection } from "@libp2p/interface";
 import { contestIdOf } from "../../../protocol/model/index.ts";
 import type { LwwEntry } from "../desk/index.ts";
@@ -20,14 +26,14 @@ export async function readEscrow(peer: Connection, secret: Uint8Array): Promise<
 
   // In a contest with machines of earlier releases, either form may have the newest notes.
   const whole = summary.box === null ? undefined : await readWhole(peer, secret);
-  const signed = await requestContest(peer);
-  if (signed === undefined) return undefined;
-  const key = new RecordKey(secret, contestIdOf(signed.manifest));
+  const signedContest = await requestContest(peer);
+  if (signedContest === undefined) return undefined;
+  const key = new RecordKey(secret, contestIdOf(signedContest.manifest));
   if (summary.keyId !== key.id) return whole;
 
   const contents = await readRecords(peer, key, summary);
   const notes = [...(whole?.contents.notes ?? []), ...(contents?.notes ?? [])];
-  return contents && { ...signed, contents: { ...contents, notes } };
+  return contents && { ...signedContest, contents: { ...contents, notes } };
 }
 
 async function readWhole(peer: Connection, secret: Uint8Array): Promise<OpenedEscrow | undefined> {
@@ -36,6 +42,7 @@ async function readWhole(peer: Connection, secret: Uint8Array): Promise<OpenedEs
   return copy && contents && { manifest: copy.manifest, chain: copy.chain, contents };
 }
 
+/** Undefined unless every bucket arrives and opens, and the head is among the records. */
 async function readRecords(peer: Connection, key: RecordKey, summary: Summary): Promise<EscrowContents | undefined> {
   const pages: (readonly LwwEntry[])[] = [];
   let head: EscrowHead | undefined;

@@ -1,4 +1,7 @@
-/** The links that decline announcements. A link has its address encrypted, so that no web server's log shows it. */
+/**
+ * The unsubscribe links, with which a recipient declines the organizer's announcements. A link's token is her language
+ * and her email address, encrypted so that no web server's log shows them.
+ */
 import { decryptDeterministic, encryptDeterministic } from "../../../protocol/model/secrecy.ts";
 
 export interface Subscriber {

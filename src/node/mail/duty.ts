@@ -1,4 +1,10 @@
-/** Which of the organizer's machines sends a message, and how far it may be ahead of the others. */
+/**
+ * Decides which of the organizer's machines sends a queued email. They all have the queue, because it is on the desk
+ * (their shared private map, whose revision counts its changes).
+ *
+ * A message's owner is the machine that has queued it. If the owner is gone, another machine takes over, and repeats
+ * the messages of which it has not heard. So a sender may be only a few messages ahead of what the others know.
+ */
 import { currentTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 
@@ -10,7 +16,7 @@ export interface DutyOptions {
   readonly sharedRevision: () => number;
 }
 
-/** A restart takes less, and so needs no takeover. */
+/** A machine that has not been seen for this long counts as gone. A restart takes less, and so needs no takeover. */
 export const ABSENCE_MS = 60_000;
 /** A machine that has been off or asleep needs this long to hear what the others have sent for it. */
 export const SETTLING_MS = 15_000;
@@ -23,6 +29,7 @@ export class Duty {
   /** The desk's revisions after the last attempts. */
   #attempts: readonly number[] = [];
   #organizers: readonly NodeId[] = [];
+  /** When this machine started, or last woke from sleep. */
   #awakeSince = 0;
   #lookedAt = 0;
 
@@ -58,12 +65,13 @@ export class Duty {
     this.#attempts = [...this.#attempts, revision].slice(-UNSHARED_MAX);
   }
 
-  /** Whether another message may go out. */
+  /** Whether the other machines have heard of enough of the last attempts for another message to go out. */
   isShared(): boolean {
     const [oldest = 0] = this.#attempts;
     return this.#attempts.length < UNSHARED_MAX || oldest <= this.#options.sharedRevision();
   }
 
+  /** A long gap since the last `look` means that the machine has slept, or that its clock was set. */
   #isAwake(now: number): boolean {
     return Math.abs(now - this.#lookedAt) < ABSENCE_MS / 2;
   }

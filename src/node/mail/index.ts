@@ -1,5 +1,6 @@
 /**
- * Mail from the organizer to her contestants (docs/guides/mail.md). The queue is on the desk, so a standby has it too.
+ * Mail from the organizer to her contestants (docs/guides/mail.md). The queue is on the desk, the private map that all
+ * of her machines share, so another machine can continue it.
  *
  * ```ts
  * await mail.configure({ server: "smtp.example.org:587", from: "cup@example.org", username, password });

@@ -1,4 +1,11 @@
-/** A contest's mail on one of the organizer's machines: the server, and the queue that is sent through it. */
+/**
+ * A contest's mail on one of the organizer's machines: the server, and the queue that is sent through it.
+ *
+ * - Both are kept on the desk, the private map that the organizer's machines share. The duty says which of them sends.
+ * - A mailing goes to many teams: their logins, their results, or an announcement.
+ * - A single message goes to one address, such as a link that resets a password.
+ * - An open item is something that the organizer is asked to look into, such as a refused message.
+ */
 import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { currentTime, setInterval } from "../../../system/clock/index.ts";
@@ -28,7 +35,9 @@ export interface MailOptions extends DutyOptions {
 export type MailingRequest = Pick<Mailing, "id" | "kind" | "subject" | "text" | "language" | "teams">;
 
 const SERVER_KEY = "mail/server";
-/** The escrow leaves this entry out. */
+/**
+ * The password has an entry of its own, so that the escrow (the desk's encrypted copy on every node) can leave it out.
+ */
 const PASSWORD_KEY = "mail/password";
 /** Encrypts the addresses in the links that decline announcements. */
 const SECRET_KEY = "mail/secret";
@@ -47,9 +56,12 @@ export class Mail {
   readonly #options: MailOptions;
   readonly #duty: Duty;
   readonly #sender: Sender;
+  /** The last parsed settings, and the stored text that they came from. */
   #settings: { readonly stored: string; readonly parsed: CheckedSettings | undefined } | undefined;
-  #tests = 0;
+  /** How many test messages are under way. */
+  #testsUnderWay = 0;
   #timer: NodeJS.Timeout | undefined;
+  /** Set while mail is on. It ends the close following of the other machines' desks. */
   #unwatch: (() => void) | undefined;
 
   constructor(options: MailOptions) {
@@ -106,7 +118,7 @@ export class Mail {
 
   /** Whether a reply of the mail server is awaited. */
   get isSending(): boolean {
-    return this.#sender.isSending || this.#tests > 0;
+    return this.#sender.isSending || this.#testsUnderWay > 0;
   }
 
   get hasWork(): boolean {
@@ -174,9 +186,9 @@ export class Mail {
 
     const client = new (await import("./smtp.ts")).SmtpClient(checked);
     const id = randomBytes(16).toString("hex");
-    this.#tests += 1;
+    this.#testsUnderWay += 1;
     const outcome = await client.send({ to, ...testMessage(contest, checked), id }, contest);
-    this.#tests -= 1;
+    this.#testsUnderWay -= 1;
     client.quit();
     if (outcome.type === "accepted") return to;
     throw new TeamError(
@@ -185,7 +197,10 @@ export class Mail {
     );
   }
 
-  /** Changes nothing. @throws TeamError unless the mailing could start now */
+  /**
+   * Returns the mailing that the request would start, with its first message. Changes nothing.
+   * @throws TeamError unless the mailing could start now
+   */
   plan(
     request: MailingRequest,
   ): Pick<Audience, "declined"> & { mailing: Mailing; sample: NonNullable<Audience["sample"]> } {
@@ -215,6 +230,7 @@ export class Mail {
     };
     const { recipients, declined, sample } = this.mailings.audienceOf({ ...draft, recipients: 0 });
     const mailing = { ...draft, recipients };
+    // The mailing must fit into one entry of the desk, even after it is cancelled.
     if (JSON.stringify({ ...mailing, isCancelled: true }).length > VALUE_CHARACTERS_MAX)
       throw notReady("shorten the text, or choose fewer teams");
     if (sample !== undefined) return { mailing, declined, sample };
@@ -238,6 +254,7 @@ export class Mail {
     const { queue } = this;
     const [slots, now] = [queue.freeSlots(), currentTime()];
     const answered = action === "retry" ? keys.slice(0, Math.max(0, RETRIES_MAX - queue.retries.size)) : keys;
+    // Null clears the failure's entry. Only a mailing's failure has an item that can be queued again.
     const changes = answered.flatMap((key): Changes => {
       const content = action === "retry" ? queue.failures.get(key)?.item : undefined;
       const waiting = content && { content, owner: this.#options.self, queuedAt: now, dueAt: now, attempts: 0 };
@@ -276,6 +293,7 @@ export class Mail {
     return Buffer.from(this.#options.desk.get(SECRET_KEY)?.value ?? "", "hex");
   }
 
+  /** Sends what is due, unless mail is stopped or off. It runs every second, and after each change. */
   #look(): void {
     if (this.#timer === undefined) return;
     if (!this.isOn) {

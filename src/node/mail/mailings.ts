@@ -1,4 +1,10 @@
-/** Who gets a mailing, and what each message says. Both are read from the roster and the log when it is sent. */
+/**
+ * Who gets a mailing, and what each message says. Both are read from the roster and the log when it is sent.
+ *
+ * A mailing sends logins, results or an announcement to many teams. It reaches their addresses in a fixed order. A
+ * `position` is a text that sorts in that order, a `Place` is a position with its team, and `after` is the position of
+ * the last recipient who has been tried. The `store` has the teams' records.
+ */
 import { formatPenalty, overallRankOf, placeOfTeam, rankedRow, type Ranking } from "../../../protocol/contest/index.ts";
 import { formatPoints } from "../../../protocol/model/format.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
@@ -15,7 +21,9 @@ import { textsIn } from "./texts/index.ts";
 export interface MailingsOptions {
   readonly machine: NodeMachine;
   readonly store: TeamStore;
+  /** The contest's link, if this machine serves one. */
   readonly link: () => string | undefined;
+  /** The key that encrypts the addresses in unsubscribe links. */
   readonly secret: () => Uint8Array;
 }
 
@@ -29,12 +37,14 @@ export interface Audience {
 
 export class Mailings implements MailingSource {
   readonly #options: MailingsOptions;
+  /** The next places of the mailing that was last asked for. Finding them takes a pass over all teams. */
   #batch: { readonly mailing: string; readonly after: string; readonly places: readonly Place[] } | undefined;
 
   constructor(options: MailingsOptions) {
     this.#options = options;
   }
 
+  /** Whether the mailing must wait, as results do until they are final and public. */
   isHeld({ kind }: Pick<Mailing, "kind">): boolean {
     return kind === "results" && this.#finalRanking() === undefined;
   }
@@ -53,6 +63,7 @@ export class Mailings implements MailingSource {
     return { recipients, declined, sample };
   }
 
+  /** The next recipient who is to get the mailing. Undefined after the last one. */
   next(mailing: Mailing, after: string): MailingItem | undefined {
     let cursor = after;
     for (
@@ -86,6 +97,7 @@ export class Mailings implements MailingSource {
     return this.#concerns(mailing, recipient.record) ? recipient : undefined;
   }
 
+  /** Whether the team gets this kind of mailing. Logins go only to teams whose login the organizers have made. */
   #concerns({ kind }: Mailing, { id, login, isErased }: TeamRecord): boolean {
     if (isErased === true || login?.issue === RETIRED) return false;
     if (kind === "logins") return login !== null && login.isSelfMade !== true;
@@ -151,6 +163,7 @@ function resultLines(ranking: Ranking, { id }: TeamRecord, language: string): re
     rules === "icpc"
       ? [`${texts.solved}: ${row.solved}`, `${texts.penalty}: ${formatPenalty(row)}`]
       : [`${texts.points}: ${formatPoints(row.pointsMicros, language, scorePrecision)}`];
+  // An unofficial team has no rank. A team in a division gets its rank there, and its overall rank.
   if (row.rank === 0) return [...score, texts.unofficial];
   if (!row.division) return [`${texts.rank}: ${row.rank}`, ...score];
   return [`${texts.rankIn(row.division)}: ${row.rank}`, `${texts.rank}: ${overallRankOf(ranking, unranked)}`, ...score];

@@ -52,7 +52,10 @@ function unavailable(text: string): Refusal {
   return { type: "unavailable", reason: reasonIn(text) };
 }
 
-/** Servers quote the recipient, and a reason is shown in open items, which reach exports and the log file. */
+/**
+ * Makes one short line without addresses. Servers quote the recipient, and a reason is shown to the organizer in places
+ * that reach exports and the log file.
+ */
 function reasonIn(text: string): string {
   const words = text.slice(0, 10 * REASON_CHARACTERS_MAX).split(/[\s\p{C}]+/u);
   const line = words.map((word) => (word.includes("@") ? "(address)" : word)).join(" ");

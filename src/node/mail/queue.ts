@@ -1,6 +1,10 @@
 /**
- * The messages that wait, on the desk. A mailing is one entry and a cursor, however many recipients it has. Only single
- * messages and retries take a slot each. The desk never forgets a key, so slots are used again.
+ * The emails that wait to be sent. They are on the desk, the private map that the organizer's machines share, and this
+ * class is an index of those entries.
+ *
+ * A mailing, which goes to many teams, is one entry and a cursor, however many recipients it has. Only single messages,
+ * such as a reset link, and retries of a mailing's messages take an entry each, which is called a slot. The desk never
+ * forgets a key, so slots are used again.
  */
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { MailingKind } from "../../api/views/index.ts";
@@ -10,8 +14,9 @@ export interface SingleMessage {
   readonly to: string;
   readonly subject: string;
   readonly text: string;
-  /** If given, a refusal is an open item, and erasing the team removes the message. */
+  /** If it is set, a refusal is shown to the organizer, and erasing the team removes the message. */
   readonly team?: NodeId | undefined;
+  /** After this time, the message is dropped instead of sent. */
   readonly expiresAt?: number | undefined;
 }
 
@@ -23,6 +28,7 @@ export interface MailingItem {
   readonly team: NodeId;
 }
 
+/** The content of a slot. */
 export interface Waiting {
   readonly content: SingleMessage | MailingItem;
   /** The machine that sends it. */
@@ -38,7 +44,7 @@ export interface Mailing {
   /** Only an announcement has these two. */
   readonly subject: string;
   readonly text: string;
-  /** For those who have none. */
+  /** The language for recipients who have none of their own. */
   readonly language: string;
   /** If given, only these teams get it. */
   readonly teams?: readonly NodeId[] | undefined;
@@ -80,13 +86,16 @@ export type Changes = readonly (readonly [key: string, value: object | null])[];
 
 export class MailQueue {
   readonly #desk: LwwMap;
+  /** The prefix of the keys of this machine's slots. */
   readonly #ownSlots: string;
   readonly #singles = new Map<string, Waiting>();
   readonly #retries = new Map<string, Waiting>();
   readonly #mailings = new Map<string, Mailing>();
   readonly #failures = new Map<string, Failure>();
   readonly #freeSlots = new Set<string>();
+  /** How many slots this machine has ever used. */
   #slotCount = 0;
+  /** The desk's revision up to which the maps above are current. */
   #revision = 0;
 
   /** Each machine fills only its own slots, so two never take the same one. */
@@ -127,11 +136,12 @@ export class MailQueue {
       .sort((a, b) => a.createdAt - b.createdAt);
   }
 
-  /** It stays free until it is written, so write it before you wait for anything. */
+  /** The key of a free slot. It stays free until it is written, so write it before you wait for anything. */
   freeSlot(): string {
     return this.freeSlots().next().value;
   }
 
+  /** The slots that were cleared, and then new ones without end. */
   *freeSlots(): Generator<string, never> {
     yield* this.#current().#freeSlots;
     for (let number = this.#slotCount; ; number += 1) yield this.#ownSlots + number;
@@ -182,14 +192,15 @@ export class MailQueue {
     await this.#desk.writeAll(new Map(changes.map(([key, value]) => [key, value ? JSON.stringify(value) : ""])), "");
   }
 
+  /** Applies the desk's changes to the maps, and returns this queue. */
   #current(): this {
     if (this.#desk.revisionOf([MAIL_SECTION]) > this.#revision)
-      for (const { key } of this.#desk.changesSince(this.#revision)) this.#follow(key);
+      for (const { key } of this.#desk.changesSince(this.#revision)) this.#indexEntry(key);
     this.#revision = this.#desk.revision;
     return this;
   }
 
-  #follow(key: string): void {
+  #indexEntry(key: string): void {
     if (key.startsWith(MAILING)) setOrDelete(this.#mailings, key, parsed(this.#desk.get(key)) as Mailing | undefined);
     if (key.startsWith(FAILURE)) setOrDelete(this.#failures, key, parsed(this.#desk.get(key)) as Failure | undefined);
     if (!key.startsWith(SLOT)) return;

@@ -1,4 +1,10 @@
-/** Works through the queue, one message at a time: single messages first, then retries, then the mailings. */
+/**
+ * Works through the queue, one message at a time: single messages first, then retries, then the mailings.
+ *
+ * A mailing goes to many teams in a fixed order, and its progress has a cursor (`after`). A single message, such as a
+ * reset link, waits in a slot, which is an entry of the queue. So does a mailing's message that the server has
+ * deferred, which is called a retry. A message's owner is the machine of the organizer that has queued it.
+ */
 import { currentTime, delay, monotonicTime } from "../../../system/clock/index.ts";
 import { ifAborted, logFailure } from "../../../system/errors/index.ts";
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
@@ -36,6 +42,7 @@ const MINUTE_MS = 60_000;
 const RETRY_MS = { first: MINUTE_MS, max: 30 * MINUTE_MS };
 /** The same section asks for four to five days. */
 const GIVE_UP_MS = 4 * 24 * 60 * MINUTE_MS;
+/** The pause after a failure that concerns all messages. It doubles each time. */
 const PAUSE_MS = { first: 10_000, max: 15 * MINUTE_MS };
 /** The mailings wait while this many recipients await a retry, which bounds the memory. */
 export const RETRIES_MAX = 4_000;
@@ -47,15 +54,17 @@ const WAIT_STEP_MS = 1_000;
 const LAST_REPLY_MS = 2_000;
 
 interface Job {
-  /** Absent in a mailing's first attempt. */
+  /** The message's key in the queue. Absent in a mailing's first attempt. */
   readonly slot?: string;
   readonly waiting: Waiting;
 }
 
 interface Pause {
   readonly reason: string;
+  /** How many pauses there have been in a row. */
   readonly count: number;
   readonly untilMs: number;
+  /** Whether single messages wait too, and not only mailings. */
   readonly holdsSingles: boolean;
 }
 
@@ -119,9 +128,10 @@ export class Sender {
     const { SmtpClient } = await import("./smtp.ts");
 
     while (!waitOptions.signal.aborted) {
-      const [current, job] = [settings(), this.#nextJob()];
-      if (current === undefined || job === undefined) return;
-      const dueMs = this.#lastSendMs + MINUTE_MS / current.perMinute;
+      const [currentSettings, job] = [settings(), this.#nextJob()];
+      if (currentSettings === undefined || job === undefined) return;
+      // A message waits for the rate limit, and for the other machines to hear of the earlier ones.
+      const dueMs = this.#lastSendMs + MINUTE_MS / currentSettings.perMinute;
       const waitMs = isShared() ? dueMs - monotonicTime() : SHARING_POLL_MS;
       if (waitMs > 0) {
         // In steps, because the rate may be changed meanwhile.
@@ -129,9 +139,9 @@ export class Sender {
         continue;
       }
 
-      if (this.#client?.settings !== current) {
+      if (this.#client?.settings !== currentSettings) {
         this.#client?.quit();
-        this.#client = new SmtpClient(current);
+        this.#client = new SmtpClient(currentSettings);
       }
       await this.#attempt(job, this.#client);
     }
@@ -153,6 +163,7 @@ export class Sender {
     if (deferred !== undefined) return deferred;
     if (isPaused) return undefined;
 
+    // Retries come next. While too many of them wait, no mailing advances.
     for (const [slot, waiting] of queue.retries) {
       if (!isDue(waiting)) continue;
       const mailing = queue.mailing((waiting.content as MailingItem).mailing);
@@ -160,6 +171,7 @@ export class Sender {
     }
     if (queue.retries.size >= RETRIES_MAX) return undefined;
 
+    // The oldest mailing with a recipient left supplies the job. One without any is marked as finished.
     for (const mailing of queue.unfinished()) {
       if (!sendsFor(mailing.owner) || source.isHeld(mailing)) continue;
       const progress = queue.progressOf(mailing.id);
@@ -180,12 +192,13 @@ export class Sender {
     const outcome = await client.send(message, senderName());
     if (outcome.type === "unavailable") return this.#pauseFor(outcome.reason, true);
 
-    this.#count(job, outcome);
+    this.#countRefusals(job, outcome);
     const stored = queue.write(this.#changesAfter(job, outcome));
     onAttempt();
     await stored;
   }
 
+  /** Undefined if the message has expired, was cancelled, or no longer concerns its recipient. */
   #messageOf({ content, queuedAt }: Waiting): Message | undefined {
     const { queue, source } = this.#options;
     if (isSingle(content)) {
@@ -197,13 +210,14 @@ export class Sender {
     return message && { ...message, id: idOf(content.mailing, content.position) };
   }
 
-  /** `outcome` is undefined if there was nothing to send. */
+  /** What to write to the queue after an attempt. `outcome` is undefined if there was nothing to send. */
   #changesAfter({ slot, waiting }: Job, outcome: Outcome | undefined): Changes {
     const { queue } = this.#options;
     const { content, attempts, queuedAt } = waiting;
     const [item, now] = [isSingle(content) ? null : content, currentTime()];
     const changes: Changes[number][] = [];
 
+    // A mailing counts what was accepted. Only a first attempt moves its cursor.
     if (item !== null) {
       const progress = queue.progressOf(item.mailing);
       const cursor = slot === undefined && { after: item.position };
@@ -213,10 +227,13 @@ export class Sender {
     // It was erased while it was under way, and the slot may hold another message by now.
     if (slot !== undefined && (queue.singles.get(slot) ?? queue.retries.get(slot)) !== waiting) return changes;
 
+    // A deferred message gets or keeps a slot, until it is too old.
     if (outcome?.type === "deferred" && now - queuedAt < GIVE_UP_MS) {
       const dueAt = now + Math.min(RETRY_MS.max, RETRY_MS.first * 2 ** attempts);
       return [...changes, [slot ?? queue.freeSlot(), { ...waiting, attempts: attempts + 1, dueAt }]];
     }
+
+    // Otherwise the message is done with. A refusal is recorded for the organizer if it concerns a team.
     if (slot !== undefined) changes.push([slot, null]);
     if (outcome !== undefined && outcome.type !== "accepted" && content.team !== undefined) {
       const failure = { team: content.team, item, reason: outcome.reason };
@@ -225,8 +242,11 @@ export class Sender {
     return changes;
   }
 
-  /** Only first attempts of mailings count: strangers can type any address, and a retry was refused before. */
-  #count({ slot }: Job, outcome: Outcome): void {
+  /**
+   * Pauses the mailings after too many refusals in a row. Only their first attempts count: strangers can type any
+   * address, and a retry was refused before.
+   */
+  #countRefusals({ slot }: Job, outcome: Outcome): void {
     if (outcome.type === "accepted") this.#refusalsInRow = 0;
     else if (slot === undefined) this.#refusalsInRow += 1;
 

@@ -12,15 +12,16 @@ function unreadable({ code }: NodeJS.ErrnoException): never {
 
 /** A value is the rest of its line, so a password needs no quoting. No error repeats a line. @throws TeamError */
 export async function readServerFile(file: string): Promise<MailSettings> {
-  const found = await stat(file).catch(unreadable);
-  if (!found.isFile() || found.size > FILE_BYTES_MAX)
+  const stats = await stat(file).catch(unreadable);
+  if (!stats.isFile() || stats.size > FILE_BYTES_MAX)
     throw invalidSettings(`it is not a file of at most ${FILE_BYTES_MAX} bytes`);
-  const read = decodeText(await readFile(file).catch(unreadable));
-  if (read.type === "refused") throw invalidSettings(`it ${read.reason}`);
+  const decoded = decodeText(await readFile(file).catch(unreadable));
+  if (decoded.type === "refused") throw invalidSettings(`it ${decoded.reason}`);
 
   const values = new Map<string, string>();
-  for (const [index, line] of read.text.split(/\r\n?|\n/).entries()) {
+  for (const [index, line] of decoded.text.split(/\r\n?|\n/).entries()) {
     if (/^\s*(?:#|$)/.test(line)) continue;
+    // The key is what precedes the first colon. A line without one gets an empty key, and is refused.
     const key = line
       .slice(0, line.indexOf(":") + 1)
       .slice(0, -1)

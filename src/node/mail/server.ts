@@ -11,6 +11,7 @@ export interface MailSettings {
   readonly from: string;
   readonly username?: string | undefined;
   readonly password?: string | undefined;
+  /** How many messages may be sent in a minute. */
   readonly perMinute?: number | undefined;
 }
 
@@ -25,6 +26,7 @@ export const PER_MINUTE_MAX = 60_000;
 export const CREDENTIAL_CHARACTERS_MAX = 400;
 const SUBMISSION_PORT = 587;
 const IMPLICIT_TLS_PORT = 465;
+/** Captures the optional scheme, a name or a bracketed IPv6 address, and the optional port. */
 const SERVER = /^(?:(smtps?):\/\/)?(?:([a-z\d][a-z\d.-]{0,252})|\[([\da-f:.]{2,45})\])(?::(\d{1,5}))?\/?$/;
 
 export function invalidSettings(message: string): TeamError {
@@ -47,6 +49,7 @@ export function endpointOf(server: string): Endpoint {
   return { host, port, security: isLoopback ? "none" : "starttls" };
 }
 
+/** Valid settings, with their defaults filled in. */
 export interface CheckedSettings extends MailSettings {
   readonly username: string;
   readonly password: string;
@@ -57,6 +60,7 @@ export interface CheckedSettings extends MailSettings {
 export function checkedSettings(settings: MailSettings): CheckedSettings {
   const { password = "", perMinute = DEFAULT_PER_MINUTE } = settings;
   const [server, username] = [settings.server.trim(), settings.username?.trim() ?? ""];
+  // This throws if the server's name is invalid.
   endpointOf(server);
 
   const from = readAddress(settings.from);

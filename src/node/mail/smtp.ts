@@ -24,6 +24,7 @@ export class SmtpClient {
   readonly settings: CheckedSettings;
   isSending = false;
   #connection: SMTPConnection | undefined;
+  /** How many messages the current connection has been used for. */
   #uses = 0;
 
   constructor(settings: CheckedSettings) {
@@ -60,6 +61,7 @@ export class SmtpClient {
     this.close();
   }
 
+  /** Returns the current connection, or else a new one that has logged in. */
   async #open(): Promise<SMTPConnection> {
     this.#uses += 1;
     if (this.#connection?.destroyed === false && this.#uses <= MESSAGES_PER_CONNECTION) return this.#connection;
@@ -87,7 +89,10 @@ export class SmtpClient {
   }
 }
 
-/** nodemailer reports some failures only as events, and calls nothing back when the connection is closed. */
+/**
+ * Runs one step of the SMTP dialogue as a promise. nodemailer reports some failures only as events, and calls nothing
+ * back when the connection is closed.
+ */
 async function step(connection: SMTPConnection, start: (done: (error?: Error | null) => void) => void): Promise<void> {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   // Deferred, because a reply that closes the connection reaches the callback after this event.

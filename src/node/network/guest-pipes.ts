@@ -1,6 +1,9 @@
 /**
  * `/dikast/guests/1`: a byte stream on which one of the organizer's machines passes guests' HTTP requests to another.
  * It uses the nodes' own connection, so it needs no further port, and Noise says who is at the other end.
+ *
+ * Guests are contestants in browsers, and a host is a machine that serves their pages. Such a stream is called a pipe.
+ * Noise is the handshake that encrypts and authenticates libp2p's connections.
  */
 import { Duplex } from "node:stream";
 import type { Connection, Stream } from "@libp2p/interface";
@@ -78,12 +81,16 @@ export class GuestPipes {
     return pipe.on("close", () => pipes.delete(pipe));
   }
 
+  /** The direct connection to the peer, unless it was given up and has been silent since. */
   #connectionTo(peer: NodeId): Connection | undefined {
     const connection = directConnection(this.#host, peer);
     return connection && this.#givenUp.get(connection) !== lastHeardMs(connection) ? connection : undefined;
   }
 
-  /** Ends the connection's pipes when it falls silent. */
+  /**
+   * Returns a new set for the connection's pipes, and ends them when it falls silent. The watch ends with the last
+   * pipe.
+   */
   #watch(connection: Connection): Set<Duplex> {
     const pipes = new Set<Duplex>();
     let heardMs = lastHeardMs(connection);
@@ -115,6 +122,7 @@ class Pipe extends Duplex {
     super({ allowHalfOpen: false });
     this.#stream = stream;
     stream.addEventListener("message", ({ data }) => {
+      // A full buffer pauses the stream, until `_read` resumes it.
       if (!this.push(data.subarray()) && stream.readStatus === "readable") stream.pause();
     });
     stream.addEventListener("end", () => this.push(null));
@@ -128,7 +136,7 @@ class Pipe extends Duplex {
     if (this.#stream.readStatus === "paused") this.#stream.resume();
   }
 
-  /** A head and its body travel in one frame. */
+  /** An HTTP message's head and its body travel in one frame. */
   override _writev(chunks: readonly { readonly chunk: Buffer }[], done: (error?: Error) => void): void {
     try {
       if (this.#stream.send(Buffer.concat(chunks.map(({ chunk }) => chunk)))) return done();

@@ -60,6 +60,7 @@ export interface HostOptions {
   readonly isBlocked?: (peer: PeerId) => boolean;
 }
 
+/** A gossip message's id is the hash of its bytes, because it has no sender or sequence number of libp2p's. */
 export function messageIdOf(data: Uint8Array): Uint8Array {
   return new Uint8Array(hash("sha256", data, "buffer"));
 }
@@ -73,6 +74,7 @@ export function sharingOf(
   return { ports, user: { ...user, name: connectionNameOf(contest) } };
 }
 
+/** The host is not started yet, so that protocols can be registered first. See {@link startHost}. */
 export async function createHost(options: HostOptions): Promise<Libp2pHost> {
   const { announced = () => [], isBlocked = () => false } = options;
   const { sharing = { ports: new SharedPorts(), user: { name: undefined } } } = options;
@@ -83,6 +85,7 @@ export async function createHost(options: HostOptions): Promise<Libp2pHost> {
     privateKey: options.privateKey,
     addresses: { listen: [...options.listen], announceFilter: () => announced().map((address) => multiaddr(address)) },
     transports: [racingTcp(sharing)],
+    // The handshake that names the contest is preferred. The plain one serves peers that lack it.
     connectionEncrypters: name === undefined ? [fastNoise()] : [fastNoise(name), fastNoise()],
     streamMuxers: [thriftyYamux()],
     connectionGater: { denyInboundEncryptedConnection: isBlocked, denyOutboundEncryptedConnection: isBlocked },
@@ -106,6 +109,7 @@ export async function createHost(options: HostOptions): Promise<Libp2pHost> {
         emitSelf: false,
         allowPublishToZeroTopicPeers: true,
         ignoreDuplicatePublishError: true,
+        // Peer exchange is off, because nodes have their own discovery.
         doPX: false,
         // Relayed connections carry everything (relays.ts).
         runOnLimitedConnection: true,
@@ -118,7 +122,7 @@ export async function createHost(options: HostOptions): Promise<Libp2pHost> {
         Dlazy: ANNOUNCED_TO,
         gossipFactor: 0,
         floodPublish: false,
-        // A smaller message costs no more than an IDONTWANT for it.
+        // A smaller message costs no more than telling the mesh not to send it (IDONTWANT).
         idontwantMinDataSize: 8 * 1024,
         maxInboundDataLength: FRAME_BYTES_MAX,
         maxOutboundBufferSize: STREAM_WRITE_BUFFER_BYTES_MAX,

@@ -85,6 +85,7 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
 const CLOCKS_ASKED_MAX = 5;
 const ANNOUNCE_PAUSE_MS = 60_000;
 const FORGET_EVERY_MS = 20_000;
+/** A search for a bundle ends once it has found this many peers whose dials have not failed. */
 const PROVIDERS_DIALLED = 2;
 
 export class Libp2pNetwork implements Network {
@@ -120,6 +121,7 @@ export class Libp2pNetwork implements Network {
     this.guestPipes = new GuestPipes(host);
     this.#options = options;
     this.#book = new AddressBook(id);
+    // The parts refer to each other, so each gets callbacks that reach the others only when they are called.
     this.#gossip = new Gossip(
       host,
       topic,
@@ -189,6 +191,7 @@ export class Libp2pNetwork implements Network {
     });
   }
 
+  /** The channels of contestants' browsers to this node. */
   get guestChannels(): GuestChannels {
     return this.#traversal.guestChannels;
   }
@@ -197,6 +200,7 @@ export class Libp2pNetwork implements Network {
     return this.#traversal.addresses();
   }
 
+  /** The ways into this node that the contestants' link needs, such as a forwarded port. */
   get entrances(): Entrances {
     return this.#traversal.entrances;
   }
@@ -212,6 +216,8 @@ export class Libp2pNetwork implements Network {
 
   async start(handlers: NetworkHandlers): Promise<void> {
     this.#handlers = handlers;
+
+    // Every protocol has its handler before the first connection can arrive.
     this.host.addEventListener("peer:connect", ({ detail }) => this.#onConnect(detail));
     this.host.addEventListener("peer:disconnect", ({ detail }) => this.#onDisconnect(detail));
     await this.#direct.start();
@@ -336,8 +342,8 @@ export class Libp2pNetwork implements Network {
 
   /** In a small network all peers are known, so a bundle is found by trying them one at a time. */
   #dialRandomPeer(): void {
-    const strangers = this.#book.all().filter(({ id }) => !this.#peers.isConnected(id));
-    const chosen = strangers[Math.floor(Math.random() * strangers.length)];
+    const unconnected = this.#book.all().filter(({ id }) => !this.#peers.isConnected(id));
+    const chosen = unconnected[Math.floor(Math.random() * unconnected.length)];
     if (chosen !== undefined) this.#peers.want(chosen.id);
   }
 
@@ -421,6 +427,7 @@ export class Libp2pNetwork implements Network {
 
   /** How many connections this node may have, and how much it needs the one to each peer. */
   #needs(): Needs {
+    // Partners are the peers that this node's role in the contest needs. The mesh is its neighbours in gossip.
     const { partners, clusters } = this.#options.role?.() ?? NO_ROLE;
     const required = new Set([...partners, ...this.#traversal.relays()]);
     const mesh = this.#gossip.mesh();
@@ -429,6 +436,7 @@ export class Libp2pNetwork implements Network {
       isSage: this.#isSage,
       of: (id) => {
         if (required.has(id) || this.isSage(id)) return "role";
+        // A peer whose only relay is this node cannot be reached without it.
         const relays = this.#traversal.relaysOf(id);
         if (relays.join() === this.id) return "dependent";
         return mesh.has(id) || relays.includes(this.id) || this.#isTransferring(id) ? "useful" : "none";
@@ -451,6 +459,7 @@ export class Libp2pNetwork implements Network {
       void this.#dht.announceNext();
     }
 
+    // Peers that have left are dropped from the book now and then.
     if (nowMs < this.#nextForgetMs) return;
     this.#nextForgetMs = nowMs + FORGET_EVERY_MS;
     const departed = this.#options.departed?.().filter((id) => !this.#peers.isConnected(id)) ?? [];
@@ -472,6 +481,7 @@ export class Libp2pNetwork implements Network {
     if (after.length > 0 && after.join() !== before.join()) this.#options.onPeerLearned?.(id, after);
   }
 
+  /** A peer has sent something malformed. If that is `fatal`, it is banned. */
   #onFault(from: NodeId, fatal: boolean): void {
     this.#counters.malformed += 1;
     if (fatal) this.#peers.ban(from);

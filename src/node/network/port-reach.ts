@@ -1,4 +1,8 @@
-/** How far each contest on a shared port reaches. A forwarded port leads to them all, but opens only its own. */
+/**
+ * Several contests can share one port, and this decides which of them a connection can reach. Suppose that a public
+ * round has the router forward the port, while an exam on the same port is meant for the room only. The forwarded port
+ * leads to both, but a connection that came through it must find only the round.
+ */
 import { isIP } from "node:net";
 import { isOnOwnSubnet, scopeOf } from "./addresses.ts";
 
@@ -8,7 +12,10 @@ import { isOnOwnSubnet, scopeOf } from "./addresses.ts";
  */
 export type PortReach = "forwarded" | "room" | "unstated";
 
-/** `direct` is from outside to a public address of the machine itself. `forwarded` is by a router or a proxy. */
+/**
+ * Where a connection comes from. `room` is this network, `direct` is from outside to a public address of the machine
+ * itself, and `forwarded` is through a router or a proxy.
+ */
 export type Origin = "room" | "direct" | "forwarded";
 
 interface Ends {
@@ -19,11 +26,11 @@ interface Ends {
 export function originOf({ remoteAddress, localAddress }: Ends, isNeighbour = isOnOwnSubnet): Origin {
   // A socket that has closed has no addresses.
   if (remoteAddress === undefined || localAddress === undefined) return "forwarded";
-  const [peer, own] = [bareAddress(remoteAddress), bareAddress(localAddress)];
+  const [peer, local] = [bareAddress(remoteAddress), bareAddress(localAddress)];
   if (scopeOf(peer) !== "public") return "room";
   // With IPv6, the machines in a room have public addresses. With IPv4, the neighbours may be other people's servers.
   if (isIP(peer) === 6 && isNeighbour(peer)) return "room";
-  return scopeOf(own) === "public" ? "direct" : "forwarded";
+  return scopeOf(local) === "public" ? "direct" : "forwarded";
 }
 
 /** Without the zone, and without the prefix of an IPv4 address on an IPv6 socket. */
@@ -37,6 +44,7 @@ export function reachedFrom<Contest extends { readonly reach?: () => PortReach }
   contests: readonly Contest[],
 ): readonly Contest[] {
   if (origin !== "forwarded") return contests;
+  // If no contest has asked for the forwarding, it was set up by hand, for any contest that is not only for the room.
   const owners = contests.filter(({ reach }) => reach?.() === "forwarded");
   return owners.length > 0 ? owners : contests.filter(({ reach }) => reach?.() !== "room");
 }

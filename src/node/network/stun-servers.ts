@@ -1,6 +1,10 @@
 /**
  * Chooses the STUN servers for this node and for guests' pages. They are machines of the contest, or servers that the
  * organizer has chosen, which a sage names to each node (`/dikast/stun/1`).
+ *
+ * A STUN server tells a machine the address from which its packets arrive. Two machines behind routers need that to
+ * connect directly, which is called punching a hole. A sage is an organizer's node, and has `keep` in the address book.
+ * A guest is a contestant in a browser, whose page opens a WebRTC channel to a node.
  */
 import { isIP } from "node:net";
 import { monotonicTime } from "../../../system/clock/index.ts";
@@ -31,7 +35,9 @@ const ACKNOWLEDGEMENT = { shape: codec.boolean, bytesMax: 8 };
 export interface StunServersOptions {
   readonly host: Libp2pHost;
   readonly book: Pick<AddressBook, "get">;
+  /** Where this node answers STUN itself, and the address in the contestants' link. */
   readonly listeners: Pick<Listeners, "stunAddresses" | "linkAddress">;
+  /** This node's addresses, and the contest's other machines that answer STUN. */
   readonly reach: Pick<Reach, "addresses" | "stunServers">;
   /** The node's `--stun`. */
   readonly configured: readonly StunServer[];
@@ -74,6 +80,7 @@ export class StunServers {
     this.#contestChoice = choice;
   }
 
+  /** A sage tells its peers whenever its choice of servers has changed. */
   onTick(): void {
     const servers = this.#isSage ? this.#ownChoice() : [];
     if (textOf(servers) === textOf(this.#announced)) return;
@@ -86,16 +93,17 @@ export class StunServers {
     if (this.#announced.length > 0) void this.#announceTo(peer);
   }
 
-  /** The servers that are no machines of the contest. */
+  /** The servers outside the contest that this node's owner or the organizer has chosen. */
   chosen(): readonly StunServer[] {
     const { book, connected } = this.#options;
     const sages = [...this.#namedBySages.keys()].filter((id) => book.get(id)?.keep === true);
-    // A machine that is lost cannot take its servers back.
+    // A lost sage cannot withdraw its servers, so those of connected sages take precedence.
     const present = sages.filter((id) => connected().includes(id));
     const named = (present.length > 0 ? present : sages).flatMap((id) => this.#namedBySages.get(id) ?? []);
     return distinct([...this.#ownChoice(), ...named]).slice(0, SERVERS_MAX);
   }
 
+  /** The servers that this node asks for its own address. */
   forNode(): readonly StunServer[] {
     const { configured, reach } = this.#options;
     return distinct([...configured, ...this.chosen(), ...reach.stunServers()]);
@@ -104,13 +112,13 @@ export class StunServers {
   /** The servers that answer a browser anywhere on the internet. */
   forInternet(): readonly StunServer[] {
     const { book, connected, listeners, reach } = this.#options;
-    const own = listeners.stunAddresses().length > 0 ? publicListenerAmong(reach.addresses()) : [];
+    const ownServers = listeners.stunAddresses().length > 0 ? publicListenerAmong(reach.addresses()) : [];
     // A standby on a server is reachable even if it has dialled this machine.
     const sages = connected().flatMap((id) => {
       const peer = book.get(id);
       return peer?.keep === true ? publicListenerAmong(peer.addresses) : [];
     });
-    const machines = distinct([...own, ...reach.stunServers(), ...sages].filter(isOnInternet));
+    const machines = distinct([...ownServers, ...reach.stunServers(), ...sages].filter(isOnInternet));
     return distinct([...machines.slice(0, SERVERS_MAX), ...this.chosen().filter(isOnInternet)]);
   }
 
@@ -124,14 +132,16 @@ export class StunServers {
     return distinct([...nearby, ...this.forInternet()]).map(hostAndPort);
   }
 
+  /** One machine of the contest, preferably this one's address in the page's subnet, and the chosen private servers. */
   #forLocalNetwork(ip: string): readonly StunServer[] {
     const { listeners, reach } = this.#options;
-    const pageSide = ownInterfaces().find((own) => isOnOwnSubnet(ip, [own]))?.address;
+    const pageSide = ownInterfaces().find((adapter) => isOnOwnSubnet(ip, [adapter]))?.address;
     const rank = ({ host }: StunServer): number => Number(host !== pageSide);
     const machines = [...listeners.stunAddresses(), ...reach.stunServers()].filter(isPrivate);
     return [...machines.toSorted((a, b) => rank(a) - rank(b)).slice(0, 1), ...this.chosen().filter(isPrivate)];
   }
 
+  /** Whether the page at this address is in this machine's network. */
   async #isNearby(ip: string): Promise<boolean> {
     if (isIP(ip) === 0) return false;
     const { listeners, reach } = this.#options;
@@ -143,6 +153,7 @@ export class StunServers {
     return publicListenerAmong(reach.addresses())[0]?.host === ip || (await this.#askPublicHost()) === ip;
   }
 
+  /** This machine's public IP address, as one of the chosen servers sees it. */
   async #askPublicHost(): Promise<string | undefined> {
     const servers = this.chosen().filter(isOnInternet);
     if (servers.length === 0) return undefined;

@@ -1,4 +1,11 @@
-/** Signs the announcements and the decisions about judges again, for the contest that replaces theirs. */
+/**
+ * A contest that is changed before its start is replaced by a new one, the heir. A signature holds for one contest
+ * only, so this signs the organizer's announcements and her decisions about judges again.
+ *
+ * An `Order` is a signed command of the organizer, and its `action` says what it does. As a decision, it has a counter
+ * and names its signer's previous decision. The old contest has no log yet, so its node keeps announcements in the
+ * `lobby`, and decisions about judges among the `requests` that wait for the log.
+ */
 import {
   type Action,
   type ContestId,
@@ -39,13 +46,13 @@ export function inheritedOrders(old: ParticipantState, heir: OrderHeir): readonl
   const records: StoredRecord[] = [];
   let previous: Hash | null = null;
   let counter = 0;
-  for (const kept of [...announcements, ...judges].toSorted((a, b) => a.counter - b.counter)) {
-    counter = Math.max(counter + 1, kept.counter);
+  for (const original of [...announcements, ...judges].toSorted((a, b) => a.counter - b.counter)) {
+    counter = Math.max(counter + 1, original.counter);
     const decision = { counter, previous, replaces: [] };
-    const body = encodeBody(ORDER_KIND, { nonce: kept.nonce, at: kept.at, action: kept.action, decision });
+    const body = encodeBody(ORDER_KIND, { nonce: original.nonce, at: original.at, action: original.action, decision });
     const message = signMessage(heir.signer, heir.contest, ORDER_KIND, body);
     previous = requestIdOf(message);
-    records.push({ key: kept.prefix + previous, value: encodeMessage(message) });
+    records.push({ key: original.prefix + previous, value: encodeMessage(message) });
   }
   return records;
 }
@@ -61,19 +68,27 @@ function decisionsAmong(facts: Iterable<{ readonly message: SignedMessage }>): r
   });
 }
 
-/** A question bears its author's signature for the old contest, so an answer to everyone becomes an announcement. */
+/**
+ * The announcements that replace this action, if any. A question bears its author's signature for the old contest, so
+ * an answer to everyone becomes an announcement.
+ */
 function asAnnouncements(action: Action, { keepsProblem }: OrderHeir): readonly Action[] {
   if (action.type === "notice")
     return [{ ...action, problem: action.problem !== null && keepsProblem(action.problem) ? action.problem : null }];
   if (action.type !== "answer" || !action.toAll || action.content.type !== "open") return [];
 
+  // The question and its answer become one announcement, or two if they are too long for one.
   const parts = [action.asked ?? "", action.content.text].filter((text) => text.trim() !== "");
   const joined = parts.join("\n\n");
   const texts = joined !== "" && joined.length <= LETTER_CHARACTERS_MAX ? [joined] : parts;
   return texts.map((text) => ({ type: "notice", problem: null, text }));
 }
 
-/** An approval is void once a new recovery key has revoked its invite. The new contest counts its invites from 0. */
+/**
+ * The action for the new contest, if it is a decision about a judge that still counts. `invite` is how often the
+ * recovery key had been replaced when the judge was invited, and each replacement revokes the earlier invites with
+ * their approvals. The new contest counts from 0.
+ */
 function asJudgeDecision(action: Action, keyReplacements: number): readonly Action[] {
   if (action.type !== "judge") return [];
   if (action.invite === undefined) return [action];

@@ -102,6 +102,7 @@ export interface OrganizedContest {
   readonly manifest: SignedMessage;
   readonly contest: ContestId;
   readonly problemKeys: readonly { readonly problem: string; readonly key: Uint8Array }[];
+  /** The beacon's hash chain, which is derived from `secret`. */
   readonly chain: readonly Hash[];
   /** The hash chain's secret, which is transferred with the seat. */
   readonly secret: Uint8Array;
@@ -119,7 +120,7 @@ export interface OrganizedContest {
   readonly folderNames?: Readonly<Record<string, string>>;
   /** The medals from contest.yaml, if it had any. */
   readonly medals?: Medals;
-  /** For the policy `token`. */
+  /** The secret in the invite, if the registration policy is `token`. */
   readonly token: string | null;
   /** The recovery key. Only the organizer's own machines have it, and only since protocol 5. */
   readonly recoverySecret?: Uint8Array;
@@ -143,7 +144,9 @@ export interface OrganizeOptions {
   readonly files: BundleFiles;
   readonly contest: Contest | PackedContest;
   readonly signer: Signer;
+  /** Identifies the sandbox and its compilers, which all judges must share. */
   readonly profile: JudgeProfile | Pick<JudgeProfile, "hash" | "languages">;
+  /** Whether every machine gets the same result from a run. That is not so with Docker. */
   readonly deterministic: boolean;
   readonly listen: readonly string[];
   readonly announce: readonly string[];
@@ -159,6 +162,7 @@ export interface OrganizeOptions {
 /** @throws OrganizerError if the contest cannot be run as described. */
 export async function organize(options: OrganizeOptions): Promise<OrganizedContest> {
   const { signer, replaced } = options;
+  // Only a contest that was packed earlier has `entries`. In any other, the problems first get their public ids.
   const contest = "entries" in options.contest ? options.contest : withPublicIds(options.contest);
   const supported = LANGUAGES.filter((language) => options.profile.languages.includes(language));
   const settings = manifestSettings(contest, supported, options.nowMs);
@@ -168,6 +172,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   }
   if (!options.deterministic) await requireDockerContest(contest, options.dataDirectory);
 
+  // The manifest names the sage's addresses, the problems' bundles and the packs, which hold compilers.
   const listen = await Promise.all(options.listen.map(withFixedPort));
   const addresses = options.announce.length > 0 ? options.announce : listen.flatMap(reachableFrom);
   const { problems, problemKeys } = await packProblems({ ...options, contest }, settings.evaluators);
@@ -180,7 +185,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   const recoverySecret =
     (replaced ?? options.previousRound)?.recoverySecret ?? new Uint8Array(randomBytes(RECOVERY_SECRET_BYTES));
 
-  const others = otherSages(contest, signer.id);
+  const fellowSages = otherSages(contest, signer.id);
   const manifest: Manifest = {
     ...settings,
     protocol: PROTOCOL,
@@ -196,7 +201,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     attemptsMax: ATTEMPTS_MAX,
     sages: [
       { id: signer.id, addresses: addresses.slice(0, SAGE_ADDRESSES_MAX) },
-      ...others.map(({ id, addresses }) => ({ id, addresses })),
+      ...fellowSages.map(({ id, addresses }) => ({ id, addresses })),
     ],
     registration: {
       ...registration,
@@ -206,7 +211,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
     },
     beacon: [
       { sage: signer.id, tip: tipOf(secret, linksFor({ ...settings, ...options.overrides })) },
-      ...others.flatMap(({ id, beacon }) => (beacon === null ? [] : [{ sage: id, tip: beacon }])),
+      ...fellowSages.flatMap(({ id, beacon }) => (beacon === null ? [] : [{ sage: id, tip: beacon }])),
     ].toSorted((a, b) => (a.sage < b.sage ? -1 : 1)),
     nonce: new Uint8Array(randomBytes(32)),
     ...options.overrides,
@@ -214,6 +219,7 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   const fault = validateManifest(manifest);
   if (fault !== undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `the contest cannot be run: ${fault}`);
 
+  // The fingerprints are stored with the signed manifest, so that later changes to the folder are noticed.
   const message = signManifest(signer, manifest);
   await keepAppearance(options.dataDirectory, contest);
   const parts: Record<string, ProblemParts> = {};

@@ -1,6 +1,9 @@
 /**
- * How a standby finds a club's next round. That round's recovery key follows from the last one's, so the standby needs
- * no new invite. It is another key all the same, because a recovery finds its contest by the key.
+ * How a standby (a spare machine of the organizer) finds a club's next round, which is a contest of its own. `secret`
+ * is a round's recovery key, with which a machine can take that contest over.
+ *
+ * The next round's key follows from the last one's, so the standby needs no new invite. It is another key all the same,
+ * because a recovery finds its contest by the key.
  */
 import { type ContestId, toHex } from "../../../protocol/model/index.ts";
 import { RECOVERY_SECRET_BYTES } from "../../../protocol/model/recovery-key.ts";
@@ -10,7 +13,10 @@ export function nextRoundSecret(secret: Uint8Array): Uint8Array {
   return deriveKey(secret, "next-round").slice(0, RECOVERY_SECRET_BYTES);
 }
 
-/** A round answers as the successor of this id, which only those who have its recovery key can name. */
+/**
+ * A made-up contest id, which only those who have the round's recovery key can work out. The standby does not know the
+ * round's real id, so it asks for the successor of this one, and the round answers.
+ */
 export function roundAliasOf(secret: Uint8Array): ContestId {
   return toHex(deriveKey(secret, "round-alias")) as ContestId;
 }

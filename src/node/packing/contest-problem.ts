@@ -36,7 +36,7 @@ const PASS_SCORE_MICROS = 1_000_000;
 const EXPECTED_COST_MS_MAX = 3_600_000;
 
 export interface ContestPackOptions extends Pick<PackOptions, "signal" | "onProgress"> {
-  /** Decides whether the hidden tests get a key of their own. The default is `all`. */
+  /** Who may judge. That decides whether the hidden tests get a key of their own. The default is `all`. */
   readonly evaluators?: Manifest["evaluators"] | undefined;
   /** Encrypts the title like the statement. A contest that has yet to start needs that. */
   readonly hidesTitle?: boolean | undefined;
@@ -53,8 +53,8 @@ export async function packContestProblem(
   sink: BundleSink,
   { evaluators, statementKey, hidesTitle = false, hiddenTitle, ...options }: ContestPackOptions = {},
 ): Promise<ProblemEntry> {
-  const { id, label, package: read, finalTests = [] } = problem;
-  const { limits, languages, optimization, outputOnly } = read.problem;
+  const { id, label, package: problemPackage, finalTests = [] } = problem;
+  const { limits, languages, optimization, outputOnly } = problemPackage.problem;
   await checkFunctionTests(problem);
   const title = problem.name.slice(0, 200);
   const name = hidesTitle ? neutralTitle(label) : title;
@@ -62,11 +62,12 @@ export async function packContestProblem(
     ...options,
     id,
     name,
-    directory: read.directory,
+    directory: problemPackage.directory,
     key,
-    ...(await contentsOf(read.directory, part)),
+    ...(await contentsOf(problemPackage.directory, part)),
   });
 
+  // If not everyone may judge, the secret tests get a bundle of their own, and submitted sources are encrypted too.
   const isSecret = isSecretLevel({ evaluators });
   const { shared, secret, final } = partsOf(problem, isSecret);
   const secrets = {
@@ -75,6 +76,7 @@ export async function packContestProblem(
     ...(secret && { secretTests: await packLocked(await packOptionsFor(secret), sink) }),
     ...(final && { finalTests: await packLocked(await packOptionsFor(final), sink) }),
   };
+  // Encryption makes a source longer, and it must still fit into a message.
   const overhead = isSecret ? SEALING_OVERHEAD_BYTES : 0;
 
   // Nodes of 0.9.0 cannot open the manifest's title, but they show a bundle's.
@@ -101,20 +103,24 @@ export async function packContestProblem(
     sourceBytesMax: Math.min(limits.codeKiB * 1024, SOURCE_BYTES_MAX - overhead),
     expectedCostMs: Math.max(1, Math.min(EXPECTED_COST_MS_MAX, limits.timeMs)),
     ...(optimization && { optimization: optimization.objective }),
+    // In an output-only problem, contestants submit the answers as text, so this overrides two fields above.
     ...(outputOnly && {
       languages: ["text" as const],
-      outputOnly: { groups: optimization === undefined ? answerGroupSizes(read.problem) : [] },
+      outputOnly: { groups: optimization === undefined ? answerGroupSizes(problemPackage.problem) : [] },
       sourceBytesMax: SUBMITTED_BYTES_MAX - overhead,
     }),
     ...secrets,
   };
 }
 
-/** A test that does not fit the signature would give every submission a judge error. @throws PackageError */
-async function checkFunctionTests({ id, package: read }: ContestProblem): Promise<void> {
-  if (read.problem.function === undefined) return;
+/**
+ * In a problem that asks for a function, a test that does not fit the signature would give every submission a judge
+ * error. @throws PackageError
+ */
+async function checkFunctionTests({ id, package: problemPackage }: ContestProblem): Promise<void> {
+  if (problemPackage.problem.function === undefined) return;
   const { mistakesInTests } = await import("../../../problems/packages/functions/index.ts");
-  const [mistake] = await mistakesInTests(read);
+  const [mistake] = await mistakesInTests(problemPackage);
   if (mistake !== undefined)
     throw new PackageError("DIKAST_PACKAGE_BAD_VALUE", mistake.message, { file: `${id}/${mistake.file}` });
 }
@@ -164,6 +170,7 @@ async function contentsOf(
     [PROBLEM_FILE]: new TextEncoder().encode(problemJson(problem, new Set(judgingFiles(problem)))),
   };
   for (const { path, bytes } of files) if (bytes !== undefined) extra[path.normalize("NFC")] = bytes;
+  // `needed` lists every file, so `keeps` declines the package's default selection.
   return { extra, needed: files.map(({ path }) => path), keeps: () => false };
 }
 

@@ -1,4 +1,7 @@
-/** An exam with a class list is only for that list, even if its `registration` is `open`. */
+/**
+ * An exam with a class list (the logins that its organizer has made) may be read only by those on the list, even if its
+ * `registration` is `open`.
+ */
 import type { ParticipantState } from "../../../sessions/index.ts";
 
 interface ExamNode {

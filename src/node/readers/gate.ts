@@ -1,4 +1,11 @@
-/** `/dikast/pass/1`: a node shows its pass on each connection, and sends the contest only to readers. */
+/**
+ * `/dikast/pass/1`: a node shows its pass on each connection, and sends the contest only to readers.
+ *
+ * - A reader is a peer that may read a contest which not everyone may join.
+ * - A pass has up to three proofs of that: of the invite's token, an admission that a sage (an organizer's node) has
+ *   signed, and a team's login.
+ * - If this node cannot tell whether a peer is a reader, it asks the sages to vouch for it.
+ */
 import type { Connection } from "@libp2p/interface";
 import { codec, type NodeId, REGISTER_BYTES_MAX, type SignedMessage } from "../../../protocol/model/index.ts";
 import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
@@ -36,6 +43,7 @@ export class ReaderGate {
     isForClassListOnly?: () => boolean,
   ) {
     const { config, self, joining } = machine.participant;
+    // A judge's invite has a token of its own, which proves nothing to other readers.
     const token = isJudgeToken(config.token) ? null : config.token;
     this.#host = host;
     this.#machine = machine;
@@ -68,6 +76,7 @@ export class ReaderGate {
   mayReceive(peer: NodeId, message: SignedMessage): boolean {
     this.#renewPass();
     this.#completePassFor(peer);
+    // A peer that is to get a range of blocks is catching up, so the sages are asked about it more often.
     return this.#readers.mayReceive(peer, message) || this.#vouching.check(peer, message.kind === "log-range");
   }
 
@@ -81,6 +90,7 @@ export class ReaderGate {
     return this.#readers.mayRead(peer) || this.#vouching.check(peer, false);
   }
 
+  /** Nodes of earlier releases show no pass, so their proofs are taken from their ordinary messages. */
   onMessage(from: NodeId, message: SignedMessage): void {
     const proof = proofIn(from, message);
     if (proof !== undefined) this.#note(from, proof);
@@ -92,6 +102,7 @@ export class ReaderGate {
     this.#completePassFor(peer);
   }
 
+  /** Shows the pass again, now with the admission, once the peer has turned out to be a reader. */
   #completePassFor(peer: NodeId): void {
     if (!this.#withheldFrom.has(peer) || !this.#readers.isReader(peer)) return;
     this.#withheldFrom.delete(peer);
@@ -114,6 +125,7 @@ export class ReaderGate {
 
     const peer = nodeIdOf(connection.remotePeer);
     if (peer === undefined) return;
+    // The admission has the owner's name, so only a reader sees it.
     const withholds = admission !== null && !this.#readers.isReader(peer);
     if (withholds) this.#withheldFrom.add(peer);
     const pass = withholds ? { ...this.#pass, admission: null } : this.#pass;

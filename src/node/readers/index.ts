@@ -1,3 +1,4 @@
+/** Keeps a contest that not everyone may join from being read by strangers. */
 export { isForClassListOnly } from "./class-list.ts";
 export { ReaderGate } from "./gate.ts";
 export { Readers } from "./readers.ts";

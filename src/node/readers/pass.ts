@@ -1,4 +1,10 @@
-/** What a node shows to prove that it may read a contest. Each part names the node, so no other can use it. */
+/**
+ * What a node shows to prove that it may read a contest. Each part names the node, so no other can use it.
+ *
+ * A pass has up to three parts: proof that the node has the token from the invite, its admission as the organizer's
+ * machine has signed it, and proof that it has signed in as a team. The first is a MAC (a keyed hash) of the node's id,
+ * with the token as its key.
+ */
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { claimedExpiryOf, expiringToken } from "../../../sage/index.ts";
 import {
@@ -36,6 +42,7 @@ export function proveToken(token: string, node: NodeId): TokenProof {
 
 /** Whether the node has this token, or an unexpired one that was made from it. */
 export function provesToken({ untilMs, mac }: TokenProof, node: NodeId, token: string, nowMs: number): boolean {
+  // If this node's own token expires, it cannot derive others from it, so only the same token passes.
   const ownExpiryMs = claimedExpiryOf(token);
   if (ownExpiryMs !== undefined) return nowMs < ownExpiryMs && timingSafeEqual(mac, macOf(token, node));
   if (untilMs === null) return timingSafeEqual(mac, macOf(token, node));
@@ -46,7 +53,10 @@ function macOf(token: string, node: NodeId): Uint8Array {
   return new Uint8Array(createHmac("sha256", token).update(`dikast/1/pass/${node}`).digest());
 }
 
-/** Releases up to 0.10.0 show no pass, but a team's node and a late joiner send the same proofs to take part. */
+/**
+ * The part of a pass that an ordinary message contains. Releases up to 0.10.0 show no pass, but a team's node and a
+ * late joiner send the same proofs to take part.
+ */
 export function proofIn(from: NodeId, message: SignedMessage): Partial<Pass> | undefined {
   const { kind, body } = message;
   if (kind === ADMISSION_KIND) return decodeBody(kind, body)?.node === from ? { admission: message } : undefined;

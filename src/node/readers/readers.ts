@@ -1,4 +1,10 @@
-/** Which peers may read a contest that not everyone may join (docs/internals/threat-model.md, "Who may read"). */
+/**
+ * Which peers may read a contest that not everyone may join (docs/internals/threat-model.md, "Who may read").
+ *
+ * A reader is a peer that takes part, a sage (an organizer's node), a trusted judge, a machine on the allow list, or a
+ * peer that has shown a valid pass. A pass proves that the peer has the invite's token, an admission that a sage has
+ * signed, or a team's login. `live.ledger` is the state that the log describes, and exists from the start.
+ */
 import { currentTime } from "../../../system/clock/index.ts";
 import { openAdmission } from "../../../protocol/ledger/administration/late-admission.ts";
 import { takesPart } from "../../../protocol/ledger/clusters/history.ts";
@@ -26,6 +32,7 @@ const KINDS_FOR_ANYONE: ReadonlySet<string> = new Set<MessageKind>([
   "log-request",
 ]);
 
+/** The parts of a pass whose signatures are valid. */
 interface Claims {
   readonly hasToken: boolean;
   /** The signer of the peer's admission. */
@@ -52,7 +59,8 @@ export class Readers {
   }
 
   mayReceive(peer: NodeId, { kind, signer }: SignedMessage): boolean {
-    // A login is typed at the organizer's address. Another host's announcement has its owner's name.
+    // A `hosting` message says where a node serves browsers. Anyone may need a sage's, to sign in there. That of
+    // another node has its owner's name.
     if (KINDS_FOR_ANYONE.has(kind) || (kind === "hosting" && this.#isSage(signer))) return true;
     return this.mayRead(peer);
   }
@@ -71,6 +79,7 @@ export class Readers {
     this.#passes.delete(peer);
   }
 
+  /** Whether the peer has a right of its own to read, even if the contest is not open to everyone. */
   isReader(peer: NodeId): boolean {
     const { participant } = this.#machine;
     if (this.#takesPart(peer) || this.#isSage(peer) || this.#hasPass(peer)) return true;
@@ -98,20 +107,20 @@ export class Readers {
     if (hasToken || (admittedBy !== undefined && this.#isSage(admittedBy))) return true;
     if (team === null) return false;
 
-    // After a reset, the team's key alone is the old password.
+    // A reset of the password gives the team a new login key. A proof without that key was made with the old password.
     const entry = this.#machine.participant.live?.ledger.administration.teams.get(team.team);
     return entry?.login === team.login?.key && this.#takesPart(team.team);
   }
 
   #verify(peer: NodeId, { token, admission, team }: Pass): Claims {
     const { config, contest } = this.#machine.participant;
-    const known = this.#token();
+    const contestToken = this.#token();
     const isAdmitted =
       admission !== null &&
       openAdmission(admission)?.node === peer &&
       verifyMessage(config.verifier, contest, admission);
     return {
-      hasToken: token !== null && known !== null && provesToken(token, peer, known, currentTime()),
+      hasToken: token !== null && contestToken !== null && provesToken(token, peer, contestToken, currentTime()),
       admittedBy: isAdmitted ? admission.signer : undefined,
       team: team !== null && isValidTeamProof(config.verifier, contest, peer, team) ? team : null,
     };

@@ -1,6 +1,9 @@
 /**
- * `/dikast/reader/1` asks a sage whether a peer may read. A node without the contest's token cannot check an observer's
- * proof, and a team's node of 0.10.0 shows its proof only to the sages until it has the log.
+ * `/dikast/reader/1` asks a sage (an organizer's node) whether a peer may read a contest that not everyone may join. If
+ * the sage says yes, it vouches for the peer.
+ *
+ * A node cannot always tell on its own. Without the token from the invite, it cannot check an observer's proof of that
+ * token. And a team's node of 0.10.0 shows its proof only to the sages until it has the log.
  */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
@@ -10,16 +13,17 @@ import { sendRequest, serveRequests } from "../network/requests.ts";
 
 const PROTOCOL = { name: "/dikast/reader/1", request: codec.nodeId, requestBytesMax: 128, timeoutMs: 5_000 };
 const ANSWER = { shape: codec.boolean, bytesMax: 8 };
+/** The time between two questions about one peer. */
 const PAUSE_MS = 30_000;
-/** A peer that asks for blocks has the member list, so someone has let it in. */
+/** A peer that asks for blocks has the member list, so someone has let it in. It is asked about more often. */
 const CATCHING_UP_PAUSE_MS = 1_000;
-/** Strangers must not be able to flood a sage through the members. */
+/** The most questions under way at once. Strangers must not be able to flood a sage through the members. */
 const QUESTIONS_MAX = 2;
 
 export class Vouching {
   readonly #host: Libp2pHost;
   readonly #sages: () => readonly NodeId[];
-  /** Only for connected peers. */
+  /** The last question about each connected peer. */
   readonly #questions = new Map<NodeId, { readonly atMs: number; isVouchedFor: boolean }>();
   #underWay = 0;
 
@@ -28,6 +32,7 @@ export class Vouching {
     this.#sages = sages;
   }
 
+  /** Only a reader gets a yes, so that a stranger cannot find out who takes part. */
   async serve(isReader: (peer: NodeId) => boolean): Promise<void> {
     await serveRequests(this.#host, PROTOCOL, (peer, client) =>
       codec.encode(codec.boolean, isReader(client) && isReader(peer)),

@@ -1,4 +1,8 @@
-/** The divisions from which people choose. Only one machine has contest.yaml, so the others get them from the desk. */
+/**
+ * The divisions from which people choose when they register. Only one of the organizer's machines has contest.yaml, so
+ * the others get them from the desk, their shared private map. Each machine offers them to its sage, the state machine
+ * that admits contestants.
+ */
 import type { LwwMap } from "../desk/index.ts";
 import type { RosterNode } from "./publisher.ts";
 
@@ -14,6 +18,7 @@ export interface DivisionChoicesOptions extends Pick<RosterNode, "machine" | "co
 
 export class DivisionChoices {
   readonly #options: DivisionChoicesOptions;
+  /** The desk's revision of the choices that the sage was last given. */
   #offeredRevision = 0;
 
   constructor(options: DivisionChoicesOptions) {
@@ -26,6 +31,7 @@ export class DivisionChoices {
     return KEYS.flatMap((key) => JSON.parse(desk.get(key)?.value ?? "[]") as readonly string[]);
   }
 
+  /** Whether any machine has written choices to the desk. */
   get #isShared(): boolean {
     return this.#options.desk.revisionOf([KEY_PREFIX]) > 0;
   }
@@ -34,7 +40,7 @@ export class DivisionChoices {
     await (this.#isShared ? this.offerToSage() : this.share());
   }
 
-  /** Call this after contest.yaml was read again. */
+  /** Writes this machine's choices to the desk, unless it has them. Call this after contest.yaml was read again. */
   async share(): Promise<void> {
     const { desk, own } = this.#options;
     const names = own();

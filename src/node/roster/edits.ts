@@ -1,6 +1,9 @@
 /**
- * Works out the records that result from an import or an edit of the roster, and checks that names are free. Nothing
- * here stores anything. A team's position is its place in the organizer's own list, which exports keep.
+ * Works out the records that result from an import or an edit of the roster (the organizer's list of teams and their
+ * logins), and checks that names are free. Nothing here stores anything.
+ *
+ * A record's `listed` keeps the team's rows of the imported file, and its position there, which exports keep. The
+ * `appearance` has what contest.yaml says about teams, and supplies a new team's defaults.
  */
 import type { Appearance } from "../../../protocol/contest/index.ts";
 import { addressesOf, addressKey, contactOf, officialOf } from "../../classroom/rules/roster/index.ts";
@@ -69,6 +72,7 @@ export function changedRecords(
 ): readonly TeamRecord[] {
   const byId = new Map(teams.map((team) => [team.id, team]));
   const edited = new Set(ids);
+  // A division is spelled as the teams outside this edit spell it.
   const withDivision = divisionSpeller(teams.filter(({ id }) => !edited.has(id)));
   const { username, ...fields } = withDivision(storable);
   const changedFields = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
@@ -77,6 +81,7 @@ export function changedRecords(
 
   return ids.map((id): TeamRecord => {
     const team = existing(byId.get(id));
+    // A name that stays the same need not be checked.
     const name = change.name === team.name ? undefined : change.name;
     if ((name ?? username) !== undefined)
       assertFree(
@@ -116,12 +121,16 @@ export function positionsOf({ rows }: ImportPlan, teams: readonly TeamRecord[]):
   return rows.map((_, index) => next + index);
 }
 
-/** Scripts for 0.7.0 correct a team's only id with `--external-id`. The exports must not keep the wrong one. */
+/**
+ * Whether a new external id also clears the ICPC id, which it does if that was the team's only id. Scripts for 0.7.0
+ * correct that id with `--external-id`, and the exports must not keep the wrong one.
+ */
 function replacesIcpcId(team: TeamRecord, { externalId }: TeamChange): boolean {
   if (externalId === undefined || !team.icpcId) return false;
   return externalId !== team.icpcId && (!team.externalId || team.externalId === team.icpcId);
 }
 
+/** Returns the team. @throws TeamError if there is none */
 export function existing(team: TeamRecord | undefined): TeamRecord {
   if (team === undefined) throw new TeamError("DIKAST_UNKNOWN_TEAM", "there is no such team; see `dikast roster list`");
   return team;
@@ -137,6 +146,7 @@ export function assertFree(
   others: readonly TeamRecord[],
   { name, username }: Pick<TeamChange, "name" | "username">,
 ): void {
+  // Two names look alike if they share one of these keys. The first key is equal if they count as the same name.
   const keys = name === undefined ? [] : lookAlikeKeys(name);
   for (const other of others) {
     const otherKeys = name === undefined ? [] : lookAlikeKeys(other.name);

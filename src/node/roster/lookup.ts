@@ -2,7 +2,9 @@
 import type { NodeId } from "../../../protocol/model/index.ts";
 
 export class Lookup {
+  /** The teams that have each key. */
   readonly #teams = new Map<string, readonly NodeId[]>();
+  /** The keys of each team. */
   readonly #keys = new Map<NodeId, readonly string[]>();
 
   /** Undefined takes the team out. */
@@ -10,6 +12,7 @@ export class Lookup {
     this.setAll(team, key === undefined ? [] : [key]);
   }
 
+  /** Replaces the team's keys. */
   setAll(team: NodeId, keys: readonly string[]): void {
     const before = this.#keys.get(team) ?? [];
     for (const key of before.filter((old) => !keys.includes(old))) {

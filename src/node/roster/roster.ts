@@ -4,6 +4,10 @@
  *
  * A team's id is its public key. A reset gives a team a new password, and takes the old key out of use. `ledger` is the
  * state that the log describes, and exists from the contest's start.
+ *
+ * A juror judges and does not compete. A guest is a contestant in a browser. A self-made login belongs to a team that
+ * registered itself, and not to the organizers' list. A class is a lasting list of people, from which several contests
+ * take their rosters.
  */
 import Mutex from "p-mutex";
 import { currentTime } from "../../../system/clock/index.ts";
@@ -180,6 +184,7 @@ export class Roster {
     return await this.#edit(async (teams) => {
       const plan = this.#plan(teams, rows, answers);
       assertAnswered(plan.questions);
+      // What the import has changed is saved, so that it can be undone.
       const changes = (await this.#storePlan(plan, positionsOf(plan, teams)))
         .map((after, index) => ({ before: plan.rows[index]?.known ?? null, after }))
         .filter(({ before, after }) => !isSameRecord(before, after));
@@ -221,6 +226,7 @@ export class Roster {
       if (live !== null && isOver(live.ledger.administration.timeline, currentTime()))
         throw new TeamError("DIKAST_REJECTED_CLOSED", "the contest is over");
 
+      // The sage applies the rules for registration to the new key and name.
       const key = newSecretKey();
       const id = idOfKey(key);
       const reply =
@@ -338,6 +344,7 @@ export class Roster {
     if (isChanged && !this.#publication.isStopped) await this.untilLogged();
   }
 
+  /** Plans the import without what the log of an older contest cannot hold, and adds notes that say so. */
   #plan(teams: readonly TeamRecord[], rows: readonly RosterRow[], answers?: ImportAnswers): ImportPlan {
     const storable = rows.map((row) => this.#storable(row));
     const isOfficial = this.#hasOfficialFields();
@@ -360,10 +367,12 @@ export class Roster {
     return text === withoutJoiners(text) ? fields : (JSON.parse(withoutJoiners(text)) as T);
   }
 
+  /** Stores a record for each row of the plan, and returns them in the rows' order. */
   async #storePlan({ rows }: ImportPlan, positions: readonly number[] = []): Promise<readonly TeamRecord[]> {
     const appearance = await this.#options.appearance();
     const afterReset = (team: TeamRecord, password: string): TeamRecord => this.#afterReset(team, password);
     const records = rows.map((row, index) => importedRecord(row, positions[index], appearance, afterReset));
+    // A new password before the start gives a team a new id, so its old record is removed.
     const replaced = rows.flatMap(({ known }, index) => (known && known.id !== records[index]?.id ? [known.id] : []));
     await this.#options.store.write(records, replaced);
     return records;

@@ -56,7 +56,9 @@ export interface AuthorityOptions {
   readonly ownAddresses: () => readonly string[];
   /** The addresses that this node listens on, with the ports that it has got. */
   readonly listening: () => readonly string[];
+  /** Sends a command to this node's state machines, and resolves with the reply. */
   readonly command: (body: { readonly type: string }) => Promise<unknown>;
+  /** Passes a message to this node's state machines, as if a peer had sent it. */
   readonly deliver: (message: ReturnType<typeof signMessage>) => void;
   readonly sageConfig: (organized: OrganizedContest) => SageConfig;
   /**
@@ -67,6 +69,7 @@ export interface AuthorityOptions {
   /** Called when this node becomes a sage. */
   readonly onAttached: () => void;
   readonly desk: LwwMap;
+  /** What this machine reports about itself to the organizer's other machines. */
   readonly condition: () => MachineCondition;
   readonly publicName: () => string;
 }
@@ -82,11 +85,14 @@ const HAND_OVER_MS_MAX = 20_000;
 const ASKED_FIRST_MS = 5_000;
 /** A node that follows a busy log is always a few blocks behind. */
 const BLOCKS_BEHIND_MAX = 64;
-/** A source that this many requests have not found is not worth waiting for. */
+/** A submission's source code that this many requests have not found is not worth waiting for. */
 const SOURCE_ATTEMPTS = 12;
 const PAUSE_MS = 100;
 
-/** Considers every transfer that this node knows of, even before the contest has a log. */
+/**
+ * Whether the node may give the organizer's commands. It considers every transfer that this node knows of, even before
+ * the contest has a log.
+ */
 export function speaksForContest(machine: Pick<NodeMachine, "manifest" | "seats">, node: NodeId): boolean {
   const [manifest, seats] = [machine.manifest(), machine.seats()];
   return manifest !== null && seats !== null && speaksFor(seats, manifest, node);
@@ -107,6 +113,7 @@ export class Authority implements SageSource {
       holdRecoverySecret(options.machine.participant, organized.recoverySecret);
   }
 
+  /** The contest's keys and secrets. Set if this node is, or has been, a sage. */
   get organized(): OrganizedContest | undefined {
     return this.#organized;
   }
@@ -131,6 +138,7 @@ export class Authority implements SageSource {
     const hasPassedSeat = this.#options.machine.seats()?.holderOf(this.#options.signer.id) === to;
     if (reply.type !== "transferred" && !hasPassedSeat) return reply;
 
+    // The new holder is ready once it serves, and knows at least as many registrations as this node.
     const success: AuthorityReply = reply.type === "transferred" ? reply : { type: "transferred", to, seats: [] };
     for (
       const endMs = currentTime() + HAND_OVER_MS_MAX;
@@ -205,8 +213,9 @@ export class Authority implements SageSource {
 
     const key = fastSigner(recoveryKeyFor(recoverySecret, "sign"));
     const appointment = { key, contest, seats, seat, addresses: [], now: currentTime(), ...this.#removal() };
+    // If the node holds the seat, this machine takes it. The node also loses its place as a standby, because a holder
+    // that began as a standby would otherwise become one again.
     const takeover = seats.holderOf(seat) === node ? signTakeover({ ...appointment, to: signer.id }, null) : [];
-    // A holder that began as a standby would otherwise become one again.
     this.#deliver([...takeover, signStandby({ ...appointment, to: node }, false)]);
     for (const endMs = currentTime() + ASKED_FIRST_MS; currentTime() < endMs && seats.isHolder(node); )
       await delay(PAUSE_MS);
@@ -232,12 +241,14 @@ export class Authority implements SageSource {
     const [organized, seats] = [this.#organized, machine.seats()];
     if (organized?.recoverySecret === undefined || seats === null || this.#isReplacingKey) return false;
 
+    // The old key signs the announcement of the new one.
     const { seat, formerRecoveryKeys = [] } = organized;
     const formerKey = recoveryKeyFor(organized.recoverySecret, "sign");
     const recoverySecret = new Uint8Array(randomBytes(RECOVERY_SECRET_BYTES));
     const nextKeyId = publicIdOf(recoveryKeyFor(recoverySecret, "sign"));
     const appointment = { key: fastSigner(formerKey), contest, seats, seat, to: signer.id, addresses: ownAddresses() };
     const message = signKeyReplacement({ ...appointment, now: currentTime(), ...this.#removal() }, nextKeyId);
+    // `awaits` says whether the chain of transfers could still take the message.
     if (!seats.awaits(message)) return false;
 
     this.#isReplacingKey = true;
@@ -358,10 +369,13 @@ export class Authority implements SageSource {
   #isCatchingUp(): boolean {
     const { machine, signer } = this.#options;
     const { live, now } = machine.participant;
+    // Only a machine that the recovery key has appointed, or that has replaced that key, has stored authorities.
     if (this.#organized?.authorities === undefined) return false;
     if (live === null) return monotonicTime() - this.#startedMs < ASKED_FIRST_MS;
     if (now < live.basis.startsAt) return false;
 
+    // `catchUp.target` is how far the log is known to reach. `uncollected` has the submissions whose sources are
+    // missing here, and only those from before this process started are waited for.
     const { catchUp, chain, ledger, uncollected } = live;
     if (catchUp.target > chain.committed.head.index + BLOCKS_BEHIND_MAX) return true;
     const startedAt = now - (monotonicTime() - this.#startedMs);

@@ -6,6 +6,7 @@
  * - The library has the problems' files, and packs have the compilers. A slot judges one submission at a time.
  * - A sage is an organizer's node, and `organized` has its keys. The escrow is an encrypted copy of those on other
  *   nodes, from which a successor can take the contest over.
+ * - A guest is a contestant in a browser, whom this node may serve.
  */
 import { currentTime, trackWork } from "../../../system/clock/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";
@@ -74,10 +75,14 @@ export class RunningNode {
   readonly organizing: Organizing;
   readonly tracing: Tracing;
   readonly escrow: Escrow;
+  /** Looks for the machine that has replaced a lost sage. */
   readonly successors: SuccessorSearch;
+  /** Keeps the contest's entry in a forum current. */
   readonly forum: ForumPoster;
   readonly practice: Practice;
+  /** The editorials and solutions that the organizer publishes with the final results. */
   readonly solutions: PublishedSolutions;
+  /** Reports what falls behind under load. */
   readonly load = new LoadWatch();
   readonly damage: DamageReport;
   readonly languages: LanguageLoader;
@@ -87,7 +92,9 @@ export class RunningNode {
   readonly #network: Libp2pNetwork;
   readonly #notices: NoticeHub;
   readonly #limits: ResourceLimits;
+  /** Why a sage has refused this node's registration, or null. */
   #rejection: string | null = null;
+  /** Stops reporting this node's unfinished work to the clock. */
   #untrackWork: (() => void) | undefined;
 
   /** Use `startNode`. */
@@ -242,12 +249,12 @@ export class RunningNode {
     await serveEnrollment(this.#network.host, this.id, enrollers);
   }
 
-  /** @see Authority */
+  /** Transfers this sage's authority to another node. Null takes it back, and with `force` even without consent. */
   async transferAuthority(to: NodeId | null, force: boolean): Promise<AuthorityReply> {
     return to === null ? await this.#parts.authority.takeBack(force) : await this.#parts.authority.transferTo(to);
   }
 
-  /** @see Driver.command */
+  /** Passes a local command to the state machine. `onReply` may be called several times, until a reply is `final`. */
   command(body: { readonly type: string }, onReply: (body: unknown, final: boolean) => void): (() => void) | undefined {
     return this.#parts.driver.command(body, (reply, final) => onReply(this.#parts.networkWatch.explain(reply), final));
   }
@@ -285,7 +292,7 @@ export class RunningNode {
     return Object.create(state, { now: { value: now } }) as ParticipantState;
   }
 
-  /** @see NetworkWatch.explain */
+  /** Adds the network's own cause to a reply which says that too few machines are connected. */
   explain<Reply>(reply: Reply): Reply {
     return this.#parts.networkWatch.explain(reply);
   }
@@ -344,7 +351,7 @@ export class RunningNode {
     return this.#network.guestChannels;
   }
 
-  /** Guests' browsers share it with this node's peers. */
+  /** The upload budget, which guests' browsers share with this node's peers. */
   get budget(): Budget | undefined {
     return budgetOf(this.#network.host);
   }
@@ -393,11 +400,12 @@ export class RunningNode {
     return this.#parts.disk.warning;
   }
 
+  /** The ways into this node that the contestants' link needs, such as a forwarded port. */
   get entrances(): Libp2pNetwork["entrances"] {
     return this.#network.entrances;
   }
 
-  /** @see Libp2pNetwork.reach */
+  /** Whether others can dial this node. */
   reach(): ReachStatus {
     return this.#network.reach();
   }
@@ -425,7 +433,7 @@ export class RunningNode {
     await this.stop();
   }
 
-  /** See {@link Libp2pNetwork.block}. */
+  /** Cuts this node off from exactly these peers, until the next call. The demo splits its network with it. */
   block(peers: readonly NodeId[]): void {
     this.#network.block(peers);
   }
@@ -446,6 +454,7 @@ export class RunningNode {
       this.#rejection = (notice as { readonly reason?: string }).reason ?? "";
     updateParts(this, this.#parts, notice);
 
+    // Ordinary listeners get only the notices that the node's owner may read.
     const explained = notice.type === "submission-waits" ? this.explain(notice) : notice;
     this.#notices.fromMachine(notice, this.#machine.mayRead(notice) ? explained : undefined);
   }

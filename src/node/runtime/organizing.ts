@@ -7,6 +7,7 @@
  * - The venue has balloons and printing. Seasons are a club's standings over several rounds.
  * - `machine` is the node's state machine. Its notice `roster` and its `rosterCertificate` are about the member list
  *   that is signed at the start.
+ * - A seat is one sage's authority, which can pass to another machine, its holder. A note is an entry of the desk.
  */
 import { hostname } from "node:os";
 import { logFailure, logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
@@ -82,8 +83,11 @@ export class Organizing {
   readonly #machines: OtherMachines;
   /** Other machines have no desk, so they ask the organizer's for their names. Empty if there is none. */
   readonly #askedNames = new Map<NodeId, string>();
+  /** Whether this process has sent the command that moves the end to the due date. */
   #hasMovedEnd = false;
+  /** Whether that move is put off until this node has caught up with the log. */
   #moveAwaitsLog = false;
+  /** True from `resume` until `stop`. */
   #isOnline = false;
 
   constructor(options: OrganizingOptions) {
@@ -179,6 +183,7 @@ export class Organizing {
       contest,
       host: network.host,
       peers: connected,
+      // These are the bundles that a machine needs, of problems and of compilers, with their numbers of chunks.
       bundles: async () => {
         const chunks = new Map(options.problems().map(({ id, chunksTotal }) => [id, chunksTotal]));
         const bundles = (machine.manifest()?.problems ?? []).flatMap(({ id, sealedBundle }) =>
@@ -200,8 +205,8 @@ export class Organizing {
     const { machine } = this.#options;
     const [manifest, seats] = [machine.manifest(), machine.seats()];
     if (manifest === null || seats === null) return [];
-    const all = new Set([...seats.holders(), manifest.organizer]);
-    return [...all].filter((id) => speaksForContest(machine, id));
+    const candidates = new Set([...seats.holders(), manifest.organizer]);
+    return [...candidates].filter((id) => speaksForContest(machine, id));
   }
 
   /** Every machine that has ever had that right, by what has become of it. */
@@ -213,7 +218,10 @@ export class Organizing {
     return { current: this.organizers(), replaced, removed };
   }
 
-  /** The thief of a machine that was locked out could otherwise still change marks and passwords here. */
+  /**
+   * The predecessors whose desks are still merged, which leaves out those that were removed. The thief of a machine
+   * that was locked out could otherwise still change marks and passwords here.
+   */
   #trustedPredecessors(): readonly NodeId[] {
     const { predecessors = [] } = this.#options;
     return this.organizerMachines().replaced.filter((id) => predecessors.includes(id));
@@ -243,7 +251,7 @@ export class Organizing {
     this.#isOnline = false;
   }
 
-  /** Call this once the node's machines run. */
+  /** Call this once the node's state machines run. */
   async resume(): Promise<void> {
     await this.divisionChoices.start();
     await this.roster.start();
@@ -258,6 +266,7 @@ export class Organizing {
     if (this.#isOnline && (notice.type === "desk-changed" || notice.type === "authority-passed"))
       setImmediate(() => void this.divisionChoices.offerToSage().catch(this.#options.onError));
     if (MAY_MEET_SAGE_AFTER.has(notice.type)) setImmediate(() => this.#askForNames());
+
     const isAwaited = notice.type === "block-committed" && this.#moveAwaitsLog;
     // Deferred, because the machine is in the middle of a step.
     if (notice.type === "roster" || isAwaited) setImmediate(() => this.#moveToDueDate());

@@ -27,9 +27,11 @@ export { type ProblemOnDisk, withSignal };
 
 /** A node's first seconds are reserved for registration and the first elections. */
 const FIRST_FETCH_MS = 6_000;
+/** Once there is a leader, fetching waits no longer than this. */
 const SETTLED_MS = 1_000;
 /** A contest ends by the clock, and nothing wakes a download that could wait until then. */
 const SPARE_CHECK_MS = 5_000;
+/** How long `verifyAll` waits for a damaged problem to be unpacked again. */
 const REPAIR_WAIT_MS = 20_000;
 /** The minimum interval between progress reports. */
 const PROGRESS_EVERY_MS = 250;
@@ -39,7 +41,7 @@ export interface LibraryEntry {
   readonly bundle: Hash;
   /** The hash of the plain content. Null disables the check. */
   readonly content: Hash | null;
-  /** Secret tests. They do not count as a problem of their own. */
+  /** Whether the bundle has a problem's secret tests. They do not count as a problem of their own. */
   readonly isLocked?: boolean;
   /** While it holds and the key is missing, the bundle is fetched only from spare capacity. */
   readonly canWait?: () => boolean;
@@ -89,14 +91,17 @@ interface Entry extends LibraryEntry {
   chunksDone: number;
   chunksTotal: number;
   fault: string | null;
+  /** When its status was last reported. */
   notifiedMs: number;
   newTitle?: string | undefined;
   shortName?: string | undefined;
   /** Null unless it is unpacked on disk. */
   unpacked: Unpacked | null;
+  /** How many callers use it or wait for it. Its files are not evicted meanwhile. */
   users: number;
   /** Orders the entries by their last use. It is a count, not a time. */
   usedAt: number;
+  /** The attempt to open it that is under way. */
   work: Promise<void> | null;
   /** Set from the moment its unpacked files are found damaged until they are replaced. */
   damage: { readonly mayHaveBeenUsed: boolean } | null;
@@ -107,11 +112,14 @@ export class ProblemLibrary {
   readonly #entries = new Map<string, Entry>();
   /** A revision is known by its bundle before the log gives it a number. Both names mean one entry. */
   readonly #aliases = new Map<string, string>();
+  /** The entry of each problem's newest revision, by the problem's short name. */
   readonly #latest = new Map<string, string>();
   readonly #keys = new Map<string, Uint8Array>();
   readonly #pauses = new Pauses();
+  /** Bundles that this node fetches and keeps without opening them. */
   readonly #kept: KeptBundles;
   readonly #abort = new AbortController();
+  /** Until then, only a problem that is needed now is fetched. */
   #fetchFromMs = monotonicTime() + FIRST_FETCH_MS;
   #useCount = 0;
 
@@ -142,7 +150,7 @@ export class ProblemLibrary {
     }
   }
 
-  /** The key that opens a problem's bundle. */
+  /** Supplies the key that opens a problem's bundle. */
   release(problem: string, key: Uint8Array): void {
     this.#keys.set(problem, key);
     this.#pauses.endAll();
@@ -249,7 +257,7 @@ export class ProblemLibrary {
     }
   }
 
-  /** See {@link KeptBundles.hurry}. A problem that is being downloaded counts too. */
+  /** Fetches now the kept bundles that were put off. Returns false if neither they nor a problem are left to fetch. */
   hurry(): boolean {
     return this.#kept.hurry() || [...this.#entries.values()].some(({ state }) => state === "fetching");
   }
@@ -290,6 +298,7 @@ export class ProblemLibrary {
 
     this.#useCount += 1;
     entry.usedAt = this.#useCount;
+    // Damage is reported only now that it is repaired.
     if (entry.damage !== null) {
       this.#options.onDamage?.({ type: "tests", bundle, problem: entry.unpacked.problem.id, ...entry.damage });
       entry.damage = null;
@@ -331,6 +340,7 @@ export class ProblemLibrary {
     return { problem: readProblem(directory, entry.problem), directory, checksums, bytes };
   }
 
+  /** Whether the files that a caller has used are intact. If they are not, the next use unpacks them again. */
   async #verify(entry: Entry, used: Unpacked): Promise<boolean> {
     const isIntact = await isUnchanged(used.directory, used.checksums);
     // Another evaluation has found the damage first, and the files were replaced while this one was reading them.
@@ -422,6 +432,7 @@ export class ProblemLibrary {
     const hasChanged = change.state !== entry.state || change.fault !== entry.fault;
     Object.assign(entry, change);
     const nowMs = currentTime();
+    // Mere progress is throttled, except for the last chunk.
     if (!hasChanged && nowMs - entry.notifiedMs < PROGRESS_EVERY_MS && entry.chunksDone < entry.chunksTotal) return;
     entry.notifiedMs = nowMs;
     this.#options.onChanged?.(statusOf(entry));
