@@ -1,4 +1,9 @@
-/** `dikast export`: writes the standings in other tools' formats, all submissions, or the archive. */
+/**
+ * `dikast export`: writes the standings in other tools' formats, all submissions, or the archive.
+ *
+ * The *archive* is one file with the contest's signed log, from which anyone can verify the results. CLICS is the
+ * ICPC's standard for contest systems, and a *sage* is an organizer's node.
+ */
 import path from "node:path";
 import process from "node:process";
 import { writeFile } from "node:fs/promises";
@@ -80,6 +85,7 @@ Examples:
     )
     .action(async (options: ExportOptions) => {
       const { archive, submissions, feed, contestPackage } = options;
+      // These options export the whole contest. The standings are then written too only with --out or --format.
       if ([archive, submissions, feed, contestPackage].some((file) => file !== undefined)) {
         await exportFiles(options);
         if (feed !== undefined) await exportFeed(options, path.resolve(feed));

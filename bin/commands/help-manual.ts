@@ -1,4 +1,8 @@
-/** `dikast help TOPIC` and `dikast help --search WORDS`: the manual in a terminal. */
+/**
+ * `dikast help TOPIC` and `dikast help --search WORDS`: the manual in a terminal.
+ *
+ * A *topic* is the word by which a page is asked for, such as `networking`.
+ */
 import process from "node:process";
 import type { Command } from "commander";
 import { loadManual, type Manual, type Page, replaceLinks, sectionText, targetOf } from "../../src/manual/index.ts";
@@ -8,8 +12,8 @@ const SUGGESTIONS_MAX = 3;
 /** `isTaken` is true for a word that `dikast help` already understands, such as a command. */
 export function registerManualHelp(program: Command, isTaken: (word: string) => boolean): void {
   const command = program.command("help <words...>").option("--search").allowUnknownOption().showHelpAfterError(false);
-  command.action(async (given: readonly string[], { search }: { readonly search?: boolean }) => {
-    const words = given.filter((word) => search === true || !word.startsWith("-"));
+  command.action(async (args: readonly string[], { search }: { readonly search?: boolean }) => {
+    const words = args.filter((word) => search === true || !word.startsWith("-"));
     const reader = new Reader(await loadManual("everyone"), isTaken);
     const query = words.join(" ");
 
@@ -35,9 +39,10 @@ function write(text: string): void {
   process.stdout.write(`${text.trim()}\n`);
 }
 
+/** Turns the manual's contents, pages and search results into text for the terminal. */
 class Reader {
   readonly #manual: Manual;
-  /** By every name: `guides/mail`, and `mail` too if no command or earlier page has that name. */
+  /** The pages by every name: `guides/mail`, and `mail` too if no command or earlier page has that name. */
   readonly #pages = new Map<string, Page>();
   /** The shortest name of each file. */
   readonly #topics = new Map<string, string>();
@@ -45,10 +50,10 @@ class Reader {
   constructor(manual: Manual, isTaken: (word: string) => boolean) {
     this.#manual = manual;
     for (const page of manual.pages.values()) {
-      const full = page.file.replaceAll(/^docs\/|\.md$/g, "").toLowerCase();
-      const short = full.replace(/.*\//, "");
-      const topic = isTaken(short) || this.#pages.has(short) ? full : short;
-      this.#pages.set(full, page).set(topic, page);
+      const fullName = page.file.replaceAll(/^docs\/|\.md$/g, "").toLowerCase();
+      const shortName = fullName.replace(/.*\//, "");
+      const topic = isTaken(shortName) || this.#pages.has(shortName) ? fullName : shortName;
+      this.#pages.set(fullName, page).set(topic, page);
       this.#topics.set(page.file, topic);
     }
   }
@@ -70,6 +75,7 @@ For the manual with its pictures, run \`dikast web\` and press Help.`;
     const markdown = heading.length === 0 ? page.markdown : sectionText(page, heading.join("-").toLowerCase());
     if (markdown === undefined) return undefined;
 
+    // A terminal cannot follow links, so a link to another page becomes the command that shows it.
     return replaceLinks(markdown, (text, href, isPicture) => {
       if (isPicture) return `(Picture: ${text})`;
       const target = targetOf(page.file, href);

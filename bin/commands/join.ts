@@ -1,6 +1,9 @@
 /**
  * `dikast join`: takes part in a contest. It turns the argument into an *invite*, the text that names the contest and
  * the addresses of its organizer's nodes (the *sages*). Then it runs this machine's node until it is stopped.
+ *
+ * A *link* is a web address from which the invite is fetched, and a *forum* is a page that lists contests. A *standby*
+ * is a machine that takes over if the organizer's fails.
  */
 import process from "node:process";
 import { createInterface } from "node:readline";
@@ -61,6 +64,7 @@ Examples:
     )
     .action(async (text: string | undefined, options: JoinOptions & { readonly role: string }) => {
       const settings = await settingsOf(options);
+      // A trusted judge or a standby can fetch its invite from a sage, with a secret that the organizer has shared.
       if (options.from !== undefined || options.secretFile !== undefined) {
         if (text !== undefined) throw usageError("give either an invite, or --from and --secret-file");
         const { enroll } = await import("./join/enroll.ts");
@@ -68,13 +72,17 @@ Examples:
       }
 
       const role = roleOf(options.role);
+
+      // A forum's address, a link and standard input each lead to an invite.
       if (text !== undefined && isForumAddress(text))
         text = await (await import("./join/forum.ts")).inviteFromForum(text, options);
       if (text !== undefined && isLink(text)) ({ text, options } = await inviteOrStored(text, options));
       const inviteFromInput = text === "-" ? firstLine().then(resolveLink) : undefined;
+      // It is awaited later. Until then, a failure must not count as an unhandled rejection.
       inviteFromInput?.catch(handledElsewhere);
 
-      // In a data directory that hosts nothing, the node can start while its invite is still to come.
+      // In a data directory that hosts nothing, the node can start while its invite is still to come. An organizer must
+      // read the invite first, because it decides which data directory is used.
       const isHost = contestsIn(rootDirectory(options)).some((contest) => contest.role === "sage");
       const invite = inviteFromInput ?? (await inviteText(text));
       const dataDir = isHost ? ownDirectoryFor(await invite, options) : undefined;
@@ -97,7 +105,10 @@ function isForumAddress(text: string): boolean {
   return /^https?:\/\//i.test(text) && !/dikast:\/\//i.test(text) && !isLink(text);
 }
 
-/** A node that is restarted with its link must be able to resume while the link's host is off. */
+/**
+ * Fetches the link's invite, or else chooses the stored contest that the link names. A node that is restarted with its
+ * link must be able to resume while the link's host is off.
+ */
 async function inviteOrStored<Options extends JoinOptions>(
   link: string,
   options: Options,

@@ -1,4 +1,8 @@
-/** `dikast mail`: sends logins, announcements and results to the contestants. */
+/**
+ * `dikast mail`: sends logins, announcements and results to the contestants.
+ *
+ * The organizer's running node does the sending. A *mailing* is one kind of message that goes to many recipients.
+ */
 import { Argument, type Command, Option } from "commander";
 import type { ReplyOf } from "../../src/api/operations/index.ts";
 import { MAILING_KINDS, type MailingKind, type MailingPreview, type MailingView } from "../../src/api/views/index.ts";
@@ -20,7 +24,9 @@ interface SetupOptions extends SharedOptions {
 
 interface SendOptions extends SharedOptions {
   readonly subject?: string;
+  /** The language for teams that have none of their own. */
   readonly defaultLanguage?: MailLanguage;
+  /** Only these teams get the message. */
   readonly team?: readonly string[];
   readonly yes?: boolean;
   readonly dryRun?: boolean;
@@ -110,6 +116,7 @@ async function send(kind: MailingKind, words: readonly string[], options: SendOp
     if (!json) printPreview(preview);
     if (options.dryRun === true) return json ? printJson(preview) : undefined;
 
+    // Undefined means that the user could not be asked, as with --json.
     const isAgreed =
       options.yes ?? (json ? undefined : await confirm(`Send ${counted(preview.recipients, "message")}?`));
     if (isAgreed === undefined) throw usageError("nothing was sent; add --yes to send it");

@@ -96,6 +96,7 @@ Examples:
     });
 }
 
+/** The limits of each open problem as text, by the problem's id. */
 async function limitsOf(problems: readonly ProblemView[], options: SharedOptions): Promise<Map<string, string>> {
   return await withApi(options, async (api) => {
     const limits = new Map<string, string>();
@@ -111,6 +112,8 @@ async function download(directory: string, options: ProblemsOptions): Promise<vo
     if (options.wait === true) await waitForProblems(api);
     const { problems } = checked(await api.request({ type: "problems" }));
     const { contest } = await api.request({ type: "node" });
+
+    // Every reason to refuse is checked before the first file is written.
     if (!problems.some(({ state }) => state === "open"))
       throw new CommandError("DIKAST_NOT_STARTED", "no problem is open yet; add --wait to download them at the start");
     if (options.allTests === true && !(await api.call("practice", {})).testsReleased)
@@ -130,11 +133,13 @@ async function download(directory: string, options: ProblemsOptions): Promise<vo
   });
 }
 
+/** Has the node write all of a problem's tests into its folder. Returns their number. */
 async function downloadTests(api: ApiClient, { id, label }: ProblemView, directory: string): Promise<number> {
   const folder = path.resolve(folderOf(directory, label), ALL_TESTS_FOLDER);
   return checked(await api.request({ type: "export-tests", problem: id, directory: folder })).tests;
 }
 
+/** Prints one problem's line. `downloaded` is undefined if the problem is not open. */
 function reportDownload(
   problem: ProblemView,
   downloaded: (Downloaded & { readonly tests: number | undefined }) | undefined,
@@ -144,6 +149,8 @@ function reportDownload(
   const { id, label } = problem;
   const { samples, solution, tests, notes = [] } = downloaded ?? {};
   for (const note of notes) printNote(`note: ${printable(note)}\n`);
+
+  // `skipped` says why no samples were saved. An interactive problem has `samples: null`.
   const skipped = downloaded === undefined ? stateText(problem) : samples === null ? "interactive" : null;
   const written = { problem: id, label, directory, samples: samples ?? 0, skipped, solution, tests };
   if (json === true) return printJson({ type: "samples-written", ...written });
@@ -168,6 +175,7 @@ async function waitForProblems(api: ApiClient): Promise<void> {
     const isOverdue = monotonicTime() - (firstOpenedAtMs ?? Infinity) > OTHER_PROBLEMS_MS;
     if ((openCount > 0 && openCount === problems.length) || isOverdue) return progress.clear();
 
+    // `window` is the contestant's own time, in a contest where each one chooses when to start.
     const { startsAt, clock, window } = (await api.call("status", {})).status;
     const leftMs = (startsAt ?? 0) - currentTime() - clock.offsetMs;
     if (window?.mayStart === true) progress.show("waiting until you start your time with `dikast begin` …");
@@ -205,6 +213,7 @@ Examples:
 
       if (options.out === undefined && options.json !== true) {
         const { page } = await withApi(options, (api) => api.call("problem-page", { problem }));
+        // Without an argument, the command runs in the problem's folder, where the statement's files may be saved.
         const localPaths = problemArgument === undefined && { pathOf: pathHere };
         return print(problemText(page, { columns: columns() || 80, language: options.language, ...localPaths }));
       }

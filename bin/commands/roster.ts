@@ -119,6 +119,7 @@ export function addRosterCommands(parent: Command): void {
     });
 }
 
+/** Adds the options for a team's details, which `add` and `edit` share. */
 function withDetails(command: Command): Command {
   return command
     .option("--username <name>", "the team's username")
@@ -197,6 +198,7 @@ async function listTeams(
 ): Promise<void> {
   const { search } = options;
   const reply = await withApi(options, async (api) => await api.call("roster", search === undefined ? {} : { search }));
+  // A team that joined by name in a browser has a `guestPassword` instead of a login.
   const teams = reply.teams.map(({ guestPassword, ...team }) => ({
     ...team,
     password: options.passwords === true ? (team.password ?? guestPassword ?? null) : null,
@@ -212,6 +214,7 @@ async function resetLogins(
   teamName: string | undefined,
   options: TeamOptions & { readonly all?: true },
 ): Promise<void> {
+  // Exactly one of the two must be given.
   if ((teamName === undefined) === (options.all === undefined)) throw usageError("give either a team or --all");
   if (teamName === undefined) {
     const reply = await withApi(options, async (api) => await api.call("roster-reset-all", {}));
@@ -241,6 +244,7 @@ async function writeCards(
   await withTeams(options, teamNames, async (api, teams) => {
     const withLogin = teams.filter(({ username }) => username !== null);
     if (withLogin.length === 0) throw noLogins();
+
     const roster = await api.call("roster", {});
     const address = options.address ?? roster.addresses[0];
     if (address === undefined)

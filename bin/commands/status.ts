@@ -1,6 +1,9 @@
 /**
  * `dikast status`: shows each contest's stage, what is open, and the next command. The contest that the options select
  * is shown in full, and the other contests of this machine get a few rows each.
+ *
+ * An *overview* is everything that a node reports about one contest. A contest is *closed* if its node is not running
+ * on this machine. *Open items* are what its organizer still has to decide.
  */
 import type { Command } from "commander";
 import { currentTime } from "../../system/clock/index.ts";
@@ -45,7 +48,10 @@ export function registerStatus(program: Command): void {
     });
 }
 
-/** Asks the node for its overview. If it does not offer that operation, the parts are collected one by one. */
+/**
+ * Asks the node for its overview. If it does not offer that operation, the parts are collected one by one. `isBrief`
+ * asks only for the parts that `--json` prints.
+ */
 async function overviewAt(api: ApiClient, isBrief = false): Promise<Overview> {
   const overview =
     (await api.request({ type: "overview", isBrief }).catch(ifUnavailable(undefined))) ??
@@ -54,6 +60,10 @@ async function overviewAt(api: ApiClient, isBrief = false): Promise<Overview> {
   return overview;
 }
 
+/**
+ * The output of `--json`. A *sage* is an organizer's node, and `standbys` says what happens if this machine is lost.
+ * `doubts` are what this machine has not heard from others, and `unknown` lists the parts that could not be fetched.
+ */
 function jsonOf(overview: Overview) {
   const { status, node, network, standbys, successors, forum, doubts, resources, unknown } = overview;
   return {
@@ -74,6 +84,7 @@ function jsonOf(overview: Overview) {
 }
 
 async function printOtherContests(contests: readonly KnownContest[]): Promise<void> {
+  // Contests that are closed, finished and without open items are only counted.
   const finished = contests.filter(
     (contest) => !contest.isRunning && isFinished(contest.directory) && savedItemCount(contest) === 0,
   );
@@ -94,6 +105,7 @@ async function runningRows(contest: KnownContest): Promise<string[][] | undefine
 
 function closedRows(contest: KnownContest): string[][] {
   const schedule = scheduleIn(contest.directory);
+  // A finished contest gets here only if it has open items.
   const next = isFinished(contest.directory)
     ? `answer ${decideHint(contest, savedItemCount(contest))}`
     : `resume it: ${resumeCommand(contest)}${dataDirSuffix(contest.directory)}`;

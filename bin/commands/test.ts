@@ -1,4 +1,10 @@
-/** `dikast test FILE --problem P`: runs a solution on the samples, or against an interactor played by the user. */
+/**
+ * `dikast test FILE --problem P`: runs a solution on the samples, or against an interactor played by the user.
+ *
+ * An *interactor* is the jury's program that talks to the solution of an interactive problem. A *tester* compiles and
+ * runs the solution, in the running node's sandbox or in one of its own. A *checked run* repeats a failed test with
+ * checks for mistakes such as undefined behaviour.
+ */
 import path from "node:path";
 import process from "node:process";
 import { type Command, Option } from "commander";
@@ -106,6 +112,7 @@ Examples:
     )
     .action(async (mainFile: string | undefined, otherFiles: string[], flags: TestOptions, command: Command) => {
       const files = [mainFile ?? (await mainFileHere("test")), ...otherFiles] as const;
+      // A folder from `problems --download` knows its problem, so --problem may be left out there.
       const options = flags.jury === undefined ? withFolderOptions(flags, files[0]) : flags;
       const folder = ownFolderOf(files[0], options.problem);
       const { problem, jury, watch } = options;
@@ -127,9 +134,11 @@ Examples:
         if (watch !== true) return await run(signal);
         // A mistyped file name is reported at once instead of being watched.
         for (const file of expandPatterns(files)) await readInput(file, Infinity);
+
         const tests = folder === undefined ? [] : [path.join(folder, TEST_FOLDER)];
         const watched = [...expandPatterns(files), ...(typeof jury === "string" ? [jury] : [])];
         await runOnEverySave(watched, { json: options.json === true, signal, folders: tests }, async (cancelled) => {
+          // An edit may have added imports, which are watched from now on.
           watched.push(...(await filesOf(files[0], DISK)).filter((file) => !watched.includes(file)));
           await run(cancelled);
         });
@@ -168,11 +177,14 @@ async function testSamples(program: Program, options: SampleOptions, signal: Abo
     const failed = firstFailure(result);
     if (failed !== undefined) await reportFailure(tester, failed, program, options);
     else if (json !== true) printParagraph(passedText(result, options.full ? FULL : SHORT));
+
+    // Tests that could not be run are an error, but a failed test decides the exit code.
     if (skipped.length > 0) throw new CommandError("DIKAST_BAD_TEST", skipped.join("\n"), failed && EXIT_NOT_ACCEPTED);
   };
   await withTester(withMacros(program, options), options, signal, test).finally(() => progress.clear());
 }
 
+/** The custom test of `--input`, or null. */
 function inputOf({ input }: TestOptions): string | null {
   return input === undefined ? null : `${input}\n`;
 }
@@ -203,6 +215,7 @@ async function reportFailure(
   const progress = new Progress();
   progress.show("looking for the cause …");
   const diagnosis = await explainFailure(tester, failed, inputOf(options)).finally(() => progress.clear());
+  // A failure that is printed already gets another paragraph only if the checked run has found something new.
   const cause = causeText(failed, { ...context, found: diagnosis });
   if (!isExplained) printParagraph(runText(failed, { ...context, found: diagnosis }));
   else if (cause !== causeText(failed, context)) printParagraph(cause);

@@ -4,6 +4,9 @@
  *
  * The *sage* is the organizer's node. Time is divided into *sessions*. In each, the participants are drawn into
  * *clusters* that judge together, and elect a leader for each cluster and a central one.
+ *
+ * An election's `scope` is a cluster's number or "central", and a `round` is one attempt to elect its leader. With
+ * `--once`, the demo runs a fixed script and exits. Without it, the demo is *live* and has a page.
  */
 import process from "node:process";
 import { currentTime } from "../../system/clock/index.ts";
@@ -57,7 +60,7 @@ export interface NarratorCounts {
   readonly sessions: number;
   /** The largest number of clusters in any session. */
   readonly clusters: number;
-  /** The number of leader certificates, for clusters and the central scope. */
+  /** The number of elections that have produced a leader, in the clusters and centrally. */
   readonly elections: number;
 }
 
@@ -72,9 +75,11 @@ export class Narrator {
   readonly #options: NarratorOptions;
   readonly #status = new StatusLine(() => this.#time());
   readonly #startedMs = currentTime();
+  /** The events that have been reported already, by {@link keyOf}. */
   readonly #seenKeys = new Set<string>();
   readonly #sessions = new Set<number>();
   readonly #elections = new Set<string>();
+  /** The largest number of clusters in any session so far. */
   #clusters = 0;
   #isSilenced = false;
 
@@ -159,6 +164,7 @@ export class Narrator {
     this.say(`${LOCAL_EVENTS.has(notice.type) ? `${node.name}: ` : ""}${line}`);
   }
 
+  /** The live demo words an event as its page does. `--once` and `--verbose` keep the protocol's numbers. */
   #lineOf(notice: AnyNotice): string | undefined {
     const { names } = this;
     if (this.#options.once === true || this.#options.verbose === true) return noticeLine(notice, names);
@@ -191,6 +197,7 @@ function isInTimeline(notice: AnyNotice): boolean {
 function numberedAsOnPage(notice: AnyNotice): AnyNotice {
   if (notice.type === "disputed") return { ...notice, session: notice.session + 1 };
   const hasCluster = notice.type === "assigned" || notice.type === "verdict-settled";
+  // The numbers from `DISPUTE_PANEL` up are reserved for special groups of judges, and are not shown.
   if (!hasCluster || notice.cluster >= DISPUTE_PANEL) return notice;
   const choice = notice.type === "assigned" ? notice.choice : undefined;
   return { ...notice, cluster: notice.cluster + 1, ...(choice && { choice: { ...choice, home: choice.home + 1 } }) };

@@ -3,6 +3,9 @@
  * is an organizer's node, and a *standby* can take over from it. The *council* is the few nodes that sign the blocks of
  * the contest's log, and a *fork* is two versions of that log. In each *session*, the nodes are drawn into *clusters*
  * that judge together.
+ *
+ * A *receipt* is the log's record of a submission, and fixes its time. Until there is one, other machines can *attest*
+ * when they first had the submission. A *guest* is a contestant with only a browser.
  */
 import { DISPUTE_PANEL, type NodeId, PANEL, TRUSTED } from "../../protocol/model/index.ts";
 import type { Notice } from "../../sessions/index.ts";
@@ -17,6 +20,7 @@ import { formatTime, formatTimeOfDay } from "../../system/platform/index.ts";
 import { hinted } from "./command-scope.ts";
 import type { LoadChanged } from "../../src/node/runtime/index.ts";
 
+/** Why an organizer is asked to review the results, by the notice's reason. */
 const REVIEW_TEXTS = {
   late: "work has arrived that the final results do not include\n  review it with `dikast decide`",
   conflict: "two of your machines made decisions without knowing of each other\n  see both with `dikast decide`",
@@ -61,7 +65,7 @@ export interface NoticeNames {
 
 export const plainNames: NoticeNames = { node: shortId, problem: (id) => id };
 
-/** A notice from the node itself. */
+/** This and the next notice come from the node's watch over its machine, not from the protocol. */
 interface DiskNotice {
   readonly type: "disk-changed";
   readonly level: "roomy" | "low" | "nearly-full";

@@ -1,4 +1,9 @@
-/** Chooses the STUN server of a running contest, and offers a public one where it has none. */
+/**
+ * Chooses the STUN server of a running contest, and offers a public one where it has none.
+ *
+ * A STUN server tells a machine its public address, so that machines behind routers can connect to each other.
+ * `IF_STOPPED_TEXTS.stunLearns` is the sentence that says what such a server learns about them.
+ */
 import { Option } from "commander";
 import { IF_STOPPED_TEXTS, PUBLIC_STUN } from "../../protocol/model/if-stopped.ts";
 import type { StunView } from "../../src/api/operations/standbys.ts";
@@ -16,7 +21,7 @@ export function chosenStunText({ chosen }: StunView): string {
   return `This contest uses the STUN server ${printable(chosen.join(" and "))}. ${IF_STOPPED_TEXTS.stunLearns}`;
 }
 
-/** It is no question, because scripts run these commands at terminals too. */
+/** The offer names a command and does not prompt, because scripts run these commands at terminals too. */
 export function stunOfferText(command: string): string {
   return `${IF_STOPPED_TEXTS.stunOffer} ${IF_STOPPED_TEXTS.stunLearns}\nTo use it, run: dikast ${command} --stun public`;
 }

@@ -2,6 +2,10 @@
  * Describes a submission's state and result for the terminal. A `view` is a submission as the node knows it. Judges
  * measure *cost*, a count that is shown as time. Scores are in *micros*, millionths of a point. *Pretests* are the
  * tests that run during the contest, if the others run only after its end.
+ *
+ * An *evaluator* is a judge. A submission is *settled* once it has a verdict, and its `voters` are the judges who
+ * signed that. An `override` is a result that the jury has set by hand. JE is a judging error, and CE a compilation
+ * error.
  */
 import { delay, monotonicTime } from "../../system/clock/index.ts";
 import { formatBytes, formatBytesBound, formatMs, formatMsBound, formatPoints } from "../../protocol/model/format.ts";
@@ -43,6 +47,8 @@ export function timeText(view: SubmissionView, { judge }: NodeInfo, status: Stat
 export function pointsText({ problem, verdict, scoreMicros }: SubmissionView, { points }: NodeInfo): string {
   const scale = points?.find(({ id }) => id === problem);
   if (scale === undefined || verdict === null || verdict === "CE" || scoreMicros === null) return "";
+
+  // An optimization problem's points depend on the other teams, so only the solution's own value is shown.
   if (scale.optimization !== undefined)
     return scoreMicros === 0 && verdict !== "AC" ? "" : `value ${formatPoints(scoreMicros)}`;
 
@@ -50,11 +56,13 @@ export function pointsText({ problem, verdict, scoreMicros }: SubmissionView, { 
   // Where a lower score is better, an accepted solution earns its distance from the worst score.
   const earnedMicros =
     worstScoreMicros === undefined ? scoreMicros : verdict === "AC" ? worstScoreMicros - scoreMicros : 0;
+  // The package's score is scaled to the points that the contest gives for the problem.
   return formatPoints(
     fullScoreMicros === null ? earnedMicros : (pointsMicros / fullScoreMicros) * Math.max(0, earnedMicros),
   );
 }
 
+/** Where a submission is on its way to a verdict. `view.waits` is a sentence that says what holds it up. */
 export function phaseText(view: SubmissionView): string {
   if (view.waits !== undefined) return `waiting: ${view.phase === "queued" ? "not delivered yet; " : ""}${view.waits}`;
   if (view.place !== undefined && !view.practice) return `in queue, number ${view.place}`;
@@ -72,7 +80,7 @@ export function phaseText(view: SubmissionView): string {
   }
 }
 
-/** Where the tests are secret, the judges round time and memory up. */
+/** Where the tests are secret, the judges round time and memory up. A `local` result was judged on this machine. */
 function isRoundedUp({ local }: SubmissionView, { secrecy }: Status): boolean {
   if (local === true) return false;
   return secrecy?.level === "solvers" || secrecy?.level === "organizers";
@@ -102,6 +110,7 @@ function judgesText({ verdict, voters }: SubmissionView): string {
 
 /** The verdict and its signers, the first failed test, points, time, memory and compiler output. */
 export function verdictLines(view: SubmissionView, info: NodeInfo, status: Status): readonly string[] {
+  // The verdict, and who decided it.
   const judges = judgesText(view);
   const { override } = view;
   const decidedBy =
@@ -114,16 +123,19 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
   if (override === undefined && (view.confirmation === "confirmed" || view.confirmation === "corrected"))
     lines.push(`an organizer's machine ran it again and ${view.confirmation} the verdict`);
 
+  // Which tests it rests on.
   const isPretested = status.secrecy?.pretests.includes(view.problem) === true;
   const isSamplesOnly = isPretested && status.secrecy?.samplesOnly === true && override === undefined;
   if (isSamplesOnly) lines.push("only the samples were run; the hidden tests decide after the end");
   else if (view.verdict === "AC" && isPretested)
     lines.push("these were only the pretests; the final tests decide after the end");
 
+  // For an output-only problem, contestants submit the answers as text.
   const isOutputOnly = view.language === "text";
   const failedTest = isOutputOnly ? undefined : namedTests(view, status).find(({ verdict }) => verdict !== "AC");
   if (failedTest !== undefined) lines.push(`first failed test: ${printable(failedTest.id)} (${failedTest.verdict})`);
 
+  // The points. An optimization problem's are relative to the other teams' values.
   const points = isSamplesOnly ? "" : pointsText(view, info);
   const isRelative = info.points?.some(({ id, optimization }) => id === view.problem && optimization) === true;
   if (points !== "")
@@ -141,6 +153,7 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
   const memory = (isRoundedUp(view, status) ? formatBytesBound : formatBytes)(view.memoryBytesMax ?? 0);
   if (time !== "") lines.push(`time ${time}, memory ${memory}`);
 
+  // The compiler's output is shown in full only if it failed. Otherwise only its hints are.
   if (view.verdict === "CE" && view.compileLog !== null) lines.push("", printable(view.compileLog).trimEnd());
   else lines.push(...(view.compileLog?.match(/^hint: .*/gm) ?? []).map((hint) => printable(hint)));
   return lines;

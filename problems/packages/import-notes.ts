@@ -1,6 +1,9 @@
 /**
  * An import's warnings scroll away, so those that could change verdicts are kept in the package. The check repeats each
  * line until the organizer deletes it.
+ *
+ * An *import* converts a problem from another judge's format, and the *check* is `dikast contest check`. A *note* is
+ * one line of the file. `tree` gives access to the package's files.
  */
 import { YAML_BYTES_MAX } from "./bounds.ts";
 import type { Warning } from "./errors.ts";
@@ -13,6 +16,7 @@ export const MAY_BE_CHECKER = "may be the problem's checker or interactor, but i
 
 const HEADER = "# The check repeats these warnings of the import. Delete each line once you have dealt with it.";
 
+/** The file's text, with each warning on one line. */
 export function importNotesText(warnings: readonly string[]): string {
   return [HEADER, ...warnings.map((warning) => warning.replaceAll(/\s+/g, " ")), ""].join("\n");
 }

@@ -1,10 +1,16 @@
-/** Recognizes packages that have no problem.yaml, which DOMjudge does not need. */
+/**
+ * Recognizes packages that have no problem.yaml, which DOMjudge does not need.
+ *
+ * A *package* is a problem's folder in the ICPC's format, with its tests in `data/` and its solutions in
+ * `submissions/`. `INI` is the name of DOMjudge's own file of settings. Any other folder of tests is imported as a
+ * *plain* one.
+ */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { exists, ifMissing } from "../../system/files/index.ts";
 import { INI } from "./domjudge-ini.ts";
 
-/** A package has no place for such a checker, but the import of a plain folder uses it. */
+/** A checker at the top of the folder. A package would ignore it, so such a folder is imported as a plain one. */
 const LOOSE_CHECKER = /^(?:check(?:er)?|chk|interactor)\.(?:cpp|cc)$/i;
 
 export async function isPackageWithoutYaml(folder: string): Promise<boolean> {
@@ -16,7 +22,10 @@ async function isIniPackage(folder: string): Promise<boolean> {
   return (await exists(join(folder, INI))) && (await exists(join(folder, "data")));
 }
 
-/** A class's folder may have `data/1.in` and `submissions/ann.py`, so what is inside must follow the format too. */
+/**
+ * Whether the solutions are sorted into folders and `data/secret` has tests. The two folders' names are not enough,
+ * because a teacher's folder may have `data/1.in` and `submissions/ann.py`.
+ */
 export async function hasPackageFolders(folder: string): Promise<boolean> {
   const submissions = await readdir(join(folder, "submissions"), { withFileTypes: true }).catch(ifMissing([]));
   if (!submissions.some((entry) => entry.isDirectory())) return false;

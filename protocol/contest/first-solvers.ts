@@ -1,6 +1,10 @@
 /**
  * Each division's first team to solve a problem fully with one submission, by the time of the receipt. Only ranked
  * teams count. While an earlier submission of the division waits for its verdict, no team is first yet.
+ *
+ * A *division* is a group of teams with its own ranks, and a *receipt* is the log's record of a submission. `ranked`
+ * has the rules, the teams and their submissions. `hiddenFrom` is the start of the freeze, or null: submissions from
+ * then on do not count here.
  */
 import type { NodeId } from "../model/index.ts";
 import { isFull, isPending } from "./cell.ts";
@@ -14,17 +18,20 @@ import { isScored, ownElapsedMs } from "./windows.ts";
 interface Contender {
   readonly team: NodeId;
   readonly division: string;
+  /** The receipt's time, or the time since the team's own start if teams start individually. */
   readonly at: number;
+  /** Its position in the log, which breaks ties. */
   readonly index: number;
   readonly isJudged: boolean;
 }
 
 /** The race for one problem. */
 export interface Race {
+  /** Each team's contender. */
   readonly ofTeam: Map<NodeId, Contender>;
-  /** By division, and then the earliest first. */
+  /** The same contenders, sorted by division, and then the earliest first. */
   readonly contenders: Contender[];
-  /** By division. */
+  /** The first solver of each division that has one. */
   readonly winners: Map<string, NodeId>;
 }
 
@@ -57,6 +64,7 @@ export function updateRace(
   }
   replaceIn(contenders, removed, added, compareContenders);
 
+  // In each division that changed, the earliest contender wins once it is judged.
   const affected: NodeId[] = [];
   for (const division of new Set([...removed, ...added].map((contender) => contender.division))) {
     const earliest = contenders[countBefore(contenders, (contender) => contender.division < division)];
@@ -78,6 +86,7 @@ function contenderOf(
 ): Contender | undefined {
   const details = teams.get(team);
   if (details === undefined || !competesForRank(details)) return undefined;
+
   let first: Contender | undefined;
   for (const each of submissions.get(team) ?? []) {
     if (each.problem !== problem.id || !(isPending(each) || isFull(rules, problem, each))) continue;

@@ -1,7 +1,11 @@
-/** The search and the filters above a scoreboard. */
+/**
+ * The search and the filters above a scoreboard.
+ *
+ * A *favourite* is a team that the viewer has marked, and the *viewer* is the team that looks at the scoreboard.
+ */
 import type { BoardRow } from "./board.ts";
 
-/** A favourite is sent as the end of its id, so that all of them fit in a small request. */
+/** A favourite is sent as this many characters from the end of its id, so that all of them fit in a small request. */
 export const FAVOURITE_CHARACTERS = 16;
 
 /** An empty text matches every row. */
@@ -18,7 +22,7 @@ export interface RowFilter {
 /** A filter in the form in which it is applied to many rows. */
 export interface RowTest extends Omit<RowFilter, "favourites"> {
   readonly favourites: ReadonlySet<string> | null;
-  /** Null unless it matters. */
+  /** It is null without favourites, because it then has no effect on which rows match. */
   readonly viewer: string | null;
 }
 

@@ -1,4 +1,11 @@
-/** A scoreboard's rows: their totals, their order and their ranks. */
+/**
+ * A scoreboard's rows: their totals, their order and their ranks.
+ *
+ * A row has a *cell* for each problem. A *division* is a group of teams with its own ranks, and an *unofficial* team is
+ * shown without a rank. Points are in *micros*, millionths of a point. An `adjustment` is the jury's correction of a
+ * team's totals. Some contests also compare the solutions' time or memory: `measure` says which, and `measured` is the
+ * amount. It counts before the penalty if `measure.ranks`, and otherwise only breaks ties.
+ */
 import type { Board, BoardCell, BoardRow } from "./board.ts";
 import { roundedPoints } from "./precision.ts";
 import type { ScoringRules, Team } from "./rules.ts";
@@ -20,10 +27,10 @@ export interface Places {
 }
 
 export function orderOf({ type, rankBy, tieBreak, scorePrecision, penaltyRounding, sharedRanks }: ScoringRules): Order {
-  const of = rankBy ?? tieBreak;
+  const quantity = rankBy ?? tieBreak;
   return {
     rules: type,
-    ...(of && { measure: { of, ranks: rankBy !== undefined } }),
+    ...(quantity && { measure: { of: quantity, ranks: rankBy !== undefined } }),
     ...(type === "ioi" && scorePrecision !== undefined && { scorePrecision }),
     ...(type === "icpc" && penaltyRounding !== undefined && { penaltyRounding }),
     ...(type === "icpc" && sharedRanks === true && { sharedRanks }),
@@ -53,19 +60,21 @@ export function placesOf(order: Order, rows: readonly UnrankedRow[]): Places {
 
 /** Ranks all rows of a scoreboard, which are sorted. */
 export function withRanks(order: Order, rows: readonly UnrankedRow[]): BoardRow[] {
+  // `above` is the previous official row. Counting starts again in each division, and a tie keeps the rank above.
   let above: UnrankedRow | undefined;
-  let officials = 0;
-  let shared = 0;
+  let officialCount = 0;
+  let rank = 0;
   return rows.map((row) => {
     if (row.unofficial) return withRank(row, 0);
-    if (above?.division !== row.division) [above, officials] = [undefined, 0];
-    officials += 1;
-    if (above === undefined || compareRows(order, above, row) !== 0) shared = officials;
+    if (above?.division !== row.division) [above, officialCount] = [undefined, 0];
+    officialCount += 1;
+    if (above === undefined || compareRows(order, above, row) !== 0) rank = officialCount;
     above = row;
-    return withRank(row, shared);
+    return withRank(row, rank);
   });
 }
 
+/** The last result of {@link withRank} for each row. */
 const rankedRows = new WeakMap<UnrankedRow, BoardRow>();
 
 /** A row keeps its identity while its rank stays the same, so that views can skip it. */
@@ -97,6 +106,8 @@ export function summed(
     const minutes = penaltyRounding === "none" ? (cell.seconds ?? 0) / 60 : (cell.minutes ?? 0);
     row.lastMinutes = Math.max(row.lastMinutes, minutes);
   }
+
+  // An adjustment can be negative, but a total cannot.
   penaltySeconds = Math.max(0, penaltySeconds);
   row.penaltyMinutes = Math.floor(penaltySeconds / 60);
   const adjustedMicros = Math.max(0, row.pointsMicros + (adjustment?.pointsMicros ?? 0));

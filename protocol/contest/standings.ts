@@ -1,6 +1,10 @@
 /**
  * The scoreboard as an incremental fold. Given new teams and submissions, it recomputes only what they affect. Equal
  * histories give equal scoreboards, in whatever order they were reported.
+ *
+ * A `Ranking` is a cached scoreboard. A change only marks its team and problem there, and the rows are recomputed when
+ * the scoreboard is next read. `hiddenFrom` is the start of the freeze, from which verdicts are hidden, or null. The
+ * rules' `starts` are the teams' own start times, in a contest where each team chooses when to begin.
  */
 import type { NodeId } from "../model/index.ts";
 import type { Board } from "./board.ts";
@@ -17,7 +21,10 @@ export interface Standings {
   shown: readonly Ranking[] | undefined;
 }
 
-/** Nodes in one process share the table for the same list, because a simulator runs ten thousand of them. */
+/**
+ * The teams by id, for each list of teams. Nodes in one process share the table for the same list, because a simulator
+ * runs ten thousand of them.
+ */
 const tables = new WeakMap<readonly Team[], ReadonlyMap<NodeId, Team>>();
 
 function tableOf(teams: readonly Team[]): ReadonlyMap<NodeId, Team> {
@@ -30,6 +37,7 @@ export function newStandings(rules: ScoringRules, teams: readonly Team[]): Stand
   return { rules, teams: tableOf(teams), submissions: new Map(), shown: undefined };
 }
 
+/** Replaces all teams, and marks those that were added, changed or removed. */
 export function setTeams(standings: Standings, teams: readonly Team[]): void {
   const before = standings.teams;
   standings.teams = tableOf(teams);
@@ -49,6 +57,7 @@ export function teamChangesIn(teams: Standings["teams"]): readonly NodeId[] {
 /** Replaces one team, or adds it after the others. */
 export function setTeam(standings: Standings, team: Team): void {
   const changes = teamChanges.get(standings.teams) ?? [];
+  // A table without changes may be shared, so it is copied before its first one.
   if (changes.length === 0) {
     standings.teams = new Map(standings.teams);
     teamChanges.set(standings.teams, changes);
@@ -147,13 +156,18 @@ export function rankingOf(standings: Standings, hiddenFrom: number | null): Rank
     update(cached, standings);
     return cached;
   }
+
+  // The new scoreboard replaces the cached one of its kind, frozen or unfrozen, and the other kind stays.
   const ranking = rank(standings, hiddenFrom);
   const counterpart = standings.shown?.filter(({ head }) => head.frozen !== ranking.head.frozen) ?? [];
   standings.shown = [ranking, ...counterpart];
   return ranking;
 }
 
-/** For trying out other verdicts. It takes this scoreboard along, so that only the changed teams are ranked again. */
+/**
+ * A copy for trying out other verdicts. It includes the cached scoreboard for `hiddenFrom`, so that only the changed
+ * teams are ranked again.
+ */
 export function copyOfStandings(standings: Standings, hiddenFrom: number | null): Standings {
   const shown = [copyOfRanking(rankingOf(standings, hiddenFrom))];
   return {

@@ -2,6 +2,9 @@
  * The organizer's commands that steer a running contest, such as `dikast contest pause`, and `dikast contest state`.
  * Each command is signed and written to the contest's log. `life` is the node's view of the contest's course (its
  * times, pauses and open work), and `life.mayOrder` says whether this node may give commands.
+ *
+ * A *dead letter* is a submission that no cluster of judges could judge. A *delayed* submission claims a much earlier
+ * time than the one at which it counts. `confirmation` is the sentence that is printed when a command has succeeded.
  */
 import type { Command } from "commander";
 import { currentTime } from "../../../system/clock/index.ts";
@@ -108,16 +111,16 @@ async function printState(options: SharedOptions): Promise<void> {
   if (isBeforeStart) return await withApi(options, async (api) => await printEarlyState(api, status, options));
 
   const { life } = await ask(options, { type: "life" });
-  // A node of an earlier release does not know the operation.
-  const reviewed = life.mayOrder ? await reviewAt(options).catch(warnUnknown("what has arrived late")) : undefined;
+  // Organizers also see the work that has arrived late. A node of an earlier release does not know the operation.
+  const lateWork = life.mayOrder ? await reviewAt(options).catch(warnUnknown("what has arrived late")) : undefined;
   if (options.json === true)
-    return printJson({ type: "life", life, ...(reviewed && { review: reviewed.review, claims: reviewed.claims }) });
+    return printJson({ type: "life", life, ...(lateWork && { review: lateWork.review, claims: lateWork.claims }) });
 
   const concealment = await withApi(options, async (api) => await concealmentAt(api, life.frozenFrom !== null));
   const lines = [
     stateText(life, concealment),
     ...(life.mayOrder ? await confirmationLines(options) : []),
-    ...(reviewed === undefined ? [] : revisionLines(reviewed)),
+    ...(lateWork === undefined ? [] : revisionLines(lateWork)),
     ...(life.mayOrder ? await openLines(options, life) : []),
   ];
   print(lines.join("\n"));
@@ -126,6 +129,7 @@ async function printState(options: SharedOptions): Promise<void> {
 async function endNow(options: SharedOptions): Promise<void> {
   const { life } = await ask(options, { type: "life" });
   if (life.paused) throw new CommandError("DIKAST_PAUSED", "the contest is paused; resume it first");
+  // How far the end must move. It is negative unless the contest would end sooner anyway.
   const byMs = Math.round(currentTime() + END_DELAY_MS - (life.endsAt ?? 0));
   if (byMs >= 0) throw new CommandError("DIKAST_OVER", "the contest is over, or ends within five seconds");
 
@@ -166,6 +170,7 @@ async function openLines(options: SharedOptions, life: AdministrationView): Prom
   });
 }
 
+/** The table of `dikast contest state`. `concealment` is the word for a scoreboard that does not show all results. */
 function stateText(life: AdministrationView, concealment: Concealment): string {
   const { unfinished } = life;
   const phase =
@@ -183,6 +188,7 @@ function stateText(life: AdministrationView, concealment: Concealment): string {
     ["notices", `${life.notices}`],
   ];
 
+  // The remaining rows appear only where they apply.
   for (const { node, displayName, reason } of life.disqualified) {
     rows.push([
       "disqualified",

@@ -2,6 +2,8 @@
  * `dikast contest pack DIR --out DIR|FILE`: encrypts a contest so that it can be handed around before its start. The
  * files of each problem become *bundles*, which are named by their hashes. A *sage* is the organizer's node that will
  * host the contest, and needs the key file.
+ *
+ * A problem's *sealed* bundle has its encrypted files. Its *open* bundle is a small public description of that one.
  */
 import { chmod, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative, resolve, sep } from "node:path";
@@ -63,6 +65,7 @@ who has it can read the problems. Packing again with the same keys gives the sam
     });
 }
 
+/** Runs the contest's check and prints its findings. Errors stop the command, unless `--force` is given. */
 async function readCheckedContest(directory: string, options: Options): Promise<Contest> {
   // A pack has no solutions, so its sage cannot run the remaining tests.
   const { findings, contest } = await checkFolder(directory, { ...options, solutions: "all" });
@@ -105,6 +108,7 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
       "the key file must not be inside the folder that you distribute",
     );
 
+  // Everyone gets the tests at the start, unless the contest keeps them secret or has final tests.
   const hasSecrets = isSecretLevel(contest.settings) || contest.problems.some(({ finalTests }) => finalTests);
   const secretUntil = hasSecrets ? "ends" : "starts";
   const savedKeys = await loadKeys(keyFile);
@@ -117,6 +121,7 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
   // The keys are saved before anything is encrypted with them.
   await saveKeys(keyFile, new Map([...(savedKeys ?? []), ...keys]));
 
+  // The pack is built in a temporary folder, so that a failure leaves nothing half written under its name.
   const partial = await mkdtemp(join(dirname(out), ".dikast-pack-"));
   try {
     const problems = await packProblems(contest, keys, partial, options, signal);
@@ -141,6 +146,7 @@ async function pack(contest: Contest, options: Options, signal: AbortSignal): Pr
     );
 }
 
+/** Encrypts each problem into `directory`, and prints a line for it. Returns the problems' entries for contest.json. */
 async function packProblems(
   contest: Contest,
   keys: ProblemKeys,
@@ -148,7 +154,7 @@ async function packProblems(
   { json }: Options,
   signal: AbortSignal,
 ): Promise<ProblemEntry[]> {
-  // Loads the network's libraries, which the other commands do not need.
+  // This module loads the network's libraries, which the other commands do not need.
   const { BundleFiles } = await import("../../../src/node/bundles/index.ts");
   const files = new BundleFiles(join(directory, "bundles"));
   const progress = new Progress();
@@ -182,7 +188,7 @@ function describeContest(contest: Contest, problems: readonly ProblemEntry[]): o
   const colors = new Map(
     contest.problems.map(({ id, color, rgb }) => [id, { color: color ?? null, rgb: rgb ?? null }]),
   );
-  // 0.5.0 would misjudge these problems, so it must refuse the contest.
+  // 0.5.0 would misjudge problems with `function` or `endsWithInput`, so it must refuse such a contest.
   const needsNewJudges = contest.problems.some(({ package: { problem } }) => problem.function ?? problem.endsWithInput);
   return {
     version: needsNewJudges ? 2 : 1,

@@ -3,12 +3,16 @@ import type { Status } from "../../../sessions/index.ts";
 import { printNote } from "../../support/output.ts";
 import { ageLines } from "../../support/results-age.ts";
 
+/** The note that was printed last. */
 let notedAge: string | undefined;
 
-/** Writes to standard error, so that the formats that programs read keep their shape. */
+/**
+ * Notes whether the results are final, and the time up to which they are known (`asOf`). The note goes to standard
+ * error, so that the formats that programs read keep their shape.
+ */
 export function noteAge(status: Pick<Status, "final" | "asOf" | "hasLateFacts">, isFrozen = false): void {
   const line = ageLines(status, isFrozen).join("\n");
-  // One command can write several files.
+  // One command can write several files, and should not repeat the same note for each.
   if (line !== notedAge) printNote(`${line}\n`);
   notedAge = line;
 }

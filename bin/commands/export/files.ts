@@ -25,10 +25,12 @@ import { warnOfOpenItems } from "../../support/open-items.ts";
 import { noteAge } from "./age.ts";
 import type { ExportOptions } from "./options.ts";
 
+/** Writes the files of `--archive` and `--submissions`. */
 export async function exportFiles(options: ExportOptions): Promise<void> {
   const { archive, submissions, sources, bundles } = options;
-  // A node of an earlier release does not know this field.
+  // A node of an earlier release does not know the field `packs`, so it is sent only with --no-packs.
   const packs = options.packs ? {} : { packs: false };
+  // A target's `archive` says what the archive includes. It is null for the zip of submissions.
   const targets = [
     ...(archive === undefined ? [] : [{ file: path.resolve(archive), archive: { sources, bundles, ...packs } }]),
     ...(submissions === undefined ? [] : [{ file: path.resolve(submissions), archive: null }]),
@@ -36,6 +38,8 @@ export async function exportFiles(options: ExportOptions): Promise<void> {
   for (const target of targets) {
     const exported = await exportFile(options, target);
     const { missing, erased = [] } = exported;
+
+    // Adding the reference solutions to an archive changes its size.
     const solutions = target.archive === null ? undefined : options.solutions;
     const bytes =
       solutions === undefined
@@ -85,7 +89,7 @@ export async function exportFeed(options: ExportOptions, file: string): Promise<
   }
   print(`${file}: event feed of the Contest API ${apiVersion}`);
   for (const note of notes) print(styled("yellow", printable(note)));
-  printState(frozen, finalized);
+  warnIfNotFinal(frozen, finalized);
 }
 
 export async function exportPackage(options: ExportOptions, directory: string): Promise<void> {
@@ -113,10 +117,11 @@ export async function exportPackage(options: ExportOptions, directory: string): 
     return;
   }
   print(`${directory}: contest package of the Contest API ${apiVersion}, sources of ${counted(sources, "submission")}`);
-  printState(frozen, finalized);
+  warnIfNotFinal(frozen, finalized);
 }
 
-function printState(frozen: boolean, finalized: boolean): void {
+/** Warns if a feed or a package does not have the final results. */
+function warnIfNotFinal(frozen: boolean, finalized: boolean): void {
   if (frozen)
     print(styled("yellow", "the scoreboard is frozen: only a sage's export has the hidden verdicts (--data-dir)"));
   else if (!finalized)
@@ -183,11 +188,11 @@ async function byNodeOrStore<T>(
   throughNode: (api: ApiClient, onProgress: OnExportProgress) => Promise<T>,
   fromStore: (source: ArchiveSource) => Promise<T>,
 ): Promise<T> {
-  const line = new Progress();
-  const onProgress: OnExportProgress = (progress) => line.show(progressText(progress));
+  const progressLine = new Progress();
+  const onProgress: OnExportProgress = (progress) => progressLine.show(progressText(progress));
   try {
     return await withApi(options, async (api) => {
-      const result = await throughNode(api, onProgress).finally(() => line.clear());
+      const result = await throughNode(api, onProgress).finally(() => progressLine.clear());
       noteAge((await api.call("status", {})).status);
       await warnOfOpenItems(api);
       return result;
@@ -197,13 +202,14 @@ async function byNodeOrStore<T>(
     const directory = dataDirectory(options);
     if (!existsSync(path.join(directory, "store"))) throw error;
 
+    // A stopped node cannot list what is still open, but it saved that list with its grades when it closed.
     const { GRADES_FILE } = await import("../../../src/classroom/store/index.ts");
     for (const text of GRADES_FILE.read(directory)?.grades.warnings ?? [])
       printVerbatimNote(`warning: ${printable(text)}\n`);
     return await withStore(
       directory,
       async (source) => await fromStore({ ...source, onAge: noteAge, onProgress }),
-    ).finally(() => line.clear());
+    ).finally(() => progressLine.clear());
   }
 }
 
@@ -219,6 +225,7 @@ async function withStore<T>(directory: string, work: (source: ArchiveSource) => 
   try {
     const store = await openStore(path.join(directory, "store"));
     try {
+      // A store that has lost records is not exported until the node has caught up or the user has accepted the loss.
       const { forgottenIn } = await import("../../../src/host/damage/index.ts");
       if ((await forgottenIn(store))?.isAccepted === false)
         throw new CommandError(
@@ -227,7 +234,8 @@ async function withStore<T>(directory: string, work: (source: ArchiveSource) => 
         );
 
       const { problemKeys = [], nodeKeys } = (await loadOrganized(directory)) ?? {};
-      // A machine that has taken over has every key, even before the log names it.
+      // The export withholds what `reader`, the store's owner, may not see. A machine that has taken over has every
+      // key, even before the log names it, so it gets no such limit.
       const key = nodeKeys === undefined ? await loadKey(rootOf(directory)) : undefined;
       return await work({
         rootKeys: () => new Map(problemKeys.map(({ problem, key }) => [problem, key])),

@@ -26,20 +26,29 @@ export const FORMAT_NAMES = Object.keys(FORMATS) as Format[];
 export interface ExportOptions extends SharedOptions {
   readonly format?: Format;
   readonly out?: string;
+  /** Includes the results that the freeze hides. */
   readonly full?: true;
   readonly division?: string;
+  /** Asks for the unfrozen standings after the end, if the organizer's machine is lost. */
   readonly unofficial?: true;
+  /** This and the next three are paths to write to. */
   readonly archive?: string;
   readonly submissions?: string;
   readonly feed?: string;
   readonly contestPackage?: string;
+  /** The version of the ICPC's Contest API, for the feed and the contest package. */
   readonly apiVersion: ApiVersion;
+  /** Whether the archive includes the submissions' sources. */
   readonly sources: boolean;
+  /** Whether it includes the problems' statements and tests. */
   readonly bundles: boolean;
+  /** Whether it includes the language packs, which hold compilers. */
   readonly packs: boolean;
+  /** The contest folder whose reference solutions and editorials are added to the archive. */
   readonly solutions?: string;
 }
 
+/** `--format` decides, and otherwise the extension of `--out`. */
 export function formatOf({ format, out }: ExportOptions): Format {
   if (format !== undefined) return format;
   if (out === undefined) return "tsv";

@@ -1,4 +1,9 @@
-/** `dikast team import` and `dikast team undo`. The node reads the list of teams; the command only sends the files. */
+/**
+ * `dikast team import` and `dikast team undo`. The node reads the list of teams; the command only sends the files.
+ *
+ * The list becomes the *roster*, the organizer's teams with their logins. An *upload* is the request with the files and
+ * the options for reading them. The node returns a *question* for each row that could be one of several people.
+ */
 import path from "node:path";
 import { readFile } from "node:fs/promises";
 import { type Command, InvalidArgumentError, Option } from "commander";
@@ -60,7 +65,9 @@ export async function importFiles(names: readonly string[], options: ImportOptio
     const answers = await answersTo(questions, options);
     return await api.call(dryRun ? "roster-preview" : "import-roster", { ...upload, answers });
   });
+
   if (options.json === true) {
+    // Scripts rely on the form in which earlier releases reported the columns.
     const columns = reply.table && releasedColumns(reply.table.columns, options.columns !== undefined);
     return printJson({ ...reply, table: reply.table && { ...reply.table, ...columns } });
   }
@@ -86,6 +93,7 @@ export async function uploadOf(names: readonly string[], options: ImportOptions)
   return { files: await filesOf(names), columns, hasHeader, sheet, encoding, answers } as never;
 }
 
+/** Reads the files as base64, after checking that together they are within the size limit. */
 async function filesOf(
   names: readonly string[],
 ): Promise<readonly { readonly name: string; readonly bytes: string }[]> {
@@ -105,6 +113,7 @@ async function filesOf(
   );
 }
 
+/** Prints how the columns were understood, the first teams, and the node's notes on the import. */
 function printPreview({ table: layout, rows, notes, disclosure = [], added, updated }: RosterPreview): void {
   const columns = layout?.columns.map((column, index) => `${layout.headings?.[index] || index + 1} → ${column}`);
   if (columns !== undefined) print(`Columns: ${printable(columns.join(", "))}\n`);

@@ -1,4 +1,11 @@
-/** Turns the folder that `dikast sage` was given into a signed contest. */
+/**
+ * Turns the folder that `dikast sage` was given into a signed contest.
+ *
+ * A *sage* is an organizer's node. An *organized* contest is what it stores: the signed rules (the *manifest*) and the
+ * problems' keys. With `--replace`, the new contest succeeds an `old` one, and may have been *staged*: prepared while
+ * the old one still ran. The *roster* is the list of teams with logins, and a *class* is a lasting list of people from
+ * which contests take their rosters. `root` is the data directory that holds all of this machine's contests.
+ */
 import { existsSync } from "node:fs";
 import { readdir, rm } from "node:fs/promises";
 import path from "node:path";
@@ -33,7 +40,7 @@ import { capacityLine } from "./capacity.ts";
 import { problemsText } from "./greeting.ts";
 import type { SageOptions } from "./options.ts";
 
-/** Backups leave it out. */
+/** A scratch folder in the contest's data directory, for unpacking and staging. Backups leave it out. */
 export const WORK_FOLDER = "contest-source";
 
 type Context = Pick<DaemonContext, "settings" | "root" | "signer" | "sandbox">;
@@ -57,6 +64,7 @@ export async function createContest(context: DaemonContext, options: SageOptions
   return organized;
 }
 
+/** Moves the staged contest's files into its data directory. */
 async function adoptStaged(staged: NonNullable<SageOptions["staged"]>, directory: string): Promise<NewContest> {
   for (const name of await readdir(staged.directory))
     await move(path.join(staged.directory, name), path.join(directory, name));
@@ -82,53 +90,63 @@ export async function organizeNew(options: SageOptions, context: Context): Promi
   }
 }
 
+/** Checks, packs and signs the contest at `contestPath`, which is a folder, a zip or a packed contest. */
 async function organizeFrom(
-  given: string,
+  contestPath: string,
   work: string,
   options: SageOptions,
   { settings, root, signer, sandbox }: Context,
 ): Promise<NewContest> {
   const keys = options.keys === undefined ? undefined : path.resolve(options.keys);
-  const source = await openContestSource(path.resolve(given), work, keys);
-  const checking = { sandbox: settings.sandbox, shared: settings.sandbox === "wasm" ? sandbox : undefined };
+  const source = await openContestSource(path.resolve(contestPath), work, keys);
+  const checkOptions = { sandbox: settings.sandbox, shared: settings.sandbox === "wasm" ? sandbox : undefined };
   // Checked before waiting for the sandbox, so that a mistake in the files is reported at once.
-  const read = source.type === "folder" ? await checkedForSigning(source.directory, given, checking) : source.contest;
+  const sourceContest =
+    source.type === "folder" ? await checkedForSigning(source.directory, contestPath, checkOptions) : source.contest;
 
   const old = replacedBy(options, root);
+
+  // Store the class and the due date. A replacement that names no class keeps the old one, and a rehearsal ignores what
+  // the folder says.
   const oldClass = (old && readRegistry(root).contests.get(old.contest)) ?? null;
   const folder = source.type === "folder" ? source.directory : null;
-  const { class: className = oldClass, due } = options.rehearsal === true ? {} : read.settings;
+  const { class: className = oldClass, due } = options.rehearsal === true ? {} : sourceContest.settings;
   await keepInitialClass(className, settings.dataDirectory, root);
-  const untilDue = await keepDueDate(due, read.start, settings.dataDirectory);
+  const untilDue = await keepDueDate(due, sourceContest.start, settings.dataDirectory);
   if (className !== null && folder !== null && existsSync(path.join(folder, "roster.csv")))
     printNote("note: roster.csv is not used, because the contest belongs to a class\n");
+
+  // Store the initial roster. No file is read if the teams come from a class, or stay those of the old contest.
   const rosterFolder = old === undefined ? folder : await rosterFolderFor(old, folder);
-  const keepsOwnList = className === oldClass && rosterFolder === old?.directory;
-  const listFolder = className !== null || keepsOwnList ? null : rosterFolder;
+  const keepsOldList = className === oldClass && rosterFolder === old?.directory;
+  const listFolder = className !== null || keepsOldList ? null : rosterFolder;
   for (const note of await keepInitialRoster(listFolder, settings.dataDirectory))
     printNote(`${styled("yellow", printable(`note: ${note}`))}\n`);
   // Without a new list, a team that is added while this contest is being prepared stays too.
   const keepsRoster = className === oldClass && (await initialRoster(settings.dataDirectory)) === undefined;
 
+  // The sandbox's `profile` lists the languages that it can judge.
   const judging = await sandbox();
   const { profile } = judging;
-  const effective = effectiveSettings(read, profile.languages);
+  const effective = effectiveSettings(sourceContest, profile.languages);
   for (const language of effective.missingLanguages) {
     const remedy = packLanguagesOf(profile).includes(language)
       ? `\`dikast languages add ${language}\``
       : "--sandbox docker";
     printNote(`note: the contest will not offer ${LANGUAGE_NAMES[language]}, which needs ${remedy}\n`);
   }
+
+  // Measure the missing time limits, and print a summary. Only a packed contest has `entries`, and its limits are set.
   const contest =
-    "entries" in read
-      ? read
-      : await settleContest(read, judging, ({ id }) =>
+    "entries" in sourceContest
+      ? sourceContest
+      : await settleContest(sourceContest, judging, ({ id }) =>
           printNote(`measuring a time limit for ${id}, because its package does not set one\n`),
         );
   if (options.json !== true) {
-    if (!("entries" in contest)) print(`${judgingTable(contest)}\n${capacityLine(contest, given)}`);
+    if (!("entries" in contest)) print(`${judgingTable(contest)}\n${capacityLine(contest, contestPath)}`);
     else if (isTerminal())
-      print(`${printable(problemsText(titledEntriesOf(contest)))}\n${capacityLine(contest, given)}`);
+      print(`${printable(problemsText(titledEntriesOf(contest)))}\n${capacityLine(contest, contestPath)}`);
     print(`${rulesSummary(effective)}\n`);
   }
 
@@ -149,6 +167,7 @@ async function organizeFrom(
   return { organized, keepsRoster };
 }
 
+/** The manifest's fields that the command's options override. */
 export function overridesOf({
   sessionLength,
   clusterSize,
@@ -159,17 +178,19 @@ export function overridesOf({
   };
 }
 
+/** The contest that `--replace` has stopped, if any. */
 export function replacedBy({ replaced }: SageOptions, root: string): KnownContest | undefined {
   return contestsIn(root).find(({ contest }) => contest === replaced);
 }
 
 /** The folder whose roster.csv the successor gets: the old contest's own, unless the organizer has edited theirs. */
 export async function rosterFolderFor(old: KnownContest, folder: string | null): Promise<string | null> {
-  const hosted = path.join(old.directory, ROSTER_FILE);
-  if (!(await isFile(hosted))) return folder;
-  const own = folder === null ? undefined : await statOf(path.join(folder, ROSTER_FILE));
-  if (own === undefined || own.ctimeMs < (old.stamp?.since ?? 0)) return old.directory;
-  const copy = await keepCopy(rootOf(old.directory), hosted);
+  const oldRoster = path.join(old.directory, ROSTER_FILE);
+  if (!(await isFile(oldRoster))) return folder;
+  const folderStats = folder === null ? undefined : await statOf(path.join(folder, ROSTER_FILE));
+  // The folder has no list, or its list has not been edited since the old contest was made from it.
+  if (folderStats === undefined || folderStats.ctimeMs < (old.stamp?.since ?? 0)) return old.directory;
+  const copy = await keepCopy(rootOf(old.directory), oldRoster);
   printNote(`note: the teams come from the folder's roster.csv; the earlier logins are kept in ${printable(copy)}\n`);
   return folder;
 }

@@ -3,8 +3,11 @@
  * host process runs the returned *plan*: it calls `prepare` before the node starts, and `onReady` once it listens.
  *
  * An *organized* contest is what a sage stores: the signed manifest and the problems' keys. The `source` is the folder
- * that it was made from, and the `stamp` shows whether that has changed. A contest *in the room* can be reached only
+ * that it was made from, and the `stamp` recognizes it after a move. A contest *in the room* can be reached only
  * from the local network.
+ *
+ * The *manifest* is the contest's signed rules. A *membership* is the data directory's record of a contest that this
+ * machine takes part in. A sage's *card* has its id and addresses, for another organizer's contest.yaml.
  */
 import { timeoutSignal } from "../../../system/clock/index.ts";
 import { inviteOf } from "../../../src/api/service/index.ts";
@@ -57,6 +60,7 @@ export async function planSage(options: SageOptions, settings: Settings): Promis
   const startsInRoom = isNew && options.replaced === undefined && options.startsInRoom === true;
   const replaced = replacedBy(options, rootOf(directory));
   const staysInRoom = startsInRoom || (replaced !== undefined && (await isRoomChosen(replaced.directory)));
+  // A new contest may listen on the port of another contest of this machine.
   const sharedPort = isNew
     ? await commonPort({ ...settings, dataDirectory: directory }, { source, staysInRoom })
     : undefined;
@@ -67,6 +71,7 @@ export async function planSage(options: SageOptions, settings: Settings): Promis
     : membershipIn(directory);
   const name = settings.name || (earlierMembership?.displayName ?? "");
 
+  // `prepare` sets these for `onReady`. `organized` stays undefined unless the contest is resumed.
   let organized: OrganizedContest | undefined;
   let sandbox: DaemonContext["sandbox"] | undefined;
   return {
@@ -102,6 +107,7 @@ export async function planSage(options: SageOptions, settings: Settings): Promis
         void watchSolutions({ node, sandbox, isNew, stopped: served.stopped });
       if (options.forum !== undefined) void postToForum(served, options.forum, json);
 
+      // A resumed contest reports how its folder has been edited since it was signed.
       if (organized === undefined || source === null) return;
       const compared = { source, keys: options.keys, organized, overrides: overridesOf(options) };
       void reportChanges(node, compared, json);
@@ -119,6 +125,7 @@ async function postToForum({ service }: Served, url: string, json: boolean): Pro
   }
 }
 
+/** Resumes the `stored` contest, joins the one in the invite, or creates one. Returns what its node starts with. */
 async function prepare(
   context: DaemonContext,
   options: SageOptions,
@@ -177,6 +184,7 @@ async function joinSages(
     manifest: reply.manifest,
     problemKeys: reply.keys,
     secret: card.secret,
+    // A seat is a sage's authority. It can move to another machine, and begins with this one.
     seat: signer.id,
     listen: card.listen,
     token: reply.token,

@@ -1,6 +1,9 @@
 /**
  * Prepares a contest's replacement while the contest still runs. Checking and packing can take minutes, and guests
  * would leave for the standby in that time.
+ *
+ * This is the first step of `dikast sage --replace`. *Guests* are contestants with only a browser, and a *standby* is a
+ * machine that takes over when the organizer's node (the *sage*) stops.
  */
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";
@@ -21,7 +24,10 @@ export interface SageCommand {
   readonly settings: Settings;
 }
 
-/** Returns the command that switches to the prepared contest. Deleting `old` deletes whatever is left of it. */
+/**
+ * Returns the command that switches to the prepared contest. The files are prepared inside the folder of `old`, so
+ * deleting that contest also deletes whatever is left of them.
+ */
 export async function stageReplacement(old: KnownContest, { options, settings }: SageCommand): Promise<SageCommand> {
   if (options.json !== true) print(`Replacing ${titleOf(old)}. Everyone keeps their link, name and password.`);
   const root = rootOf(old.directory);
@@ -31,17 +37,18 @@ export async function stageReplacement(old: KnownContest, { options, settings }:
   await mkdir(work, { mode: 0o700 });
   const directory = await mkdtemp(path.join(work, "replacement-"));
 
-  const common = await commonPort({ ...settings, dataDirectory: root });
-  const replacing = { ...options, new: true, replaced: old.contest } as const;
+  const sharedPort = await commonPort({ ...settings, dataDirectory: root });
+  const replacementOptions = { ...options, new: true, replaced: old.contest } as const;
+  // The sandbox is opened on first use, and closed below.
   let sandbox: Promise<Sandbox> | undefined;
   try {
-    const { keepsRoster } = await organizeNew(replacing, {
-      settings: { ...settings, ...common?.settings, dataDirectory: directory },
+    const { keepsRoster } = await organizeNew(replacementOptions, {
+      settings: { ...settings, ...sharedPort?.settings, dataDirectory: directory },
       root,
       signer: fastSigner(await keyOf(root)),
       sandbox: async () => await (sandbox ??= openSandbox(settings)),
     });
-    return { options: { ...replacing, staged: { directory, keepsRoster } }, settings };
+    return { options: { ...replacementOptions, staged: { directory, keepsRoster } }, settings };
   } catch (error) {
     await rm(work, { recursive: true, force: true });
     throw error;

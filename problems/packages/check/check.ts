@@ -1,6 +1,9 @@
 /**
  * Checks a contest folder or one problem package, as `dikast contest check` does. Each *rule* looks for one kind of
  * mistake, and reports it as a *finding*: an error or a warning, with a file and a line.
+ *
+ * A *package* is one problem's folder. `generation` runs its programs in the sandbox. `prefix` is the package's folder
+ * name in the findings' paths, and is empty if the package is checked alone.
  */
 import { readdir, readFile, realpath } from "node:fs/promises";
 import { basename, join } from "node:path";
@@ -86,6 +89,8 @@ export async function checkContest(
     for (const folder of await packageFolders(directory))
       findings.push(...(await updateGeneratedTests(folder, generation, prefixOf(folder))));
 
+  // Read the contest. If that fails, its packages are still checked. The languages' default time factors are meant for
+  // the embedded sandbox.
   const defaultFactors = options.sandbox !== "docker";
   const contest = await attempt(async () => await readContest(directory, { defaultFactors }), contestFindings.report);
   const folders = contest?.problems.map((problem) => problem.package.directory) ?? (await packageFolders(directory));
@@ -98,6 +103,7 @@ export async function checkContest(
     // The contest's version of the package has the limits of contest.yaml, which win over the package's own.
     const problem = contest?.problems.find((candidate) => candidate.package.directory === folder);
     const problemPackage = problem?.package ?? checked.package;
+
     const hasTimeLimit = problemPackage?.timeLimitSource === "package";
     findings.push(...checked.findings.filter(({ rule }) => !(hasTimeLimit && rule === "time-limit-missing")));
     if (problemPackage === undefined) continue;
@@ -124,6 +130,7 @@ export async function checkContest(
     findings.push(...failedSolutionFindings(result, problem?.label ?? problemPackage.problem.id, prefix));
   }
 
+  // The rules for the contest as a whole come last.
   const isSinglePackage = folders[0] === root;
   if (contest !== undefined) await checkSettings(contest, options, isSinglePackage, contestFindings.report);
   if (!isSinglePackage && (await isFolder(root)))
@@ -210,6 +217,7 @@ export async function checkPackage(
       report,
     );
 
+    // The subject is what every rule looks at: the package, its files and the options.
     const subject = await subjectOf(await scanPackage(directory), problemPackage, options);
     checkLayout(subject, report);
     await checkUnused(subject, report);
@@ -270,10 +278,10 @@ function reportWarnings(warnings: readonly Warning[], report: Report): void {
 }
 
 /** Drops errors that the contest reader met inside a package, because the package's own check reports them. */
-function withoutEchoes(ofContest: readonly Finding[], ofPackages: readonly Finding[]): readonly Finding[] {
-  return ofContest.filter(
+function withoutEchoes(contestFindings: readonly Finding[], packageFindings: readonly Finding[]): readonly Finding[] {
+  return contestFindings.filter(
     (finding) =>
-      !ofPackages.some(
+      !packageFindings.some(
         (original) =>
           original.message === finding.message &&
           original.line === finding.line &&

@@ -56,6 +56,7 @@ export function readContestYaml(text: string, file: string, fail: Fail, warn: Wa
   const window = written.window === 0 ? undefined : written.window;
   // Where contestants start at different times, or sit an exam, their machines do not judge by default.
   const isJudgedByOrganizers = window !== undefined || written.exam === true;
+  // `stated` has what the file says or implies, and `settings` adds the defaults to it.
   const stated = {
     ...written,
     duration: written.duration ?? readEnd(get("end"), start, warn),
@@ -64,7 +65,7 @@ export function readContestYaml(text: string, file: string, fail: Fail, warn: Wa
   };
   const settings = withDefaults(stated);
 
-  const inProblems = Object.values<Setting>(CONTEST_SETTINGS).filter(({ storedIn }) => storedIn === "problems");
+  const packedSettings = Object.values<Setting>(CONTEST_SETTINGS).filter(({ storedIn }) => storedIn === "problems");
   const contest = {
     id: readId(get("id")),
     name: stated.name ?? stated.formalName,
@@ -80,13 +81,17 @@ export function readContestYaml(text: string, file: string, fail: Fail, warn: Wa
     finalTests: get("finalTests"),
     settings,
     stated,
-    problemSettings: textsOf(map, inProblems),
+    problemSettings: textsOf(map, packedSettings),
     problems: readEntries(get("problems"), warn),
   };
+  // Callers of earlier releases read some settings as fields of the contest itself.
   return withReleasedFields(contest, stated);
 }
 
-/** A key that looks like a typo (`durration`) is an error. Other unknown keys may belong to another tool. */
+/**
+ * A key that looks like a typo (`durration`) is an error. Other unknown keys may belong to another tool. `FOREIGN`
+ * lists the known keys of other tools, and `DROPPED` has advice for some of them.
+ */
 function checkKeys(map: YamlMap, fail: Fail, warn: Warn): void {
   const ourKeys = Object.values(CONTEST_KEYS).flat();
   for (const { name, position, message } of map.unknown([...ourKeys, ...FOREIGN])) {
@@ -189,6 +194,7 @@ function medalCountsOf(map: YamlMap): MedalCounts {
 
 /** A list of names, or of maps with `id` or `name` as in DOMjudge. Undefined stands for all languages. */
 function readLanguages(value: YamlValue | undefined, warn: Warn): readonly Language[] | undefined {
+  // The setting is omitted, or is the single word `all`.
   if (value === undefined || (!value.isList && !value.isMap && /^all$/i.test(value.string()))) return undefined;
   const languages = (value.isList ? value.list() : [value]).flatMap((item) => {
     const map = item.isMap ? item.map() : undefined;

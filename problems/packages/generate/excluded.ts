@@ -1,6 +1,9 @@
 /**
  * Tests of a plan that were corrected or removed by hand. They are listed beside the plan, because deleting one from a
  * numbered list there would rename all later tests.
+ *
+ * A *plan* is a package's generators.yaml, which describes the tests to generate. A test's id is its path below data/,
+ * without the extension. An *included* test repeats a test of another group.
  */
 import { YAML_BYTES_MAX } from "../bounds.ts";
 import type { PackageTree } from "../tree.ts";
@@ -26,7 +29,7 @@ export function withoutExcluded(plan: GenerationPlan, excluded: ReadonlySet<stri
   };
 }
 
-/** `path` is below `data/`. */
+/** Whether `path`, which is below `data/`, is the input, the answer or another file of one of these tests. */
 export function isFileOfAny(path: string, ids: ReadonlySet<string>): boolean {
   return TEST_FILES.some(
     (extension) => path.endsWith(`.${extension}`) && ids.has(path.slice(0, -extension.length - 1)),

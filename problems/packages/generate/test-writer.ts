@@ -28,14 +28,17 @@ export const PLAN_BYTES_MAX = 4 * 1024 * 1024;
 const SANDBOX_VERSION = "2";
 /** The files that a statement shows instead of a sample's input and answer. */
 const SHOWN_FILES = ["interaction", "out", "in.statement", "ans.statement"];
+/** The placeholder in a generator's arguments that is replaced by the test's seed. */
 const SEED = /\{seed(?::\d+)?\}/g;
 /** The tests on which submissions run. The plan's other tests only try out the validators. */
 export const JUDGED = /^(?:sample|secret)\//;
+/** The position of an error that is the plan's fault. */
 const AT_PLAN = { file: GENERATORS_YAML };
 const NOTHING = new Uint8Array(0);
 
 /** For each file below `data/`: the hashes of what it was made from, and of its content. */
 type Written = Map<string, readonly [recipe: string, content: string]>;
+/** Contents by file name, or by extension for the files of one test. */
 type Files = Record<string, Uint8Array>;
 
 export async function readRecord(tree: PackageTree): Promise<Written> {
@@ -59,6 +62,7 @@ function hashOf(...parts: readonly (string | Uint8Array)[]): string {
 export class TestWriter {
   readonly #tree: PackageTree;
   readonly #plan: GenerationPlan;
+  /** The values that replace placeholders in the package's sources. */
   readonly #constants: Constants;
   readonly #generation: Generation;
   readonly #record: Written;
@@ -84,6 +88,7 @@ export class TestWriter {
     try {
       for (const [path, text] of settings) await this.#writeIfStale(path, hashOf(text), Buffer.from(text));
 
+      // Inputs come first. Tests whose rule gives no answer then get one from the model solution.
       const unanswered: PlannedTest[] = [];
       await this.#generation.each("inputs", tests, async (test) => {
         const hasAnswer = await this.#writeInput(test);
@@ -101,6 +106,8 @@ export class TestWriter {
           await this.#copy(`${original}.${extension}`, `${id}.${extension}`);
 
       if (needsInteractions) await this.#writeInteractions();
+
+      // Whatever was generated earlier and is no longer planned is removed.
       for (const path of this.#record.keys()) if (!this.#plannedFiles.has(path)) await this.#remove(path);
     } catch (error) {
       // An old answer must not stay beside a new input.
@@ -158,6 +165,8 @@ export class TestWriter {
     const [name, ...args] = shellWords(command ?? "");
     const program = name === undefined ? undefined : await this.#program(name);
     const files = program && (await filesNamedBy(this.#tree, folderOf(program.path), program, args));
+
+    // The recipe covers the files that the test copies or names, and the generator's sources.
     const parts = [
       ...Object.entries({ ...files, ...fixedFiles }).flat(),
       ...(program === undefined ? [] : [SANDBOX_VERSION, ...program.sources.map(({ bytes }) => bytes)]),
@@ -181,6 +190,7 @@ export class TestWriter {
     const testFiles = { ...generated, ...fixedFiles };
     for (const [extension, bytes] of Object.entries(testFiles))
       await this.#writeIfStale(`${id}.${extension}`, recipe, bytes);
+    // A test without an input needs no answer, so it counts as answered.
     if (!("in" in testFiles) && !isPresent("in")) {
       if (Object.keys(testFiles).length === 0)
         cannotGenerate(`the test ${id} needs "generate", "copy" or "in"`, AT_PLAN);
@@ -220,6 +230,8 @@ export class TestWriter {
   /** The generator with this name. Each is read only once. */
   #program(name: string): Promise<GeneratorProgram> {
     const read = async (): Promise<GeneratorProgram> => {
+      // The plan may list a generator's files. Otherwise they are found under its name, where a folder in no known
+      // language is started by its `run` script.
       const listed = this.#plan.generators.get(name)?.map((file) => `generators/${file}`);
       const located = this.#programAt(`generators/${name}`);
       const [main, ...others] =
@@ -251,6 +263,7 @@ export class TestWriter {
       const path = `${id}.ans`;
       if (!needsAnswers) await this.#writeIfStale(path, "empty", NOTHING);
       const isUsersOwn = this.#tree.has(`data/${path}`) && !this.#record.has(path);
+      // The plan turns a test's answer off with a `solution` of null.
       if (!needsAnswers || solution === null || isUsersOwn) continue;
 
       const submission =
@@ -317,10 +330,10 @@ export class TestWriter {
       if (submission === undefined) continue;
       const { problem } = await readPackage(this.#tree.directory);
       const interactor = "program" in problem.validator ? problem.validator.program.files : [];
-      const test = await Promise.all(
+      const testFiles = await Promise.all(
         ["in", "ans"].map(async (extension) => (await this.#read(`${id}.${extension}`)) ?? NOTHING),
       );
-      const recipe = hashOf(...test, ...(await this.#sourcesOf([...submission.files, ...interactor])));
+      const recipe = hashOf(...testFiles, ...(await this.#sourcesOf([...submission.files, ...interactor])));
       const path = `${id}.interaction`;
       this.#plannedFiles.add(path);
       if (this.#tree.has(`data/${path}`) && this.#record.get(path)?.[0] === recipe) continue;
@@ -345,6 +358,7 @@ export class TestWriter {
   async #writeIfStale(path: string, recipe: string, bytes: Uint8Array): Promise<void> {
     this.#plannedFiles.add(path);
     const [recorded, exists] = [this.#record.get(path), this.#tree.has(`data/${path}`)];
+    // An entry of the record is `[recipe, hash of the content]`. A file without one is the user's own.
     if (exists && (recorded === undefined || recorded[0] === recipe)) return;
     if (exists && hashOf((await this.#read(path)) ?? NOTHING) !== recorded?.[1])
       cannotGenerate("was edited after it was generated, and is now out of date; move it away to get a new one", {

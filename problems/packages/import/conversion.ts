@@ -48,6 +48,7 @@ import { readTps, TPS_FILES } from "./tps.ts";
 import { writeDraft } from "./write.ts";
 
 const NO_HIDDEN_TESTS = "there are no hidden tests; add some to data/secret";
+/** For each format: the function that fills a draft, and the rules for the files that it leaves out. */
 const READERS = {
   cms: { read: readCms, files: CMS_FILES },
   tps: { read: readTps, files: TPS_FILES },
@@ -96,6 +97,7 @@ export class Converter {
   /** The files outside the problems' folders that statements were made from. */
   readonly sharedStatementFiles = new Set<string>();
   readonly #work: string;
+  /** The names of unknown keys and files that the user has declared irrelevant. */
   readonly #ignored: readonly string[];
   readonly #generation: GenerationOptions | undefined;
 
@@ -219,10 +221,11 @@ export class Converter {
     if (generation !== undefined || lacksYaml || assigned !== undefined)
       problem = { ...original, directory: await this.#copyOf(original) };
 
+    // DOMjudge's settings (`INI`) become problem.yaml where there is none.
     if (lacksYaml || (await exists(join(original.directory, INI)))) {
       const tree = await scanPackage(original.directory);
       warnings.push(...unusedKeysIn(await readIni(tree)).map((key) => `${INI}: "${key}" is not carried over`));
-      // The problem editor keeps its settings there.
+      // The package needs a problem.yaml, because the problem editor keeps its settings there.
       const yaml = (await problemYamlOf(tree)) + (title === undefined ? "" : `name: ${JSON.stringify(title)}\n`);
       if (lacksYaml) await writeFile(join(problem.directory, "problem.yaml"), yaml, { flag: "wx" });
     }
@@ -243,6 +246,7 @@ export class Converter {
     });
     warnings.push(...(adopted?.warnings.map(formatWarning) ?? []));
 
+    // A package that could not be read is searched for tests directly.
     const hiddenTests = adopted ? [] : await readdir(join(problem.directory, "data", "secret")).catch(ifMissing([]));
     if ((lacksYaml || assigned !== undefined) && adopted?.problem.validator.type === "missing")
       errors.push("its checker is missing");
@@ -262,6 +266,7 @@ export class Converter {
     await promoteExamples(draft);
     const written = await writeDraft(draft, parent);
 
+    // The source's own checker wins over a DOMjudge executable. `checker` names the one in use, for the summary.
     const attached = draft.checker === undefined ? assigned : undefined;
     if (attached !== undefined) await attachExecutable(written.directory, attached, await this.newFolder());
     const checker =
@@ -288,12 +293,14 @@ export class Converter {
 
     const statementSources = problem.statementSources ?? problemPackage?.statements.map(({ file }) => file) ?? [];
     if (summary?.tests === 0) errors.push(NO_HIDDEN_TESTS);
+
     const compilerFindings =
       problemPackage && this.#generation ? await compileJudgingPrograms(problemPackage, this.#generation) : [];
     for (const finding of compilerFindings)
       (finding.severity === "error" ? errors : warnings).push(formatWarning(finding));
 
     const summarized = { ...problem, warnings: [...warnings, ...errors], errors, summary, statementSources };
+    // Warnings whose causes leave no trace in the package are saved in it, so that later checks repeat them.
     const lasting = problemPackage === undefined ? [] : lastingWarnings(summarized);
     return { ...summarized, directory: await this.withLastingWarnings(summarized, lasting) };
   }

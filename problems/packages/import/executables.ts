@@ -22,7 +22,7 @@ type Role = "checker" | "interactor";
 interface Executable {
   /** A zip or a folder. */
   readonly path: string;
-  /** Relative to the source. */
+  /** Its path in messages, which is relative to the source. */
   readonly shown: string;
   /** Without `.zip`, in lower case. */
   readonly name: string;
@@ -40,7 +40,7 @@ export interface Assigned {
 
 interface Assignment {
   readonly assigned: Assigned | undefined;
-  /** Those that may belong to the problem too. */
+  /** Executables that may belong to the problem too, but are not used. Each gets a warning. */
   readonly doubtful: readonly Executable[];
 }
 
@@ -51,6 +51,7 @@ const ROLE_FIRST = new RegExp(`^${ROLE_WORD}[-_.](?<owner>.+)$`);
 const EXECUTABLES_FOLDER = /^(?:executables?|checkers|interactors)$/i;
 /** A file that only a problem has, and no executable. */
 const PROBLEM_FILE = /\.(?:ans|out)$|(?:^|\/)(?:problem\.(?:yaml|xml)|domjudge-problem\.ini)$|(?:^|\/)data(?:\/|$)/;
+/** The settings in which a problem can name its executables. */
 const INI_KEYS = { checker: "special_compare", interactor: "special_run" } as const;
 
 export interface Claim {
@@ -68,6 +69,7 @@ export class Executables {
   /** The zips beside the source. They are no part of it, so they are only named. */
   #outside: readonly string[] = [];
 
+  /** Notes the zips beside the source whose names mention it. */
   async lookBeside(source: string): Promise<void> {
     const name = stemOf(basename(resolve(source)));
     const names = await readdir(dirname(resolve(source))).catch(ifUnreadable<string[]>([]));
@@ -95,6 +97,7 @@ export class Executables {
     const ini = tree && (await readIni(tree).catch(ifError(["PackageError"])));
     if (tree === undefined || ini === undefined) return undefined;
 
+    // The executables of the nearest folder come first.
     const [inside, around] = [await executablesIn(folder, ""), this.#levels.toReversed().flat()];
     const { assigned, doubtful } = assignmentOf({ name, ini, inside, around });
     const isMentioned = (executable: Executable): boolean =>
@@ -105,6 +108,7 @@ export class Executables {
     if (["output_validator", "output_validators"].some((directory) => tree.hasDirectory(directory)))
       return { assigned: undefined, warnings: [], files };
 
+    // The zips beside the source matter only if the source is this one problem.
     const outside = assigned === undefined && this.#levels.length === 0 ? this.#outside : [];
     const warnings = [...doubtful.map(({ shown }) => shown), ...outside].map((shown) =>
       assigned === undefined
@@ -144,15 +148,18 @@ async function executablesIn(folder: string, prefix: string): Promise<Executable
     const name = stemOf(posix.basename(file));
     const { role, owner } = meaningOf(name);
     const isZip = /\.zip$/i.test(file);
-    // A folder called `checker` is part of many formats.
+    // A folder called `checker` is part of many formats, so outside `executables/` a folder's name needs an owner.
     if (!isZip && !file.includes("/") && !owner) continue;
 
     const path = join(folder, file);
+    // A folder in a known format is a problem.
     if (!isZip && (await formatOf(path)) !== undefined) continue;
 
     const files = isZip
       ? await filesInZip(path).catch(ifError(["ZipError", "EISDIR"], []))
       : await readdir(path).catch(ifMissing([]));
+
+    // An executable has DOMjudge's scripts, or is a zip of source code whose name states a role.
     const hasScript = files.some((member) => /^(?:[^/]+\/)?(?:build|run)$/.test(member));
     const isProgram = hasScript || (isZip && role !== undefined && files.some((member) => SOURCE.test(member)));
     if (isProgram && !files.some((member) => PROBLEM_FILE.test(member)))
@@ -193,6 +200,8 @@ function assignmentOf({ name: problemName, ini, inside, around }: Problem): Assi
       .map((executable) => ({ executable, role })),
   );
 
+  // `owned` are named after exactly this problem, or are in its folder and name none. `shared` are named after the
+  // beginning of its name, the longest match first. An interactor wins over a checker.
   const owned = candidates.filter(
     (executable) => executable.owner === name || (executable.owner === "" && inside.includes(executable)),
   );

@@ -1,4 +1,10 @@
-/** Warns of whatever could judge and is not used, and keeps those warnings for the check. */
+/**
+ * Warns of whatever could judge and is not used, and keeps those warnings for the check.
+ *
+ * This is the last step of an *import*, which converts a problem from another judge's format. A checker, an interactor
+ * or a grader that it leaves out could change verdicts. A *lasting* warning is saved in the package, so that `dikast
+ * contest check` repeats it.
+ */
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { ImportSummary } from "../../../protocol/model/problem-summary.ts";
@@ -34,11 +40,14 @@ export async function unusedPrograms(read: ProblemPackage, leftOut: readonly str
   const warnings = leftOut.filter(isJudgingProgram).flatMap((path) => {
     const name = basename(path);
     const remedy = "if it is, add it to the source's settings and import again";
+    // A file is reported only if the package has no program of its kind. `includes` are the package's graders, and the
+    // default validator means that it has no checker.
     if (/grader/i.test(name)) return problem.includes === undefined ? `${path} ${MAY_BE_NEEDED}; ${remedy}` : [];
     if (problem.validator.type === "default") return `${path} ${MAY_BE_CHECKER}; ${remedy}`;
     return /interact|manager/i.test(name) && !hasInteractor(problem) ? `${path} ${MAY_BE_NEEDED}; ${remedy}` : [];
   });
 
+  // The package itself may also contain a checker that nothing calls.
   const tree = await scanPackage(read.directory);
   await checkUnusedCheckers({ package: read, tree }, (_severity, _rule, position, message) => {
     warnings.push(formatWarning({ ...position, message }));

@@ -1,4 +1,9 @@
-/** A problem of Library Checker, after its `generate.py` has written the tests into `in/` and `out/`. */
+/**
+ * A problem of Library Checker, after its `generate.py` has written the tests into `in/` and `out/`.
+ *
+ * Library Checker is an online judge whose problems are kept in one Git repository. The reader fills a *draft*, the
+ * problem in memory that is later written as a package. `tree` gives access to the files of the problem's folder.
+ */
 import { basename, join } from "node:path";
 import { exists } from "../../../system/files/index.ts";
 import { SOURCE_BYTES_MAX, STATEMENT_BYTES_MAX } from "../bounds.ts";
@@ -10,11 +15,13 @@ import { type Draft, existing, HEADER, unsupported } from "./draft.ts";
 
 const INFO = "info.toml";
 const TASK = "task.md";
+/** The folder below `submissions/` for each verdict that a solution can `expect`. */
 const VERDICT_FOLDERS: ReadonlyMap<string, string> = new Map([
   ["WA", "wrong_answer"],
   ["TLE", "time_limit_exceeded"],
   ["RE", "run_time_error"],
 ]);
+/** What `@{keyword.NAME}` stands for in task.md, by language. */
 const HEADINGS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   en: {
     statement: "Problem Statement",
@@ -31,6 +38,7 @@ export const LIBRARY_CHECKER_FILES: FileRules = {
   irrelevant: /^(?:gen|sol|grader)\/|^(?:checker|verifier(?:\.cpp)?|hash\.json|params\.h)$/,
 };
 
+/** One table of info.toml, with its values as text. */
 type Table = ReadonlyMap<string, string>;
 
 export async function readLibraryChecker(draft: Draft, tree: PackageTree): Promise<void> {
@@ -48,15 +56,18 @@ export async function readLibraryChecker(draft: Draft, tree: PackageTree): Promi
   }
 
   const tables = tablesIn(await draft.readText(tree, INFO));
-  const [top] = tables.get("") ?? [];
-  const seconds = Number(top?.get("timelimit"));
-  draft.name = top?.get("title");
+  const [settings] = tables.get("") ?? [];
+  const seconds = Number(settings?.get("timelimit"));
+  draft.name = settings?.get("title");
   draft.timeMs = seconds > 0 ? secondsToMs(seconds) : undefined;
 
+  // The samples are the tests that the statement shows with `@{example.NAME}`.
   const task = await tree.readText(TASK, STATEMENT_BYTES_MAX);
-  const shown = [...new Set(task.match(/(?<=@\{example\.)[^{}]+(?=\})/g))];
-  draft.samples.push(...shown.flatMap((name) => tests.filter((test) => test.name === name)));
+  const sampleNames = [...new Set(task.match(/(?<=@\{example\.)[^{}]+(?=\})/g))];
+  draft.samples.push(...sampleNames.flatMap((name) => tests.filter((test) => test.name === name)));
   draft.tests = tests.filter((test) => !draft.samples.includes(test));
+
+  // One file has the statement in every language.
   const languages = Object.keys(HEADINGS).filter((language) => task.includes(`@{lang.${language}}`));
   for (const language of languages.length > 0 ? languages : ["en"]) {
     const text = statementIn(task, language, tables.get("params")?.[0] ?? new Map());
@@ -70,6 +81,7 @@ export async function readLibraryChecker(draft: Draft, tree: PackageTree): Promi
   }
 
   await addChecker(draft, tree);
+  // info.toml does not list the model solution, correct.cpp.
   for (const solution of [new Map([["name", "correct.cpp"]]), ...(tables.get("solutions") ?? [])])
     await addSolution(draft, tree, solution);
 }
@@ -95,10 +107,11 @@ async function addSolution(draft: Draft, tree: PackageTree, settings: Table): Pr
   const name = settings.get("name") ?? "";
   const path = `sol/${name}`;
   if (!tree.has(path)) return draft.warn(`the solution "${name}" is left out: its file is missing`);
-  const isWhole =
+  const isSelfContained =
     settings.get("function") !== "true" && !/^#include "(?!bits\/)/m.test(await tree.readHead(path, SOURCE_BYTES_MAX));
-  if (!isWhole) return draft.warn(`the solution "${name}" is left out: it needs other files of the repository`);
+  if (!isSelfContained) return draft.warn(`the solution "${name}" is left out: it needs other files of the repository`);
 
+  // Settings such as `allow_tle` leave the verdict open, so such a solution goes into `mixed`.
   const mayFail = [...settings].some(([key, value]) => /^(?:allow_|wrong$)/.test(key) && value === "true");
   const folder = mayFail ? "mixed" : (VERDICT_FOLDERS.get(settings.get("expect") ?? "") ?? "accepted");
   draft.addSolution(folder, name, { tree, path });
@@ -126,7 +139,7 @@ function statementIn(task: string, language: string, params: Table): string {
 function tablesIn(toml: string): ReadonlyMap<string, readonly Table[]> {
   let table = new Map<string, string>();
   const tables = new Map([["", [table]]]);
-  for (const line of toml.split("\n").map((each) => each.trim())) {
+  for (const line of toml.split("\n").map((rawLine) => rawLine.trim())) {
     const name = /^\[\[?(\w+)\]/.exec(line)?.[1];
     if (name !== undefined) {
       table = new Map();

@@ -30,7 +30,7 @@ export interface Recognized {
 
 /** A heading, or something else that could begin a new part. */
 interface Opening {
-  /** Without markup. It is empty for a rule, a comment or a program. */
+  /** Its label without markup. It is empty for a rule, a comment or a program. */
   readonly words: string;
   readonly line: string;
   readonly offset: number;
@@ -53,13 +53,17 @@ const HEADING = /^(?:#{1,6}(?!#|\d|include)|<(?:h[1-6]|summary)\b|\\(?:(?:sub)*s
 const LATEX_SECTION = /^\\(?:begin\{\p{Lu}\p{L}+\}|\p{Lu}\p{L}+$)/u;
 const UNDERLINE = /^(?:={2,}|-{2,})$/;
 const RULE = /^(?:(?:[-*_=] ?){3,}$|<hr\b)/i;
+/** Opens a block of code. The groups are Markdown's fence, the language after it, and LaTeX's environment. */
 const CODE_START = /^(?:(`{3,}|~{3,})([^`]*)$|<pre\b|\\begin\{(verbatim|lstlisting|minted)\})/i;
+/** The languages with which a block of code is marked as data, including none. */
 const DATA_LANGUAGE = /^(?:te?xt|plain(?:text)?|none|math|(?:in|out)(?:put)?\d*)?$/i;
 /** What may stand before a lead-in: quotation marks of Markdown, a paragraph's tag, and an emoji. */
 const DECORATION = /^(?:[>\s\p{Extended_Pictographic}]|\uFE0F|<(?:p|div|br)\b[^<>]*>|\\noindent)+/iu;
 const BULLET = /^(?:[-*+]|\d{1,2}[.)]) +/;
+/** Bold or italic words at the start of a line, in any of the markups. */
 const EMPHASIZED =
   /^(?:[*_]{1,3}([^*_\s][^*_]*)[*_]|<(?:b|strong|em|i|u)>(.+?)<\/|\\(?:textbf|textit|emph)\{([^{}]+)|\[!(\w+)\]|【(.+?)】)/i;
+/** Up to four words before a colon, such as `Time limit:`. */
 const BEFORE_COLON = /^(\p{L}[\p{L}\p{M}\d'’-]*(?: [\p{L}\p{M}\d#'’()-]+){0,3}) ?[:：]/u;
 /** `Solution in O(n log n):` */
 const LONG_LEAD_IN = /^(\p{L}+)[^:：.]{0,60}(?=[:：])/u;
@@ -90,6 +94,7 @@ export function statementInText(text: string): Recognized | undefined {
   const parts = partsOf(openings);
   if (parts === undefined) return undefined;
 
+  // The rest begins at the first unfamiliar opening, or earlier if an unmarked one is found before it.
   const { last, storyHeading } = parts;
   const end = parts.rest?.offset ?? text.length;
   const closingLines = lines.filter(({ offset }) => offset >= last.offset && offset < end);
@@ -165,15 +170,17 @@ function unmarkedRest(
 
     if (CODE_START.test(text)) {
       blocks += 1;
+      // The block looks like source code, and is not marked as a formula, an input or an output.
       const isProgram =
         !/^[`~]+ *(?:math|in|out)/i.test(text) && PROGRAM_SYNTAX.test(document.slice(offset, next?.offset));
       const isLast = !CODE_START.test(next?.text ?? "");
-      // Samples come in pairs, and an output comes alone.
+      // Samples come in pairs, and an output comes alone. A block beyond those is not data, whatever is above it.
       const isSurplus = blocks > 1 && (isOutputHeading(label ?? "") || (isLast && blocks % 2 === 1));
       if (isProgram && (isSurplus || !introducesData(above?.text ?? "", label))) return { line: text, offset };
       continue;
     }
 
+    // Neither a section's label nor the paragraph right below it can begin the rest.
     const beginsSection = label !== undefined && blocks === 0;
     if (line.beginsParagraph && !beginsSection && !labels.has(offset) && isUnknownLeadIn(text, next))
       return { line: text, offset };
@@ -204,17 +211,19 @@ function isSentence(line: string): boolean {
   return !BULLET.test(line) && words.length >= SENTENCE_WORDS_MIN;
 }
 
-/** "Notes" is one, but "Note: it is even" has its text. */
+/** Whether the line is only a section's name. "Notes" is, but "Note: it is even" has its text. */
 function isBareLabel({ line, isHeading }: Opening): boolean {
   return isHeading || isStatementHeading(plainOf(line));
 }
 
+/** Whether this line announces a sample or other data below it. `label` is given if the line is a section's label. */
 function introducesData(line: string, label: string | undefined): boolean {
   return (
     (label !== undefined && isDataHeading(label)) || ENDS_IN_COLON.test(plainOf(line)) || announcesData(plainOf(line))
   );
 }
 
+/** Whether a paragraph begins like "(Hint: …)", "P.S." or "Here is my code:", and not with a statement's topic. */
 function isUnknownLeadIn(line: string, next: Line | undefined): boolean {
   const plain = plainOf(line);
   const bracketedLabel = BEFORE_COLON.exec(IN_BRACKETS.exec(plain)?.[1] ?? "")?.[1];
@@ -294,17 +303,21 @@ function beginsWithMarkup(text: string): boolean {
   return HEADING.test(content) || EMPHASIZED.test(content);
 }
 
-/** "Output" is one, but "Output: their sum" already has its text. */
+/** Whether the line only names the input or output section. "Output" does, but "Output: their sum" has its text. */
 function isBareFormatHeading({ line }: Opening): boolean {
   const words = line.replaceAll(MARKUP, " ");
   return !/[:：]\s*\S/.test(words) && (isInputHeading(words) || isOutputHeading(words));
 }
 
-/** `continuesList` says that a list item here belongs to the heading, the sentence or the item above it. */
+/**
+ * The words of the line's lead-in, if it has one. `continuesList` says that a list item here belongs to the heading,
+ * the sentence or the item above it.
+ */
 function leadInOf({ text, beginsParagraph }: Line, continuesList: boolean): string | undefined {
   const content = text.replace(DECORATION, "");
   const item = content.replace(BULLET, "");
   const emphasized = EMPHASIZED.exec(item)?.slice(1).join("");
+  // An emphasized formula or number is part of a sentence.
   if (emphasized !== undefined) return FORMULA.test(emphasized) || !/\p{L}/u.test(emphasized) ? undefined : emphasized;
   if (item !== content && continuesList) return undefined;
 
@@ -312,6 +325,8 @@ function leadInOf({ text, beginsParagraph }: Line, continuesList: boolean): stri
   const beforeColon = BEFORE_COLON.exec(plain)?.[1];
   // Within a paragraph, a line may begin in the middle of a sentence.
   if (beforeColon !== undefined && (beginsParagraph || !/^\p{Ll}/u.test(plain))) return beforeColon;
+
+  // The weakest signs come last: a first word that means "solution", a bare "Input", or a few words on their own.
   const [longLeadIn, firstWord = ""] = LONG_LEAD_IN.exec(plain) ?? [];
   if (beginsParagraph && SOLUTION_WORD.test(firstWord)) return longLeadIn;
   if (isInputHeading(plain) || isOutputHeading(plain)) return plain;

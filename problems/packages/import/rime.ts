@@ -1,4 +1,10 @@
-/** A problem of Rime, after `rime build` has written its tests into `rime-out/`. Its settings are calls in Python. */
+/**
+ * A problem of Rime, after `rime build` has written its tests into `rime-out/`. Its settings are calls in Python.
+ *
+ * Rime is a tool for preparing problems. The file PROBLEM has the title and the time limit, a folder with a TESTSET has
+ * the tests and the checker (Rime's *judge*), and each folder with a SOLUTION has one solution. The reader fills a
+ * *draft*, the problem in memory that is later written as a package. `tree` gives access to the problem's files.
+ */
 import { posix } from "node:path";
 import { isSampleName } from "../../../protocol/model/test-file-names.ts";
 import type { FileRules } from "../leftovers.ts";
@@ -12,6 +18,7 @@ const OUT = "rime-out";
 const STRING = `'[^'\\n]*'|"[^"\\n]*"`;
 const STRING_OR_COMMENT = new RegExp(`(${STRING})|#.*`, "g");
 const CALL_START = /^(?=[ \t]*\w+\s*\()/m;
+/** How Rime calls a judge that does not use the library testlib. Its answers are called `diff` files. */
 const JUDGE_ARGUMENTS: readonly CheckerArgument[] = [
   { text: "--infile" },
   "input",
@@ -24,6 +31,7 @@ const JUDGE_ARGUMENTS: readonly CheckerArgument[] = [
 /** A test set's folder has generators and handwritten tests, which `rime build` copies. */
 export const RIME_FILES: FileRules = { irrelevant: /^rime-out\/|^[^/]+\/.*\.(?:in|diff)$/ };
 
+/** A call in a file of settings, such as `problem(time_limit=2)`. */
 interface Call {
   readonly name: string;
   readonly text: string;
@@ -57,6 +65,8 @@ export async function readRime(draft: Draft, tree: PackageTree): Promise<void> {
   const subtasks = calls
     .filter(({ name }) => name === "subtask_testset")
     .map((call) => subtaskOf(call, tests, settings));
+
+  // The samples are a subtask without points that is named like a sample, or else the tests that are named so.
   const ofSamples = subtasks.find(({ name, points }) => points === 0 && isSampleName(name.toLowerCase()));
   draft.samples.push(...(ofSamples?.tests ?? tests.filter(({ name }) => isSampleName(name.toLowerCase()))));
   draft.subtasks = subtasks.filter((subtask) => subtask !== ofSamples);
@@ -68,6 +78,7 @@ export async function readRime(draft: Draft, tree: PackageTree): Promise<void> {
 }
 
 function subtaskOf({ text }: Call, tests: readonly DraftTest[], file: string): Subtask {
+  // Arguments are found by their keywords, so a call such as `subtask_testset("small", 30)` cannot be read.
   if (/\(\s*['"][^'"]*['"]\s*,\s*\d/.test(text)) unsupported('"subtask_testset" must name its arguments', file);
   const patterns = /\binput_patterns\s*=/.test(text) ? stringsOf("input_patterns", text) : ["*"];
   return {
@@ -86,9 +97,10 @@ async function addJudge(draft: Draft, tree: PackageTree, testset: string, calls:
   // The copy that was built has the project's shared headers beside it.
   const source = `${testset}/${sourceOf(judge)}`;
   draft.read.push({ tree, path: source });
+  // In the convention of the judge HUSTOJ, as in Rime, every exit code but 0 is a wrong answer.
   await draft.setChecker(tree, tree.has(`${OUT}/${source}`) ? `${OUT}/${source}` : source, "hustoj");
   const usesTestlib = /^\s*testlib_judge|\btestlib_judge_runner\b/.test(judge.text);
-  // Every exit code but 0 is a wrong answer.
+  // The arguments differ from that convention's.
   draft.checker &&= {
     ...draft.checker,
     arguments: usesTestlib ? ["input", "output", "answer"] : JUDGE_ARGUMENTS,
@@ -103,6 +115,7 @@ async function addSolution(draft: Draft, tree: PackageTree, folder: string): Pro
   if (path === undefined || !tree.has(path))
     return draft.warn(`the solution "${folder}" is left out: its file is missing`);
 
+  // A solution that must or may fail goes into `mixed`, which expects no particular verdict.
   const mustFail = /\bchallenge_cases\s*=\s*\[/.test(call?.text ?? "");
   const mayFail = /^\s*expected_verdicts\b/m.test(await draft.readText(tree, `${folder}/SOLUTION`));
   draft.addSolution(mustFail || mayFail ? "mixed" : "accepted", folder + posix.extname(path), { tree, path });
@@ -118,6 +131,7 @@ async function callsIn(draft: Draft, tree: PackageTree, file: string): Promise<C
   return code.split(CALL_START).map((text) => ({ name: /^\s*(\w+)\s*\(/.exec(text)?.[1] ?? "", text }));
 }
 
+/** The source text of a keyword argument: a whole list, or everything up to the next comma or parenthesis. */
 function valueOf(keyword: string, call: string): string | undefined {
   return new RegExp(`\\b${keyword}\\s*=\\s*(\\[(?:${STRING}|[^\\]'"])*\\]|(?:${STRING}|[^,)'"])*)`)
     .exec(call)?.[1]

@@ -1,4 +1,10 @@
-/** A problem of tcframe, after its runner has written the tests into `tc/`. Everything else is read from `spec.cpp`. */
+/**
+ * A problem of tcframe, after its runner has written the tests into `tc/`. Everything else is read from `spec.cpp`.
+ *
+ * tcframe is a C++ framework for generating tests. Its *scorer* is a checker, and its *communicator* an interactor. The
+ * reader fills a *draft*, the problem in memory that is later written as a package. `tree` gives access to the
+ * problem's files.
+ */
 import { SOURCE_BYTES_MAX } from "../bounds.ts";
 import type { FileRules } from "../leftovers.ts";
 import type { PackageTree } from "../tree.ts";
@@ -6,7 +12,7 @@ import { type Draft, type DraftTest, existing, SOURCE, type Subtask, unsupported
 import { addStatements } from "./statements.ts";
 
 const SPEC = "spec.cpp";
-/** Indonesia's olympiad keeps the points for its judge there. */
+/** Indonesia's olympiad keeps the subtasks' points in this file. */
 const CONFIG = "config.json";
 const TIME_SECONDS_DEFAULT = 2;
 const MEMORY_MIB_DEFAULT = 64;
@@ -20,6 +26,7 @@ interface Test extends DraftTest {
 }
 
 export async function readTcframe(draft: Draft, tree: PackageTree): Promise<void> {
+  // The specification is searched, not compiled. It turns features on with calls such as `CustomScorer();`.
   const spec = (await draft.readText(tree, SPEC, SOURCE_BYTES_MAX)).replaceAll(COMMENT_OR_STRING, " ");
   const calls = (name: string): boolean => new RegExp(`\\b${name}\\s*\\(\\s*\\)\\s*;`).test(spec);
   const isInteractive = calls("InteractiveEvaluator");
@@ -43,6 +50,7 @@ export async function readTcframe(draft: Draft, tree: PackageTree): Promise<void
   draft.subtasks = await subtasksOf(draft, tree, spec, tests);
   if (draft.subtasks.length === 0) {
     const hidden = tests.filter((test) => !isSample(test));
+    // A scorer or a communicator prints "OK" and a number for partial points. The tests then share 100 points.
     const givesParts = program !== undefined && /["']OK\b/.test(await tree.readHead(program, SOURCE_BYTES_MAX));
     if (givesParts) draft.subtasks = [{ name: "tests", points: 100, scoring: "sum", tests: hidden }];
     else draft.tests = hidden;
@@ -58,7 +66,10 @@ function isSample({ method }: Test): boolean {
   return method?.startsWith("Sample") === true;
 }
 
-/** `sum_sample_1`, `sum_3`, or `sum_2_3` in group 2. With several cases in a file, the last number is absent. */
+/**
+ * The tests in `tc/`, which are named `sum_sample_1`, `sum_3`, or `sum_2_3` in group 2. If a file has several cases,
+ * which the specification declares with `Counter`, the last number is absent.
+ */
 function testsIn(tree: PackageTree, spec: string, hasAnswers: boolean): Test[] {
   const caseNumber = /\bCounter\s*\(/.test(spec) ? "" : "_(?<number>\\d+)";
   const sample = new RegExp(`_sample${caseNumber}$`);
@@ -81,11 +92,13 @@ function testsIn(tree: PackageTree, spec: string, hasAnswers: boolean): Test[] {
 }
 
 async function subtasksOf(draft: Draft, tree: PackageTree, spec: string, tests: readonly Test[]): Promise<Subtask[]> {
+  // The subtasks are the methods Subtask1, Subtask2 and so on.
   const bodies: string[] = [];
   for (let body = bodyOf("Subtask1", spec); body !== undefined; body = bodyOf(`Subtask${bodies.length + 1}`, spec))
     bodies.push(body);
   if (bodies.length === 0) return [];
 
+  // Each method that defines tests lists the subtasks that they belong to.
   const members = new Map<string | undefined, readonly number[]>();
   for (const method of new Set(tests.map((test) => test.method))) {
     const list = /\b(?:assignTo)?Subtasks\s*\(\s*\{([\d\s,]*)\}/.exec(bodyOf(method ?? "TestCases", spec) ?? "")?.[1];
@@ -94,6 +107,7 @@ async function subtasksOf(draft: Draft, tree: PackageTree, spec: string, tests: 
     members.set(method, list?.match(/\d+/g)?.map(Number) ?? []);
   }
 
+  // The points come from the specification, or else from config.json. If neither has any, the subtasks share 100.
   const configured = tree.has(CONFIG) ? (await draft.readSettings(tree, CONFIG)).get("points")?.list() : undefined;
   const points = bodies.map((body, index) => numberGivenTo("Points", body) ?? configured?.[index]?.number({ min: 0 }));
   const isStated = points.some((each) => each !== undefined);
