@@ -3,6 +3,9 @@
  *
  * `m` is this node's whole state. `request` identifies the caller, and every reply carries it. The last argument of
  * `reply` says whether that reply is the final one. An organizer's command has the released type `order`.
+ *
+ * A sage is an organizer's machine. A guest is a contestant in a browser, and a host is a node that serves guests.
+ * `live` is the part of the state that exists once the member list is known. `commands.ts` describes each command.
  */
 import { setSlots } from "./evaluation/evaluator.ts";
 import { unreachable } from "../protocol/model/index.ts";
@@ -26,6 +29,7 @@ import { acceptLoss, confirmOriginal, REPAIRING } from "./repair/repair.ts";
 import { takeBack, takeSourceBack } from "./guests/taking-back.ts";
 import { allowFinalTests } from "./secrecy/automatic-orders.ts";
 
+/** The reply to an organizer who chooses a clock that is behind the log's time. */
 const LOG_IS_LATER = {
   type: "failed",
   code: "clock-disputed",
@@ -39,6 +43,7 @@ const UNKNOWN_SUBMISSION = {
   reason: "this node does not know that submission",
 } as const;
 
+/** The error for a failed withdrawal. Registration closes with the member list. */
 function cannotWithdraw({ live }: Machine): ParticipantReply {
   const reason =
     live === null
@@ -49,11 +54,12 @@ function cannotWithdraw({ live }: Machine): ParticipantReply {
 
 export function onCommand(m: Machine, request: string, command: ParticipantCommand): void {
   // A node that has lost data signs no organizer's command until it has caught up.
-  const isOrganizers = command.type === "order" || command.type === "decide-held";
-  if (m.repair !== null && isOrganizers) return reply(m, request, REPAIRING, true);
+  const isAdminCommand = command.type === "order" || command.type === "decide-held";
+  if (m.repair !== null && isAdminCommand) return reply(m, request, REPAIRING, true);
 
   switch (command.type) {
     case "submit": {
+      // The outcome is the submission's id, or the reason why it was refused.
       const outcome = submit(m, command);
       if (typeof outcome === "string") reply(m, request, { type: "submitted", submission: outcome }, true);
       else reply(m, request, { type: "failed", ...outcome }, true);
@@ -78,6 +84,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
     case "hand-over":
       beginHandOver(m, request);
       return;
+    // The next four commands have no result, and `serving` only acknowledges them.
     case "request-checkpoint":
       requestCheckpoint(m);
       reply(m, request, { type: "serving" }, true);
@@ -105,12 +112,14 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
     case "register-guest":
       registerGuest(m, request, command.message);
       return;
+    // A guest's signed message, which this host passes on to the contest.
     case "present":
       takeSourceBack(m, command.message);
       presentForGuest(m, request, command.message);
       return;
     case "return-receipt":
       return reply(m, request, takeBack(m, command), true);
+    // The next two commands are the owner's decisions about a node that has lost data.
     case "accept-loss":
       acceptLoss(m);
       reply(m, request, { type: "status", status: statusOf(m) }, true);

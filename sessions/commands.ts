@@ -4,6 +4,9 @@
  * A sage is an organizer's machine. A guest is a contestant in a browser, and a host is a node that serves guests. The
  * member list is fixed at the contest's start. A team's mandate is its right to judge and vote, which one of its nodes
  * holds at a time.
+ *
+ * A receipt is a sage's signed statement that it had a guest's submission, which the browser keeps in case the log is
+ * lost. The final tests are secret tests that run after the end.
  */
 import type { ErrorDetails } from "../protocol/model/error-details.ts";
 import type { TeamProof } from "../protocol/model/messages/mandates.ts";
@@ -15,7 +18,7 @@ import type { AdministrationCommand, AdministrationFailure, AdministrationReply 
 import type { PeerView, Status, SubmissionView } from "./views.ts";
 
 export type ParticipantCommand =
-  /** Signs and stores the submission, then retries its delivery indefinitely. Answer: `submitted` or `failed`. */
+  /** Signs and stores the submission, then retries its delivery indefinitely. Reply: `submitted` or `failed`. */
   | {
       readonly type: "submit";
       readonly problem: string;
@@ -29,12 +32,12 @@ export type ParticipantCommand =
     }
   /** Replies with `submission` at every change. The `final` reply comes when it is settled. */
   | { readonly type: "watch"; readonly submission: Hash }
-  /** Answer: `submission`, or `failed` with `unknown-submission`. */
+  /** Reply: `submission`, or `failed` with `unknown-submission`. */
   | { readonly type: "submission"; readonly submission: Hash }
-  /** Newest first. Answer: `submissions`. */
+  /** Lists the submissions of one team, or of all if `of` is null, newest first. Reply: `submissions`. */
   | { readonly type: "submissions"; readonly of: NodeId | null; readonly countMax: number }
   /**
-   * Withdraws this node's registration, which is possible only before the member list. Answer: `withdrawn` or `failed`.
+   * Withdraws this node's registration, which is possible only before the member list. Reply: `withdrawn` or `failed`.
    */
   | { readonly type: "withdraw" }
   /**
@@ -59,7 +62,7 @@ export type ParticipantCommand =
   /** Changes how many submissions this node judges at a time. Reply: `slots-set`. */
   | { readonly type: "set-slots"; readonly slots: number }
   /**
-   * Sends a guest's signed registration once. Answer: `guest-registered` or `guest-rejected`. After a timeout there is
+   * Sends a guest's signed registration once. Reply: `guest-registered` or `guest-rejected`. After a timeout there is
    * no answer, and the caller retries.
    */
   | { readonly type: "register-guest"; readonly message: SignedMessage }
@@ -88,11 +91,14 @@ export type ParticipantCommand =
   | { readonly type: "accept-loss" }
   /** The owner says that no other copy of this node's data has run. Reply: `status`. */
   | { readonly type: "confirm-original" }
+  /** Asks for this node's own state. Reply: `status`. */
   | { readonly type: "status" }
-  /** With `full`, sages get the unfrozen scoreboard. */
+  /** Asks for the scoreboard. With `full`, a sage gets it without the freeze. Reply: `board`. */
   | { readonly type: "board"; readonly full?: boolean }
+  /** Lists the other nodes that this one knows. Reply: `peers`. */
   | { readonly type: "peers" };
 
+/** The codes of `failed` replies. */
 export type CommandFailure =
   | AdministrationFailure
   | DisputeFailure
@@ -119,6 +125,7 @@ export type ParticipantReply =
   | DisputeReply
   | { readonly type: "handed-over"; readonly outcome: HandOverOutcome }
   | { readonly type: "withdrawn" }
+  /** Acknowledges a command that has no result. */
   | { readonly type: "serving" }
   | { readonly type: "clock-noted" }
   | { readonly type: "team-set" }

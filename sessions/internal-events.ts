@@ -6,6 +6,11 @@
  * orders the log for a term, the council commits its blocks, and a cluster is a group of judges with a leader of its
  * own. A sage is an organizer's machine, and its seat is its authority, which a transfer passes on. A branch is one
  * side of a forked log.
+ *
+ * A session is a period of the contest with its own clusters. A certificate is the votes that elected a leader. The
+ * tail is the blocks that are stored but not committed, and a body is a submission's source. The lobby holds what was
+ * announced and asked before the start. A fact is a signed statement that waits for the log. Read `rule(f)` as `f`: it
+ * only lets older contests replace the function.
  */
 import { type LeaderCertificate, type NodeId, rule, termOfCertificate, unreachable } from "../protocol/model/index.ts";
 import { notify, setTimer } from "./effects.ts";
@@ -66,6 +71,7 @@ import { preparationDelayMs } from "./liveness/staggering.ts";
 
 export function onInternalEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
+  // These events can come before the member list, or need nothing from the modules below.
   if (event.type === "seat-passed") onSeatsChanged(m);
   if (event.type === "seat-passed" || event.type === "manifest-known") onLobbyAuthorityChanged(m);
   if (event.type === "judge-room-changed") return;
@@ -86,6 +92,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       followWork(m, live);
       return;
     case "cluster-led":
+      // Some cluster has a new leader. If its votes include one that this node has forgotten, the node has lost data.
       if (event.isLogged === true && isFromEarlierDraw(live, event.certificate)) return;
       noticeOwnVote(m, live, event.certificate);
       onClusterLed(m, live, event.certificate, event.won);
@@ -107,9 +114,11 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       }
       return;
     case "promised":
+      // This node has promised to follow a higher term, so it cannot lead its own any longer.
       if (live.leading !== null && live.leading.term < event.term) standDown(m, live);
       return;
     case "term-opened":
+      // This node's first block as central leader is committed. It takes up what its predecessor has left undone.
       resumePending(m, live);
       greetUnheardSages(m, live);
       logKnownLeaders(m, live);
@@ -123,6 +132,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       onAccused(m, live, event.accused);
       return;
     case "seat-passed":
+      // Another machine has become a sage, or has stopped being one.
       keepTransfers(m, live);
       logTransfers(m, live);
       askWitnessesAgain(m, live);
@@ -136,6 +146,7 @@ export function onInternalEvent(m: Machine, event: InternalEvent): void {
       onMemberDied(m, live, event.member);
       return;
     case "branch-lost":
+      // This node is on the losing side of a fork, and moves to the rival's branch.
       beginSwitch(m, live, event.rival);
       return;
     case "blocks-dropped":
@@ -169,11 +180,13 @@ function isFromEarlierDraw({ ledger }: Live, certificate: LeaderCertificate): bo
 function onMemberListKnown(m: Machine, live: Live): void {
   const { epoch, members } = live.roster;
   notify(m, { type: "roster", epoch, members: members.length, startsAt: live.basis.startsAt });
+  // After a restart, the stored log already names a leader.
   if (live.ledger.central !== null)
     m.pending.push({ type: "central-led", certificate: live.ledger.central, won: false });
   checkClockWithMembers(m, live);
   followClock(m, live, m.now > live.basis.startsAt);
 
+  // In a large contest the nodes prepare at different times, so that they do not all ask the sage at once.
   const delayMs = preparationDelayMs(m, live);
   setTimer(m, DISCOVERY_TIMER, delayMs + m.timing.suspectMs);
   resumeSigned(m, live);
@@ -203,6 +216,7 @@ export const greetSagesOnReturn = rule((m: Machine, live: Live): void => {
 });
 
 function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertificate, won: boolean): void {
+  // This node stops leading if another node has been elected, or if it has won a later term itself.
   const isDeposed = live.leading !== null && live.leading.term < termOfCertificate(certificate);
   if (isDeposed || (live.leading !== null && certificate.leader !== m.self)) standDown(m, live);
 
@@ -212,6 +226,7 @@ function onNewCentralLeader(m: Machine, live: Live, certificate: LeaderCertifica
     startLeading(m, live, certificate);
   } else forwardToNextLeader(m, live);
 
+  // Whatever was waiting for the old leader goes to the new one.
   resendVerdicts(m, live);
   reportLeadership(m, live, true);
   deliverAttested(m, live, true);
@@ -227,6 +242,7 @@ function onAccused(m: Machine, live: Live, node: NodeId): void {
   logHeldEvidence(m, live);
 }
 
+/** At the central leader: queues the evidence against each accused node for the log, once. */
 function logHeldEvidence(m: Machine, live: Live): void {
   if (live.leading?.status !== "active") return;
   for (const evidence of live.accused.values()) {

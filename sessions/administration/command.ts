@@ -9,6 +9,10 @@
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A sage is an
  * organizer's machine. `request` identifies the caller that waits for the replies, and the last reply is `final`.
+ *
+ * The ledger is the contest's state as the log gives it. A fact is a signed statement that counts wherever it is in the
+ * log, and a late fact arrives after the results were finalized. A confirmation is an organizer's rerun of a verdict.
+ * `faulty` makes the error reply for a code. Read `rule(f)` as `f`: it only lets older contests replace the function.
  */
 import { isOverForAll, printFlagOf } from "../../protocol/contest/index.ts";
 import { answerable } from "../../protocol/ledger/administration/comments.ts";
@@ -72,6 +76,7 @@ export function onAdministrationCommand(
 ): void {
   const { live } = m;
   if (live === null) {
+    // A command that appoints or removes a trusted judge is stored until there is a log.
     const isJudge = command.type === "order" && command.wish.type === "judge";
     const planned = isJudge ? planJudge(m, command.wish) : undefined;
     if (planned !== undefined) return reply({ type: "ordered", id: planned, at: m.now, action: "judge" }, true);
@@ -89,6 +94,7 @@ export function onAdministrationCommand(
       issue(m, live, request, command.wish, reply, command);
       return;
     case "decide-held": {
+      // A command from a machine that the organizer has removed is held, until she confirms or discards it.
       if (!mayAdministerSoon(m, live, m.self)) return reply(notOrganizer(m), true);
       if (isFull(m)) return reply(faulty(live.ledger, "too-many", m.now), true);
       const decision = signDecision(m, live, command.command, command.decision);
@@ -114,6 +120,7 @@ export function onAdministrationCommand(
       else reply({ type: "rejudging", rejudging: previewOf(m, live, rejudging) }, true);
       return;
     }
+    // `life` is the released name of the request for the contest's state.
     case "life":
       reply({ type: "life", life: administrationView(m, live) }, true);
       return;
@@ -126,6 +133,7 @@ function clarificationsIn(m: Machine, ledger: Ledger): AdministrationReply {
   return { type: "clarifications", notices: announcementsFor(m, { ledger }), questions: questionsOf(m, { ledger }) };
 }
 
+/** Handles a command while there is no log yet. The lobby's ledger stands in for the contest's. */
 function beforeStart(m: Machine, request: string, command: AdministrationCommand, reply: Reply): void {
   const ledger = lobbyLedger(m);
   const tooEarly = failed("not-joined", notStartedMessage(m));
@@ -146,6 +154,7 @@ function beforeStart(m: Machine, request: string, command: AdministrationCommand
   reply(typeof action === "string" ? faulty(ledger, action, m.now) : decideEarly(m, ledger, action), true);
 }
 
+/** Sends a contestant's question, encrypted for the organizers. A request for a printout is a question with a flag. */
 function ask(
   m: Machine,
   live: Live,
@@ -160,8 +169,8 @@ function ask(
     );
     return;
   }
-  const textError = textFailure(text);
 
+  const textError = textFailure(text);
   const flags = printFlagOf(live.basis.manifest, text);
   const fault =
     validateQuestion(live.ledger, m.self, { problem, again: null, ...flags }) ?? (isFull(m) ? "too-many" : undefined);
@@ -174,6 +183,7 @@ function ask(
   }
 }
 
+/** Starts this team's own time, in a contest in which each team has an individual window. */
 function start(m: Machine, live: Live, request: string, reply: Reply): void {
   const fault = validateStart(live.ledger, m.self, m.now) ?? (isFull(m) ? "too-many" : undefined);
   if (fault !== undefined) reply(faulty(live.ledger, fault, m.now), true);
@@ -190,6 +200,7 @@ export function onGuardTimer(m: Machine, live: Live): void {
     });
 }
 
+/** How far a command has come with the guard. `force` overrules it, for the reasons in `despite` or else for all. */
 interface GuardStage extends Overruling {
   /** The guard has let the command pass. */
   readonly isCleared?: true;
@@ -221,6 +232,7 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
   if (command.type === "finalize" && mayFinalize && isDelivering(m, live))
     return reply(failed("unjudged", cannotFinalizeText(blockersAt(m, live))), true);
 
+  // Turn the command into an action, and check that against the contest's state.
   const action = actionOf(m, live, command);
   if (typeof action === "string") return reply(faulty(live.ledger, action, m.now), true);
   const validate = correctsRanks ? validateAction : validateAdminCommand;
@@ -234,12 +246,13 @@ function issue(m: Machine, live: Live, request: string, command: AdminCommand, r
   if (fault !== undefined) return reply(faulty(live.ledger, fault, m.now, action.type), true);
   if (isFull(m)) return reply(faulty(live.ledger, "too-many", m.now), true);
 
+  // The command is valid, but the guard or the outstanding confirmations may still stop it.
   if (holdForGuard(m, live, request, command, stage)) return;
   const objection = awaitsConfirmations ? objectionToFinalizing(m, live) : undefined;
   if (objection !== undefined) return reply(objection, true);
 
-  const complete = prepareAction(m, live, action, stage.hasDoubts !== true);
-  const id = submitRequest(m, signAdminCommand(m, complete), request);
+  const preparedAction = prepareAction(m, live, action, stage.hasDoubts !== true);
+  const id = submitRequest(m, signAdminCommand(m, preparedAction), request);
   markOverruled(m, id, stage);
   reply({ type: "sent", id }, false);
 }
@@ -288,11 +301,15 @@ function actionOf(m: Machine, live: Live, command: AdminCommand): Action | Admin
   return plainActionOf(m, live.ledger, command);
 }
 
-/** Hashing a large scoreboard takes long, so that waits until the command is signed (`signFindings`). */
+/**
+ * A placeholder for the scoreboard's hash in a finalization. Hashing a large scoreboard takes long, so that waits until
+ * the command is signed (`signFindings`).
+ */
 export const resultFields = rule((_m: Machine, _live: Live): { readonly board: Hash; readonly verdicts?: Hash } => {
   return { board: hashOfText("") };
 });
 
+/** The field with which a finalization also names the verdicts, if the log has some of them only in encrypted form. */
 export const encryptedVerdictsField = rule(({ ledger }: Live): { readonly verdicts?: Hash } => {
   return hasEncryptedVerdicts(ledger) ? { verdicts: verdictsHashOf(ledger) } : {};
 });
@@ -302,6 +319,8 @@ function plainActionOf(m: Machine, ledger: Ledger, command: AdminCommand): Actio
   if (command.type === "replace") return { ...command, key: fromHex(command.key) };
 
   if (command.type !== "answer") return command as Action;
+
+  // An answer is public, or else encrypted for the question's author and the organizers.
   const question = answerable(ledger, command.question, command.toAll);
   if (question === undefined) return "unknown-question";
   const readers = [question.asker, ...readersOf(ledger)];
@@ -319,6 +338,7 @@ function isFull(m: Machine): boolean {
   return unloggedOf(m, "request", m.self).length + m.guard.waiting.size >= QUOTAS.request;
 }
 
+/** The error for a text that is empty or too long, or undefined if it can be sent. */
 function textFailure(text: string): Failed | undefined {
   if (text.trim() === "") return failed("empty", "the text is empty");
   if (text.length <= LETTER_CHARACTERS_MAX) return undefined;

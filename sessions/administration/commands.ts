@@ -5,6 +5,10 @@
  * A sage is an organizer's machine. A rejudging runs submissions again, and changes no verdict until it is applied. A
  * dead letter is a submission that no one could judge. In a fork, two parts of a contest continue the log separately,
  * and a merge carries the events of one into the other. Fields that end in `Micros` count millionths of a point.
+ *
+ * The freeze hides the latest submissions from the public scoreboard. Practice is a submission after the team's end,
+ * which does not count. A window is a team's individual contest time. In a view, `by` is the node that signed the
+ * command, and `at` is its time.
  */
 import type { Overruling } from "../../protocol/model/doubts.ts";
 import type { Board } from "../../protocol/contest/index.ts";
@@ -40,7 +44,10 @@ export type AdminCommand =
       readonly quote: boolean;
       readonly text: string;
     }
-  /** `withholdKeys`: tests and sources stay secret until `publish-keys`. */
+  /**
+   * With `withholdKeys`, tests and sources stay secret until `publish-keys`. With `skipConfirmations`, the command does
+   * not wait until the organizer's machines have run the verdicts again.
+   */
   | { readonly type: "finalize"; readonly withholdKeys?: boolean; readonly skipConfirmations?: boolean }
   | { readonly type: "publish-keys" }
   /** Moves the end to the earliest time that is possible when the node signs the command. */
@@ -48,6 +55,7 @@ export type AdminCommand =
   | MessageCommand
   | OverrideCommand;
 
+/** An announcement that only some teams can read. */
 export type MessageCommand = Omit<Extract<Action, { readonly type: "message" }>, "content"> & { readonly text: string };
 
 /**
@@ -83,6 +91,7 @@ export type AdministrationCommand =
   /** Asks for the contest's state. Answer: `life`, with an {@link AdministrationView}. */
   | { readonly type: "life" };
 
+/** The codes of `failed` replies. `faults.ts` has the sentence for each. */
 export type AdministrationFailure =
   | AdminCommandError
   | QuestionError
@@ -135,9 +144,11 @@ export interface RejudgingView {
   readonly id: Hash;
   readonly at: Instant;
   readonly by: NodeId;
+  /** Which submissions the organizer chose. */
   readonly selection: Selection;
   readonly reason: string;
   readonly status: Rejudging["status"];
+  /** How many submissions were selected, how many of them have been run again, and how many results differ. */
   readonly submissions: number;
   readonly judged: number;
   readonly changed: number;
@@ -173,6 +184,7 @@ export interface RejudgingPreview extends RejudgingView {
   }[];
 }
 
+/** A team's place and score. */
 export type Standing = Pick<Board["rows"][number], "rank" | "solved" | "penaltyMinutes" | "pointsMicros">;
 
 /** The contest's state as this node's user may see it. */
@@ -188,9 +200,13 @@ export interface AdministrationView {
   readonly over: boolean;
   /** The time from which the public scoreboard hides submissions, or null. */
   readonly frozenFrom: Instant | null;
+  /** How the freeze is set. `auto` means that it follows the contest's schedule. */
   readonly freeze: Freeze["type"];
+  /** Null until the results are final. `board` is the hash of the final scoreboard. */
   readonly finalized: { readonly at: Instant; readonly by: NodeId; readonly board: Hash } | null;
+  /** The work that is still open, and keeps the organizer from finalizing. */
   readonly unfinished: Unfinished;
+  /** The numbers of announcements and of questions. */
   readonly notices: number;
   readonly questions: number;
   readonly deadLetters: readonly {
@@ -247,6 +263,7 @@ export interface UnheardResume {
   readonly heardAt: Instant;
 }
 
+/** A repaired fork, with the numbers of submissions and commands that its merge carried over. */
 export interface MergeSummary {
   /** The first block in which the branches differed. */
   readonly fork: number;
@@ -288,6 +305,7 @@ export interface MergeFinding {
   readonly reason?: string;
 }
 
+/** A merge in detail. It also counts the starts, questions and admissions that were carried over. */
 export interface MergeView extends MergeSummary {
   readonly forkedAt: Instant;
   readonly mergedAt: Instant;
@@ -302,6 +320,7 @@ export interface MergeView extends MergeSummary {
   readonly findings: readonly MergeFinding[];
 }
 
+/** `sent` says that a request is on its way. `asked`, `started` and `ordered` say that the log has it. */
 export type AdministrationReply =
   | { readonly type: "sent"; readonly id: Hash }
   | { readonly type: "asked"; readonly id: Hash; readonly at: Instant }

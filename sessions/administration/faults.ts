@@ -1,4 +1,8 @@
-/** The error replies to administration commands, with the sentence that a user reads for each code. */
+/**
+ * The error replies to the commands with which organizers run a contest, and with which contestants ask and start. Each
+ * code has the sentence that a user reads. A sage is an organizer's machine, a dead letter is a submission that no one
+ * could judge, and the ledger is the contest's state as the log gives it.
+ */
 import type { ErrorDetails } from "../../protocol/model/error-details.ts";
 import type { Action } from "../../protocol/model/index.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
@@ -14,10 +18,12 @@ export interface Failed {
   readonly details?: ErrorDetails;
 }
 
+/** An error reply with a sentence of its own. `faulty` gives the code's usual one. */
 export function failed(code: AdministrationFailure, reason: string): Failed {
   return { type: "failed", code, reason };
 }
 
+/** The reply to a command that would move the start when it is too late for that. */
 export const START_IS_FIXED = failed(
   "over",
   "the contest is starting or has started, so its start can no longer move; pause or extend it instead",

@@ -5,6 +5,10 @@
  * The log's spelling of a command is `order`. One that turns out invalid is void. A sage is an organizer's machine, and
  * collects every submission's source. The lobby holds what was announced before the start. `m` is this node's whole
  * state, and `live` is the part that exists once the member list is known.
+ *
+ * A fault is the reason why a command is void, and `concludeWith` sends the caller its final reply. A seat is a sage's
+ * authority. A dead letter is a submission that no one could judge, and practice is one that came after the team's end.
+ * A submission in the phase `accepted` is logged, but has no judges yet.
  */
 import { AUTHORITY_BYTES_MAX, authority, codec, type SignedMessage } from "../../protocol/model/index.ts";
 import { settleDetail } from "../submissions/details.ts";
@@ -32,6 +36,7 @@ import { renewLateEnd } from "./late-end.ts";
 
 type LoggedCommand = Extract<LedgerChange, { readonly type: "ordered" }>["order"];
 
+/** Reacts to an organizer's command that the log has committed, whether it is valid or void. */
 export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, { readonly type: "ordered" }>): void {
   const { order: command, fault } = change;
   const { id, by, at, action } = command;
@@ -52,6 +57,7 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
     if (action.type !== "extend") return;
   }
 
+  // Announcements and answers change nothing else.
   if (action.type === "notice") {
     notify(m, { type: "notice-posted", id, problem: action.problem, text: action.text });
     return;
@@ -60,6 +66,8 @@ export function onOrdered(m: Machine, live: Live, change: Extract<LedgerChange, 
     notify(m, { type: "question-answered", question: action.question, toAll: action.toAll });
     return;
   }
+
+  // Any other command may have changed the problems, the scoreboard or the end.
   if (action.type === "replace") announceRevisions(m, live, action.problem);
   const problem = action.type === "replace" ? { problem: action.problem } : {};
   notify(m, { type: "contest-changed", by, at, change: action.type, ...problem });
@@ -82,6 +90,7 @@ function followUpAction(m: Machine, live: Live, action: LoggedCommand["action"],
     }
   }
 
+  // A dismissed submission will get no verdict, so all work on it ends.
   const dismissed = action.type === "dismiss" ? live.ledger.submissions.get(action.submission) : undefined;
   if (dismissed !== undefined) {
     const { submitter, problem } = dismissed;
@@ -100,6 +109,7 @@ function followUpAction(m: Machine, live: Live, action: LoggedCommand["action"],
 /** Reports the disputes that the command at `at` has closed without a new verdict. */
 function onDisputesClosed(m: Machine, live: Live, at: number): void {
   for (const hearing of live.ledger.disputes.heard) {
+    // A hearing is the outcome of one dispute, and `after` is its new verdict.
     const submission = hearing.at === at && hearing.after === null && live.ledger.submissions.get(hearing.submission);
     if (submission) onDisputeResolved(m, live, submission, hearing);
   }
@@ -128,6 +138,7 @@ export function onTransferLogged(m: Machine, live: Live, message: SignedMessage)
 /** Encrypts this node's unanswered question again, if the organizer's machines have changed since it was sent. */
 function sealAgainIfNeeded(m: Machine, { ledger }: Live, question: LoggedQuestion): void {
   const { id, asker, problem, content, answers, resealed } = question;
+  // `resealed` is the number of transfers that the log had when the question was last encrypted.
   if (asker !== m.self || answers.length > 0 || resealed >= ledger.administration.seats.chain.length) return;
   const text = openLetter(m, content);
   if (text !== null) submitRequest(m, signQuestion(m, problem, letterFor(m, readersOf(ledger), text), id));
@@ -146,13 +157,14 @@ function needsAssigning(change: LedgerChange): boolean {
 
 /** Whether the change may reveal that a pause ended earlier than the teams knew. */
 function mayBringResume(change: LedgerChange): boolean {
+  // A `resume` can be logged after its own time, or arrive with the other side of a fork or with a node that returns.
   if (change.type === "ordered") return change.order.action.type === "resume" && change.order.loggedAt !== undefined;
   return change.type === "merged" || change.type === "present";
 }
 
 /** Called after a block's changes have been handled. */
 export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
-  // A sage notes each new source that it has to fetch.
+  // A sage notes each new source that it has to fetch, with the number of its requests so far.
   for (const change of collects(m) ? changes : NO_CHANGES) {
     if (change.type !== "received") continue;
     if (keepOwnCopy(m, change.submission.id)) continue;
@@ -162,6 +174,7 @@ export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChang
   }
   if (collects(m) && changes.some(mayBringResume)) giveTimeBack(m, live);
 
+  // The rest is for the central leader, the node that orders the log.
   if (live.leading === null) return;
   // If one block has an extension and a receipt, a submission that looked like practice may count.
   if (changes.some(needsAssigning)) assignUnassigned(m, live);

@@ -6,6 +6,10 @@
  * A command's message and entry are spelled `order`. A fact is a signed statement that counts wherever it stands in the
  * log. A letter is a text that may be encrypted for its readers. `m` is this node's whole state, and `live` is the part
  * that exists once the member list is known.
+ *
+ * The council is the group of nodes that commits the leader's blocks. A branch is one side of a forked log, and a head
+ * is the last block of a branch. A transfer moves the organizer's authority to another machine. A team with a login
+ * countersigns its messages with that login. Read `rule(f)` as `f`: it only lets older contests replace the function.
  */
 import {
   type Action,
@@ -41,6 +45,7 @@ import { hasFact } from "../../protocol/ledger/facts/state.ts";
 import { isWorthLogging, travelsAsFact } from "../unlogged/stamps.ts";
 import { asDecision } from "./deciding.ts";
 
+/** A random nonce gives two requests with the same content different ids. */
 const NONCE_BYTES = 16;
 
 /** `settles` names the earlier decisions that this command replaces. */
@@ -83,7 +88,10 @@ export function isCommandWaiting({ requests }: Machine, type: Action["type"]): b
   return [...requests.values()].some(({ message }) => openOrder(message)?.action.type === type);
 }
 
-/** Queues a request if this node leads, and else forwards it. Its signature is already verified. */
+/**
+ * Queues a request if this node leads, and else forwards it. Its signature is already verified. `from` is the peer that
+ * delivered it, which need not be its signer.
+ */
 export const onRequest = rule(
   (m: Machine, live: Live, message: SignedMessage, signer: NodeId, from: NodeId): Validity => {
     const { ledger, leading } = live;
@@ -92,6 +100,9 @@ export const onRequest = rule(
       // reveals a secret, because its signer may have given it up since.
       const isRelayedStep = from !== signer && guardedStepIn(message) !== undefined;
       if (isAdministrative(message) && !isRelayedStep) watchRequest(m, live, message);
+
+      // Only a first-hand copy is forwarded, so that a request cannot circle among nodes that disagree about the
+      // leader.
       const leader = live.leader?.leader;
       if (from === signer && leader !== undefined && leader !== m.self) forward(m, leader, message);
       return ACCEPT;
@@ -99,6 +110,8 @@ export const onRequest = rule(
 
     const id = requestIdOf(message);
     if (ledger.administration.requests.has(id) || leading.queued.has(id)) return ignore("known");
+
+    // The log takes an organizer's fact in any order, and from any node that has it.
     if (travelsAsFact(live, message)) {
       if (hasFact(ledger.facts, id)) return ignore("known");
       if (!isWorthLogging(m, live, ledger.facts, message, from)) return ignore("not-entitled");
@@ -108,6 +121,7 @@ export const onRequest = rule(
       return ACCEPT;
     }
 
+    // Any other command needs a signer that has authority.
     if (message.kind === ORDER_KIND) {
       const body = openOrder(message);
       if (body === undefined) return reject("malformed");
@@ -123,6 +137,7 @@ export const onRequest = rule(
     if (message.kind === MERGE_KIND) return ignore("not-entitled");
     if (message.kind === START_KIND) return onStart(m, live, message);
 
+    // What remains is a contestant's question.
     const body = openQuestion(message);
     if (body === undefined) return reject("malformed");
     const fault = validateQuestion(ledger, signer, body, id);
@@ -146,7 +161,10 @@ function onStart(m: Machine, live: Live, message: SignedMessage): Validity {
   return ACCEPT;
 }
 
-/** Encrypts a text for these readers. It stays public if the driver provides no encryption. */
+/**
+ * Encrypts a text for these readers and this node. It stays public if `readers` is null, or if the node was configured
+ * without encryption (`letterBox`).
+ */
 export function letterFor(m: Machine, readers: readonly NodeId[] | null, text: string): Letter {
   const { letterBox } = m.config;
   if (readers === null || letterBox === undefined) return { type: "open", text };
@@ -154,7 +172,7 @@ export function letterFor(m: Machine, readers: readonly NodeId[] | null, text: s
   return { type: "sealed", box: letterBox.seal(receivers, new TextEncoder().encode(text)) };
 }
 
-/** Each list of questions would otherwise cost a key agreement for every text in it. */
+/** The decrypted texts, by letter box. Each list of questions would otherwise cost a key agreement for every text. */
 const openedLetters = new WeakMap<object, WeakMap<Letter, string>>();
 
 /** Returns null if this node cannot decrypt it. */
@@ -162,6 +180,7 @@ export function openLetter(m: Machine, letter: Letter): string | null {
   if (letter.type === "open") return letter.text;
   const { letterBox } = m.config;
   if (letterBox === undefined) return null;
+
   const opened = openedLetters.get(letterBox) ?? new WeakMap<Letter, string>();
   openedLetters.set(letterBox, opened);
 

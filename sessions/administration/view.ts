@@ -5,6 +5,10 @@
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. The ledger is the
  * contest's state as the log gives it. A rejudging runs submissions again, and changes no verdict until it is applied.
  * A dead letter is a submission that no one could judge. A sage is an organizer's machine.
+ *
+ * Practice is a submission after the team's end. The standings are the state from which a scoreboard is computed, and
+ * an entry is what one submission contributes to them. The `readable…` functions decrypt the verdicts that this node
+ * has keys for. Read `rule(f)` as `f`: it only lets older contests replace the function.
  */
 import {
   type Board,
@@ -45,6 +49,7 @@ import { allowsExtraTime } from "../../protocol/ledger/administration/windows.ts
 import { commandOutcomesOf } from "../unlogged/outcomes.ts";
 import { cutOffOf } from "../guard/reach.ts";
 
+/** The contest's state for this node's user. Its times are that user's own, including any extra time. */
 export function administrationView(m: Machine, live: Live): AdministrationView {
   const { ledger } = live;
   const { administration } = ledger;
@@ -98,6 +103,7 @@ export const organizerParts = rule((m: Machine, live: Live): Partial<Administrat
   return {
     delayed: delayedOf(live.ledger),
     refuses: {
+      // These flags tell the page what not to offer. The contest cannot be extended once its final tests have begun.
       extensions: live.ledger.secrecy.finalRuns.size > 0,
       extraTime: !allowsExtraTime(live.ledger),
       withdrawals: false,
@@ -108,6 +114,7 @@ export const organizerParts = rule((m: Machine, live: Live): Partial<Administrat
   };
 });
 
+/** The organizers' public announcements. */
 export function noticesOf(live: Pick<Live, "ledger">): readonly NoticeView[] {
   return live.ledger.administration.notices;
 }
@@ -154,7 +161,10 @@ export function rejudgingView(m: Machine, rejudging: Rejudging): RejudgingView {
   return { id, at, by, selection, reason, status, submissions: submissions.length, judged: results.size, changed };
 }
 
-/** Viewers affected by the freeze see neither the verdicts nor the rows that it hides. */
+/**
+ * What applying the rejudging would change. Viewers who are affected by the freeze see neither the verdicts nor the
+ * rows that it hides.
+ */
 export function previewOf(m: Machine, live: Live, logged: Rejudging): RejudgingPreview {
   const ledger = readableLedger(m, live);
   const rejudging = readableRejudging(m, logged);
@@ -203,6 +213,7 @@ function movedRows(ledger: Ledger, rejudging: Rejudging, frozenFrom: Instant | n
   const entries = changedEntries(ledger, rejudging);
   if (entries.length === 0) return [];
 
+  // The rejudging may have been applied already, so a copy of the standings is first put back to the old verdicts.
   const standings = copyOfStandings(ledger.standings, frozenFrom);
   for (const { current, before } of entries) if (!isSameEntry(current, before)) record(standings, before);
   const boardBefore = boardOf(standings, frozenFrom);
@@ -221,6 +232,7 @@ function changedEntries(ledger: Ledger, rejudging: Rejudging): readonly Entries[
     const current = judged(submission);
     const entryWith = (verdict: LedgerSubmission["verdict"]): JudgedSubmission =>
       verdict === submission.verdict ? current : judged({ ...submission, verdict });
+    // A submission without a new result keeps its old verdict.
     const oldVerdict = rejudging.before.get(id) ?? submission.verdict;
     const [before, after] = [entryWith(oldVerdict), entryWith(rejudging.results.get(id) ?? oldVerdict)];
     if (!isSameEntry(current, before) || !isSameEntry(before, after)) entries.push({ current, before, after });
@@ -232,6 +244,7 @@ function isSameEntry(a: JudgedSubmission, b: JudgedSubmission): boolean {
   return a === b || (a.verdict === b.verdict && JSON.stringify(a) === JSON.stringify(b));
 }
 
+/** The teams whose rank or score differs between the two scoreboards. */
 function changedRows(before: Board, after: Board): RejudgingPreview["rows"] {
   const rowsBefore = new Map(before.rows.map((row) => [row.team, row]));
   return after.rows.flatMap((row) => {

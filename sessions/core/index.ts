@@ -6,6 +6,10 @@
  * Messages of a kind in `SAGE_KINDS`, and timers and records named `sage/…`, go to the sage, and everything else goes
  * to the session machine. Whatever the sage publishes, the session machine of the same node receives too. A seat is a
  * sage's authority, and a transfer moves it to another machine. A guest is a contestant in a browser.
+ *
+ * Both machines are pure: a step takes an event and returns effects, such as messages to send, which the driver carries
+ * out. For a message it also returns a validity, which says whether the message was accepted. The manifest is the
+ * contest's signed rules, and `participant.live` is null until the member list is known.
  */
 import { awaitsOwnAdmission } from "../index.ts";
 import {
@@ -59,6 +63,7 @@ import { stepSageOnClock, withClockGuard } from "./clock-guard.ts";
 export const SAGE_STARTED = "sage-started";
 
 const SAGE_PREFIX = "sage/";
+/** The commands that go to the sage. A node without one refuses them. */
 const SAGE_COMMANDS: ReadonlySet<string> = new Set([
   "open-contest",
   "registrations",
@@ -101,6 +106,7 @@ function isSageRecord({ key }: StoredRecord): boolean {
   return key.startsWith(SAGE_PREFIX);
 }
 
+/** The range of stored keys that holds the sage's records. */
 const SAGE_RANGE = { from: SAGE_PREFIX, to: `${SAGE_PREFIX}\u007f` } as const;
 
 const NO_SAGE = {
@@ -127,13 +133,14 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
     participant.secrets.inviteSecret = newSageConfig.seatSecret;
     sage = restoreSage(newSageConfig, [...inheritedRecords(participant, records), ...records.filter(isSageRecord)]);
   };
+  // Yielding a range asks the driver for the records in it.
   if (sageConfig !== null) attachSage(sageConfig, yield SAGE_RANGE);
 
   /** Before the member list, only a sage knows the number of registrations. It counts them on request. */
-
   const countRegistered = (): void => {
     if (sage !== null && participant.live === null) participant.registered = viewOfSage(sage).registered;
   };
+
   return {
     participant,
     status: () => {
@@ -156,11 +163,13 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
       const broken = checkInvariants(participant);
       if (broken.length > 0) throw new InvariantError(broken.join("; "));
     },
+    // The guard keeps both machines from acting on a clock that has not been compared with others yet.
     step: withClockGuard(
       participant,
       () => sage,
       (event) => {
         if (event.type === "command-received") countRegistered();
+        // The session machine holds the decisions about the contest's start, and the sage carries them out.
         if (sage !== null) return withPlannedStart(participant, sage, event, stepBoth);
         if (event.type === "command-received" && SAGE_COMMANDS.has(event.command.type))
           return withoutValidity([{ type: "reply", request: event.request, body: NO_SAGE, final: true }]);
@@ -173,6 +182,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
 /** What a node that becomes a sage already knows as a participant: the seats' holders and the member list. */
 function inheritedRecords(participant: ParticipantState, stored: readonly StoredRecord[]): readonly StoredRecord[] {
   const { rosterCertificate: certificate, joining } = participant;
+  // The chain is the list of all transfers so far. The sage's own stored records take precedence.
   const chain = joining.seats?.chain ?? [];
   const records = [
     ...(chain.length === 0
@@ -202,16 +212,23 @@ function banFromLog(participant: ParticipantState, event: SageEvent): readonly E
     request: `${event.request}/log`,
     command: { type: "order", wish: disqualify },
   });
+  // The caller gets only the sage's reply.
   return effects.filter((effect) => effect.type !== "reply");
 }
 
-/** A sage that missed the announcement of a transfer hears of it only from the log, which the session machine reads. */
+/**
+ * Tells this node's sage of the transfers. If it missed an announcement, it hears of that transfer only from the log,
+ * which the session machine reads.
+ */
 function transfersForOwnSage({ config: { signer }, contest, joining }: ParticipantState): Effect {
   const body = codec.encode(authorities, { messages: joining.seats?.chain ?? [] });
   return { type: "send", to: signer.id, message: signMessage(signer, contest, AUTHORITIES_KIND, body) };
 }
 
-/** The session machine chooses between two member lists, because only it knows the log. */
+/**
+ * Makes the sage follow the session machine's member list. If there are two lists, the session machine chooses, because
+ * only it knows the log.
+ */
 function listForOwnSage(participant: ParticipantState, sage: SageState, { at }: Event): readonly Effect[] {
   const { rosterCertificate: certificate } = participant;
   if (certificate === null || !supports(sage.manifest, "standbys")) return [];
@@ -225,7 +242,10 @@ function listForOwnSage(participant: ParticipantState, sage: SageState, { at }: 
   return effects.filter(({ type }) => type !== "reply");
 }
 
-/** After damage, only the sage may still have the member list. It would not pass on a list that it knows. */
+/**
+ * Gives the session machine the sage's member list and transfers. After damage to the store, only the sage may still
+ * have them, and it would not pass on a list that it already knows.
+ */
 function listFromOwnSage(
   participant: ParticipantState,
   { certificate, seats }: SageState,
@@ -258,6 +278,8 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
       event.type === "started" ? sage.seats.chain.length : participant.joining.seats?.chain.length;
     const listBefore = event.type === "started" ? null : participant.rosterCertificate;
     const { effects, validity } = handleEvent(participant, event as ParticipantEvent);
+
+    // The sage hears of any transfer or member list that this step has brought.
     const hasNewTransfers = (participant.joining.seats?.chain.length ?? 0) > (transfersBefore ?? 0);
     const withTransfers = hasNewTransfers ? [...effects, transfersForOwnSage(participant)] : effects;
     const routed = withOwnSageRequests(participant, sage, event, withTransfers);
@@ -266,6 +288,7 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
   };
 
   const toSage = (): StepResult => {
+    // While its node catches up after losing data, the sage admits no one and signs no member list or transfer.
     const heldResult = holdBackSage(participant, sage, event);
     if (heldResult !== undefined) return heldResult;
     const { effects, validity } = stepSageOnClock(participant, sage, event as SageEvent);
@@ -291,6 +314,7 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
     case "records-read":
       return event.read.startsWith(SAGE_PREFIX) ? toSage() : toParticipant();
     case "command-received":
+      // A sage that was attached later has missed the event `started`, so it gets one now.
       if (event.command.type === SAGE_STARTED) {
         const { request, at } = event;
         const started = withOwnPublications(
@@ -302,6 +326,7 @@ function stepBoth(participant: ParticipantState, sage: SageState, event: Event):
       }
       if (event.command.type === "ban")
         return withoutValidity([...banFromLog(participant, event as SageEvent), ...toSage().effects]);
+      // The command is completed with the decisions that still count, and then routed again.
       if (ENDING_AUTHORITY.has(event.command.type) && !("accepts" in event.command)) {
         const command = { ...event.command, accepts: factsToAccept(participant) };
         return stepBoth(participant, sage, { ...event, command });

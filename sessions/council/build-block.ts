@@ -8,6 +8,10 @@
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. Read `rule(f)` as
  * `f`: it only lets older contests replace the function.
+ *
+ * The council is the group of nodes that commits blocks. A map says who is in which cluster during a session, a period
+ * of the contest. The freeze hides the latest verdicts, which must then be logged in encrypted form. An abstention is a
+ * judge's signed statement that it cannot judge a submission.
  */
 import {
   APPEND_BODIES_MAX,
@@ -62,6 +66,7 @@ interface Draft {
   redraws: boolean;
   /** Whether the block has an organizer's command, which may freeze the scoreboard. */
   mayFreeze: boolean;
+  /** The estimated size of the entries, and the size of the bodies. */
   bytes: number;
   bodyBytes: number;
   /** Loads are planned on the ledger's own scheduler and then undone, because folding the committed block adds them. */
@@ -104,6 +109,7 @@ export function buildBlock(
     if (!deferred.has(proposal)) addProposal(m, live, draft, proposal);
   }
 
+  // Remove what was taken from the queue, except for the deferred proposals.
   leading.queue.unshift(...leading.queue.splice(0, taken).filter((proposal) => deferred.has(proposal)));
   for (const step of draft.undo.reverse()) step();
   return draft;
@@ -167,10 +173,12 @@ function addProposal(m: Machine, live: Live, draft: Draft, proposal: Proposal): 
   }
 }
 
+/** Any organizer's command, spelled `order` in the log, may freeze the scoreboard. */
 export const mayBringFreeze = rule((_live: Live, { type }: LogEntry): boolean => {
   return type === "order";
 });
 
+/** Whether the entry replaces the clusters of the session that is running. */
 export const isRedraw = rule(({ ledger }: Live, entry: LogEntry): boolean => {
   return entry.type === "map" && entry.session === ledger.scheduler.session;
 });
@@ -180,11 +188,13 @@ function hasLargeResult({ testValues, sealed }: Statement): boolean {
   return testValues !== undefined || (sealed?.length ?? 0) > 1024;
 }
 
+/** Estimates an entry's encoded length. */
 function bytesOf(entry: LogEntry): number {
   const messages = "messages" in entry ? entry.messages : "message" in entry ? [entry.message] : [];
   return messages.reduce((sum, { body }) => sum + body.length + ENTRY_BYTES_GUESS, ENTRY_BYTES_GUESS * 3);
 }
 
+/** Adds the attestations of a submission, if they prove a time before `loggedAt`. */
 function addAttested(live: Live, draft: Draft, id: Hash, loggedAt: number): void {
   const entry =
     live.attested.size === 0 || draft.attested.has(id) ? undefined : attestedEntry(live, id, loggedAt, draft.at);
@@ -204,6 +214,7 @@ function isAwaited({ ledger }: Live, statement: Statement): boolean {
 
 type ProposedReceipt = Extract<Proposal, { readonly type: "receipt" }>;
 
+/** Adds a submission's receipt and body, and usually its assignment, unless a submission limit refuses it. */
 function addReceipt(m: Machine, live: Live, draft: Draft, proposal: ProposedReceipt): void {
   const { id, submission, message } = proposal;
   const at = receiptTime(live, proposal.at, draft.at);
@@ -284,6 +295,7 @@ function assign(
 ): void {
   const { id, problem, language, assignments = [] } = task;
   const { scheduler } = live.ledger;
+  // The abstentions of the last attempt's judges are the proof that lets a task leave their cluster early.
   const abstentions = assignments.length === 0 ? undefined : proofOfDecline(live, id);
   const cluster =
     (isStalled ? TRUSTED : reservedClusterFor(live.ledger)) ??
@@ -304,6 +316,7 @@ function assign(
   });
 }
 
+/** The cluster for a task, or undefined if it has to wait. `declined` says that its last cluster has abstained. */
 export const clusterToAssign = rule(
   (
     m: Machine,

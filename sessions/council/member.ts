@@ -6,6 +6,10 @@
  * The tail is the blocks that are stored but not committed yet. A receipt is the entry that records a submission, and
  * its body is the submission itself. `m` is this node's whole state, and `live` is the part that exists once the member
  * list is known. Read `rule(f)` as `f`: it only lets older contests replace the function.
+ *
+ * A head is the last block of a log, and a branch is one side of a forked log. A block's `view` is the state after it:
+ * its term, leader, head and councils. To `ignore` a message is harmless to its sender, and to `reject` it says that it
+ * is invalid.
  */
 import {
   ACK_KIND,
@@ -46,6 +50,7 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
 
   const blocks = parseBlocks(body.blocks);
   if (blocks === undefined) return reject("malformed-block");
+  // Two different blocks for the same place are signed proof that their leader lied.
   const fork = forkIn(live, blocks);
   if (fork !== undefined) accuse(m, live, "fork", fork[0].signer, fork);
 
@@ -64,6 +69,7 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   // to Bob and Cid. If Bob took the longer tail, both logs would have a majority in one term. So he keeps what he has.
   if (supersedes(live.chain, tail) && forksTerm(live.chain, tail)) return ignore("forked");
 
+  // The sources of all receipts must be here before the block is acknowledged.
   const missing = withoutBody(live, tail, body.bodies);
   if (missing.length > 0) {
     requestBodies(m, [signer], missing);
@@ -72,6 +78,8 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
 
   // A block that this node acknowledged binds it even if it has since left that branch of the log.
   if (contradictsAcknowledged(live, end.view.head)) return ignore("forked");
+
+  // Store the tail if it is newer. A repeat of the stored one is acknowledged again, and anything older is not.
   if (supersedes(live.chain, tail)) {
     const objection = objectionToAppend(m, live, tail, body.bodies);
     if (objection !== undefined) return ignore(objection);
@@ -80,12 +88,14 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
     learnLeader(m, live, end);
   } else if (endOf(live.chain).head.hash !== end.hash) return ignore("stale");
 
+  // Only a member acknowledges. There are two councils while one replaces the other.
   if (!end.view.councils.some((council) => council.includes(m.self))) return ACCEPT;
   noteAcknowledged(live, end.view.head);
   send(m, signer, ACK_KIND, ackOf(end));
   return ACCEPT;
 }
 
+/** The log excludes a node that was caught lying, and its blocks are no longer taken. */
 export const refusesLeader = rule(({ ledger }: Live, leader: NodeId): boolean => {
   return ledger.excluded.has(leader);
 });

@@ -9,6 +9,11 @@
  * A node's role goes from `idle` through `waiting` to `candidate` or `voter`, and is `settled` once it knows the
  * leader. Its standing is its right to be a candidate. `m` is this node's whole state, and `live` is the part that
  * exists once the member list is known.
+ *
+ * `live.promised` is the highest term that this node has promised, or −1. A certificate is the winner's votes, and a
+ * tenure is one node's unbroken time as leader in a session. A vote is `dropped` if its voter has given up a block that
+ * it once acknowledged, and then counts only with evidence of a lie. A node that has lost data is behind its fence
+ * until its log has passed every term in which it may have signed something. A sage is an organizer's machine.
  */
 import { isClockUnchecked } from "../clock/doubt.ts";
 import { askTime } from "../liveness/clock.ts";
@@ -59,6 +64,7 @@ import { isFutureTerm } from "../log/future.ts";
 /** Each session elects a new central leader. The current one continues until a majority of the council has voted. */
 export function beginCentralElection(m: Machine, live: Live, session: number): void {
   const election = live.centralElection;
+  // After a restart, the node continues above the round that it has promised in this session.
   const promisedHere = live.promised >= 0 && sessionOfTerm(live.promised) === session;
   election.session = session;
   election.round = promisedHere ? Math.min(ROUNDS_MAX, roundOfTerm(live.promised) + 1) : 0;
@@ -109,6 +115,7 @@ function considerOpening(m: Machine, live: Live): void {
   const sinceMs = m.now - view.enteredAt;
   const leaderCount = firstLeaders(m, view).length;
 
+  // Only the leaders of the first clusters may open it at once. The others wait for at least the grace period.
   const isOpen =
     (leaderCount === clusterCount && standsFirst(m, view.drawn.map, view.cluster)) ||
     (sinceMs >= centralGraceMs && leaderCount >= majorityOf(clusterCount)) ||
@@ -128,6 +135,7 @@ function waitToStand(m: Machine, live: Live, candidates: readonly NodeId[]): num
   return candidacyWait(m, live, ballotOf(election), candidates, votersOf(live), election.failures);
 }
 
+/** The election has one timer, whose meaning depends on this node's role. */
 export function onCentralElectionTimer(m: Machine, live: Live): void {
   const election = live.centralElection;
   const { role } = election;
@@ -155,6 +163,7 @@ export function onCentralElectionTimer(m: Machine, live: Live): void {
       nextRound(m, live, "timeout");
       return;
     case "settled":
+      // A leader only keeps its timer running. Any other node has missed the leader's heartbeat.
       if (role.certificate.leader === m.self && live.leading !== null) {
         setTimer(m, CENTRAL_ELECTION_TIMER, m.timing.suspectMs);
       } else if (isFollowed(m, live, role.certificate)) onLeaderOverdue(m, live);
@@ -173,6 +182,7 @@ function onLeaderOverdue(m: Machine, live: Live): void {
 export function nextRound(m: Machine, live: Live, reason: "timeout" | "leader-silent"): void {
   const election = live.centralElection;
   const { session, role } = election;
+  // The new round must exceed this node's last one, its own promise, and any promise that a voter has reported.
   const promisedRound =
     sessionOfTerm(live.promised) === session && live.promised >= 0 ? roundOfTerm(live.promised) : -1;
   const refusedBelow = role.type === "candidate" ? role.refusedBelow : -1;
@@ -181,6 +191,7 @@ export function nextRound(m: Machine, live: Live, reason: "timeout" | "leader-si
   election.role = { type: "waiting" };
   notify(m, { type: "re-election", scope: "central", session, round: election.round, reason });
 
+  // The leader that has fallen silent gets no turn among the candidates.
   const silent = role.type === "settled" ? role.certificate.leader : undefined;
   const candidates = firstLeaders(m, live.sessions[0]).filter((leader) => leader !== silent);
   setTimer(m, CENTRAL_ELECTION_TIMER, waitToStand(m, live, candidates));
@@ -195,6 +206,7 @@ function stand(m: Machine, live: Live): void {
     nextRound(m, live, "timeout");
     return;
   }
+
   const until = later(m.now, electionTimeout(m, votersOf(live), election.failures));
   election.role = { type: "candidate", votes: new Map(), asked: new Set([m.self]), until, asks: 1, refusedBelow: -1 };
   showFenceToSages(m, live);
@@ -209,12 +221,14 @@ function retry(m: Machine, live: Live): void {
   if (role.type !== "candidate") return;
   role.asks += 1;
   askVoters(m, live, true);
+  // A vote counts only once this node has the voter's blocks, so the missing ones are requested again too.
   for (const [voter, cast] of role.votes) {
     if (cast.head !== null && compareHeads(cast.head, endOf(live.chain).head) > 0) requestTail(m, live, voter);
   }
   setTimer(m, CENTRAL_ELECTION_TIMER, Math.min(role.until - m.now, requestRetry(m, votersOf(live), role.asks)));
 }
 
+/** Requests votes from those who have not been asked yet, or on a retry from all who have not voted. */
 function askVoters(m: Machine, live: Live, isRetry: boolean): void {
   const election = live.centralElection;
   const standing = standingOf(m, live);
@@ -228,12 +242,14 @@ function askVoters(m: Machine, live: Live, isRetry: boolean): void {
   sendAll(m, receivers, "vote-request", { cluster: null, session, round, standing });
 }
 
+/** Counts a vote for this node. Its signature is already verified, and goes into the certificate. */
 export function onCentralVote(m: Machine, live: Live, body: Vote, signer: NodeId, signature: Uint8Array): Validity {
   const election = live.centralElection;
   if (election.role.type !== "candidate") return ignore("not-standing");
   if (body.session !== election.session || body.round !== election.round) return ignore("other-round");
   if (body.candidate !== m.self || body.head === null) return ignore("other-candidate");
   if (!election.role.asked.has(signer)) return ignore("not-asked");
+
   election.role.votes.set(signer, castOf(body, signature));
   if (compareHeads(body.head, endOf(live.chain).head) > 0) requestTail(m, live, signer);
   tryWin(m, live);
@@ -271,6 +287,7 @@ export function onVoteRefused(
 export function tryWin(m: Machine, live: Live): void {
   const election = live.centralElection;
   if (election.role.type !== "candidate") return;
+  // Fetched blocks may have changed the council, so new voters are asked. No one wins while it switches branches.
   askVoters(m, live, false);
   if (live.forks.replay !== null) return;
 
@@ -289,6 +306,7 @@ export function tryWin(m: Machine, live: Live): void {
   if (term <= live.promised) return;
   if (!majorityOfEach(councilsInForce(live), new Set([...selfVote, ...countedVotes.map(([voter]) => voter)]))) return;
 
+  // This node has won. It votes, and announces the votes as its certificate.
   const ballot = castFor(m, live, term, m.self);
   const { signature } = signed(m, VOTE_KIND, ballot);
   const usable: (readonly [NodeId, CastVote])[] = [
@@ -322,6 +340,7 @@ export function learnCentralLeader(
   if (live.leader !== null && termOfCertificate(certificate) <= termOfCertificate(live.leader)) return ignore("known");
   const fault = validateCentralCertificate(live.rules, certificate, committedCouncils(live));
   if (fault === "no-majority") {
+    // The voters may be a council that this node's log does not name yet, so it fetches their blocks.
     const highest = certificate.votes.reduce((most, cast) => Math.max(most, cast.head?.index ?? -1), -1);
     noteHead(m, live, from, highest);
     return ignore("behind");

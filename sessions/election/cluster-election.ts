@@ -6,6 +6,10 @@
  * A node's role goes from `waiting` to `candidate` or `voter`, and is `settled` once it knows the leader. `m` is this
  * node's whole state, and `live` is the part that exists once the member list is known. `view` is this node's knowledge
  * of one session.
+ *
+ * The central leader orders the log, and the council commits its blocks. The leaders of the first few clusters are the
+ * first candidates for central leader. The log excludes a node that was caught lying, and the council abandons a leader
+ * that it no longer follows. A cluster without work rests, with fewer heartbeats.
  */
 import { setClusterLeader } from "../session-views.ts";
 import {
@@ -53,6 +57,8 @@ export function beginClusterElection(m: Machine, live: Live, view: SessionView, 
     rests: false,
   };
   live.clusterElection = election;
+
+  // The cluster may have elected its leader before this node entered the session.
   const leader = view.leaders.get(view.cluster);
   if (leader !== undefined) settle(m, live, election, view, leader, false);
   else {
@@ -66,6 +72,7 @@ function roundAfterVote(m: Machine, session: number): number {
   return m.castVote?.session === session ? Math.min(ROUNDS_MAX, m.castVote.round + 1) : 0;
 }
 
+/** The election has one timer, whose meaning depends on this node's role. */
 export function onClusterElectionTimer(m: Machine, live: Live): void {
   const election = live.clusterElection;
   const view = live.sessions[0];
@@ -107,6 +114,7 @@ function onLeaderOverdue(m: Machine, live: Live, election: Election, view: Sessi
   else nextRound(m, live, election, view, "leader-silent");
 }
 
+/** Gives up the current round or leader, and waits for this node's turn to stand in the next round. */
 function nextRound(
   m: Machine,
   live: Live,
@@ -116,16 +124,19 @@ function nextRound(
 ): void {
   const { role } = election;
   election.failures = reason === "timeout" ? election.failures + 1 : 0;
+  // The new round follows both the current one and the last one in which this node has voted.
   election.round = Math.min(ROUNDS_MAX, Math.max(election.round, roundAfterVote(m, view.session) - 1) + 1);
   election.role = { type: "waiting" };
   notify(m, { type: "re-election", scope: view.cluster ?? 0, session: view.session, round: election.round, reason });
 
+  // The leader that has fallen silent gets no turn among the candidates.
   const silent = role.type === "settled" ? role.certificate.leader : undefined;
   const candidates = view.members.filter((member) => member !== silent);
   const waitMs = candidacyWait(m, live, ballotOf(election, view), candidates, view.members, election.failures);
   setTimer(m, CLUSTER_ELECTION_TIMER, waitMs);
 }
 
+/** Becomes a candidate, and requests the members' votes. */
 function standForCluster(m: Machine, live: Live, election: Election, view: SessionView): void {
   // A stopping node that the log marks as absent does not stand. It checks again, because that mark can be lifted.
   if (hasRetired(m, live)) return setTimer(m, CLUSTER_ELECTION_TIMER, m.timing.suspectMs);
@@ -173,6 +184,7 @@ export function onClusterVote(m: Machine, live: Live, body: Vote, signer: NodeId
   if (body.session !== election.session || body.round !== election.round || body.cluster !== view.cluster) {
     return ignore("other-round");
   }
+  // Only a vote for the central leader has a head, which is the voter's last block.
   if (body.candidate !== m.self || body.head !== null) return ignore("other-candidate");
   if (!view.members.includes(signer)) return reject("not-a-member");
   election.role.votes.set(signer, { head: null, signature });
@@ -224,6 +236,7 @@ export function learnClusterLeader(
     if (announcement !== null) accuse(m, live, "false-announcement", announcement.signer, [announcement]);
     return reject(fault);
   }
+  // Two majorities in one round overlap, so some member has voted twice.
   if (incumbent?.round === certificate.round) {
     accuseDoubleVoters(m, live, incumbent, certificate);
     return ignore("second-certificate");
@@ -278,6 +291,7 @@ function settle(
   certificate: LeaderCertificate,
   won: boolean,
 ): void {
+  // This node already follows the leader of a later round.
   if (certificate.round < election.round && election.role.type === "settled") return;
   // Every node that knows the leader continues from its round. Rounds that one node ran through alone are forgotten.
   election.round = certificate.round;
@@ -326,6 +340,8 @@ export function reportLeadership(m: Machine, live: Live, isNews: boolean): void 
   // If this node has not caught up, its log may still describe the previous session.
   const logged = live.ledger.leaders.get(view.cluster);
   if (logged?.session === view.session && logged.round >= certificate.round) return;
+
+  // A report is repeated at most once in `suspectMs`. In a large contest, the clusters also take turns (`isReportDue`).
   const canWait = isNews ? standsFirst(m, view.drawn.map, view.cluster) : m.now - live.reportedAt < m.timing.suspectMs;
   if (canWait) return;
   if (!isReportDue(m, live, view)) return;

@@ -7,6 +7,9 @@
  * session, a period of the contest. The spread is the range of the candidates' waits, and `failures` counts the rounds
  * in a row that elected no one. `m` is this node's whole state, and `live` is the part that exists once the member list
  * is known.
+ *
+ * A voter's round trip is the time that a message to it and the reply take. The first clusters are the few whose
+ * leaders stand first for central leader. `electionOrder: "random"` replaces the lot with random waits.
  */
 import { sessionStart } from "../../protocol/ledger/clusters/session-clock.ts";
 import { compareText, sortitionRank } from "../../protocol/ledger/clusters/cluster-map.ts";
@@ -58,10 +61,12 @@ export function candidacyWait(
   const stepMs = stepOf(m, voters) * 2 ** Math.min(failures, WIDENINGS_MAX);
   const rivals = candidates.filter((node) => node !== m.self);
   const rivalsAhead = rivals.filter((node) => lotOf(live, ballot, node) < ownLot && !givesWay(m, node, stepMs)).length;
+  // A node with a slow connection adds a handicap, so that a better connected rival wins.
   const turnMs = Math.min(electionSpreadMaxMs, rivalsAhead * stepMs) + handicapMs(m, rivals, ballot.round);
   return turnMs + randomWait(m, Math.min(electionSpreadMaxMs, stepMs) / 2);
 }
 
+/** A random wait whose mean is half of the range, in the distribution that `electionWaits` names. */
 function drawWait(m: Machine, rangeMs: number): number {
   const meanMs = rangeMs / 2;
   switch (m.timing.electionWaits) {
@@ -94,11 +99,13 @@ export function goesBefore(m: Machine, live: Live, ballot: Ballot, rival: NodeId
   return compareText(lotOf(live, ballot, rival), lotOf(live, ballot, m.self)) < 0;
 }
 
+/** A node's lot in this round, which every node computes alike. The lowest one stands first. */
 function lotOf(live: Live, { scope, session, round }: Ballot, node: NodeId): Hash {
   const beacon = beaconOf(live.ledger.maps, session) ?? live.basis.rosterHash;
   return sortitionRank(`${beacon}/${scope}/${round}` as Hash, node);
 }
 
+/** The delay between one candidate's turn and the next. It is at least a round trip. */
 function stepOf(m: Machine, voters: readonly NodeId[]): number {
   return Math.max(m.timing.electionSpreadMinMs * STEP_PART, roundTrip(m, voters));
 }
@@ -134,6 +141,7 @@ export function announcementWait(m: Machine, voters: readonly NodeId[]): number 
   return Math.max(m.timing.electionTimeoutMinMs / 4, ANNOUNCEMENT_ROUND_TRIPS * roundTrip(m, voters));
 }
 
+/** The vote's way to the candidate and the announcement's way back, with half a round trip to spare. */
 const ANNOUNCEMENT_ROUND_TRIPS = 3 / 2;
 
 /**
@@ -143,10 +151,12 @@ const ANNOUNCEMENT_ROUND_TRIPS = 3 / 2;
 export function roundBound(m: Machine, { basis }: Live, session: number): number {
   // Rounds carry on when the clusters are drawn again, so the time counts from the session's start.
   const sinceMs = m.now - sessionStart(basis, session);
-  const honest = ROUNDS_SLACK + Math.floor((ROUNDS_PER_TIMEOUT * Math.max(0, sinceMs)) / m.timing.electionTimeoutMinMs);
-  return Math.min(ROUNDS_MAX - 1, honest);
+  const honestRoundMax =
+    ROUNDS_SLACK + Math.floor((ROUNDS_PER_TIMEOUT * Math.max(0, sinceMs)) / m.timing.electionTimeoutMinMs);
+  return Math.min(ROUNDS_MAX - 1, honestRoundMax);
 }
 
+/** Generous margins for the rounds that end without a timeout: a fixed number, and a factor. */
 const ROUNDS_SLACK = 64;
 const ROUNDS_PER_TIMEOUT = 4;
 
@@ -155,6 +165,7 @@ const ROUNDS_PER_TIMEOUT = 4;
  */
 export function roundTrip(m: Machine, voters: readonly NodeId[]): number {
   const measured = voters.map((voter) => m.peers.get(voter)?.rttMs ?? null).filter((rttMs) => rttMs !== null);
+  // If no voter has been measured yet, all peers stand in for them.
   const samples =
     measured.length > 0 ? measured : [...m.peers.values()].map(({ rttMs }) => rttMs).filter((rttMs) => rttMs !== null);
   return samples.sort((a, b) => a - b)[Math.floor(samples.length / 2)] ?? 0;

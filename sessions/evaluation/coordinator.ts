@@ -8,6 +8,10 @@
  * hedge is to ask a spare judge because one is slow.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
+ *
+ * A `tally` is the leader's record of one task, and its electors are the judges whose results count. A judge is
+ * outpaced if it takes much longer than the fastest, and hung if it has shown no work for too long. A deputy is a
+ * member that sends the verdict if the leader does not. A judge on probation was quarantined, and must prove itself.
  */
 import {
   abstention,
@@ -101,6 +105,7 @@ export function onResult(m: Machine, live: Live, body: Statement, message: Signe
   if (body.session !== tally.task.session || body.cluster !== tally.task.cluster) return reject("other-task");
   const previous = tally.results.get(signer);
   if (previous !== undefined) {
+    // Two different signed results for one task prove that the judge lied.
     const previousMessage = resultMessage(signer, previous);
     if (!equalBytes(previousMessage.body, message.body))
       accuse(m, live, "double-result", signer, [previousMessage, message]);
@@ -164,6 +169,7 @@ function advance(m: Machine, live: Live, tally: CoordinatedTask): void {
   }
 
   // Count the judges that may still agree, by how far they have come.
+  // `unfrozen` have committed, `unrevealed` are in the frozen set, and `working` and `slow` are still running it.
   const isSilent = (member: NodeId): boolean => isLate(m, live, member, tally.asked.get(member)?.heardAt ?? m.now);
   let unfrozen = 0;
   let unrevealed = 0;
@@ -180,12 +186,14 @@ function advance(m: Machine, live: Live, tally: CoordinatedTask): void {
     else if (!tally.results.has(member) && !isSilent(member)) unrevealed += 1;
   }
 
+  // This many votes are possible without waiting for another run to end.
   const possible = agreed.length + unrevealed + unfrozen;
   // A spare is not waited for if the slow judge answers first.
   const isHedged = [...tally.asked.values()].some(({ isOutpaced }) => isOutpaced === true);
   const isDoneWaiting = working === 0 || isHedged;
   if (unfrozen > 0 && isDoneWaiting && possible >= needed) freeze(m, live, tally);
   else if (possible + working < needed) {
+    // Even the judges at work cannot complete the quorum, so more are asked.
     const askedBefore = tally.asked.size;
     askMore(m, live, tally, needed - possible - working, slow === 0);
     // No one is left to break a tie, or to stand in for a slow judge.
@@ -219,6 +227,7 @@ function frozenSet(tally: CoordinatedTask): CommitmentSet {
   return { ...tally.task, commitments };
 }
 
+/** Makes the certificate from the agreeing results and sends it. The timer resends it until it is logged. */
 function conclude(
   m: Machine,
   live: Live,
@@ -288,6 +297,7 @@ export function onMemberDied(m: Machine, live: Live, member: NodeId): void {
 /** Called when the verdict is in the log. Dissenting evaluators' signed results are kept as evidence. */
 export function dropTask(m: Machine, live: Live, submission: LedgerSubmission): void {
   if (live.tasks.size + live.deputyTasks.size === 0) return;
+
   for (let attempt = 1; attempt <= submission.assignments.length; attempt += 1) {
     const id = `${submission.id}/${attempt}`;
     const tally = live.tasks.get(id);
@@ -296,6 +306,7 @@ export function dropTask(m: Machine, live: Live, submission: LedgerSubmission): 
       // The usual result agrees with the verdict, and matters only if its judge is on probation.
       if (!isOnProbation && submission.verdict !== null && sameFinding(submission.verdict.statement, result.statement))
         continue;
+      // A result that contradicts the verdict disputes it, and one from a judge on probation is reported.
       const message = resultMessage(signer, result);
       challengeVerdict(m, live, submission, { ...result, message });
       if (tally !== undefined) reportTrial(m, live, frozenSet(tally), message);

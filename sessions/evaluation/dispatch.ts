@@ -8,6 +8,10 @@
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. `leading` is the
  * central leader's state, and `leading.settling` has the submissions whose verdicts are queued for the log.
+ *
+ * A submission is pending until a verdict settles it. Its phase is `accepted` before it is assigned, and `assigned`
+ * afterwards. A dead letter is one that no one could judge. To fall back is to give a task to the trusted judges. Read
+ * `rule(f)` as `f`: it only lets older contests replace the function.
  */
 import {
   type Assignment,
@@ -53,9 +57,10 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
   const { leading } = live;
   if (leading === null) return;
   switch (change.type) {
+    // `forgetRequest` notes that a request has left the leader's queue, because the log has it now.
     case "received":
       forgetRequest(leading, change.submission.id);
-      // With too few machines it is never assigned.
+      // With too few machines online the submission is never assigned, so the leader checks on them.
       watchMachines(m, live);
       return;
     case "assigned":
@@ -69,6 +74,7 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       leading.stillJudged.delete(change.submission.id);
       clearTimer(m, ASSIGNMENT_TIMER_PREFIX + change.submission.id);
       return;
+    // `jury` names the panel that reruns a disputed submission, and `heard` is that panel's verdict.
     case "jury":
       hearNow(m, live, change.hearing);
       return;
@@ -102,11 +108,13 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       if (change.entry === "verdict") leading.settling.clear();
       return;
     case "map": {
+      // A map says who is in which cluster. A new one for this session can leave tasks without their judges.
       const { drawn, session } = live.ledger.scheduler;
       const isCurrentMap = drawn.index >= 0 && change.session === session;
       if (isCurrentMap && leading.status === "active") resumePending(m, live);
       return;
     }
+    // The remaining changes need nothing here.
     case "attested":
     case "merged":
     case "rederived":
@@ -124,6 +132,7 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
   }
 }
 
+/** Sends a submission's latest assignment to its cluster's leader, and starts the timeout. */
 export function sendAssignment(m: Machine, live: Live, submission: LedgerSubmission): void {
   const last = submission.assignments.at(-1);
   // sessions/secrecy hands out the tasks of trusted judges and panels.
@@ -133,6 +142,7 @@ export function sendAssignment(m: Machine, live: Live, submission: LedgerSubmiss
   sendToClusterLeader(live, submission, last);
 }
 
+/** Queues the assignment for `flushAssignments`, unless the source or the cluster's leader is unknown. */
 function sendToClusterLeader(live: Live, submission: LedgerSubmission, last: Assigned): void {
   const { session, cluster, revision } = last;
   const message = live.bodies.get(submission.id);
@@ -243,6 +253,7 @@ function onClusterLeaderLogged(m: Machine, live: Live, cluster: number): void {
   assignUnassigned(m, live);
 }
 
+/** Queues an assignment for each submission that has none, except those in the background queue, such as practice. */
 export function assignUnassigned(m: Machine, live: Live): void {
   const { leading, ledger } = live;
   if (leading?.status !== "active") return;
@@ -275,6 +286,7 @@ export function resumePending(m: Machine, live: Live): void {
   assignUnassigned(m, live);
 }
 
+/** A task from an older session, or without a cluster leader, is reassigned after at most this many `suspectMs`. */
 const OLD_SESSION_TIMEOUT_FACTOR = 4;
 
 /** Whether the log marks all of the task's judges as absent, as it does once everyone has left after the end. */
@@ -288,19 +300,21 @@ export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
   if (live.leading === null || submission === undefined) return;
   if (submission.phase === "assigned" && isReservedCluster(submission.assignments.at(-1)?.cluster)) return;
 
+  // `waited` has the submissions that are overdue only because too few machines were online.
   const { waited } = live.leading;
   if (!mayFallBack(m, live, submission) && waitsForMachines(m, live, submission)) {
     waited.add(id);
     setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, lookAgainMs(m));
     return;
   }
-  // The machines are back. Their cluster still has the task, and its timeout starts now.
-  const last = submission.assignments.at(-1);
 
+  // If the machines are back and their cluster still has the task, its timeout starts now.
+  const last = submission.assignments.at(-1);
   if (waited.delete(id) && last?.session === live.ledger.scheduler.session && !isRedrawn(live, last)) {
     setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, m.timing.evaluationSilentMs);
     return;
   }
+
   // The commit sets the timer again. This one is for the case that no cluster can take the task yet.
   setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, reassignAgainMs(m));
   enqueue(m, live, { type: "assign", id, after: submission.assignments.length });
@@ -314,6 +328,7 @@ export const reassignAgainMs = rule((m: Machine): number => {
 export function onStalled(m: Machine, live: Live, { submission: id, attempt }: Task, signer: NodeId): Validity {
   const submission = live.ledger.pending.get(id);
   const last = submission?.assignments.at(-1);
+  // The report matters only if it is about the latest attempt, and no verdict is queued.
   if (
     live.leading === null ||
     live.leading.settling.has(id) ||
@@ -341,11 +356,15 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
   const submission = live.ledger.pending.get(id);
   if (submission === undefined || leading.settling.has(id)) return ignore("not-pending");
 
+  // The result must answer a logged assignment: on this side of any fork, and not from before a rejudging.
   const { session, cluster, attempt } = body.statement;
   const assigned = submission.assignments[attempt - 1];
   if (assigned?.session !== session || assigned.cluster !== cluster) return ignore("not-assigned");
   if (!namesItsBlock(live.ledger, body.statement, assigned, live.chain.committed.head)) return ignore("other-branch");
   if (attempt <= submission.validFrom) return ignore("judged-before");
+
+  // It must be encrypted exactly if the scoreboard's freeze hides it, come from an allowed sandbox, and fit the
+  // problem.
   if (!isSealedAsRequired(submission, body.statement)) return reject("wrongly-sealed");
   if (!hasAllowedProfile(live.ledger, submission, body.statement)) return ignore("other-profile");
   if (!fitsProblem(problemOf(live.ledger, submission.problem), body.statement)) return reject("wrong-figures");
@@ -358,6 +377,7 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
     return ACCEPT;
   }
 
+  // A cluster's verdict needs a majority of its electors, the members whose results count for this submission.
   const members = judgesOf(live.ledger.maps, assigned);
   if (members === undefined) return ignore("unknown-cluster");
   const electors = electorate(live.ledger, members, submission.submitter, assigned.index);
@@ -368,6 +388,7 @@ export function onVerdict(m: Machine, live: Live, body: VerdictCertificate): Val
   return ACCEPT;
 }
 
+/** Like `onVerdict`, for the panel that has run a disputed submission again. */
 function onDisputeVerdict(m: Machine, live: Live, body: VerdictCertificate): Validity {
   const { leading, ledger } = live;
   const id = body.statement.submission;

@@ -6,6 +6,10 @@
  * Besides clusters there are the organizer's trusted judges, who decide alone, and panels, which are drawn for one
  * submission and asked by the central leader. `m` is this node's whole state, and `live` is the part that exists once
  * the member list is known.
+ *
+ * A slot is room for one running job. An idle run is background work in a free slot, which gives way to tasks. A
+ * revision is a version of a problem's tests. A sage is an organizer's machine, and collects every source. In a contest
+ * that keeps its tests secret, a solver is a participant that may judge a problem because it has solved it.
  */
 import {
   type Assignment,
@@ -74,6 +78,7 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     return refusal;
   }
 
+  // A task that this node has already judged, or is judging, only gets a new leader to answer to.
   const id = taskId(task);
   const done = live.evaluator.done.get(id);
   if (done !== undefined) {
@@ -89,6 +94,7 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     return ACCEPT;
   }
 
+  // A submission that has its verdict is run again only for a dispute.
   if (cluster !== DISPUTE_PANEL && live.ledger.submissions.get(submission)?.phase === "settled")
     return ignore("settled");
   const decoded = openAssignment(m, body);
@@ -169,6 +175,7 @@ function disputePanelIn(live: Live, { submission, attempt }: Task): readonly Nod
 /** Starts queued jobs while there are free slots. */
 function startNext(m: Machine, live: Live): void {
   const { queue, running } = live.evaluator;
+  // The machine could judge, but its owner has set its slots to 0.
   if (m.slots === 0 && m.config.capabilities.slots > 0) {
     for (const job of queue.values()) abstain(m, job, "this machine's owner has turned judging off", true);
     queue.clear();
@@ -178,6 +185,7 @@ function startNext(m: Machine, live: Live): void {
     const { id, job, turn } = next;
     live.evaluator.lastServed = job.submitter;
     queue.delete(id);
+    // The result is a request for the sandbox, or an outcome (which has a `type`) if there is nothing to run.
     const request = mustAbstain(m, live, job.task, [job.submission.language])
       ? ({ type: "abstained", reason: OTHER_SANDBOX, busy: true } as const)
       : evaluationOf(m, live, id, job);
@@ -202,7 +210,7 @@ function startNext(m: Machine, live: Live): void {
   if (opensInMs > 0) setTimer(m, EVALUATION_TIMER_PREFIX + QUICK_LANE, opensInMs);
 }
 
-/** Evaluations beyond the new number continue until the end of their turn. */
+/** Changes how many jobs run at a time. Jobs beyond the new number continue until the end of their turn. */
 export function setSlots(m: Machine, slots: number): void {
   const { live } = m;
   m.slots = slots;
@@ -213,11 +221,14 @@ export function setSlots(m: Machine, slots: number): void {
   emit(m, { type: "judge-room-changed" });
 }
 
+/** A job's turn has ended. It returns to the queue with a checkpoint, from which its next turn continues. */
 export function onEvaluationPaused(m: Machine, live: Live, id: string, pause: JudgingPause): void {
   const job = live.evaluator.running.get(id);
   if (job?.run === undefined) return;
   live.evaluator.running.delete(id);
   clearTimer(m, EVALUATION_TIMER_PREFIX + id);
+
+  // Once a job has had its first turn, a trusted judge has room for a new task.
   if (job.pause === undefined && isDecidedAlone(live.ledger, job.task.cluster)) {
     live.evaluator.madeRoomAt = m.now;
     emit(m, { type: "judge-room-changed" });
@@ -230,6 +241,7 @@ export function onEvaluationPaused(m: Machine, live: Live, id: string, pause: Ju
   startNext(m, live);
 }
 
+/** Notes that the sandbox is alive, and passes the progress on at most once in `progressMs`. */
 export function onEvaluationProgressed(
   m: Machine,
   live: Live,
@@ -250,7 +262,10 @@ export function onEvaluationProgressed(
     sendAll(m, new Set([job.leader, job.submitter]), "progress", { ...job.task, done: event.done, total: event.total });
 }
 
-/** A panel member tells the leader that it is still at work, on a timer that is independent of the tests. */
+/**
+ * A panel member tells the leader that it is still at work, on a timer that is independent of the tests. Returns
+ * whether it has any such work.
+ */
 export function reportPanelWork(m: Machine, { evaluator }: Live): boolean {
   const paused = [...evaluator.paused.keys()].flatMap((id) => evaluator.queue.get(id) ?? []);
   const jobs = [...evaluator.running.values(), ...paused].filter(({ task }) => task.cluster === PANEL);
@@ -274,13 +289,17 @@ function finish(m: Machine, live: Live, id: string, job: EvaluationJob, outcome:
   else abstain(m, job, outcome.reason, outcome.busy);
 }
 
-/** A run is overdue, so it is cancelled. It starts over if the sandbox was silent, and else this judge abstains. */
+/**
+ * A run whose sandbox has been silent for too long is cancelled. It starts over, unless the silences of all its runs
+ * add up to the limit, in which case this judge abstains.
+ */
 export function onEvaluationTimer(m: Machine, live: Live, id: string): void {
   if (id === QUICK_LANE) return startNext(m, live);
   const job = live.evaluator.running.get(id);
   if (job?.run === undefined) return;
   const leftMs = timeLeftMs(m, live, job);
   if (leftMs > 0) return setTimer(m, EVALUATION_TIMER_PREFIX + id, leftMs);
+
   m.effects.push({ type: "cancel-evaluation", task: id });
   job.run.spentMs += m.now - job.run.turnAt;
   if (silenceLeftMs(m, job) <= 0)
@@ -335,6 +354,7 @@ export function onSettledAtEvaluator(
     // If this node was outvoted, it asks for a panel to rerun the submission (§7).
     if (ownResult !== undefined && ownResult.statement.cluster !== DISPUTE_PANEL)
       challengeVerdict(m, live, logged, ownResult);
+    // Only the first judge that signed the verdict sends the details.
     if (ownResult !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self)
       sendDetail(m, live, logged, attempt, ownResult);
   }
@@ -357,8 +377,11 @@ export function sendDetail(
       .map(({ id, verdict, cost, memoryBytes }) => ({ id, verdict, cost, memoryBytes })),
     compileLog: compileLog.toWellFormed().slice(0, 16_384),
   };
+
+  // If the details must stay secret, they are encrypted (`sealed`).
   const body = protectDetail(m, live, logged, detail);
   if (body.sealed === undefined) send(m, logged.submitter, "detail", body);
   else sendSealedDetail(m, logged.submitter, samplesOf(detail), body);
+  // A guest is a contestant in a browser. The node that serves her may not be known here yet, so a copy is kept.
   if (live.ledger.maps.guests.has(logged.submitter)) keepForUnheardHosts(m, body);
 }

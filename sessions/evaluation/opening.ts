@@ -4,6 +4,10 @@
  * drawn again for each session, a period of the contest. `coordinator.ts` collects the judges' answers.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
+ *
+ * An assignment is the message that gives a task to a cluster. A `tally` is the leader's record of one task, and its
+ * `certificate` is the verdict with the judges' signatures, or null until they agree. A `view` is this node's knowledge
+ * of one session. The returned `Validity` says whether a message was accepted, ignored or rejected as invalid.
  */
 import {
   type Assignment,
@@ -29,17 +33,22 @@ import { sendVerdict } from "./reports.ts";
  */
 const TASKS_MAX = 20_000;
 
-/** A rejected assignment does not affect the others. */
+/**
+ * Handles a batch of assignments, each on its own. The batch is rejected if any of them is, and otherwise accepted if
+ * any of them is.
+ */
 export function onAssignments(
   m: Machine,
   live: Live,
   body: codec.ShapeOf<typeof assignments>,
   signer: NodeId,
 ): Validity {
-  const answers = body.assignments.map((assignment) => onAssigned(m, live, assignment, signer));
-  const [first = ACCEPT] = answers;
+  const validities = body.assignments.map((assignment) => onAssigned(m, live, assignment, signer));
+  const [first = ACCEPT] = validities;
   return (
-    answers.find(({ outcome }) => outcome === "reject") ?? answers.find(({ outcome }) => outcome === "accept") ?? first
+    validities.find(({ outcome }) => outcome === "reject") ??
+    validities.find(({ outcome }) => outcome === "accept") ??
+    first
   );
 }
 
@@ -55,6 +64,7 @@ function onAssigned(m: Machine, live: Live, body: Assignment, signer: NodeId): V
   const existing = live.tasks.get(id);
   // A late joiner may have entered the cluster since. If so, it is asked too.
   const isRefilled = existing?.certificate === null && existing.members.join() !== view.members.join();
+  // A repeated assignment starts nothing. The central leader may have missed the verdict, so that is sent again.
   if (existing !== undefined && !isRefilled) {
     if (existing.certificate !== null) sendVerdict(m, live, existing.certificate);
     return ACCEPT;
@@ -68,6 +78,7 @@ function onAssigned(m: Machine, live: Live, body: Assignment, signer: NodeId): V
   return ACCEPT;
 }
 
+/** Records the task, asks its first judges, and starts the timer that checks on them. */
 function beginTask(
   m: Machine,
   live: Live,
@@ -90,11 +101,13 @@ function beginTask(
   };
   live.tasks.set(taskId(task), tally);
 
+  // A majority is asked first, unless the contest's rules want more results (`redundancy`).
   const majority = majorityOf(view.members.length);
   const usualCount = Math.max(majority, live.basis.manifest.redundancy ?? majority);
   // In simulations, `buggify` sometimes takes the unusual path.
   const firstCount = buggify(m, "ask-everybody") ? view.members.length : usualCount;
   askMore(m, live, tally, firstCount, false);
+  // Quarantined members judge too. Their results do not count, but let them prove themselves.
   askProbationers(m, live, tally);
   setTimer(m, TASK_TIMER_PREFIX + taskId(task), m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }

@@ -36,6 +36,8 @@ import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
 
 /** The number of results that are kept for the submitter, and for a new leader that asks again. */
 const DONE_MAX = 4096;
+
+/** Takes a finished run, and signs its result now or at the end of the cycle. `id` is the task's. */
 export function conclude(m: Machine, live: Live, id: string, judged: UnsignedResult): void {
   live.evaluator.finished.set(id, judged);
   if (signsAfterCycle(m, live, judged.job.task)) openCycle(m);
@@ -77,12 +79,15 @@ export function signFinished(m: Machine, live: Live): void {
 export const statementToSign = rule(
   (m: Machine, live: Live, id: string, judged: UnsignedResult): Statement | undefined => {
     const { job, result, limits, languages } = judged;
+    // The digest is the hash by which the results of different judges are compared.
     const digest = parseHash(result.digest);
     // A judge error is this machine's fault and not the contestant's, so the machine abstains.
     if (result.verdict === "JE" || digest === undefined) {
       abstain(m, job, digest === undefined ? "the sandbox gave no digest" : "the judge could not decide");
       return undefined;
     }
+
+    // The log must have the task, and its receipt (the entry for the submission) must describe the source that was run.
     const logged = live.ledger.submissions.get(job.task.submission);
     const assigned = logged?.assignments[job.task.attempt - 1];
     if (logged === undefined || assigned === undefined) {
@@ -101,6 +106,7 @@ export const statementToSign = rule(
     }
 
     const { language } = job.submission;
+    // This node's sandbox must be the contest's version, also for the languages of the problem's own programs.
     if (mustAbstain(m, live, job.task, [language, ...languages])) {
       abstain(m, job, OTHER_SANDBOX, true);
       return undefined;
@@ -109,6 +115,7 @@ export const statementToSign = rule(
       ...statementOf(job.task, result, digest, live.basis.manifest.deterministic),
       ...profileField(m, live, job.task, language, languages),
     };
+    // A result that must stay secret is encrypted, which fails without the key.
     const protectedStatement = protectStatement(m, live, withAssigningBlock(live, statement, assigned), limits);
     if (protectedStatement === undefined) abstain(m, job, NO_KEY);
     return protectedStatement;
@@ -125,6 +132,7 @@ export const withAssigningBlock = rule(
 
 type LoggedAssignment = LedgerSubmission["assignments"][number];
 
+/** Whether the job is what the log assigns, including the revision, which is the version of the problem's tests. */
 function isAssigned({ task, revision }: EvaluationJob, assigned: LoggedAssignment): boolean {
   return assigned.session === task.session && assigned.cluster === task.cluster && assigned.revision === revision;
 }
@@ -152,6 +160,7 @@ export function sendResult(
   } else send(m, leader, COMMITMENT_KIND, { submission, attempt, session, cluster, commitment: commitmentOf(message) });
 }
 
+/** Keeps a signed result with its details, and drops the oldest one if there are too many. */
 function rememberDone(
   live: Live,
   id: string,
@@ -166,12 +175,14 @@ function rememberDone(
   done.set(id, { ...signedResult, submitter, leader, tests: result.tests, compileLog: result.compileLog });
 }
 
+/** Tells the leader that this judge gives no result. `isOverloaded` blames this machine's state, and not the task. */
 export const abstain = rule((m: Machine, job: EvaluationJob, reason: string, isOverloaded: boolean = false): void => {
   const busy = isOverloaded ? ({ busy: true } as const) : {};
   notifyFinished(m, job.task, "abstained", reason);
   send(m, job.leader, "abstention", { ...job.task, reason: publicReason(m, reason).slice(0, 300), ...busy });
 });
 
+/** Tells this node's own user how a task has ended. */
 export function notifyFinished(
   m: Machine,
   task: Task,

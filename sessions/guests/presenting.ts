@@ -5,6 +5,10 @@
  * counts once. A guest with a team's login signs with that login too, which is the countersignature.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
+ *
+ * The ledger is the contest's state as the log gives it, and the lobby stands in for it before the start. The outbox
+ * holds the submissions that have no verdict yet. Questions, disputes and starts are called requests, and `m.requests`
+ * has those that are not logged yet. `faulty` makes the error reply for a code.
  */
 import {
   DISPUTE_KIND,
@@ -64,6 +68,7 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   }
   if (live === null) return respond(failed("not-joined", notStartedMessage(m)), true);
 
+  // The signer must be a registered guest, and the signature must be hers.
   if (!live.ledger.maps.guests.has(message.signer))
     return respond(failed("not-registered", "this key does not belong to a guest of this contest"), true);
   // Under overload, a refusal must cost less than verifying a signature.
@@ -73,10 +78,12 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   // This verifier caches its answers, which helps if this node also leads and gets the message again in a moment.
   if (!verifyMessage(live.rules.verifier, m.contest, message))
     return respond(failed("not-a-guest", "this message was not signed by the guest it names"), true);
+
   if (message.kind === SUBMISSION_KIND) return respond(submitForGuest(m, live, message), true);
   if (message.kind !== QUESTION_KIND && message.kind !== DISPUTE_KIND && message.kind !== START_KIND)
     return respond(failed("not-a-guest", "guests can only start, submit, ask and dispute"), true);
 
+  // A request may be logged already, be waiting for the log, or be new. Only a new one is checked.
   const missedReply = replyIfLogged(live, message, m.now);
   if (missedReply !== undefined) return respond(missedReply, true);
   const id = requestIdOf(message);
@@ -89,11 +96,14 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
   respond({ type: "sent", id }, false);
 }
 
+/** Checks and stores a guest's submission. One that is already known gets the same reply again. */
 function submitForGuest(m: Machine, live: Live, message: SignedMessage): ParticipantReply {
   const body = decodeBody(SUBMISSION_KIND, message.body);
   if (body === undefined) return failed("not-a-guest", "this is no submission");
   const submission = submissionIdOf(message);
   if (isKnown(m, live, submission)) return { type: "submitted", submission };
+
+  // After the organizer has reset a team's password, a browser that signed in with the old one can no longer submit.
   if (
     !isCurrentLogin(live.ledger, message.signer, body.login?.key) ||
     !isCountersigned(m.config.verifier, live.ledger, message)
@@ -123,23 +133,28 @@ function replyIfLogged({ ledger }: Live, message: SignedMessage, now: number): P
   return { type: "sent", id };
 }
 
+/** The error reply for a start, a question or a dispute, or undefined if it can be sent. */
 function validateRequest(m: Machine, live: Live, message: SignedMessage): ParticipantReply | undefined {
   const { signer, kind } = message;
   if (isFull(m, signer)) return faulty(live.ledger, "too-many", m.now);
   if (!isCountersigned(m.config.verifier, live.ledger, message))
     return failed("not-a-guest", "this message is malformed or wrongly countersigned");
   if (kind === START_KIND) {
-    // A team's own node asks for the problems once the start is logged.
+    // A start opens the team's individual window, which would run out unused at a host without the problems' keys.
+    // A team's own node is exempt, because it asks for the problems once the start is logged.
     if (m.problemKeys === null && nodeOf(live.ledger, signer) !== m.self && live.basis.manifest.windowMs !== undefined)
       return failed("not-started", "this host cannot show you the problems; start at the organizer's address");
     const fault = validateStartMessage(live.ledger, message, m.now);
     return fault === undefined ? undefined : faulty(live.ledger, fault, m.now);
   }
+
   if (kind === QUESTION_KIND) {
     const body = decodeBody(QUESTION_KIND, message.body);
     const fault = body === undefined ? "unknown-question" : validateQuestion(live.ledger, signer, body);
     return fault === undefined ? undefined : faulty(live.ledger, fault, m.now);
   }
+
+  // What remains is a dispute, whose body is called a challenge.
   const challenge = openChallenge(message);
   const fault = challenge === undefined ? "unknown-submission" : validateChallenge(live.ledger, challenge);
   return fault === undefined ? undefined : disputeFailed(fault);

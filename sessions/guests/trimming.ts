@@ -2,6 +2,11 @@
  * A guest's encrypted test results are padded to 20 KiB, which is too large for a batch, and most of what a host
  * receives. The organizer's machines can compute the padding themselves, so a busy one asks judges to leave it out
  * (load.md, "Batches"). A machine of 0.10.0 never asks, and ignores the request.
+ *
+ * A guest is a contestant in a browser, and a host is a node that serves guests. A report (`Detail`) has a submission's
+ * test results, and its padding hides its length. A batch is many messages that are sent as one. A sage is an
+ * organizer's machine: it holds a seat, and has the root keys from which the padding is computed. `m` is this node's
+ * whole state.
  */
 import type { NodeId } from "../../protocol/model/index.ts";
 import { type Detail, trimmedDetail } from "../../protocol/model/secrecy.ts";
@@ -10,14 +15,17 @@ import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Machine } from "../state.ts";
 import { REPORT_INTERVAL_MS, SILENT_MS_MAX } from "./hosts.ts";
 
-/** A host asks again after this time, and a machine that was put back to an older release does not. */
+/** A request expires unless it is repeated, because its host may have been put back to an older release. */
 const REQUEST_LASTS_MS = SILENT_MS_MAX;
 
-/** At a host, for each report that it receives. */
+/** Called at a host for each report that it receives. A busy sage asks that report's judge to leave the padding out. */
 export function askToTrim(m: Machine, judge: NodeId, { sealed, sealedBytes }: Detail): void {
+  // Only a trimmed report states its full length in `sealedBytes`.
   const isPadded = sealed !== undefined && sealedBytes === undefined;
   const canRestore = holdsSeat(m, m.self) && m.secrets.rootKeys.size > 0;
   if (!isPadded || !canRestore || judge === m.self || !isBusy(m)) return;
+
+  // Each judge is asked at most once in an interval, and older records are dropped.
   const { askedToTrim } = m.guests;
   if (isRecent(m, askedToTrim.get(judge), REPORT_INTERVAL_MS)) return;
 
@@ -39,13 +47,13 @@ export function onTrimRequest(m: Machine, _body: object, signer: NodeId): Validi
 /** Sends a report to a guest's hosts. `padded` is the encrypted form of `plain`. */
 export function sendSealedDetail(m: Machine, guest: NodeId, plain: Detail, padded: Detail): void {
   const hosts = hostsToTell(m, guest, "detail");
-  const trimming = hosts.filter((host) => wantsTrimmed(m, host));
-  const trimmed = trimming.length === 0 ? undefined : trimmedDetail(plain, padded);
+  const trimmingHosts = hosts.filter((host) => wantsTrimmed(m, host));
+  const trimmed = trimmingHosts.length === 0 ? undefined : trimmedDetail(plain, padded);
   if (trimmed === undefined) return send(m, guest, "detail", padded);
 
-  sendAll(m, trimming, "detail", trimmed);
-  const others = hosts.filter((host) => !trimming.includes(host));
-  sendAll(m, others, "detail", padded);
+  sendAll(m, trimmingHosts, "detail", trimmed);
+  const otherHosts = hosts.filter((host) => !trimmingHosts.includes(host));
+  sendAll(m, otherHosts, "detail", padded);
 }
 
 function wantsTrimmed(m: Machine, host: NodeId): boolean {
@@ -56,7 +64,7 @@ function holdsSeat({ joining }: Machine, node: NodeId): boolean {
   return joining.seats?.isHolder(node) === true;
 }
 
-/** The clock may have stepped back since. */
+/** Whether `at` is near the present, on either side, because the clock may have stepped back since. */
 function isRecent({ now }: Machine, at: number | undefined, withinMs: number): boolean {
   return at !== undefined && Math.abs(now - at) < withinMs;
 }

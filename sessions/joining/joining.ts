@@ -8,6 +8,10 @@
  * and claims its mandate: the right to judge and vote for it.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
+ *
+ * An admission is a sage's signed acceptance of a registration. A standby is a machine that shares a seat, ready to
+ * take over. An observer only follows the contest, and a juror judges without submitting. In the code, a transfer's
+ * message is called an `authority`, and `seats.chain` lists all of them.
  */
 import {
   admission,
@@ -64,6 +68,7 @@ const SAGE_SILENCE_MS = 4 * MEMBER_LIST_POLL_MS;
 const UNANSWERED_ATTEMPTS = 6;
 /** After a reclaim, thousands of nodes may have to resend their admissions. They spread them over this time. */
 const RESEND_SPREAD_MS = 3000;
+
 /** Requests whatever is still missing: the admission, the member list, or a late joiner's log entry. */
 export function continueJoining(m: Machine): void {
   const proof = teamProofOf(m);
@@ -77,6 +82,7 @@ export function continueJoining(m: Machine): void {
   // The sages would take any further message for this node's return.
   if (m.stopping !== null) return;
 
+  // Each attempt asks the next sage.
   const sages = sagesOf(m).filter((sage) => sage !== m.self);
   const sage = sages[m.joining.attempt % Math.max(1, sages.length)];
   m.joining.attempt += 1;
@@ -92,6 +98,8 @@ export function continueJoining(m: Machine): void {
 /** Sends the sage this node's withdrawal or registration, if one is due, and asks for the member list. */
 function askSage(m: Machine, sage: NodeId, proof: TeamProof | null): void {
   const { withdrawal } = m.joining;
+  // A node registers if it lacks an admission for its team, or for itself under the name that it wants. Otherwise it
+  // shows its admission to the sages that may have lost it, and registers with them to get their answer.
   if (withdrawal !== null) forward(m, sage, withdrawal);
   else if (proof !== null && m.admission?.team !== proof.team) sendRegistration(m, sage);
   else if (!skipsRegistration(m) && (m.admission === null || wantsOtherName(m))) sendRegistration(m, sage);
@@ -103,7 +111,10 @@ function askSage(m: Machine, sage: NodeId, proof: TeamProof | null): void {
   if (wantsMemberList) requestContest(m, sage);
 }
 
-/** The sages that this node knows may be gone, and every sage that is left may have missed the start. */
+/**
+ * Asks an ordinary peer for the contest too. The sages that this node knows may be gone, and every sage that is left
+ * may have missed the start.
+ */
 function askPeerIfNeeded(m: Machine, sages: readonly NodeId[]): void {
   const peers = [...m.peers].flatMap(([id, { connected }]) => (connected && !sages.includes(id) ? [id] : []));
   const peer = peers[m.joining.attempt % Math.max(1, peers.length)];
@@ -122,9 +133,12 @@ function askPeerIfNeeded(m: Machine, sages: readonly NodeId[]): void {
 /** Registers after the start, and keeps trying until the log names this node. */
 function registerLate(m: Machine, live: Live): void {
   if (skipsRegistration(m) || takesPart(live.ledger.maps, m.self)) return;
+
+  // An admission only has to reach the log. If its sage was lost before that, another sage renews it.
   const isAdmitted = showAdmission(m, live);
   const expired = admissionToRenew(m, live);
   if (!isAdmitted && expired === undefined && !mayComeLate(live, m.now)) return;
+
   m.joining.attempt += 1;
   if (!isAdmitted) {
     const sages = sagesOf(m);
@@ -175,6 +189,7 @@ export function isSage(m: Machine, node: NodeId): boolean {
   return m.joining.seats?.wasSage(node) ?? m.config.sages.includes(node);
 }
 
+/** Whether the organizer has taken this machine's authority away. */
 export function wasRemoved(m: Machine, sage: NodeId): boolean {
   return m.joining.seats?.wasRemoved(sage) === true;
 }
@@ -193,6 +208,7 @@ export function learnAuthorities(m: Machine, messages: readonly SignedMessage[])
     // A reclaim begins a new epoch of serial numbers.
     const isReclaim = transfer.standby === undefined && transfer.serial % EPOCH_SERIALS === 0;
     if (isReclaim) reclaim = transfer;
+    // After a takeover with the recovery key, the approvals of judges that this node had planned are dropped.
     if (transfer.recoveryKey !== undefined) dropPlannedApprovals(m);
     // The sage may be lost before it has told its new standby who is registered.
     if (transfer.standby === true && m.admission !== null && transfer.to !== m.self)
@@ -233,6 +249,7 @@ function sendRegistration(m: Machine, sage: NodeId): void {
   });
 }
 
+/** Checks and stores the manifest. Returns whether it is known now. */
 export function learnManifest(m: Machine, message: SignedMessage): boolean {
   if (m.manifest !== null) return true;
   const opened = openManifest(m.config.verifier, m.contest, message);
@@ -247,10 +264,12 @@ export function learnManifest(m: Machine, message: SignedMessage): boolean {
 function adoptManifest(m: Machine, manifest: Manifest, message: SignedMessage): void {
   m.manifest = manifest;
   m.manifestMessage = message;
+  // The rulebook has the behavior that differs in contests of older protocol versions.
   m.rulebook = m.rulebookOf(manifest);
   m.joining.seats = new Seats(manifest);
 }
 
+/** The stored form of the manifest's message. */
 const signedManifest = codec.struct({
   kind: codec.literal(MANIFEST_KIND),
   signer: codec.nodeId,
@@ -261,6 +280,7 @@ const signedManifest = codec.struct({
 /** Returns whether the member list is known now. A `trusted` one comes from this node's own store or configuration. */
 export function learnMemberList(m: Machine, certificate: MemberListCertificate, trusted: boolean): boolean {
   if (m.live !== null) {
+    // After a reclaim, the same list can come with new signatures, which replace the old ones.
     if (!trusted && renewMemberList(m, certificate)) storeMemberList(m, certificate);
     return true;
   }
@@ -323,6 +343,7 @@ export function restoreJoining(m: Machine, key: string, value: Uint8Array): void
   }
 }
 
+/** The stored form of the message with the keys that decrypt the problems. */
 export const signedKeys = codec.struct({
   kind: codec.literal("problem-keys"),
   signer: codec.nodeId,

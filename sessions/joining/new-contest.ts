@@ -17,7 +17,11 @@ import { newAttendance } from "../liveness/state.ts";
 import { newDistrust } from "../council/watches.ts";
 import { newCatchUp, newForks } from "../log/state.ts";
 
-/** The contest's state at one node before its first block. */
+/**
+ * The contest's state at one node before its first block. `certificate` is the member list with the organizers'
+ * signatures, and `folding` is how this node gets its ledger, by default by folding the log itself. `Live` describes
+ * each field. A term is one leader's time in office, and −1 means none.
+ */
 export function newLive(
   m: Machine,
   manifest: Manifest,
@@ -39,6 +43,7 @@ export function newLive(
     basis,
     roster: memberList,
     rulebook: m.rulebook,
+    // The empty log, with its ledger and the rules by which its blocks are checked.
     ...genesisOf(
       basis,
       cachingVerifier(m.config.verifier),
@@ -46,14 +51,19 @@ export function newLive(
       ledger,
       () => m.live?.ledger ?? ledger,
     ),
+    // The log and its branches.
     storedTail: new Set(),
     folding,
     forks: newForks(),
     acknowledged: null,
     justification: null,
+
+    // What is on its way into the log.
     uploads: new Map(),
     attested: new Backlog(({ submission }) => submission),
     watched: new Map(),
+
+    // Who is present, and who leads.
     attendance: newAttendance(),
     recovery: newRecovery(),
     sessions: [],
@@ -64,6 +74,8 @@ export function newLive(
     castVote: null,
     leading: null,
     forNextLeader: [],
+
+    // Judging: the sources, the tasks that this node coordinates, and its own work as a judge.
     bodies: new Map(),
     tasks: new Map(),
     deputyTasks: new Map(),
@@ -85,20 +97,29 @@ export function newLive(
       taskStartedAt: 0,
     },
     confirming: newConfirming(),
+
+    // Fetching missed blocks, and serving recent ones.
     catchUp: newCatchUp(),
     recent: { groups: [], bytes: 0 },
+
+    // Heartbeats and silent nodes.
     suspects: new Set(),
     dead: new Set(),
     heardLeaderAt: 0 as Instant,
     reportedDead: new Map(),
     clusterNotified: new Map(),
     reportedAt: 0 as Instant,
+
     reveals: new Map(),
+
+    // Watching the leader, and evidence of lies.
     presented: new Map(),
     distrustedTerm: -1,
     distrust: newDistrust(),
     accused: new Map(),
+
     ended: false,
+    // At an organizer's machine: the sources that it still has to fetch.
     uncollected: new Map(),
     awaitedSources: 0,
   };

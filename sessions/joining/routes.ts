@@ -6,6 +6,10 @@
  * A route first screens a message, before its signature is verified, and then handles it. One that is self-certifying
  * is authenticated by its content. `m` is this node's whole state, and `live` is the part that exists once the member
  * list is known.
+ *
+ * A screen returns undefined to let a message through. An admission is a sage's signed acceptance of a registration. A
+ * seat is a sage's authority: `authorities` messages move it to another machine, and a reclaim takes it back. Read
+ * `rule(f)` as `f`: it only lets older contests replace the function.
  */
 import {
   type Admission,
@@ -61,6 +65,7 @@ function onWelcome(m: Machine, body: codec.ShapeOf<typeof welcome>, signer: Node
 
   const admitted = admissionIn(m, body.admission);
   if (admitted === undefined) return reject("bad-admission");
+  // Only a newer admission replaces the one that this node has.
   if (m.admission !== null && m.admission.at >= admitted.at) {
     onOldAdmission(m, admitted);
     return ACCEPT;
@@ -76,6 +81,7 @@ function onWelcome(m: Machine, body: codec.ShapeOf<typeof welcome>, signer: Node
   return ACCEPT;
 }
 
+/** The admission in the message, if a sage has signed it for this node. */
 function admissionIn(m: Machine, message: SignedMessage): Admission | undefined {
   if (message.kind !== "admission" || !isSage(m, message.signer)) return undefined;
   const value = codec.decode(admission, message.body, REGISTER_BYTES_MAX);
@@ -86,11 +92,15 @@ function admissionIn(m: Machine, message: SignedMessage): Admission | undefined 
 function onMemberList(m: Machine, body: MemberListCertificate, signer: NodeId): Validity {
   if (m.manifest === null) return ignore("no-manifest-yet");
   const { seats } = m.joining;
+  // Machines that the organizer has removed cannot start the contest, unless a current sage passes their list on.
   if (seats?.isHolder(signer) === false && isUnauthorizedStart(m.manifest, seats, body)) return ignore("not-a-sage");
   return learnMemberList(m, body, false) ? ACCEPT : reject("bad-roster");
 }
 
-/** Registered nodes can still be banned until the member list is signed. */
+/**
+ * Whether a rejection can apply to this node. A registered one can still be banned until the member list is signed, or
+ * be refused a new name.
+ */
 function mayBeRejected(m: Machine, code: Rejection): boolean {
   return !isRegistered(m) || (code === "banned" && m.live === null) || wantsOtherName(m);
 }
@@ -134,6 +144,7 @@ export const JOINING_ROUTES = {
     },
   }),
   roster: route("roster", {
+    // A node that has the member list needs another copy only after a reclaim, which may have signed it again.
     screen: (m) => (m.live === null || m.joining.seats?.lastReclaimed != null ? undefined : ignore("known")),
     handle: onMemberList,
   }),
@@ -163,6 +174,7 @@ export const JOINING_ROUTES = {
     handle(m, body, signer, _from, message) {
       if (m.manifest === null) return ignore("no-manifest-yet");
       if (!isSage(m, signer)) return reject("not-a-sage");
+      // With individual windows (`windowMs`), a team may have the keys only once its own time has begun.
       // Leaked keys are neither used nor passed on. A new sage may have its own before the log names it.
       const isWithheld = m.manifest.windowMs !== undefined && (m.live === null || isClosed(m));
       if (isWithheld && signer !== m.self) return ignore("not-entitled");
@@ -176,14 +188,18 @@ export const JOINING_ROUTES = {
   reveal: route("reveal", {
     screen: (m, body) => (m.live?.reveals.has(`${body.session}/${body.sage}`) ? ignore("known") : undefined),
     handle(m, body, signer, _from, message) {
+      // The manifest has the tip of each sage's hash chain, and a reveal is the link for one session.
       const tip = m.manifest?.beacon.find((commitment) => commitment.sage === body.sage)?.tip;
       if (m.live === null) return ignore("no-roster-yet");
       if (tip === undefined || !isSage(m, signer)) return reject("not-a-sage");
+
+      // Only the reveals of the next two sessions are kept.
       const current = m.live.sessions[0]?.session ?? -1;
       if (body.session <= current || body.session > current + 2) return ignore("not-now");
       if (!revealFits(tip, body.session, body.preimage)) return reject("bad-reveal");
       if (m.live.reveals.size >= REVEALS_MAX) m.live.reveals.clear();
       m.live.reveals.set(`${body.session}/${body.sage}`, body);
+      // A member of the council, which commits the log's blocks, checks that the leader logs the reveal.
       watchRequest(m, m.live, message);
       return ACCEPT;
     },

@@ -8,6 +8,12 @@
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A sage is an
  * organizer's machine.
+ *
+ * The council commits the log's blocks. Clusters are drawn again for each session, a period of the contest, and a
+ * `view` is this node's knowledge of one session. The leaders of the first few clusters are the first candidates for
+ * central leader. A heartbeat or an echo whose `cluster` is null is the central leader's. A crowd is a contest that is
+ * too large for every node to connect to every other. Read `rule(f)` as `f`: it only lets older contests replace the
+ * function.
  */
 import { peerOf } from "./state.ts";
 import {
@@ -65,6 +71,7 @@ export function startBeating(m: Machine): void {
   setTimer(m, HEARTBEAT_TIMER, 0);
 }
 
+/** Sends this node's heartbeats as a cluster's leader, as the central leader, or as both. */
 export function onHeartbeatTimer(m: Machine, live: Live): void {
   const view = live.sessions[0];
   const inCluster = view !== undefined && leadsCluster(m, live);
@@ -78,6 +85,7 @@ export function onHeartbeatTimer(m: Machine, live: Live): void {
   }
 
   if (!inCluster && live.leading === null) return;
+  // The interval is longer for a resting cluster, on a slow connection, and while the contest is quiet.
   const { heartbeatMs } = live.leading === null ? clusterTiming(m, live) : m.timing;
   setTimer(m, HEARTBEAT_TIMER, Math.max(heartbeatMs, heartbeatMsMin(m), quietIntervalMs(m, live)));
 }
@@ -116,6 +124,7 @@ function beatCluster(m: Machine, live: Live, view: SessionView): void {
 /** Silent members are suspected, then dead: their work is given to others. */
 function watchMember(m: Machine, live: Live, view: SessionView, member: NodeId): void {
   const scope = view.cluster ?? 0;
+  // Silence counts from the last message, but not from before this node's election. The network gets some slack.
   const since = Math.max(m.peers.get(member)?.heardAt ?? 0, live.clusterElection?.settledAt ?? 0);
   const silentMs = m.now - since - slackMs(m);
   const wasSuspect = live.suspects.has(member);
@@ -165,6 +174,7 @@ function nextInTurn(m: Machine, live: Live, leading: Leading, view: SessionView 
   const clusters = view.drawn.map.clusters.length;
   const intervalMs = Math.max(m.timing.heartbeatMs, quietIntervalMs(m, live));
   const share = Math.ceil((clusters * intervalMs) / (m.timing.deadMs * TURN_MS_PART));
+  // `beaten` is the cluster at which the rotation continues.
   const from = leading.beaten;
   leading.beaten = (from + share) % clusters;
   return Array.from({ length: Math.min(share, clusters) }, (_, index) => (from + index) % clusters).flatMap(
@@ -178,7 +188,9 @@ function nextInTurn(m: Machine, live: Live, leading: Leading, view: SessionView 
 /** Each leader gets about two heartbeats before it would take the central leader for dead. */
 const TURN_MS_PART = 1 / 2;
 
+/** Follows a known leader's heartbeat and echoes it. Any other heartbeat means that one of the two nodes is behind. */
 export function onHeartbeat(m: Machine, live: Live, body: Heartbeat, signer: NodeId): Validity {
+  // `checkHead` is true if the sender's log has forked from this one. Otherwise this node may have blocks to fetch.
   if (!checkHead(m, live, signer, body.head)) expectHead(m, live, signer, body.head.index);
   if (isDistrusted(live, signer)) return ignore("excluded");
   const isLeader = body.cluster === null ? hearCentral(m, live, body, signer) : hearCluster(m, live, body, signer);
@@ -192,6 +204,7 @@ export function onHeartbeat(m: Machine, live: Live, body: Heartbeat, signer: Nod
 
   if (!isEchoDue(m, live, body, signer)) return ACCEPT;
   const { cluster, session, round, at } = body;
+  // A cluster's leader uses its echo to tell the central leader which of its members are dead.
   const reportsDead = cluster === null && live.dead.size > 0;
   const dead = reportsDead ? [...live.dead].sort().slice(0, DEAD_REPORTED_MAX) : [];
   send(m, signer, "echo", { cluster, session, round, at, dead });
@@ -225,6 +238,7 @@ function hearCentral(m: Machine, live: Live, body: Heartbeat, signer: NodeId): b
   const { leader } = live;
   if (leader?.leader !== signer || leader.session !== body.session || leader.round !== body.round) return false;
   onCentralLeaderHeard(m, live);
+  // A node that has lost data tells the leader so, and a council member checks that the log is advancing.
   showFence(m, live, signer);
   watchProgress(m, live, body);
   return true;
@@ -249,6 +263,7 @@ function hearCluster(m: Machine, live: Live, body: Heartbeat, signer: NodeId): b
 /** The operating system closes a dead process's connections, so a closed connection shortens the leader's timeout. */
 export function onLeaderConnection(m: Machine, live: Live, peer: NodeId, isConnected: boolean): void {
   const { centralElection, clusterElection } = live;
+  // These say whether the peer is the central leader, or the leader of this node's cluster.
   const ledContest = noteConnection(m, centralElection, peer, isConnected);
   const ledCluster = clusterElection !== null && noteConnection(m, clusterElection, peer, isConnected);
   if (!isConnected) {
@@ -263,6 +278,7 @@ export function onLeaderConnection(m: Machine, live: Live, peer: NodeId, isConne
   if (ledCluster) watchClusterLeader(m, live, clusterElection);
 }
 
+/** An echo repeats its heartbeat's time, which gives the round trip. */
 export function onEcho(m: Machine, live: Live, body: codec.ShapeOf<typeof echo>, signer: NodeId): Validity {
   const rttMs = Math.max(0, m.now - body.at);
   if (rttMs < m.timing.deadMs) noteRoundTrip(m, signer, rttMs);
@@ -329,7 +345,10 @@ const UNCLUSTERED_TIMEOUT_FACTOR = 2;
  */
 const UNDRAWN_SLOWER = 3;
 
-/** A member that joined late or was left out reports that it is present, or it would be left out again. */
+/**
+ * Whether this member is in none of the session's clusters, because it joined late or was left out. It then reports
+ * that it is present, or it would be left out again.
+ */
 function hasNoCluster(m: Machine, { ledger, sessions: [view] }: Live): boolean {
   return ledger.maps.members.has(m.self) && view !== undefined && !view.drawn.map.clusterOf.has(m.self);
 }
@@ -344,6 +363,9 @@ export const onStatusReply = rule((m: Machine, live: Live, body: BodyOf<"bearing
   if (!checkHead(m, live, signer, body.head)) followReportedHead(m, live, signer, body.head.index);
   if (body.central !== null) learnCentralLeader(m, live, body.central, signer, null);
   if (body.cluster !== null) learnClusterLeader(m, live, body.cluster, null);
+
+  // A member without a cluster gets no heartbeats, so this reply stands in for one. If the member never judges, a
+  // neighbor's reply is enough.
   const isHeard = signer === live.leader?.leader || (live.leader !== null && !mayBeDrawn(m, live));
   if (isHeard && hasNoCluster(m, live)) noteLeaderHeard(m, live);
   return ACCEPT;
@@ -358,6 +380,7 @@ export const followReportedHead = rule((m: Machine, live: Live, peer: NodeId, in
   else expectHead(m, live, peer, index);
 });
 
+/** Compares this node's clock with the sages', and before the start connects to its first cluster. */
 export function prepareForStart(m: Machine, live: Live): void {
   askTime(m, live.ledger.administration.seats.holders());
   if (m.now < live.basis.startsAt) greetNextCluster(m, live, 0);
@@ -382,6 +405,7 @@ export function sayHello(m: Machine, live: Live, peer: NodeId): void {
   greet(m, live, [peer]);
 }
 
+/** Replies with the central leader, the leader of the sender's cluster, and this node's head. */
 export function onHello(m: Machine, live: Live, body: codec.ShapeOf<typeof hello>, signer: NodeId): Validity {
   live.reportedDead.delete(signer);
   noteGreeting(m, live);

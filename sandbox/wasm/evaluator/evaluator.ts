@@ -6,6 +6,9 @@
  * A *worker* is a share of the machine for one running job, not a particular process. Workers that have no job are lent
  * as *helpers*, which run some of another job's tests. The *clients* that send jobs are served in turn.
  * A result is *undecided* if it is a judge error, which is also how a paused or dismissed job ends.
+ *
+ * A *run process* runs programs in the sandbox, and compilers have processes of their own. The *quick lane* is the one
+ * place for a quick turn. A *pack* is a file with a language's compiler and library.
  */
 import { availableParallelism } from "node:os";
 import { FILE_ERRORS, logRoutine } from "../../../system/errors/index.ts";
@@ -44,7 +47,9 @@ const RECYCLE_BYTES = 768 * 1024 * 1024;
 const WORKERS_PER_COMPILER = 3;
 
 export interface EvaluatorOptions extends ProcessOptions {
+  /** How many evaluations run at a time, until `resize` changes that. */
   readonly workers: number;
+  /** The smallest number of compiler processes that may run at a time. */
   readonly compileWorkers: number;
   /** Processes start with the first job that needs them. */
   readonly lazy: boolean;
@@ -67,6 +72,7 @@ export class Evaluator {
   readonly #quickTurns = new FairQueue<QueuedJob>(QUEUE_MAX);
   readonly #queues = [this.#evaluations, this.#quickTurns, this.#testRuns];
   #isQuickLaneBusy = false;
+  /** Once it is true, the pool may keep one more process, for quick turns. */
   #hasUsedQuickLane = false;
   readonly #helpers = new Helpers({
     idleCount: () => (this.#isClosed || !this.#evaluations.isEmpty ? 0 : this.#lendableWorkers),
@@ -85,10 +91,12 @@ export class Evaluator {
   #testRunWaitsFromMs: number | undefined;
   #testRunTimer: NodeJS.Timeout | undefined;
   #runningEvaluations = 0;
+  /** How many calls of `warm` are waiting for a compiler. */
   #compilersWarming = 0;
   #isClosed = false;
   #releaseTimer: NodeJS.Timeout | undefined;
   #idleFromMs = performance.now();
+  /** The caller's forecast. Together with the free memory, it decides how long idle processes stay. */
   #isWorkExpected = true;
 
   constructor(options: EvaluatorOptions) {
@@ -176,6 +184,7 @@ export class Evaluator {
     options.signal?.throwIfAborted();
     if (this.#isClosed) throw new SandboxError("DIKAST_SANDBOX_CLOSED", "the sandbox is closed");
 
+    // `isTrial` is the deprecated name of `isTestRun`.
     const isTestRun = (options.isTestRun ?? options.isTrial) === true;
     const tests = isTestRun ? undefined : this.#sharedTestsOf(job, options);
     const queue = isTestRun ? this.#testRuns : tests?.isQuick ? this.#quickTurns : this.#evaluations;
@@ -191,6 +200,7 @@ export class Evaluator {
           throw new SandboxError("DIKAST_SANDBOX_BUSY", message);
         }
 
+        // Workers that are idle, or become so, may take some of this job's tests.
         if (tests !== undefined && this.#mayShare)
           this.#helpers.offer(tests, (signal) => this.#runHelper(queued, signal));
         onAbort = () => this.#cancel(queued, options.signal?.reason);
@@ -211,6 +221,7 @@ export class Evaluator {
 
   /** The record of a job's tests that lets it pause, and lets helpers take some. Undefined if it needs neither. */
   #sharedTestsOf(job: Job, { workersMax }: JobOptions): SharedTests | undefined {
+    // A job that reports each test to its caller runs in one process, without a pause.
     if (job.type !== "judge" || job.reports || !isJudged(job.task)) return undefined;
     const { problem, turn } = job.task;
     if (turn === undefined && !this.#mayShare) return undefined;
@@ -258,7 +269,9 @@ export class Evaluator {
       !isPackLanguage(language) || options.packs?.some((pack) => pack.language === language) === true;
     const compiledLanguages = languages.filter((language) => sampleOf(language) !== undefined && isAvailable(language));
     const interpretedLanguages = languages.filter((language) => sampleOf(language) === undefined);
+    // A compiled language warms the run processes with a sample program, which a short-lived evaluator skips.
     const sampledLanguages = this.#options.shortLived ? [] : compiledLanguages;
+
     // Run processes are free for others while a compiler gets ready.
     await Promise.all([
       warmRunProcesses(interpretedLanguages),
@@ -297,7 +310,7 @@ export class Evaluator {
   }
 
   #cancel(queued: QueuedJob, reason: unknown): void {
-    for (const queue of this.#queues) queue.remove((other) => other === queued);
+    for (const queue of this.#queues) queue.remove((waiting) => waiting === queued);
     if (queued.stop === undefined) queued.reject(reason);
     else queued.stop(reason);
   }
@@ -319,6 +332,7 @@ export class Evaluator {
   }
 
   #startJobs(): void {
+    // Evaluations go first. One that is pinned to a busy process stays in the queue.
     while (this.#runningEvaluations < this.#runningEvaluationsMax) {
       // A process is already starting, and a job would otherwise start another.
       if (!this.#pool.hasIdle && this.#pool.isStarting) return;
@@ -361,6 +375,7 @@ export class Evaluator {
   #release(): void {
     // The end of the job schedules the next check.
     if (this.#runningEvaluations + this.#runningTestRuns > 0 || this.#isQuickLaneBusy) return;
+    // `kept` is "everything", "interpreters" (one run process, and no compiler) or "nothing".
     const kept =
       this.#options.releaseAfterMs === undefined
         ? keptWhileIdle(performance.now() - this.#idleFromMs, this.#isWorkExpected, readMemory())
@@ -374,10 +389,12 @@ export class Evaluator {
   /** True if a worker or a core is free, or if a test run has waited long enough to share one with the evaluations. */
   #mayStartTestRun(): boolean {
     if (this.#testRuns.isEmpty) return false;
+    // A worker that no evaluation wants is free for a test run. Beyond that, test runs have their own allowance.
     if (this.#evaluations.isEmpty && this.#runningEvaluations + this.#runningTestRuns < this.#workers) return true;
     if (this.#runningTestRuns >= this.#testRunsMax) return false;
     if (this.#runningEvaluations + this.#runningTestRuns < Math.max(this.#workers, availableParallelism())) return true;
 
+    // Every core is busy, so the test run waits for a limited time.
     const nowMs = performance.now();
     this.#testRunWaitsFromMs ??= nowMs;
     const leftMs = this.#testRunWaitsFromMs + TEST_RUN_WAIT_MS_MAX - nowMs;
@@ -421,6 +438,7 @@ export class Evaluator {
       const isLeftToHelper = !isHelper && isUndecided(result) && tests?.hasEnded === true;
       if (isLeftToHelper) return;
 
+      // Helpers, dismissed jobs and quick turns end undecided on purpose. Any other job has met a real judge error.
       const hasFailed = isUndecided(result) && !isHelper && !queued.wasDismissed && !tests?.isQuick;
       const mayLackStack = hasFailed && this.#options.stackMibMax !== undefined;
       queued.resolve(withPause(mayLackStack ? await this.#repeatWithFullStack(queued) : result, tests));

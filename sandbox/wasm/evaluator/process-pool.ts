@@ -1,4 +1,7 @@
-/** Starts the run processes, keeps the idle ones warm, and kills them. The evaluator decides how many there are. */
+/**
+ * A pool of run processes: the child processes in which the sandbox runs programs, one job at a time. It starts them,
+ * keeps the idle ones warm, and kills them. The evaluator, which schedules the jobs, decides how many there are.
+ */
 import { Child } from "./child.ts";
 import type { FromRunProcess, ToRunProcess } from "./messages.ts";
 import { RUN_PROCESS_FLAGS } from "./process-flags.ts";
@@ -9,7 +12,9 @@ export interface ProcessOptions {
   readonly cacheDirectory: string;
   /** A run process that grows beyond this is killed, and the judge abstains from its job. */
   readonly residentMibMax: number;
+  /** Whether the processes yield the processor to the machine's other programs. */
   readonly lowPriority: boolean;
+  /** A reduced limit on each process's native stack. Undefined means the full stack. */
   readonly stackMibMax: number | undefined;
 }
 
@@ -76,7 +81,10 @@ export class ProcessPool {
     await Promise.all(this.#idle.slice(count).map(async (child) => await this.discard(child)));
   }
 
-  /** Only an administrator may raise the priority of a running process, so the processes are replaced. */
+  /**
+   * Returns false if the priority was normal already. Only an administrator may raise the priority of a running
+   * process, so the processes are replaced.
+   */
   raisePriority(): boolean {
     if (!this.#options.lowPriority) return false;
     this.#options = { ...this.#options, lowPriority: false };
@@ -97,6 +105,7 @@ export class ProcessPool {
     });
     this.#all.add(child);
 
+    // Node.js must not exit while it waits for the child to start.
     child.hold(true);
     try {
       await child.started();

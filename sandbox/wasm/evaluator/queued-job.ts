@@ -1,11 +1,14 @@
-/** What the evaluator knows about a job from the moment it is queued until it ends. */
+/**
+ * What the evaluator, which schedules the sandbox's child processes, knows about a job from the moment it is queued
+ * until it ends. A helper is a further process that runs some of the job's tests.
+ */
 import type { JudgeOptions } from "../../sandbox.ts";
 import type { JobProgress } from "./job-progress.ts";
 import type { Job, JobResult } from "./messages.ts";
 import type { RunChild } from "./process-pool.ts";
 import type { SharedTests } from "./shared-tests.ts";
 
-/** Thrown for a job that this machine could not carry out. The judge then abstains. */
+/** Thrown for a job that this machine could not carry out. The judge then abstains: it gives no verdict. */
 export class JobLost extends Error {
   override readonly name = "JobLost";
 }
@@ -33,5 +36,6 @@ export interface QueuedJob {
 
 /** True if the process ended without a verdict on the program: it failed, paused, or left the rest to another. */
 export function isUndecided(outcome: JobResult): boolean {
+  // JE stands for "judge error".
   return "result" in outcome && outcome.result.verdict === "JE";
 }

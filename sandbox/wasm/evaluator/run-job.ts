@@ -1,4 +1,8 @@
-/** Sends one job to a run process, and answers that process's messages until the job ends. */
+/**
+ * Sends one job to a run process, a child process of the sandbox, and answers its messages until the job ends. Several
+ * processes can share a submission's tests. Each is then a `Member` that asks for one test at a time, and all but the
+ * job's own process are helpers.
+ */
 import type { RunChild } from "./process-pool.ts";
 import { filesOf } from "./confined.ts";
 import type { FromRunProcess, Job } from "./messages.ts";
@@ -26,6 +30,8 @@ export async function runJob(child: RunChild, queued: QueuedJob, services: JobSe
   const { job, options, progress, tests, isHelper } = queued;
   const { packs = [] } = options;
   options.signal?.throwIfAborted();
+
+  // While the job runs, the child keeps Node.js alive, and may read the job's files and language packs.
   child.hold(true);
   child.mayRead = filesOf(job, packs);
 
@@ -51,6 +57,7 @@ export async function runJob(child: RunChild, queued: QueuedJob, services: JobSe
         tests?.ask(member, message.request);
         return services.onTestRequest();
       case "test":
+        // A job that is repeated finishes the same tests again, and the caller has heard of those.
         if (++finishedTests <= queued.reportedTests) return;
         queued.reportedTests = finishedTests;
         options.onTest?.(message.report);
@@ -58,8 +65,10 @@ export async function runJob(child: RunChild, queued: QueuedJob, services: JobSe
       case "compile":
         return services.compile(child, message, queued);
       case "finished":
+        // The verdict is known, so no process needs to run a further test.
         if (!isUndecided(message.result)) tests?.end();
         return resolve(message);
+      // `guard` means that the process has given up, for example because the machine is short of memory or too busy.
       case "failed":
       case "guard":
         return reject(new JobLost(message.reason));
@@ -82,6 +91,7 @@ export async function runJob(child: RunChild, queued: QueuedJob, services: JobSe
 /** Tells the process how long it runs tests alone, before it begins to ask for each one. */
 function jobToSend({ job, tests, isHelper }: QueuedJob): Job {
   if (job.type !== "judge" || tests === undefined) return job;
+  // A helper, and a job that resumes after a pause, ask from the first test on. A turn is the time until a pause.
   const aloneMs = isHelper || tests.resumedAt > 0 ? 0 : Math.min(ALONE_MS, job.task.turn?.ms ?? ALONE_MS);
   return { ...job, aloneMs };
 }
