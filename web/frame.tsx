@@ -3,6 +3,9 @@
  *
  * The same page serves a node's owner, a guest (a contestant in a browser), and with `import.meta.site` a static
  * website. `hello` is the node's first event, which says what kind of page this is. A sage is an organizer's node.
+ *
+ * `route` has the segments of the view's path. In a *class*, the organizer is a teacher, and some tabs have other
+ * names.
  */
 import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
@@ -79,11 +82,13 @@ export function Frame({ view }: { readonly view?: ComponentChildren }) {
   const hasContest = hello.value?.state === "contest";
   const name = status.value?.name ?? "dikast";
   const base = hello.value?.base;
+  // Whether there is a list of contests to go back to, and this page is not that list.
   const hasHome = import.meta.site
     ? siteKind() !== "list"
     : GUEST_CONTEST !== undefined || (base !== undefined && hello.value?.state !== "first-page");
   const main = useRef<HTMLElement>(null);
   const current = route.value[0] ?? home.value;
+  // A view without a tab of its own highlights its parent's.
   const currentTab = navigation.value.some((tab) => tab === current) ? current : PARENT_TABS[current];
   const organizes = hello.value?.organizes === true && !isArchived.value;
 
@@ -177,13 +182,14 @@ const postedAt = computed<readonly number[]>(() => {
   return [...notices, ...answers].map(({ at }) => at);
 });
 
+/** The number of unread announcements and answers. `isHere` is true while their view is open, which marks them read. */
 function Unread({ isHere }: { readonly isHere: boolean }) {
   // The time of the latest announcement or answer that the user has seen.
   const seenUntil = stored(`questions-seen/${status.value?.contest}`, 0, (value) => typeof value === "number");
-  const last = Math.max(0, ...postedAt.value);
+  const latestAt = Math.max(0, ...postedAt.value);
   useEffect(() => {
-    if (isHere && last > seenUntil.peek()) seenUntil.value = last;
-  }, [isHere, last]);
+    if (isHere && latestAt > seenUntil.peek()) seenUntil.value = latestAt;
+  }, [isHere, latestAt]);
   const count = postedAt.value.filter((at) => at > seenUntil.value).length;
   return count === 0 || isHere ? null : (
     <span class="count" title={t().frame.unread}>

@@ -3,6 +3,7 @@ import { route } from "./router.ts";
 import { isClass } from "./state/classroom.ts";
 import { hello } from "./state/contest.ts";
 
+/** The role is the organizer's, or else the kind of page that the node's first event (`hello`) has named. */
 export function manualPath(): string {
   const role = hello.value?.organizes === true ? (isClass.value ? "teacher" : "organizer") : hello.value?.state;
   return `/manual/?role=${role}&screen=${route.value[0] ?? ""}`;

@@ -22,7 +22,10 @@ interface FixTarget {
   readonly packageOf: (id: string) => ProblemPackage;
 }
 
-/** Applies every fix that needs only a click, first for the contest and then for each problem. */
+/**
+ * Applies every fix that needs only a click, first for the contest and then for each problem. `skipsStyle` leaves out
+ * the findings that matter only for publishing a package.
+ */
 export async function fixAll(target: FixTarget, input: FixInput, skipsStyle: boolean): Promise<void> {
   const { folder, reading, verifier } = target;
   const view = viewOf({ folder, reading, verifier, rehearsal: null, served: null });
@@ -63,9 +66,12 @@ function changeFor(
   { value = "" }: FixInput,
 ): ProblemChange {
   if (rule === "time-limit-missing") {
-    const read = packageOf(id);
-    const { proposal } = verifier.of({ read, fingerprint: reading.fingerprints.get(read.directory) ?? "" });
-    return { type: "time", timeMs: proposal?.timeMs ?? read.problem.limits.timeMs };
+    const problemPackage = packageOf(id);
+    const { proposal } = verifier.of({
+      read: problemPackage,
+      fingerprint: reading.fingerprints.get(problemPackage.directory) ?? "",
+    });
+    return { type: "time", timeMs: proposal?.timeMs ?? problemPackage.problem.limits.timeMs };
   }
   if (value.trim() === "") throw cannotFix("a name is needed");
   return { type: "name", name: value.trim() };

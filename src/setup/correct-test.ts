@@ -1,4 +1,11 @@
-/** Edits or removes one test of any package, or takes a program's output as its answer. */
+/**
+ * Edits or removes one test of any package, or takes a program's output as its answer.
+ *
+ * A test's id is its path below `data/`, such as `secret/group1/03`. Its *copies* are the other tests with the same
+ * content, which change with it. `contest` is the contest's folder, and an `Undo` reverts the change.
+ *
+ * `read` is the problem's package, as it was read from disk.
+ */
 import { readFile, stat, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Sandbox, TestReport } from "../../sandbox/index.ts";
@@ -44,6 +51,7 @@ export async function editTest(
 ): Promise<Undo> {
   const test = testIn(read, id);
   const { function: task, root } = read.problem;
+  // If contestants write a function, the test has to fit its signature.
   if (task !== undefined) {
     const input = await readFile(files.input ?? path.join(read.directory, test.inputFile));
     const answer = await readFile(files.answer ?? path.join(read.directory, test.answerFile));
@@ -66,7 +74,10 @@ export async function removeTest(read: ProblemPackage, contest: string, id: stri
   return await changeTests(read, contest, new Map(), removed);
 }
 
-/** Runs the program on the test, and saves all that it prints as `file`. @throws SetupError */
+/**
+ * Runs the program on the test, and saves all that it prints as `file`. It refuses if the output is not the one that
+ * the organizer has seen. @throws SetupError
+ */
 export async function saveOutput(
   read: ProblemPackage,
   id: string,
@@ -76,10 +87,12 @@ export async function saveOutput(
 ): Promise<void> {
   const test = testIn(read, id);
   if (read.problem.validator.type === "interactive") throw refused("an interactive test has no output to use");
-  // A run on custom input takes its arguments from the first sample.
+
+  // A run on custom input takes its arguments from the first sample, so the test becomes the only sample.
   const samples = { id: "sample", scoring: PASS_FAIL_SCORING, children: [{ type: "test", test }] } as const;
   const root = { id: "", scoring: PASS_FAIL_SCORING, children: [{ type: "group", group: samples }] } as const;
   const limits = { ...read.problem.limits, timeMs: Math.max(read.problem.limits.timeMs, LIMITS.timeLimitMs) };
+
   let report: TestReport | undefined;
   await sandbox.judge(
     {
@@ -98,7 +111,7 @@ export async function saveOutput(
   await writeFile(file, report.answer);
 }
 
-/** Subtasks often share a test, and a sample may be repeated among the hidden ones. */
+/** The ids of the test and its copies. Subtasks often share a test, and a sample may be repeated as a hidden one. */
 async function withCopies({ directory, problem }: ProblemPackage, test: TestCase): Promise<readonly string[]> {
   const isSame = async (own: string, other: string): Promise<boolean> => {
     const [a, b] = [path.join(directory, own), path.join(directory, other)];

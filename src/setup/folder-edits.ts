@@ -10,8 +10,10 @@ import { settingsIn } from "./settings.ts";
 
 /** The ids of the problems, even if contest.yaml lists none or has errors. */
 export function idsOf({ text, packages, contest }: Reading): readonly string[] {
-  const named = namedProblems(text)?.map(({ id }) => id);
-  return named ?? contest?.problems.map(({ id }) => id) ?? packages.map(({ directory }) => path.basename(directory));
+  const listedIds = namedProblems(text)?.map(({ id }) => id);
+  return (
+    listedIds ?? contest?.problems.map(({ id }) => id) ?? packages.map(({ directory }) => path.basename(directory))
+  );
 }
 
 /** Edits the list of problems in contest.yaml. */
@@ -26,25 +28,26 @@ export async function editProblemList(
 }
 
 /** Moves an upload's packages into the contest, with its settings if the contest is new. Returns remarks. */
-export async function addUpload(folder: string, reading: Reading, found: Found): Promise<string[]> {
-  const remarks = [...found.remarks];
-  if (found.contest !== undefined) {
-    // A lesson or an exam must not lose its class and its rules.
+export async function addUpload(folder: string, reading: Reading, upload: Found): Promise<string[]> {
+  const remarks = [...upload.remarks];
+  // The upload has a contest.yaml of its own.
+  if (upload.contest !== undefined) {
+    // A contest with a preset, such as a lesson or an exam, is never new: it must not lose its class and its rules.
     const preset = presetOf(settingsIn(reading.text)?.settings ?? {});
     const isNew = reading.packages.length === 0 && namedProblems(reading.text) === undefined && preset === undefined;
-    if (isNew) await adoptSettings(found.contest, folder, reading.text);
+    if (isNew) await adoptSettings(upload.contest, folder, reading.text);
     remarks.push(
       isNew
         ? "the settings were taken from the uploaded contest.yaml, except the name"
         : "the uploaded contest.yaml was ignored, because this contest already has its own settings",
-      ...(await adoptRoster(found.contest, folder)),
+      ...(await adoptRoster(upload.contest, folder)),
     );
   }
 
-  await placePackages(found, folder);
+  await placePackages(upload, folder);
   await editProblemList(folder, reading, (list) => {
-    for (const problem of found.listed) list.add(problem.id, problem);
+    for (const problem of upload.listed) list.add(problem.id, problem);
   });
-  remarks.push(...(await lostLabels(folder, found.listed)));
+  remarks.push(...(await lostLabels(folder, upload.listed)));
   return remarks;
 }

@@ -1,4 +1,10 @@
-/** Which files of a package the problem editor shows, and where it writes them. All other files are kept. */
+/**
+ * Which files of a package the problem editor shows, and where it writes them. All other files are kept.
+ *
+ * The *form* is the editor's content. It holds only programs that are one file, and not too long. The *model solution*
+ * writes the tests' answers. A *checker* judges outputs, and a *validator* checks inputs, although the package format
+ * calls a checker an output validator. The *plan* is generators.yaml, which says how the tests are generated.
+ */
 import path from "node:path";
 import { EXPECTED_RESULTS, SOLUTION_NAME, SOLUTIONS_MAX, SOURCE_CHARACTERS_MAX } from "../api/operations/editor.ts";
 import type { ExpectedResult, OtherSolution } from "../api/operations/types.ts";
@@ -20,6 +26,7 @@ export interface ProgramFile {
 }
 
 export interface FormFiles {
+  /** The model solution. `solutions` has the others. */
   readonly solution: ProgramFile | undefined;
   readonly solutions: readonly (ProgramFile & Pick<OtherSolution, "name" | "expected">)[];
   /** The first starter code. Those of other languages are kept. */
@@ -32,12 +39,14 @@ export interface FormFiles {
   readonly plan: EditablePlan | undefined;
 }
 
+/** `read` is the problem's package, as it was read from disk. */
 export async function formFilesOf(read: ProblemPackage): Promise<FormFiles> {
   const tree = await scanPackage(read.directory);
   const shown = tree.below("").filter(({ sizeBytes }) => sizeBytes <= SOURCE_CHARACTERS_MAX);
   const fitting = new Set(shown.map((entry) => entry.path));
   const find = (pattern: RegExp): string | undefined => [...fitting].find((file) => pattern.test(file));
 
+  // The solutions, of which one accepted one is the model.
   const programs = read.submissions.flatMap(({ path: name, files: [file, other], language }) =>
     file === undefined || other !== undefined || language === undefined || !fitting.has(file)
       ? []
@@ -69,6 +78,7 @@ export async function formFilesOf(read: ProblemPackage): Promise<FormFiles> {
 
 /** Undefined unless the package has a checker that is one source file. */
 export function checkerOf({ problem: { validator, communication, passesMax } }: ProblemPackage) {
+  // The form cannot hold a communication or multi-pass problem's checker, nor one with arguments of its own.
   if (validator.type !== "custom" || (communication ?? passesMax ?? validator.program.call) !== undefined)
     return undefined;
   const [file, other] = validator.program.files;

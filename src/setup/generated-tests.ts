@@ -1,4 +1,9 @@
-/** The editor keeps its tests' arguments in `generators/generators.yaml`, where the commands find them too. */
+/**
+ * The editor keeps its tests' arguments in `generators/generators.yaml`, where the commands find them too.
+ *
+ * That file is the package's *plan*: for each test, it has either a generator's command or the literal text. The editor
+ * can show only a simple plan, with one generator and one solution that writes the answers.
+ */
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { stringify } from "yaml";
@@ -18,10 +23,10 @@ import type { ProblemPackage, scanPackage } from "../../problems/packages/index.
 export const PLAN_FILES: readonly string[] = [GENERATORS_YAML, GENERATION_RECORD, EXCLUDED_TESTS];
 
 export interface EditablePlan {
-  /** Files of the package. */
+  /** The generator and the solution that writes the answers, as paths in the package. */
   readonly generator: string | undefined;
   readonly solution: string | undefined;
-  /** By test id. */
+  /** The generator's arguments, by test id. */
   readonly arguments: ReadonlyMap<string, string>;
 }
 
@@ -35,11 +40,14 @@ export async function editablePlanOf(
   const existing = new Set(testsOf(read.problem.root).map(({ id }) => id));
   if (!plan.tests.every((test) => existing.has(test.id) && isPlain(test))) return undefined;
 
+  // Split each command into its generator and its arguments, with the seed filled in.
   const calls = plan.tests.flatMap(({ id, command, seed }) => {
     const [, program, rest = ""] = /^(\S+)\s*(.*)$/s.exec(command ?? "") ?? [];
     const line = rest.replaceAll(/\{seed(?::\d+)?\}/g, String(seed));
     return program === undefined ? [] : [{ id, generator: `generators/${program}`, line }];
   });
+
+  // All tests must share one single-file generator, and at most one solution, which is an accepted one.
   const [generator, otherGenerator] = new Set(calls.map((call) => call.generator));
   const [solution, ...otherSolutions] = new Set(plan.tests.map((test) => test.solution));
   const isSingleFile = generator === undefined || (tree.has(generator) && languageOfFile(generator) !== undefined);
@@ -50,6 +58,7 @@ export async function editablePlanOf(
   return { generator, solution: solution ?? undefined, arguments: new Map(calls.map(({ id, line }) => [id, line])) };
 }
 
+/** Whether the test is only a short command, or only a literal input and answer, without the format's extras. */
 function isPlain({ command = "", copy, links, retries, written }: PlannedTest): boolean {
   const literal = command === "" ? ["in", "ans"] : [];
   return (
@@ -62,6 +71,7 @@ function isPlain({ command = "", copy, links, retries, written }: PlannedTest): 
   );
 }
 
+/** A folder of tests as generators.yaml nests them. A string is a test's command. */
 interface Group {
   readonly data: Map<string, Group | string>;
 }

@@ -1,4 +1,10 @@
-/** Runs an unsaved problem's programs with the commands' verification, and arranges the results for the editor. */
+/**
+ * Runs an unsaved problem's programs as the command line verifies them, and makes the editor's table.
+ *
+ * An *invocation* is one solution's run on one test. The table has a row for each test and a column for each solution.
+ * The *model* solution is the one that writes the answers. A *finding* is an error or a warning about the package, and
+ * a test's *refusal* is the input validator's complaint about it.
+ */
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Sandbox, TestReport } from "../../sandbox/index.ts";
@@ -26,21 +32,28 @@ const MALFORMED_OUTPUTS = [
   ["an output of arbitrary words", "hello world"],
 ] as const;
 
+/**
+ * `read` is the package, `numbers` has each test's position in the editor by its id, and `solution` is the model's
+ * file.
+ */
 export async function invocationsOf(
   { read, numbers, solution }: WrittenPackage,
   sandbox: Sandbox,
   signal: AbortSignal,
   onProgress: (what: string) => void,
 ): Promise<Invocations> {
+  // Measure a time limit even if the problem states one, to suggest it. A stated limit still applies to the runs.
   const judge = besideContest(sandbox);
   onProgress("measuring the solutions");
   const measured = await settleTimeLimit({ ...read, timeLimitSource: "default" }, judge, signal);
   const limited: ProblemPackage =
     read.timeLimitSource === "package" ? read : { ...measured.package, timeLimitSource: "package" };
 
-  // Without hidden tests, a package has each sample twice.
+  // Without hidden tests, a package has each sample twice. Only the first id of each number gets a row.
   const ids = new Map([...numbers].toReversed().map(([id, number]) => [number, id]));
   const tests = [...numbers].filter(([id, number]) => ids.get(number) === id);
+
+  // Verify the package. Each solution becomes a column.
   const columns: Invocations["solutions"][number][] = [];
   const addColumn = (line: SubmissionLine, reports: readonly TestReport[]): void => {
     const runs = new Map(reports.map((report) => [report.id, invocationOf(report, sandbox)]));
@@ -66,6 +79,7 @@ export async function invocationsOf(
   });
   findings.push(...(await checkerCrashes(limited, sandbox)));
 
+  // The rows, with the beginning of each test's files.
   const refusalOf = (id: string): string | null =>
     findings.find(({ rule, file }) => rule === "input-refused" && file === `data/${id}.in`)?.message ?? null;
   const tree = await scanPackage(read.directory);
@@ -121,7 +135,7 @@ export async function checkTypedOutput(
   return { verdict: result.verdict, message: message.slice(0, LOG_CHARACTERS_MAX).toWellFormed().trim() };
 }
 
-/** A running contest's submissions do not wait for these runs. */
+/** Marks every run as a test run, so that a running contest's submissions do not wait for it. */
 function besideContest(sandbox: Sandbox): Judge {
   return {
     profile: sandbox.profile,

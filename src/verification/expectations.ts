@@ -1,12 +1,18 @@
 /**
  * Compares the result of a reference solution with what its package expects: verdicts, a score, or rules for single
  * tests. Scores are in millionths of a point (micros), and `legacy` is the oldest version of the package format.
+ *
+ * The verdicts here are AC (accepted), MLE (memory limit exceeded), CE (compilation error) and JE (judge error). A
+ * *partial* solution is expected to get only some of the points, and `secret` is the group of all hidden tests.
  */
 import { groupOf } from "../../protocol/model/problem.ts";
 import type { JudgeResult } from "../../protocol/model/verdict.ts";
 import { brokenTestRule, type PackageSubmission, type ProblemPackage } from "../../problems/packages/index.ts";
 
-/** Why the result is not the expected one, or undefined. A judge error is never expected. */
+/**
+ * Why the result is not the expected one, or undefined. A judge error is never expected. `messages` has the checker's
+ * message for each test, by its id.
+ */
 export function complaintAbout(
   result: JudgeResult,
   submission: PackageSubmission,
@@ -15,12 +21,15 @@ export function complaintAbout(
 ): string | undefined {
   const { expectation } = submission;
   if (expectation === undefined) return "it has no expected verdict";
+
+  // A stated range of points.
   const range = problemPackage.problem.type === "scoring" ? expectation.scoreMicros : undefined;
   if (range !== undefined && (result.scoreMicros < range.min || result.scoreMicros > range.max)) {
     const { min, max } = range;
     return `expected ${min === max ? "" : `${min / 1e6} to `}${max / 1e6} points`;
   }
 
+  // Rules for single tests, and points for a partial solution, take the place of the overall verdict.
   const hasRun = result.verdict !== "JE" && result.verdict !== "CE";
   if (expectation.tests !== undefined && hasRun) {
     const tests = result.tests.map((test) => ({ ...test, message: messages.get(test.id) ?? "" }));
@@ -37,10 +46,12 @@ export function complaintAbout(
     return result.scoreMicros > 0 && result.scoreMicros < max ? undefined : "expected some, but not all points";
   }
 
+  // The overall verdict.
   if (!expectation.verdicts.includes(result.verdict))
     return `expected ${expectation.verdicts.join(" or ")} (${expectation.source})${hintAbout(result, submission)}`;
   if (problemPackage.problem.type !== "scoring" || result.verdict !== "AC") return undefined;
 
+  // An accepted solution of a scoring problem must reach the best score, and a partial one must not.
   const best =
     problemPackage.objective === "max" ? problemPackage.scoreRangeMicros.max : problemPackage.scoreRangeMicros.min;
   const score = result.scoreMicros;
@@ -80,7 +91,7 @@ function groupPoints({ problem }: ProblemPackage, result: JudgeResult): Readonly
   const secret = groupOf(problem.root, "secret")?.children ?? [];
   const groups = secret.flatMap((child) => (child.type === "group" ? [child.group.id] : []));
   const points = result.groupScoresMicros ?? (groups.length === 1 ? [result.scoreMicros] : []);
-  const byGroup = points.length === groups.length ? groups.map((id, at) => [id, points[at] ?? 0] as const) : [];
+  const byGroup = points.length === groups.length ? groups.map((id, index) => [id, points[index] ?? 0] as const) : [];
   return new Map([["secret", result.scoreMicros], ...byGroup]);
 }
 

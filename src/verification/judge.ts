@@ -1,4 +1,4 @@
-/** The sandbox that verifies, and how its jobs are kept busy. */
+/** What verifying a problem package needs of a sandbox, and a parallel `map` that keeps the sandbox busy. */
 import type { Sandbox } from "../../sandbox/index.ts";
 
 /** The part of a sandbox that verifying needs. `jobs` is how many calls it can carry out at once; the default is 1. */
@@ -11,6 +11,7 @@ export async function mapInParallel<T, R>(
   work: (item: T, index: number) => Promise<R>,
 ): Promise<R[]> {
   const results: R[] = [];
+  // Each entry is an index and its item. They are reversed, so that `pop` takes them in order.
   const rest = [...items.entries()].reverse();
   const worker = async (): Promise<void> => {
     for (let next = rest.pop(); next !== undefined; next = rest.pop())

@@ -4,6 +4,9 @@
  * sandbox computes them from a program's cost.
  *
  * The verdicts here are AC (accepted), TLE (time limit exceeded), CE (compilation error) and JE (judge error).
+ *
+ * A solution's `timeBounds` say how it constrains the time limit: a `lower` bound must finish in time, and an `upper`
+ * one must time out, on the tests that match its pattern. `legacy` is the oldest version of the package format.
  */
 import { monotonicTime } from "../../system/clock/index.ts";
 import { firstError } from "./compile-log.ts";
@@ -81,6 +84,7 @@ export async function settleTimeLimit(
     return { package: problemPackage, timeMs: statedMs, timeLimitSource: "package", slowestAcceptedMs: undefined };
   }
 
+  // Time each solution that must pass. The slowest one sets the limit.
   const bounding = problemPackage.submissions.filter(
     (submission) => submission.boundsTimeLimit && canRun(submission.language, sandbox),
   );
@@ -186,6 +190,7 @@ interface SubmissionOptions extends JudgeOptions {
   readonly onEveryTest?: ((report: TestReport) => void) | undefined;
 }
 
+/** Judges one reference solution under the settled time limit, and says whether the result is the expected one. */
 export async function verifySubmission(
   settled: SettledPackage,
   submission: PackageSubmission,
@@ -216,7 +221,9 @@ export async function verifySubmission(
     return { line: { ...base, ...noResult, skipped: skipped ?? "no language" }, note: skipped ?? "" };
   }
 
+  // The task stops once the outcome is certain, unless the caller wants more.
   const startMs = monotonicTime();
+  // Whether the package has rules for single tests.
   const isByTest = expectation?.tests !== undefined;
   const stopsEarly = !runsAllTests && onEveryTest === undefined;
   const earlyStop = stopsEarly ? earlyStopFor(problemPackage.problem, submission, sandbox.profile) : undefined;
@@ -228,6 +235,7 @@ export async function verifySubmission(
     onEveryTest?.(report);
   };
 
+  // Judging as in a contest skips tests, and so is faster. It will do unless single tests are of interest.
   const triesUsual =
     onEveryTest === undefined && (!isByTest || areAboutSubtasks(problemPackage.problem, expectation.tests));
   let result = triesUsual ? await sandbox.judge(task, options) : undefined;
@@ -275,6 +283,7 @@ function extensionsOf(files: readonly string[]): string {
   return extensions.length === 0 ? "" : `, or no sandbox has it (${extensions.join(", ")})`;
 }
 
+/** The sandbox's task for a solution, with the package's constants filled into its sources. */
 export async function taskOf(
   problemPackage: ProblemPackage,
   submission: PackageSubmission,
@@ -301,7 +310,7 @@ export async function taskOf(
   };
 }
 
-/** Pass-fail problems stop at the first failed test, unless the package has rules about later tests. */
+/** A copy of the package in which a pass-fail problem does not stop at the first failed test. */
 function runningAllTests(problemPackage: ProblemPackage): ProblemPackage {
   if (problemPackage.problem.type === "scoring") return problemPackage;
   const continuing = (group: TestGroup): TestGroup => ({

@@ -19,7 +19,7 @@ export interface WorkReport {
   readonly shared?: Readonly<Record<string, string | null>>;
 }
 
-/** A source begins at once whatever it has put off. With `isRefresh`, it also takes the next look of its polls. */
+/** Reports its unfinished work, and begins at once whatever it has put off. With `isRefresh`, it also polls now. */
 type WorkSource = (isRefresh: boolean) => WorkReport;
 
 /** The set is global, because a test reaches it from outside a bundle. */
@@ -32,8 +32,9 @@ export function trackWork(source: WorkSource): () => void {
   return () => void sources.delete(source);
 }
 
-export async function working<T>(what: string, work: Promise<T>): Promise<T> {
-  const untrack = trackWork(() => ({ busy: [what] }));
+/** Reports the work as unfinished until its promise settles. */
+export async function working<T>(description: string, work: Promise<T>): Promise<T> {
+  const untrack = trackWork(() => ({ busy: [description] }));
   try {
     return await work;
   } finally {
@@ -41,11 +42,11 @@ export async function working<T>(what: string, work: Promise<T>): Promise<T> {
   }
 }
 
-/** Looks regularly for a change that no event announces, until the returned function is called. */
-export function poll(look: () => void, intervalMs: number): () => void {
-  const timer = unreferenced(setInterval(look, intervalMs));
+/** Checks regularly for a change that no event announces, until the returned function is called. */
+export function poll(check: () => void, intervalMs: number): () => void {
+  const timer = unreferenced(setInterval(check, intervalMs));
   const untrack = trackWork((isRefresh) => {
-    if (isRefresh) look();
+    if (isRefresh) check();
     return { busy: [] };
   });
   return () => {
@@ -54,8 +55,8 @@ export function poll(look: () => void, intervalMs: number): () => void {
   };
 }
 
-/** Puts work off to collect more of it. The work must be just as correct if it happens sooner. */
-export function defer({ id, contest }: WorkOwner, what: string, work: () => void, ms: number): void {
+/** Puts work off to collect more of it. A test that asks runs it at once, so it must be just as correct sooner. */
+export function defer({ id, contest }: WorkOwner, description: string, work: () => void, ms: number): void {
   const run = (): void => {
     clearTimeout(timer);
     untrack();
@@ -64,6 +65,6 @@ export function defer({ id, contest }: WorkOwner, what: string, work: () => void
   const timer = unreferenced(setTimeout(run, ms));
   const untrack = trackWork(() => {
     run();
-    return { owner: { id, contest }, busy: [what] };
+    return { owner: { id, contest }, busy: [description] };
   });
 }

@@ -8,24 +8,28 @@ import { classroom } from "../state/classroom.ts";
 import { status } from "../state/contest.ts";
 import { moment } from "./state.ts";
 
-/** Practice changes nothing that the node reports. */
+/** The page has to poll, because the node sends no event for others' submissions after the end. */
 const POLL_MS = 15_000;
 /** Rows that only scroll past are not asked for. */
 const SETTLE_MS = 200;
 
-/** The problems' short names, by team. A class has late work instead. */
+/**
+ * The short names of the problems that each team in `rows` has upsolved. Empty in a class, which has late work instead.
+ */
 export function useUpsolved(rows: readonly BoardRow[]): ReadonlyMap<string, readonly string[]> {
   const [upsolved, setUpsolved] = useState<ReadonlyMap<string, readonly string[]>>(new Map());
   const { phase, frozen } = status.value ?? {};
+  // A static website has no node to ask. `moment` is set while the scoreboard shows a past time.
   const isOver = !import.meta.site && phase === "ended" && frozen === false && moment.value === null;
   const isShown = isOver && classroom.value?.isClass === false;
   const teams = isShown ? rows.slice(0, PART_ROWS_MAX).map(({ team }) => team) : [];
   useEffect(() => {
     if (teams.length === 0) return;
     const ask = async (): Promise<void> => {
+      // The end of a team's id is enough to name it.
       const { problems } = await call("upsolved", { teams: teams.map((team) => team.slice(-FAVOURITE_CHARACTERS)) });
-      const found = teams.map((team, index) => [team, problems[index] ?? []] as const);
-      setUpsolved((before) => new Map([...before, ...found]));
+      const entries = teams.map((team, index) => [team, problems[index] ?? []] as const);
+      setUpsolved((before) => new Map([...before, ...entries]));
     };
     const onError = (error: unknown): void => void (isUnreachable(error) || logFailure("read who has upsolved")(error));
     const refresh = (): void => void (document.hidden || ask().catch(onError));

@@ -1,4 +1,10 @@
-/** The line under the header of a club's round. It leads to the standings, the member's rounds and the next round. */
+/**
+ * The line under the header of a club's round. It leads to the standings, the member's rounds and the next round.
+ *
+ * A *club* is a lasting group of people, a *round* is one of its contests, and `season` has its standings.
+ * `GUEST_CONTEST` is undefined on a node's own page, whose user must join the next round with its link. `data-leaves`
+ * marks a link that loads another page.
+ */
 import { useEffect } from "preact/hooks";
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import { GUEST_CONTEST, urlAt } from "../base.ts";
@@ -7,8 +13,8 @@ import { clubTexts } from "../texts/en/club.ts";
 import { hasJustArrived } from "./arrival.ts";
 import { season, useSeason } from "./season.ts";
 
-/** Only the first reply can forward, so that no one is taken away from what she is reading. */
-let mayForward = true;
+/** Only the first reply can redirect to the next round, so that no one is taken away from what she is reading. */
+let mayRedirect = true;
 
 export function ClubBar() {
   useSeason();
@@ -20,8 +26,8 @@ export function ClubBar() {
 
   useEffect(() => {
     if (season.value === undefined || status.value === null) return;
-    if (mayForward && address !== null && hasJustArrived()) location.replace(address);
-    mayForward = false;
+    if (mayRedirect && address !== null && hasJustArrived()) location.replace(address);
+    mayRedirect = false;
   }, [season.value, status.value === null]);
 
   if (club === undefined) return null;

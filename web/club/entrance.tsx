@@ -1,4 +1,9 @@
-/** What the sign-in page of a club's round says. Last week's link must not be a dead end. */
+/**
+ * What the sign-in page of a club's round says. Last week's link must not be a dead end.
+ *
+ * A *club* is a lasting group of people, and a *round* is one of its contests. If this page's round (`GUEST_CONTEST`)
+ * is finished, it links to the contests at this address that are not.
+ */
 import { useEffect, useState } from "preact/hooks";
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import type { ListedContest } from "../../src/servers/guests/index.ts";
@@ -11,11 +16,11 @@ export function ClubLead() {
   const [listed, setListed] = useState<readonly ListedContest[]>([]);
   useEffect(() => void listContests().then((contests) => setListed(contests ?? [])), []);
   const isOver = listed.some(({ contest, stage }) => contest === GUEST_CONTEST && stage === "finished");
-  const open = isOver ? listed.filter(({ stage }) => stage !== "finished") : [];
+  const unfinished = isOver ? listed.filter(({ stage }) => stage !== "finished") : [];
   return (
     <>
-      {open.length > 0 && <p>{words.isOver}</p>}
-      {open.map(({ contest, name }) => (
+      {unfinished.length > 0 && <p>{words.isOver}</p>}
+      {unfinished.map(({ contest, name }) => (
         <a key={contest} class="button primary" href={urlAt(contestPath(contest))} data-leaves>
           {words.goTo(name)}
         </a>

@@ -1,4 +1,8 @@
-/** The standings of the contest's club, and the way to its current round. */
+/**
+ * The standings of the contest's club, and the way to its current round.
+ *
+ * A *club* is a lasting group of people, a *round* is one of its contests, and a *season* is its standings over them.
+ */
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { poll } from "../../system/clock/index.ts";
@@ -7,10 +11,13 @@ import type { Season } from "../../src/api/views/index.ts";
 import { call } from "../node.ts";
 import { status } from "../state/contest.ts";
 
-/** No event of this contest tells of another round. A finished contest can still become a club's first round. */
+/**
+ * After the end the page polls, because no event of this contest announces another round. It does so without a club
+ * too, because a finished contest can still become a club's first round.
+ */
 const POLL_MS = { club: 10_000, other: 30_000 };
 
-/** Undefined until the first reply. */
+/** Undefined until the first reply, and null if there are no standings. */
 export const season = signal<Season | null | undefined>(undefined);
 
 async function reload(): Promise<void> {
@@ -19,6 +26,7 @@ async function reload(): Promise<void> {
   season.value = reply?.season ?? season.peek() ?? null;
 }
 
+/** Keeps `season` up to date while the component is shown. */
 export function useSeason(): void {
   const { phase, frozen } = status.value ?? {};
   const isClub = season.value != null;

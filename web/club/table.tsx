@@ -1,10 +1,17 @@
-/** A club's standings. In a browser, each round's name leads to that round. */
+/**
+ * A club's standings. In a browser, each round's name leads to that round.
+ *
+ * A *club* is a lasting group of people, and a *round* is one of its contests. In a `Season`, `best` is how many of a
+ * member's rounds count (null for all), `count` is how many people are ranked, and `hiddenRounds` are still frozen.
+ * Without `hasPoints`, the figures are numbers of solved problems.
+ */
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import type { Season } from "../../src/api/views/index.ts";
 import { urlAt } from "../base.ts";
 import { points } from "../parts/quantity.ts";
 import { clubTexts } from "../texts/en/club.ts";
 
+/** `points` formats millionths of a point. */
 const figure = (value: number): string => points(value * 1e6);
 
 export function SeasonTable({ season, hasLinks }: { readonly season: Season; readonly hasLinks: boolean }) {

@@ -1,4 +1,9 @@
-/** `/season`: the standings of the round's club. */
+/**
+ * `/season`: the standings of the round's club.
+ *
+ * A *club* is a lasting group of people, and a *round* is one of its contests. Only a *guest*, who takes part from a
+ * browser alone, gets links to the other rounds and to her earlier programs.
+ */
 import { GUEST_CONTEST, urlAt } from "../base.ts";
 import { clubTexts } from "../texts/en/club.ts";
 import { season, useSeason } from "./season.ts";

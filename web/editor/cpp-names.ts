@@ -40,11 +40,13 @@ export async function completeLibraryName(context: CompletionContext): Promise<C
   const word = context.matchBefore(/\w*/);
   if (word === null || /^\d/.test(word.text)) return null;
   if (NOT_CODE.test(syntaxTree(context.state).resolveInner(context.pos, -1).name)) return null;
+  // The word follows `->`, or a dot after a name or a bracket. The dot in `1.5` does not count.
   const isMember = /(?:[A-Za-z_)\]]\d*\.|->)$/.test(context.state.sliceDoc(Math.max(0, word.from - 8), word.from));
   if (word.text === "" && !isMember && !context.explicit) return null;
   // The editor offers the file's own words already, and would list these twice.
   const inFile = new Set((await completeAnyWord(context))?.options.map(({ label }) => label));
   const options = (isMember ? AFTER_DOT : ELSEWHERE).filter(({ label }) => !inFile.has(label));
+  // The editor reuses the options while `validFor` matches, so an empty word is completed again at its first letter.
   return { from: word.from, options, validFor: word.text === "" ? /^$/ : /^\w+$/ };
 }
 

@@ -1,4 +1,4 @@
-/** The field in which a newcomer chooses her division. */
+/** The field in which a newcomer chooses her division, the group of contestants with which she is ranked. */
 import type { Signal } from "@preact/signals";
 import { loginTexts } from "../texts/en/login.ts";
 

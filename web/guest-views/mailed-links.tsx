@@ -1,4 +1,9 @@
-/** Asking for a link by mail, and the page that the link opens. Only a press of its button uses the link up. */
+/**
+ * Asking for a link by mail, and the page that the link opens. Only a press of its button uses the link up.
+ *
+ * A link either registers a newcomer or resets a password, and both end with a new login. `guest` is the browser's
+ * client, and its host is the node that serves it.
+ */
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
@@ -21,7 +26,7 @@ interface GuestProps {
   readonly guest: Guest;
 }
 
-/** One request at a time. `reply` is the last one that was not refused. */
+/** Sends account requests. `reply` is the last successful one's, and `fault` is the last one's error or empty. */
 function useAccount(guest: Guest) {
   const reply = useSignal<AccountReply | null>(null);
   const fault = useSignal("");
@@ -143,6 +148,7 @@ function OpenedLink({ guest, link }: GuestProps & { readonly link: string }) {
   const [name, division] = [useSignal(""), useSignal("")];
   useEffect(() => void account.ask({ type: "read-link", link }), []);
 
+  // The host's reply decides the step: the new login, the offer to reset, a wait or an error, or the registration form.
   const reply = account.reply.value;
   if (reply?.type === "login") return <NewLogin username={reply.username} password={reply.password} />;
   if (reply?.type === "may-reset")

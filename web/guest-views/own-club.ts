@@ -1,4 +1,9 @@
-/** The club on the guests' home page: its standings, and its current round. */
+/**
+ * The club on the guests' home page: its standings, and its current round.
+ *
+ * A *guest* is a contestant in a browser, and the home page lists the contests at its address. A *club* is a lasting
+ * group of people, a *round* is one of its contests, and a *season* is its standings over them.
+ */
 import { signal } from "@preact/signals";
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import type { Season } from "../../src/api/views/index.ts";
@@ -8,12 +13,13 @@ import { urlAt } from "../base.ts";
 import { hasJustArrived } from "../club/arrival.ts";
 import { noteContests } from "./contests.ts";
 
-/** By the club's name. */
+/** The standings of each club, by its name. */
 export const seasons = signal<ReadonlyMap<string, Season>>(new Map());
 
+/** Only the first reply can redirect, so that no one is taken away from what she is reading. */
 let mayForward = true;
 
-/** `guest` has a name in one of the listed contests. @throws NodeError */
+/** Reads the standings through `guest`, who has joined one of the `listed` contests. @throws NodeError */
 export async function updateSeason(guest: Guest, listed: readonly ListedContest[]): Promise<void> {
   const season = guest.hasClub.peek() ? (await guest.ask("season", {}, () => {})).season : null;
   if (season === null) return;
@@ -24,6 +30,8 @@ export async function updateSeason(guest: Guest, listed: readonly ListedContest[
   const current = season.current?.contest;
   // From another network, the host lists only the contests that the page names.
   if (current !== undefined) noteContests([current]);
+
+  // A visitor who has just arrived is taken to the current round, unless another contest is open too.
   const hasChoice = listed.some(({ contest, stage }) => stage !== "finished" && contest !== current);
   if (mayForward && current !== undefined && !hasChoice && hasJustArrived())
     location.replace(urlAt(contestPath(current)));

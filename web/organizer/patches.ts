@@ -1,9 +1,14 @@
-/** Has the node send only what has changed in the organizer's lists, which are read again after every verdict. */
+/**
+ * Has the node send only what has changed in the organizer's lists, which are read again after every verdict.
+ *
+ * A *transport* carries the page's requests. This one remembers each list's last reply, and applies the node's patch to
+ * it.
+ */
 import { ORGANIZER_LISTS } from "../../src/api/views/index.ts";
 import { KnownReplies } from "../../src/guest-client/replies.ts";
 import { isAtOwnNode, ownNode, type Transport, useTransport } from "../node.ts";
 
-/** It can be called again. A guest's transport asks for patches already. */
+/** Calling it twice does no harm. It does nothing on the page of a guest (browser only), which gets patches already. */
 export function askForPatches(): void {
   if (!isAtOwnNode()) return;
   const replies = new KnownReplies();

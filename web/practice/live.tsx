@@ -1,4 +1,4 @@
-/** The way to a live contest's solutions, once the organizer has published them. */
+/** The link to a problem's solutions once the organizer has published them, in a contest that is not an archive. */
 import { resource } from "../resource.ts";
 import { practiceTexts } from "../texts/en/practice.ts";
 import { useEffect } from "preact/hooks";
@@ -6,7 +6,7 @@ import { useEffect } from "preact/hooks";
 export const solutionsState = resource("solutions-state", {});
 
 export function SolutionsLink({ label }: { readonly label: string }) {
-  // A node hears of a late decision only when it asks.
+  // A node learns that they were published later only by asking, so an earlier "not yet" is read again.
   useEffect(
     () => void (solutionsState.isKnown && solutionsState.value?.state !== "open" && solutionsState.reload()),
     [],

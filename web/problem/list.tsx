@@ -4,6 +4,10 @@
  * In a small contest the page computes the scoreboard from its `fold`, which has all teams and submissions. In a large
  * one it is paged, and the host sends only totals. In a class, the teacher's grade takes precedence over the
  * scoreboard. Micros are millionths of a point, and a sage is an organizer's node.
+ *
+ * A *cell* is a team's result on one problem. `ioi` rules give points, and the others count solved problems. A
+ * *relative* problem's points depend on the best value of any team. A *sealed* problem is downloaded, but still
+ * encrypted.
  */
 import {
   boardOf,
@@ -42,8 +46,9 @@ export function SolutionsLink({ label }: { readonly label: string }) {
   return !import.meta.site && status.value?.final === true && !isArchived.value ? <LazyLink label={label} /> : null;
 }
 
-/** Grades are rounded. */
+/** Grades are rounded, so a smaller difference from the scoreboard does not count. */
 const ROUNDING = 0.01;
+/** The list asks for the scoreboard's totals without any rows, and `received` gets the host's reply. */
 const NO_ROWS = signal({ from: 0, count: 0 });
 const received = signal<BoardPart | null>(null);
 
@@ -59,14 +64,14 @@ const ownRow = computed(() => {
   const { fold } = ownStandings.value ?? {};
   const team = hello.value?.node == null ? undefined : fold?.teams.get(hello.value.node);
   if (fold === undefined || team === undefined) return undefined;
-  const alone = newStandings(fold.rules, [unhidden(team)]);
-  for (const submission of fold.submissions.get(team.id) ?? []) record(alone, submission);
-  const { rows, problems: listed } = boardOf(alone, null);
+  const soloStandings = newStandings(fold.rules, [unhidden(team)]);
+  for (const submission of fold.submissions.get(team.id) ?? []) record(soloStandings, submission);
+  const { rows, problems: listed } = boardOf(soloStandings, null);
   if (rows[0] === undefined || !listed.some(({ isRelative }) => isRelative)) return rows[0];
   // Alone, a team would have the best values. Relative points are known only as far as the scoreboard shows them.
-  const shown = totals.value?.own?.row.cells;
+  const publicCells = totals.value?.own?.row.cells;
   const cells = rows[0].cells.map((cell, index) =>
-    listed[index]?.isRelative ? { ...cell, pointsMicros: shown?.[index]?.pointsMicros ?? 0 } : cell,
+    listed[index]?.isRelative ? { ...cell, pointsMicros: publicCells?.[index]?.pointsMicros ?? 0 } : cell,
   );
   return { ...rows[0], cells, pointsMicros: cells.reduce((sum, cell) => sum + cell.pointsMicros, 0) };
 });
@@ -77,7 +82,10 @@ function isWithdrawn(problem: string): boolean {
   return status.value?.withdrawn?.includes(problem) === true;
 }
 
-/** Only the samples have run, and they give no points. A later sitting begins after everyone else's hidden tests. */
+/**
+ * True while only the samples have run, which give no points. That can last past the end: a pupil who sits an exam
+ * later begins after everyone else's hidden tests have run.
+ */
 const arePointsUnknown = computed(() => {
   const { secrecy, phase } = status.value ?? {};
   return secrecy?.samplesOnly === true && (phase !== "ended" || secrecy.pretests.length > 0);
@@ -89,8 +97,8 @@ function outOf(earnedMicros: number, problem?: string): string {
     problem === undefined ? !isWithdrawn(id) : id === problem,
   );
   const isBounded = counted.length > 0 && counted.every(hasMaximum);
-  const full = counted.reduce((sum, { pointsMicros }) => sum + pointsMicros, 0);
-  return t().problems.points(points(earnedMicros) + (isBounded ? `/${points(full)}` : ""));
+  const maxMicros = counted.reduce((sum, { pointsMicros }) => sum + pointsMicros, 0);
+  return t().problems.points(points(earnedMicros) + (isBounded ? `/${points(maxMicros)}` : ""));
 }
 
 /** For each problem, the number of teams that solved it and the user's own cell. */
@@ -172,8 +180,8 @@ export function ProblemList({ Tools, children }: ListProps) {
 function totalOf(grade: OwnGrade | undefined): string | null {
   if (ownRow.value === undefined) return null;
   const isScored = board.value?.rules === "ioi";
-  const judged = isScored ? ownRow.value.pointsMicros / 1e6 : ownRow.value.solved;
-  if (grade === undefined || (grade.adjusted === undefined && Math.abs(grade.points - judged) < ROUNDING))
+  const boardTotal = isScored ? ownRow.value.pointsMicros / 1e6 : ownRow.value.solved;
+  if (grade === undefined || (grade.adjusted === undefined && Math.abs(grade.points - boardTotal) < ROUNDING))
     return isScored ? outOf(ownRow.value.pointsMicros) : null;
   if (grade.isExcused) return t().problems.results.excused;
   return gradeText(grade);
@@ -226,15 +234,16 @@ interface RowProps extends Pick<ListProps, "Tools"> {
 function Row({ problem, isBefore, grade, Tools }: RowProps) {
   const words = t().problems;
   const { id, label, name, state, balloon } = problem;
-  const fate = resultOf(id);
+  const outcome = resultOf(id);
   // A sage has no result of its own, and can read a problem that is locked for everyone else.
   const isSage = status.value?.role === "sage";
   const result = results.value.get(id);
   const { limits, isOutputOnly } =
     (isBefore || isArchived.value ? null : rules.value?.problems.find((entry) => entry.id === id)) ?? {};
   const { attempts = 0, pending = 0 } = result?.mine ?? {};
-  const isSubmitted = arePointsUnknown.value && !isOutputOnly && fate !== "unsent" && attempts + pending > 0;
+  const isSubmitted = arePointsUnknown.value && !isOutputOnly && outcome !== "unsent" && attempts + pending > 0;
 
+  // `adjusted` is set if the teacher has marked or excused the problem, or if late work counts.
   const adjusted = grade?.adjusted?.find((entry) => entry.problem === id);
   const isScored = board.value?.rules === "ioi";
   const share = grade?.rows?.find((entry) => entry.problem === id);
@@ -262,14 +271,14 @@ function Row({ problem, isBefore, grade, Tools }: RowProps) {
     if (cell?.valueMicros !== undefined && status.value?.frozen === true)
       return t().submissions.value(points(cell.valueMicros));
     if (isScored && cell !== undefined && cell.attempts > 0) return outOf(cell.pointsMicros, id);
-    return <span class={`fate ${styleOf(fate)}`}>{words.results[fate]}</span>;
+    return <span class={`fate ${styleOf(outcome)}`}>{words.results[outcome]}</span>;
   }
 
   return (
     <tr>
       <td>
         <span class="problem-name">
-          <Letter label={label} fate={fate} />
+          <Letter label={label} fate={outcome} />
           {balloon !== undefined && !isClass.value && (
             <span class="problem-balloon" title={words.balloon} style={{ backgroundColor: balloon }} />
           )}

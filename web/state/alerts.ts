@@ -3,6 +3,9 @@
  * If the user turned on desktop notifications, one tab shows them.
  *
  * `hello` says what kind of page this is, and a sage is an organizer's node. A notice is an event from the node.
+ *
+ * A *dismissed* submission no longer counts, and a *moved* one counts at another time. A verdict is *corrected* if the
+ * organizer's machine got another result, and has an `override` if the jury changed it.
  */
 import { effect, signal } from "@preact/signals";
 import { logFailure, expectError } from "../../system/errors/index.ts";
@@ -83,7 +86,7 @@ async function correctionText(): Promise<string> {
   return texts?.disputeTexts().confirmation.corrected ?? "";
 }
 
-/** The times of moved submissions. A team is also told when one moves back. */
+/** The time of each moved submission, by its id. A team is also told when one moves back. */
 const movedTo = new Map<string, number>();
 
 /** The organizer has changed the time at which a submission counts, or has dismissed it. */
@@ -114,6 +117,7 @@ async function onFinal(version: string): Promise<void> {
 async function onSubmission(view: SubmissionView): Promise<void> {
   if (view.dismissed !== undefined || view.movedMs !== undefined || movedTo.has(view.submission))
     void onMovedOrDismissed(view);
+
   const { submission, problem, verdict, attempt } = view;
   const previousOutcome = lastOutcomes.get(submission);
   const isCorrected = view.confirmation === "corrected";
@@ -157,6 +161,7 @@ async function onNotice(notice: Notice): Promise<void> {
     const title = label === null ? words.notice : `${words.notice} · ${label}`;
     notify({ ...defaults, id: notice.id, title, text: await plainTextOf(notice.text) });
   } else if (notice.type === "question-answered" && submissionOf(notice.question) !== undefined) {
+    // An answer that names a submission is a comment on it. There can be several, so the id includes the time.
     const [id, href] = [`${notice.question}/${Math.floor(Date.now() / 5_000)}`, `/submissions/${notice.question}`];
     notify({ ...defaults, id, title: t().questions.comment, href });
   } else if (notice.type === "question-answered") {

@@ -4,6 +4,9 @@
  * A `resource` is the reply of one of the node's operations as a signal, which is read again when it goes stale. `life`
  * has the contest's timeline with its pauses and its freeze. `guest` is null unless the user takes part from a browser
  * alone.
+ *
+ * The *log* is the contest's signed history, and its *head* is the latest entry. An *observer* is a node that only
+ * follows the contest, and a *juror* one that judges and does not submit.
  */
 import { computed, signal } from "@preact/signals";
 import { poll, trackWork } from "../../system/clock/index.ts";
@@ -51,7 +54,7 @@ export const ended = signal<string | null>(null);
 /** The progress of the node's startup. */
 export const starting = signal<readonly Step[]>([]);
 
-/** An organizer searches for the earlier ones. */
+/** The number of answered questions that are loaded. An organizer searches for the earlier ones. */
 export const ANSWERED_MAX = 100;
 
 const statusReply = resource("status", {});
@@ -93,12 +96,13 @@ onEvent((event) => {
   if (event.type === "status") statusReply.update((reply) => ({ ...reply, status: event.status }));
 });
 
+// Tests wait until the page is connected and shows the same head as the nodes.
 trackWork(() => {
   const busy = connection.peek() === "open" && hello.peek() !== null ? [] : ["connecting"];
   // A guest's status is not sent again for a new head alone.
-  const shown = guest.peek() === null && statusReply.isKnown ? status.peek() : null;
-  if (shown === null) return { busy };
-  return { busy, owner: { id: shown.node, contest: shown.contest }, shared: { head: shown.head } };
+  const shownStatus = guest.peek() === null && statusReply.isKnown ? status.peek() : null;
+  if (shownStatus === null) return { busy };
+  return { busy, owner: { id: shownStatus.node, contest: shownStatus.contest }, shared: { head: shownStatus.head } };
 });
 
 /** The current time, corrected by the node's clock offset. */
@@ -130,6 +134,7 @@ const POLL_INTERVAL_MS = 4_000;
 /** Events are enough for a submission that is judged in the usual time. */
 const SLOW_MS = 15_000;
 
+/** Whether a verdict is overdue. A dead letter is a submission that could not be judged, so none is expected. */
 function isDelayed(view: SubmissionView): boolean {
   if (view.verdict !== null || view.phase === "dead-letter") return false;
   return view.phase === "queued" || contestNow() - timeOf(view) > SLOW_MS;
@@ -158,16 +163,17 @@ onEvent((event) => {
 });
 
 function withView(views: readonly SubmissionView[], view: SubmissionView): readonly SubmissionView[] {
-  const at = views.findIndex(({ submission }) => submission === view.submission);
-  return at < 0 ? [...views, view] : views.with(at, view);
+  const index = views.findIndex(({ submission }) => submission === view.submission);
+  return index < 0 ? [...views, view] : views.with(index, view);
 }
 
-/** The user's overall result on a problem. */
+/** The user's overall result on a problem. `upsolved` means solved only in practice, after the end. */
 export type ProblemResult = "solved" | "partial" | "tried" | "pending" | "unsent" | "upsolved" | "none";
 
 /** All submissions, or only the last one if this problem's rules count just that. */
 function decidingSubmissions(problem: string, views: readonly SubmissionView[]): readonly SubmissionView[] {
   const last = nodeInfo.value?.points?.find(({ id }) => id === problem)?.last;
+  // A compilation error (CE) counts only if the rules take the last submission of any kind.
   const attempts = views.filter(({ verdict }) => verdict !== "CE" || last === "submitted");
   if (last === undefined || attempts.length === 0) return views;
   return [attempts.reduce((a, b) => ((a.receivedAt ?? Infinity) > (b.receivedAt ?? Infinity) ? a : b))];
@@ -214,6 +220,7 @@ export function virtualMs(cost: number): number {
 /** Whether only trusted judges and solvers judge now. */
 export const isSecret = computed(() => (status.value?.secrecy?.keys ?? "published") !== "published");
 
+/** True if the node's log is incomplete after a repair, or if it reports other damage to its data. */
 export const hasDamage = computed(
   () => status.value?.repair?.isIncomplete === true || nodeInfo.value?.damage !== undefined,
 );

@@ -10,13 +10,14 @@ const POLL_MS = 2_000;
 
 const reply = resource("usage", {});
 
-const isWanted = computed(() => {
+/** It applies once the results are final, if the tests were secret and their keys have been published since. */
+const isAvailable = computed(() => {
   const { final, secrecy } = status.value ?? {};
   const wereSecret = secrecy?.level === "solvers" || secrecy?.level === "organizers";
   return !import.meta.site && !isArchived.value && final === true && wereSecret && secrecy.keys === "published";
 });
 
-/** Asks again until the node has run all of the programs. */
+/** Reloads `measured`, the reply of one of the node's operations, until the node has run all of the programs. */
 export function useMeasuring(measured: Resource<unknown>, isMeasuring = false): void {
   useEffect(
     () => (isMeasuring ? poll(() => void (document.hidden || measured.reload()), POLL_MS) : undefined),
@@ -24,10 +25,10 @@ export function useMeasuring(measured: Resource<unknown>, isMeasuring = false): 
   );
 }
 
-/** By the submission's id. */
+/** The time and memory, by submission id. They are read again after each new verdict. */
 export function useExactUsage(): Readonly<Record<string, Usage>> {
   const newest = submissions.value?.find(({ verdict }) => verdict !== null)?.submission;
-  const { usage = {}, isMeasuring } = (isWanted.value ? reply.value : null) ?? {};
+  const { usage = {}, isMeasuring } = (isAvailable.value ? reply.value : null) ?? {};
   useEffect(() => void (reply.isKnown && reply.reload()), [newest]);
   useMeasuring(reply, isMeasuring);
   return usage;

@@ -1,6 +1,9 @@
 /**
  * `/board`: the scoreboard, live or at a past time, with layouts for phones and projectors. `moment` is that past time,
  * or null. A `part` has the rows that are in view, and the totals. "On the wall" is full screen, for a projector.
+ *
+ * A *cell* is a team's result on one problem. `icpc` rules rank by solved problems and penalty, and the others by
+ * points. A board with a `measure` has a column for exact time or memory.
  */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Board, BoardPart, BoardRow } from "../../protocol/contest/index.ts";
@@ -42,7 +45,7 @@ export function BoardView() {
 
   const isShown = part !== null;
   useEffect(() => {
-    // Runs after the frame was painted.
+    // The full standings can be megabytes, so they load only once `hasPainted` is set.
     if (isShown) requestAnimationFrame(() => setTimeout(() => (hasPainted.value = true), 0));
   }, [isShown]);
   usePaging(container, isOnWall);
@@ -113,6 +116,7 @@ function Standing({ part, onOpen, isOnWall }: StandingProps) {
   const words = boardTexts();
   const element = useRef<HTMLDivElement>(null);
   const { isNarrow, em } = useLayout(element, board.problems.length + (board.measure ? 2 : 0), isOnWall);
+  // The counts would be wrong while only the top rows are loaded.
   const solvedBy = isWhole.value ? part.solvedBy : [];
   const rowHeight = Math.round((isNarrow ? ROW_EM.narrow : ROW_EM.wide) * em);
   return (

@@ -1,6 +1,10 @@
 /**
  * The solutions that an organizer publishes with the final results. Her decision is on the desk. The machine that has
  * the contest's folder copies the editorials and reference solutions into its store, and the others fetch them.
+ *
+ * The *desk* is the private store that the organizer's machines share. A problem's *materials* are its editorial and
+ * reference solutions, and a *program* is a contestant's accepted submission. The *ledger* is the contest's state as
+ * the log gives it. A *standby* is a second machine of the organizer.
  */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
@@ -36,8 +40,9 @@ import {
   type SolutionRequest,
 } from "./solution-exchange.ts";
 
-/** On the desk. A contestant's node has no desk, and notes in its store what it was told. */
+/** The decision's key on the desk. A contestant's node has no desk, and notes the decision in its store instead. */
 const DECISION_KEY = "solutions";
+/** With a problem's id, this is the key of its materials. Alone, it is the key of the noted decision. */
 const STORE_PREFIX = "solutions/";
 const RETRY_MS = 10_000;
 /** The organizer may never publish anything. After this many tries, a node asks only when its owner looks. */
@@ -52,7 +57,9 @@ export interface PublishedSolutionsOptions {
   readonly network: Libp2pNetwork;
   readonly store: Store;
   readonly organizing: Organizing;
+  /** Whether a peer may read the contest. */
   readonly mayRead: (peer: NodeId) => boolean;
+  /** Called when the solutions become readable, and when materials arrive. */
   readonly onChanged: () => void;
 }
 
@@ -66,11 +73,15 @@ export function isListedSolution(ledger: Ledger, submission: LedgerSubmission): 
 
 export class PublishedSolutions {
   readonly #options: PublishedSolutionsOptions;
+  /** The materials in memory, and those that are being loaded, by problem id. */
   readonly #materials = new Map<string, SolutionFiles>();
   readonly #loading = new Map<string, Promise<SolutionFiles | undefined>>();
+  /** True once one of the organizer's machines has confirmed the decision to this node. */
   #wasTold = false;
+  /** True once `onChanged` has reported that the solutions are readable. */
   #wasOpen = false;
   #isOnline = false;
+  /** The run of `collect` that is under way. */
   #collection: Promise<void> | undefined;
   #nextTryMs = 0;
   #tries = 0;
@@ -119,7 +130,7 @@ export class PublishedSolutions {
     return hasFolder;
   }
 
-  /** Call this after every notice. */
+  /** Call this after every event that the node reports. Once the results are final, it fetches in the background. */
   update(): void {
     if (!this.#isOnline || this.#options.machine.participant.live?.ledger.administration.finalized == null) return;
     // Deferred, because the machine is in the middle of a step.
@@ -140,6 +151,7 @@ export class PublishedSolutions {
     const { machine, organizing } = this.#options;
     if (monotonicTime() < this.#nextTryMs || this.#materials.size === machine.manifest()?.problems.length) return false;
     if (organizing.isOrganizer) return this.isOpen;
+    // A contestant's node learns of the decision only by asking, so it tries as soon as the solutions could be open.
     return this.#tries < BACKGROUND_TRIES_MAX && machine.status().registered <= BACKGROUND_NODES_MAX && this.#mayOpen();
   }
 
@@ -193,6 +205,7 @@ export class PublishedSolutions {
     return ledger !== undefined && submission !== undefined && this.isOpen && isListedSolution(ledger, submission);
   }
 
+  /** Answers another node. `of` names a problem or a submission, and an empty list confirms the decision. */
   async #answer({ ask, of }: SolutionRequest, peer: NodeId): Promise<SolutionFiles | undefined> {
     const { organizing, machine, mayRead } = this.#options;
     if (!organizing.isOrganizer || !this.isOpen || !mayRead(peer)) return undefined;
@@ -201,6 +214,7 @@ export class PublishedSolutions {
     return machine.manifest()?.problems.some(({ id }) => id === of) ? await this.#ownMaterials(of) : undefined;
   }
 
+  /** Asks the organizer's machines in turn, and returns the first reply. */
   async #fetch(ask: SolutionRequest["ask"], of: string): Promise<SolutionFiles | undefined> {
     const { network, contest, organizing } = this.#options;
     const connected = new Set(network.peers().flatMap((peer) => (peer.connected ? [peer.id] : [])));
@@ -234,6 +248,7 @@ export class PublishedSolutions {
     return program && sourceFilesOf(program).map(({ filename, source }) => ({ path: filename, bytes: source }));
   }
 
+  /** Stores every problem's materials, from the corrected package if there is one. Returns false without a folder. */
   async #copyFromFolder(): Promise<boolean> {
     const { dataDirectory } = this.#options;
     const source = membershipIn(dataDirectory)?.source;
@@ -258,10 +273,12 @@ export class PublishedSolutions {
   }
 }
 
+/** The files of a package that are meant for those who practise after the end. @throws RangeError if too large */
 async function materialsIn(directory: string, label: string): Promise<SolutionFiles> {
   const { filesFor, scanPackage } = await import("../../../problems/packages/audiences/index.ts");
   const tree = await scanPackage(directory);
   const tooLarge = new RangeError(`the editorial and solutions of problem ${label} exceed 16 MiB or 1,000 files`);
+
   const files: SolutionFiles[number][] = [];
   let total = 0;
   for (const { path, publishedAs = path, bytes: redacted } of await filesFor(tree, { audience: "upsolvers" })) {

@@ -1,4 +1,9 @@
-/** `/dikast/season/1`: a contestant's node has no registry, so it asks the organizers for a club's standings. */
+/**
+ * `/dikast/season/1`: a contestant's node has no registry, so it asks the organizers for a club's standings.
+ *
+ * A *club* is a lasting group of people, a *round* is one of its contests, and a *season* is its standings over those
+ * rounds. The *registry*, on the organizer's machine, stores clubs and their results.
+ */
 import { jsonIn } from "../../../protocol/model/decoding.ts";
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
@@ -10,7 +15,7 @@ import { sendRequest, serveRequests } from "../network/requests.ts";
 import type { TeamStore } from "../roster/index.ts";
 
 const PROTOCOL = { name: "/dikast/season/1", request: codec.hash, requestBytesMax: 128, timeoutMs: 5_000 };
-/** A hundred rows of a thousand rounds. */
+/** This is enough for a hundred rows of a thousand rounds. */
 const JSON_BYTES_MAX = 1024 * 1024;
 const REPLY = { shape: codec.bytes(JSON_BYTES_MAX), bytesMax: JSON_BYTES_MAX + 16 };
 
@@ -18,7 +23,9 @@ export interface SeasonsOptions {
   readonly contest: ContestId;
   readonly machine: NodeMachine;
   readonly host: Libp2pHost;
+  /** Where the registry is, and which club this contest belongs to. */
   readonly link: ClassLink;
+  /** Says which person a team of this contest is. */
   readonly store: TeamStore;
   readonly isOrganizer: () => boolean;
   readonly organizers: () => readonly NodeId[];
@@ -40,14 +47,14 @@ export class Seasons {
     });
   }
 
-  /** Null unless this is an organizer's machine, and the contest is a club's. */
+  /** The standings as a team sees them. Null unless this is an organizer's machine, and the contest is a club's. */
   forTeam(team: NodeId): Season | null {
     const { link, store, isOrganizer } = this.#options;
     if (link.club === undefined || !isOrganizer()) return null;
     return this.#reader.seenBy(link.club, team, store.recordOf(team)?.person);
   }
 
-  /** Also null if no organizer's machine is connected. */
+  /** The standings for this node's own user. Null without a club, or if no organizer's machine is connected. */
   async forOwner(self: NodeId): Promise<Season | null> {
     const { contest, host, isOrganizer, organizers } = this.#options;
     if (isOrganizer()) return this.forTeam(self);

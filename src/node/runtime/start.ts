@@ -3,6 +3,10 @@
  *
  * Every node runs a participant's machine. A sage (an organizer's node) also runs a second one, and `organized` has its
  * keys. A bundle is a problem's encrypted package. A slot judges one submission at a time.
+ *
+ * A *standby* is a second sage, and a *seat* is a sage's authority, which can move to another machine. A *successor* is
+ * a contest or a machine that continues an earlier one. A *juror* judges and does not submit, and an *observer* only
+ * follows the contest. A *language pack* has a language's compiler and library.
  */
 import { randomBytes } from "node:crypto";
 import { mkdir } from "node:fs/promises";
@@ -62,6 +66,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     contest: options.contest,
     sharing: sharingOf(options.contest, options.ports, {
       hasOlderNodes: (): boolean => versionOf(machine.manifest() ?? {}) <= UNNAMED_PROTOCOL_MAX,
+      // The other names under which nodes look for this contest: as a former one's successor, or by its recovery key.
       aliases: (): readonly string[] => {
         const recoveryKey = machine.seats()?.recoveryKey;
         return [
@@ -195,6 +200,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   for (const { key, value } of await section(store, "library/").read({ from: "", to: KEY_END }))
     library.release(key, value);
 
+  // The node itself, and the protocols that it answers.
   const mayRead = (peer: NodeId): boolean => gate.checkReader(peer);
   const node: RunningNode = new RunningNode(
     options,
@@ -243,6 +249,7 @@ function letterBoxOf({ secretKey, organized }: NodeOptions): SealingBox {
   };
 }
 
+/** Stores a peer's addresses, so that the node can dial it after a restart. */
 export async function rememberPeer(store: Store, id: NodeId, addresses: readonly string[]): Promise<void> {
   await section(store, "peers/").write([{ key: id, value: new TextEncoder().encode(JSON.stringify(addresses)) }]);
 }
@@ -251,7 +258,10 @@ async function forgetPeer(store: Store, id: NodeId): Promise<void> {
   await section(store, "peers/").write([{ key: id, value: undefined }]);
 }
 
-/** A fleet's judges return under new keys. A member keeps its key, so it is left out. */
+/**
+ * The judges that are locked out or away. Those of a fleet return under new keys, so their old ones are of no use. A
+ * member of the contest keeps its key, and is left out.
+ */
 function departedJudges({ live }: ParticipantState): readonly NodeId[] {
   if (live === null) return [];
   const { secrecy, maps } = live.ledger;

@@ -1,6 +1,9 @@
 /**
  * Whether a contest has balloons and printing. The answer is on the desk, so the organizer can change it at any time,
  * and contestants' nodes ask her machines through `/dikast/venue/1`.
+ *
+ * The *desk* is the private store that the organizer's machines share. A service's value there is `on` or `off` if she
+ * has switched it herself. Otherwise it follows contest.yaml, and is empty (on) or `OFF_IN_FILE`.
  */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
@@ -19,7 +22,7 @@ export type VenueServices = codec.ShapeOf<typeof servicesShape>;
 const PROTOCOL = { name: "/dikast/venue/1", request: codec.hash, requestBytesMax: 128, timeoutMs: 3_000 };
 /** Unlike the organizer's own `off`, this follows later edits of contest.yaml. */
 const OFF_IN_FILE = "off in contest.yaml";
-/** A node may host guests, who all ask. */
+/** A reply is reused for this long, because a node may serve many browsers that all ask. */
 const FRESH_MS = 15_000;
 
 interface VenueOptions {
@@ -32,7 +35,7 @@ interface VenueOptions {
 
 export class Venue {
   readonly #options: VenueOptions;
-  #asked: { readonly atMs: number; readonly reply: Promise<VenueServices | undefined> } | undefined;
+  #lastRequest: { readonly atMs: number; readonly reply: Promise<VenueServices | undefined> } | undefined;
 
   constructor(options: VenueOptions) {
     this.#options = options;
@@ -41,15 +44,17 @@ export class Venue {
   /** Call this once the desk is loaded. */
   async start(): Promise<void> {
     const { contest, dataDirectory, network, desk } = this.#options;
-    await serveRequests(network.host, PROTOCOL, (wanted) =>
-      wanted === contest ? codec.encode(servicesShape, this.#onDesk()) : undefined,
+    await serveRequests(network.host, PROTOCOL, (requestedContest) =>
+      requestedContest === contest ? codec.encode(servicesShape, this.#onDesk()) : undefined,
     );
+
+    // Copy what contest.yaml says to the desk, unless the organizer has switched the service herself.
     const appearance = await appearanceIn(dataDirectory);
     for (const service of appearance === null ? [] : SERVICES) {
-      const noted = desk.get(VENUE_PREFIX + service)?.value ?? "";
+      const deskValue = desk.get(VENUE_PREFIX + service)?.value ?? "";
       const inFile = appearance?.turnedOff?.includes(service) === true ? OFF_IN_FILE : "";
-      const followsFile = noted === "" || noted === OFF_IN_FILE;
-      if (followsFile && noted !== inFile) await desk.write(VENUE_PREFIX + service, inFile, "");
+      const followsFile = deskValue === "" || deskValue === OFF_IN_FILE;
+      if (followsFile && deskValue !== inFile) await desk.write(VENUE_PREFIX + service, inFile, "");
     }
   }
 
@@ -57,21 +62,22 @@ export class Venue {
   async services(): Promise<VenueServices> {
     const { network, organizers } = this.#options;
     if (organizers().includes(network.id)) return this.#onDesk();
-    if (this.#asked === undefined || monotonicTime() - this.#asked.atMs > FRESH_MS)
-      this.#asked = { atMs: monotonicTime(), reply: this.#ask() };
-    return (await this.#asked.reply) ?? this.#onDesk();
+    if (this.#lastRequest === undefined || monotonicTime() - this.#lastRequest.atMs > FRESH_MS)
+      this.#lastRequest = { atMs: monotonicTime(), reply: this.#ask() };
+    return (await this.#lastRequest.reply) ?? this.#onDesk();
   }
 
   /** What the organizer has switched herself, as opposed to what contest.yaml says. */
   choices(): ReadonlyMap<VenueService, boolean> {
     const choices = new Map<VenueService, boolean>();
     for (const service of SERVICES) {
-      const noted = this.#options.desk.get(VENUE_PREFIX + service)?.value;
-      if (noted === "on" || noted === "off") choices.set(service, noted === "on");
+      const deskValue = this.#options.desk.get(VENUE_PREFIX + service)?.value;
+      if (deskValue === "on" || deskValue === "off") choices.set(service, deskValue === "on");
     }
     return choices;
   }
 
+  /** `by` names the person who switched it. */
   async set(service: VenueService, isOn: boolean, by: string): Promise<void> {
     await this.#options.desk.write(VENUE_PREFIX + service, isOn ? "on" : "off", by);
   }
@@ -84,8 +90,8 @@ export class Venue {
 
   async #ask(): Promise<VenueServices | undefined> {
     const { contest, network, organizers } = this.#options;
-    const all = organizers();
-    const peer = network.peers().find(({ id, connected }) => connected && all.includes(id));
+    const organizerIds = organizers();
+    const peer = network.peers().find(({ id, connected }) => connected && organizerIds.includes(id));
     if (peer === undefined) return undefined;
     const reply = { shape: servicesShape, bytesMax: PROTOCOL.requestBytesMax };
     return await sendRequest(

@@ -1,6 +1,9 @@
 /**
  * Passes a request that the load balancer has brought to the wrong machine on to the guest's home. That machine treats
  * it as if the balancer had chosen it: it applies its own rights and limits, and sees the same client.
+ *
+ * A *guest* is a contestant in a browser. *Partners* are the organizer's machines behind one balancer, and a guest's
+ * *home* is the one that has her session. A *pipe* is a stream between two partners, which carries plain HTTP.
  */
 import type { Agent, IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
 import process from "node:process";
@@ -16,7 +19,7 @@ import { httpError } from "../http/responses.ts";
 
 const http = process.getBuiltinModule("node:http");
 
-/** Has the two ends of the connection on which the request first arrived. It counts only on a pipe. */
+/** This header has both ends of the connection on which the request first arrived. It counts only on a pipe. */
 const ARRIVAL_HEADER = "x-dikast-arrival";
 const arrival = v.object({
   remoteAddress: v.optional(v.string()),
@@ -35,6 +38,7 @@ export class Forwarder {
   constructor(partners: Partners) {
     this.#partners = partners;
     this.#agent = new http.Agent({ keepAlive: true, maxFreeSockets: IDLE_PIPES_MAX });
+    // The agent pools pipes as it would sockets. A request's `host` is the partner's id.
     this.#agent.createConnection = ({ host }, done): undefined => {
       const finish = done as (error: unknown, pipe?: Duplex) => void;
       partners.open(host as NodeId).then((pipe) => finish(null, pipe), finish);
@@ -68,6 +72,7 @@ export class Forwarder {
     this.#agent.destroy();
   }
 
+  /** Returns the partner's response, or undefined if the partner fails or the client has left. */
   async #send(
     partner: NodeId,
     request: IncomingMessage,
@@ -84,18 +89,21 @@ export class Forwarder {
     if (!hasBody) delete headers["content-length"];
 
     const { promise, resolve } = Promise.withResolvers<IncomingMessage | undefined>();
-    const sent = http.request({ agent: this.#agent, host: partner, setHost: false, method, path, headers }, resolve);
-    const cancel = (): void => void sent.destroy();
+    const outgoing = http.request(
+      { agent: this.#agent, host: partner, setHost: false, method, path, headers },
+      resolve,
+    );
+    const cancel = (): void => void outgoing.destroy();
     response.on("close", cancel);
-    sent.on("close", () => response.off("close", cancel));
-    sent.on("error", (error) => {
+    outgoing.on("close", () => response.off("close", cancel));
+    outgoing.on("error", (error) => {
       logRoutine([NETWORK_ERRORS, "Error"], "pass on a guest's request")(error);
       // The rest of the body must be read, or the client would not get the error.
       request.resume();
       resolve(undefined);
     });
-    if (hasBody && body === undefined) request.pipe(sent);
-    else sent.end(body);
+    if (hasBody && body === undefined) request.pipe(outgoing);
+    else outgoing.end(body);
     return await promise;
   }
 }

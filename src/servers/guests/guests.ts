@@ -4,6 +4,9 @@
  *
  * The organizer chooses where guests are: in the room, which is this network, or elsewhere, which needs a public
  * address or a port that the router forwards. The link's keeper asks the router, and tests the link from outside.
+ *
+ * The *service* answers the guests' operations, and a *host* is any node that serves guests. The *entry code* is a
+ * short form of the registration token, for typing. A *club* is a lasting group, and its contests are *rounds*.
  */
 import { createSecureContext } from "node:tls";
 import { delay, setInterval } from "../../../system/clock/index.ts";
@@ -36,6 +39,7 @@ export interface GuestsOptions
   readonly token: string | null;
   /** Stores the switch and the port, so that guests' links survive a restart. */
   readonly directory: string;
+  /** The address and the port to listen on. Each is null unless it was specified. */
   readonly place: GuestsAddress;
   /** True if the command line asks for it. Otherwise the stored switch decides. */
   readonly isAsked: boolean;
@@ -66,16 +70,18 @@ export class Guests extends OrganizerBackend {
   readonly #service: GuestService;
   readonly #servers: GuestServers;
   readonly #keeper: LinkKeeper | undefined;
+  /** The contest's place on a server. Undefined while guests are not served. */
   #attachment: Attachment | undefined;
   #timer: NodeJS.Timeout | undefined;
+  /** Why the server could not start, or null. */
   #fault: string | null = null;
   #saved = NOTHING_SAVED;
-  /** The stored choice, or `--internet`. */
+  /** Whether guests are on other networks, by the stored choice or by `--internet`. */
   #isElsewhere = false;
   /** The contest whose address this one has taken over. Undefined once the organizer has chosen. */
   #previous: SavedGuests | undefined;
   /** The public address that it took over when it was created. */
-  #inherited: string | null = null;
+  #inheritedAddress: string | null = null;
 
   readonly operations: Routes = implement(GUEST_SERVING_OPERATIONS, {
     guests: () => this.#reply(),
@@ -84,22 +90,31 @@ export class Guests extends OrganizerBackend {
       return { type: "link" as const, ...this.link };
     },
     "serve-guests": async (_, request) => {
-      const { isOn, publicAddress: entered, tls: enteredTls, isElsewhere } = this.#likeLastRound(request);
+      // A field that the request leaves out keeps its value. But a new contest that is meant for the room drops the
+      // public address that it has inherited.
+      const {
+        isOn,
+        publicAddress: enteredAddress,
+        tls: enteredTls,
+        isElsewhere,
+      } = this.#withLastRoundDefaults(request);
       const isNew = this.#previous !== undefined;
-      const kept = isNew && isElsewhere === false ? null : this.#saved.publicAddress;
-      const publicAddress = entered === undefined ? kept : readPublicAddress(entered);
-      // A lesson that follows a homework takes after the last lesson, and the other way round.
+      const keptAddress = isNew && isElsewhere === false ? null : this.#saved.publicAddress;
+      const publicAddress = enteredAddress === undefined ? keptAddress : readPublicAddress(enteredAddress);
+      // Take over from the latest contest with the same address: a lesson from a lesson, even after a homework.
       if (isNew) this.#previous = this.#options.earlier?.find((candidate) => candidate.publicAddress === publicAddress);
 
+      // A new certificate needs a restart of the server.
       const tls = enteredTls === undefined ? ((isNew ? this.#previous : this.#saved)?.tls ?? null) : enteredTls;
       if (tls !== null) checkCertificate(tls);
       if (tls?.cert !== this.#saved.tls?.cert) await this.#stopServing();
 
+      // Record the choices. An address that is entered now outranks the current `--guests-url`.
       this.#saved = { ...this.#saved, isOn, isRefused: !isOn, publicAddress, tls };
-      if (entered !== undefined) this.#saved.replacedUrl = this.#options.url ?? "";
+      if (enteredAddress !== undefined) this.#saved.replacedUrl = this.#options.url ?? "";
       if (isElsewhere !== undefined) [this.#saved.isElsewhere, this.#isElsewhere] = [isElsewhere, isElsewhere];
-      const opens = isElsewhere === true || publicAddress !== null;
-      if (opens || isElsewhere === false) this.#saved.isRoomChosen = !opens;
+      const opensToOutside = isElsewhere === true || publicAddress !== null;
+      if (opensToOutside || isElsewhere === false) this.#saved.isRoomChosen = !opensToOutside;
 
       await this.#setServing(isOn);
       // A silent router takes seconds, and meanwhile the link says that it is being tested.
@@ -132,7 +147,7 @@ export class Guests extends OrganizerBackend {
     const { publicAddress = null, tls = null } = template ?? {};
     const inherits = saved.port === 0 && !saved.isRoomChosen;
     guests.#saved = inherits ? { ...saved, publicAddress, tls } : saved;
-    if (inherits) guests.#inherited = publicAddress;
+    if (inherits) guests.#inheritedAddress = publicAddress;
 
     if (options.isReadOnly === true) return guests;
     guests.#isElsewhere = !saved.isRoomChosen && (saved.isElsewhere || options.linked?.settings.internet === "on");
@@ -151,16 +166,19 @@ export class Guests extends OrganizerBackend {
     );
   }
 
+  /** The link that the organizer hands out, with what is known about whether it works. */
   get link(): LinkView {
     this.#refresh();
     const { place, token } = this.#options;
     const [address] = this.#service.addresses;
+    // `target` is where a tunnel or a proxy on this machine has to point.
     const host = place.address === null || ["0.0.0.0", "::"].includes(place.address) ? "127.0.0.1" : place.address;
     const target = `${this.#scheme}://${host.includes(":") ? `[${host}]` : host}:${this.#saved.port}`;
 
+    // The page tells the organizer if the link uses an earlier contest's address.
     const isInherited =
-      this.#inherited !== null &&
-      this.#inherited === this.#saved.publicAddress &&
+      this.#inheritedAddress !== null &&
+      this.#inheritedAddress === this.#saved.publicAddress &&
       this.#namedAddress !== this.#options.url;
     const view = {
       isElsewhere: this.#isElsewhere,
@@ -173,8 +191,15 @@ export class Guests extends OrganizerBackend {
 
     if (address === undefined) return { ...view, link: { state: "off" } };
     const url = contestLink(address, this.#service.contest, token);
-    const plain = { state: "ready", url, address, route: "network", proof: "untested", takesNodes: true } as const;
-    return { ...view, link: this.#keeper?.link(address, this.#service.others()) ?? plain };
+    const untestedLink = {
+      state: "ready",
+      url,
+      address,
+      route: "network",
+      proof: "untested",
+      takesNodes: true,
+    } as const;
+    return { ...view, link: this.#keeper?.link(address, this.#service.others()) ?? untestedLink };
   }
 
   /** Undefined while the server is off. */
@@ -203,7 +228,7 @@ export class Guests extends OrganizerBackend {
   }
 
   /** In a club's new round, a request that chooses nothing repeats the last round's choice. */
-  #likeLastRound<Request extends { readonly publicAddress?: unknown; readonly isElsewhere?: unknown }>(
+  #withLastRoundDefaults<Request extends { readonly publicAddress?: unknown; readonly isElsewhere?: unknown }>(
     request: Request,
   ): Request {
     const { lastRound, staysInRoom } = this.#options;
@@ -230,7 +255,7 @@ export class Guests extends OrganizerBackend {
   /** The address that the organizer has named last, in the page or on the command line. */
   get #namedAddress(): string | undefined {
     const url = this.#url;
-    return url === undefined || url === this.#saved.replacedUrl ? (this.#givenOrigin() ?? url) : url;
+    return url === undefined || url === this.#saved.replacedUrl ? (this.#enteredOrigin() ?? url) : url;
   }
 
   /** Whether the organizer has opened this very contest to other networks, or has named its proxy. */
@@ -301,10 +326,14 @@ export class Guests extends OrganizerBackend {
 
     // A proxy forwards to one port, so there is no falling back to another.
     const port = place.port ?? (url === undefined ? null : GUESTS_PORT);
+
+    // Otherwise try the contest's own last port, a server that is running already, the earlier contest's port, the
+    // default, and at last any free port (0).
     const preferredPorts = [this.#saved.port, "shared" as const, this.#previous?.port ?? 0].filter(
       (candidate) => candidate !== 0,
     );
     const ports = [...preferredPorts, GUESTS_PORT, 0];
+
     const listening = {
       address: place.address ?? undefined,
       client,
@@ -319,7 +348,7 @@ export class Guests extends OrganizerBackend {
       {
         service: this.#service,
         token,
-        publicOrigin: () => this.#givenOrigin(),
+        publicOrigin: () => this.#enteredOrigin(),
         link: this.#keeper,
         reach,
         formerPort: this.#saved.port,
@@ -337,7 +366,8 @@ export class Guests extends OrganizerBackend {
     await saveGuests(this.#options.directory, { ...this.#saved, isPublic: this.#isPublic });
   }
 
-  #givenOrigin(): string | undefined {
+  /** The origin of the public address from the organizer's page, if there is one. */
+  #enteredOrigin(): string | undefined {
     const { publicAddress, port } = this.#saved;
     return publicAddress === null ? undefined : publicOriginOf(publicAddress, port, this.#tls !== undefined);
   }
@@ -347,9 +377,9 @@ export class Guests extends OrganizerBackend {
     if (this.#attachment === undefined) return;
     const { place } = this.#options;
     const url = this.#url;
-    const own = url === undefined ? addressesOf(place.address, this.#attachment.port, this.#tls?.cert) : [url];
-    const best = this.#namedAddress ?? this.#keeper?.publicAddress ?? [];
-    const addresses = [...new Set([best, own].flat())].slice(0, PAGES_MAX);
+    const ownAddresses = url === undefined ? addressesOf(place.address, this.#attachment.port, this.#tls?.cert) : [url];
+    const bestAddress = this.#namedAddress ?? this.#keeper?.publicAddress ?? [];
+    const addresses = [...new Set([bestAddress, ownAddresses].flat())].slice(0, PAGES_MAX);
     if (addresses.join() !== this.#service.addresses.join()) this.#service.open(addresses, this.#namedAddress);
   }
 

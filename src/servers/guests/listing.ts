@@ -1,6 +1,10 @@
 /**
  * `POST /guest/contests`: the list for the guests' home page. In the room it has every contest at this address. From
  * outside, a contest for members is in it only if the request has its id, its entry code or one of its logins.
+ *
+ * "In the room" means from the server's own network. The *entry code* is a short form of the registration *token*. A
+ * request's `known` has the ids of the contests that its browser has been in. A contest is *open* while its node runs
+ * here, and *closed* if it is finished and only stored.
  */
 import { currentTime } from "../../../system/clock/index.ts";
 import type { ContestList, ListedContest, ListRequest } from "../../api/operations/contest-list.ts";
@@ -10,11 +14,11 @@ import type { ReachedContests, ServedContest } from "./contests.ts";
 /** A closed contest must be opened to check a login, so only the latest few are tried. */
 const CLOSED_TRIED_MAX = 3;
 
-/** A page knows its own contest. Pages of 0.10.0 do not say so, but their browser sends their address. */
+/** Adds the page's own contest to `known`. Pages of 0.10.0 leave it out, but their referrer has its path, `/c/ID`. */
 export function withOwnContest(request: ListRequest, referrer = ""): ListRequest {
   const path = URL.parse(referrer)?.pathname ?? "";
-  const [place] = splitPath(path.slice(Math.max(0, path.indexOf("/c/"))));
-  return place.startsWith("/c/") ? { ...request, known: [...request.known, place.slice(3)] } : request;
+  const [base] = splitPath(path.slice(Math.max(0, path.indexOf("/c/"))));
+  return base.startsWith("/c/") ? { ...request, known: [...request.known, base.slice(3)] } : request;
 }
 
 /** `address` is the client's. @throws ApiError if it has sent too many wrong codes */
@@ -25,13 +29,16 @@ export async function listContests(
 ): Promise<ContestList> {
   if (!contests.isFromOutside) return { type: "contests", contests: await rowsOf(contests, () => true) };
 
-  const paths = new Set(known.map(contestPath));
-  const isKnown = (contest: string): boolean => paths.has(contestPath(contest));
+  const knownPaths = new Set(known.map(contestPath));
+  const isKnown = (contest: string): boolean => knownPaths.has(contestPath(contest));
+
+  // The contests in which the request's code or login works.
   const found = [
     ...(code === undefined ? [] : findByCode(contests.open, code, address)),
     ...(login === undefined ? [] : await findByLogin(contests, login, isKnown)),
   ].map(({ service }) => service.contest);
 
+  // Also list those that outsiders may see, and those that have replaced a contest that the browser knows.
   const rows = await rowsOf(contests, (contest, served) => {
     if (isKnown(contest) || found.includes(contest)) return true;
     return served !== undefined && (contests.isShown(served) || [...served.replaced.keys()].some(isKnown));
@@ -41,17 +48,20 @@ export async function listContests(
 
 function findByCode(open: readonly ServedContest[], code: string, address: string): readonly ServedContest[] {
   // A token cannot be guessed, so it works past the limits on wrong codes too.
-  const linked = open.filter(({ service }) => service.acceptsToken?.(code));
-  if (linked.length > 0) return linked;
+  const withToken = open.filter(({ service }) => service.acceptsToken?.(code));
+  if (withToken.length > 0) return withToken;
 
-  // A code that is right for one contest is no guess at the others.
+  // A code counts as a wrong guess only if no contest accepts it.
   const nowMs = currentTime();
   const found = open.filter(({ codes }) => codes.accepts(code, address, nowMs));
   if (found.length === 0) for (const { codes } of open) codes.noteWrong(address, nowMs);
   return found;
 }
 
-/** The caller can try the login itself in the contests that it knows, and a second try would be a second guess. */
+/**
+ * The contests that accept the encrypted login. Those that the caller knows are skipped: it can try the login there
+ * itself, and a second try would count as a second guess.
+ */
 async function findByLogin(
   contests: ReachedContests,
   login: Uint8Array,
@@ -65,7 +75,7 @@ async function findByLogin(
   for (const served of contests.open) await tryAt(served);
   if (found.length > 0) return found;
 
-  // Those that were opened earlier count too, or each wrong login would open the next few.
+  // Then try closed contests. Finished ones that are open already count too, or each wrong login would open more.
   const finished = contests.open.filter(({ service }) => service.describe?.().stage === "finished");
   const latest = (await contests.closed()).slice(0, Math.max(0, CLOSED_TRIED_MAX - finished.length));
   for (const { contest } of latest) if (!isKnown(contest)) await tryAt(await contests.at(contestPath(contest)));

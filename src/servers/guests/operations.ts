@@ -1,4 +1,11 @@
-/** Answers what a page sends to `/guest/`: operations, its event stream, and the requests that keep that going. */
+/**
+ * Answers what a page sends to `/guest/`: operations, its event stream, and the requests that keep that going.
+ *
+ * The pages are those of *guests*, the contestants in a browser. `admission` applies the rate limits. A *line* is the
+ * uplink or the local network, on which replies wait in *lanes* by priority. `turns` lets only a few requests run in
+ * each turn of the event loop. *Partners* are the machines behind one load balancer, and a session's *home* is the one
+ * that issued it. A contest's `link` lets nodes join here.
+ */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { currentTime } from "../../../system/clock/index.ts";
 import { toBase64 } from "../../../protocol/model/base64.ts";
@@ -25,7 +32,7 @@ import type { Streams, Subscriber } from "./streams.ts";
 import type { Turns } from "./turns.ts";
 
 const SMALL_BYTES_MAX = 64 * 1024;
-/** For the requests that only keep a stream going. */
+/** The limit for the requests that only keep a stream going. */
 const TINY_BYTES_MAX = 200;
 const REPLY_KEEPALIVE_MS = 4_000;
 /** A sleeping phone reads nothing, so it is disconnected early. The keepalive lets pages notice a failed host. */
@@ -53,6 +60,7 @@ export class Operations {
   readonly #streams: Streams;
   readonly #turns: Turns;
   readonly #polls: Polls;
+  /** The bytes that are reserved for the bodies of all requests under way. */
   #bodyBytes = 0;
 
   constructor({ limits, admission, proxies, lines, streams, turns }: OperationParts) {
@@ -65,6 +73,7 @@ export class Operations {
     this.#polls = new Polls(streams, limits);
   }
 
+  /** Answers `POST /guest/contests`. Only wrong logins count against the limit of the client's address. */
   async list(
     contests: ReachedContests,
     { address }: Caller,
@@ -80,7 +89,10 @@ export class Operations {
     sendJson(response, 200, list);
   }
 
-  /** A node verifies its link against the old manifest, and then asks that contest's sage for the successor. */
+  /**
+   * Answers a node whose link is for a contest that has been replaced. The node verifies its link against the old
+   * contest's signed rules (the manifest), and then asks the organizer's node for the successor.
+   */
   answerOldLink(
     { contests, path }: Target,
     operation: string,
@@ -94,6 +106,7 @@ export class Operations {
     sendJson(response, 200, served.link.card(lastForwardedFor(request)));
   }
 
+  /** Answers one operation of an open contest. @throws ApiError */
   async answer(
     served: ServedContest,
     operation: string,
@@ -106,6 +119,8 @@ export class Operations {
     if (method === "OPTIONS") return void response.writeHead(204, { ...pageHeaders(), ...PREFLIGHT }).end();
     const { address, session } = caller;
     if (session !== null) this.#admission.limitOwn("ofGuest", session);
+
+    // The event stream, and the requests that the contest's service does not answer.
     const subscriber = { ...caller, service, request };
     if (method === "GET" && operation === "events") return this.#stream(subscriber, response);
     if (method !== "POST") throw methodNotAllowed("POST");
@@ -114,28 +129,34 @@ export class Operations {
       return this.#polls.answer(subscriber, parseJson(await readBody(request, TINY_BYTES_MAX)), response);
     if (operation === "host-card" && link !== undefined)
       return sendJson(response, 200, link.card(lastForwardedFor(request)));
+
     if (operation === "invitation") link?.noteVisitor(this.#proxies.clientOf(request), request.headers.host);
+
+    // The rate limits. `present` and `deliver` carry a guest's signed messages, such as submissions.
     const lane = laneOfOperation(operation);
     this.#lines.assign(response, service, lane);
     if (operation === "register") this.#admission.limitAddress("registrationsOfAddress", address);
     if (operation === "login" || operation === "account") this.#admission.limitAddress("loginsOfAddress", address);
     const isMessage = operation === "present" || operation === "deliver";
-    // No guest may be late because of the others.
+    // In a guest's last minute, her messages skip the shared limits and the queue, so others cannot make her late.
     const isUrgent = isMessage && service.isLastMinute?.(session) === true;
     if (isMessage) {
       if (!isUrgent) this.#admission.admitMessage(caller);
       this.#admission.limitOwn("messagesOfGuest", session ?? address);
     }
+
+    // The size limit. A submission of answer files may be larger than a program.
     const largeMax = isMessage && service.takesAnswers === true ? ANSWERS_REQUEST_BYTES_MAX : REQUEST_BYTES_MAX;
     const bytesMax = isLargeOperation(operation) ? largeMax : SMALL_BYTES_MAX;
     this.#reserve(Math.min(Number(request.headers["content-length"] ?? bytesMax) || 0, bytesMax), address, response);
 
+    // A request to enter has no session yet, so its body says which partner it is meant for.
     const entry = operation === "enter" ? await readBody(request, bytesMax) : undefined;
     const home = entry && !caller.isForwarded ? homeOfEntry(service, entry) : undefined;
     if (home !== undefined) return await served.forwarder?.forward(home, request, response, entry);
     if (operation === "enter") this.#admission.limitAddress("entriesOfAddress", address);
 
-    // The other lanes have large replies, which must wait for the line.
+    // Only an urgent reply is kept alive while it is computed. The other lanes' replies must wait for the line.
     const isKeptAlive = lane === "urgent" && request.url?.endsWith("&keepalive") === true;
     await answerOperation(
       async (body, hooks) => {
@@ -154,11 +175,13 @@ export class Operations {
     );
   }
 
+  /** A session that turns out to be a team's counts against the team, and not against its address. */
   #onEntered(service: ContestService, address: string, reply: unknown): void {
     const team = service.teamOf?.((reply as { readonly session: string }).session);
     if (team !== undefined) this.#admission.refundEntry(address, team);
   }
 
+  /** A page confirms a probe from its stream, which measures the line. A partner's probe is passed on to it. */
   async #echo(
     { service, forwarder }: ServedContest,
     { isForwarded }: Visitor,
@@ -186,6 +209,7 @@ export class Operations {
     response.on("close", this.#streams.open(subscriber, outlet));
   }
 
+  /** Reserves memory for a request's body until its response closes. @throws ApiError if too little is left */
   #reserve(bytes: number, address: string, response: ServerResponse): void {
     if (this.#bodyBytes + bytes > this.#limits.bodyBytes) {
       const limit = `${this.#limits.bodyBytes / 2 ** 20} MiB of uploads at a time`;
@@ -204,6 +228,7 @@ function homeOfEntry({ partners }: ContestService, body: Buffer): NodeId | undef
   return partners?.list().find((partner) => partner === host);
 }
 
+/** The client's address according to the nearest proxy, or null. */
 function lastForwardedFor({ headers }: IncomingMessage): string | null {
   return headers["x-forwarded-for"]?.toString().split(",").at(-1)?.trim() ?? null;
 }

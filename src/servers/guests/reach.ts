@@ -1,6 +1,9 @@
 /**
  * How far each contest on a shared port reaches. A tunnel, a proxy or a forwarded port leads to the whole server, but
  * opens only the contests whose organizer has asked for it.
+ *
+ * The *room* is the server's own network. An address's *scope* is `local` (this machine), `private` or `public`, and
+ * `clientOf` reduces an IPv6 address to its network.
  */
 import { isIP } from "node:net";
 import { hasProxyHeader } from "../../../system/platform/index.ts";
@@ -26,15 +29,22 @@ export interface ArrivingRequest extends ProxiedRequest {
 export class Arrival {
   /** True if it has come straight from this machine or its network. */
   readonly isFromRoom: boolean;
+  /** The two ends of the connection. The peer is the client or the nearest proxy. */
   readonly #peer: string;
   readonly #ownAddress: string;
   readonly #ownPort: string;
+  /** The Host header, which has the name or address that the client asked for. */
   readonly #host: URL | null;
+  /** True if it has passed a tunnel or a reverse proxy. The room's own web proxy does not count. */
   readonly #isProxied: boolean;
-  readonly #usesGivenAddress: boolean;
+  /** True if it has come through an address that an organizer has entered, for any contest. */
+  readonly #usesEnteredAddress: boolean;
 
-  /** `given` are the addresses that organizers have entered for the server's contests. */
-  constructor({ socket, headers }: ArrivingRequest, given: readonly string[], hasNoProxy = false) {
+  /**
+   * `enteredAddresses` are those that organizers have entered for the server's contests. `hasNoProxy` is true if the
+   * operator has declared that the server has no reverse proxy.
+   */
+  constructor({ socket, headers }: ArrivingRequest, enteredAddresses: readonly string[], hasNoProxy = false) {
     this.#peer = plainAddress(socket.remoteAddress ?? "");
     this.#ownAddress = plainAddress(socket.localAddress ?? "");
     this.#ownPort = String(socket.localPort);
@@ -44,17 +54,18 @@ export class Arrival {
     const forwardedFor = plainAddress(String(headers["x-forwarded-for"]).split(",").at(-1)?.trim() ?? "");
     const isRoomsProxy = hasNoProxy || (isIP(forwardedFor) !== 0 && scopeOf(forwardedFor) === "private");
     this.#isProxied = hasProxyHeader(headers) && (scopeOf(this.#peer) === "local" || !isRoomsProxy);
-    this.#usesGivenAddress = given.some((address) => this.#leadsThrough(address));
+    this.#usesEnteredAddress = enteredAddresses.some((address) => this.#leadsThrough(address));
 
     // With IPv6, the machines in a room have public addresses of one network.
     const isNeighbour = scopeOf(this.#peer) !== "public" || clientOf(this.#peer) === clientOf(this.#ownAddress);
-    this.isFromRoom = isNeighbour && !this.#isProxied && !this.#usesGivenAddress && !this.#asksForRouter();
+    this.isFromRoom = isNeighbour && !this.#isProxied && !this.#usesEnteredAddress && !this.#asksForRouter();
   }
 
+  /** Whether this request may see a contest with that reach. */
   reaches({ isPublic, addresses }: Reach): boolean {
     if (this.isFromRoom) return true;
     // Another contest's tunnel is no way in, even to a contest that has one of its own.
-    if (isPublic) return !this.#usesGivenAddress || addresses.some((address) => this.#leadsThrough(address));
+    if (isPublic) return !this.#usesEnteredAddress || addresses.some((address) => this.#leadsThrough(address));
     return this.#isStraightTo(addresses);
   }
 
@@ -68,12 +79,16 @@ export class Arrival {
     return isNamed && scopeOf(this.#peer) === "private";
   }
 
-  /** A router or a container's port mapping may put its own address in place of the client's. */
+  /**
+   * Whether the client asked for a public IP address that is not this machine's, and so came through a router. The peer
+   * alone does not show that: a router or a container's port mapping may put its own address in the client's place.
+   */
   #asksForRouter(): boolean {
     const name = nameOf(this.#host);
     return isIP(name) !== 0 && scopeOf(name) === "public" && name !== this.#ownAddress;
   }
 
+  /** Whether the request was made to this URL, and not straight to the server. */
   #leadsThrough(address: string): boolean {
     const url = new URL(address);
     if (nameOf(url) !== nameOf(this.#host)) return false;
@@ -83,6 +98,7 @@ export class Arrival {
   }
 }
 
+/** The host name, without the brackets of an IPv6 address. */
 function nameOf(url: URL | null): string {
   return url?.hostname.replace(/^\[|\]$/g, "") ?? "";
 }

@@ -1,4 +1,11 @@
-/** Answers what a browser fetches without a session: the page, its assets, and a contest's files. */
+/**
+ * Answers what a browser fetches without a session: the page, its assets, and a contest's files.
+ *
+ * In a request's `Target`, `base` is the prefix of the home page or of a contest, and `pathname` is the rest. `path` is
+ * the usual prefix of the contest that it names, and `served` is that contest if it is open here. A *sealed* file is an
+ * encrypted statement, so any cache may keep it. `lines` queues the responses by priority, so that they do not fill the
+ * network.
+ */
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { logFailure } from "../../../system/errors/index.ts";
@@ -57,7 +64,7 @@ export class Reads {
     this.#isSecure = hasTls || url?.origin.startsWith("https:") === true;
   }
 
-  /** Sixty guests should not have to wait for the build. */
+  /** Builds the page ahead of time, so that the first visitors do not wait for it. */
   async buildPage(): Promise<void> {
     await this.#assets.files().catch(logFailure("build the guests' page"));
   }
@@ -67,12 +74,13 @@ export class Reads {
     if (!isRead && readRouteOf(target.pathname) !== "/unsubscribe/") throw methodNotAllowed("GET, HEAD");
     const { base, served, contests } = target;
     // A page that was opened at the bare address belongs to the contest that is current, or was there first.
-    const owner = served ?? (base === "" ? (contests.current() ?? contests.open[0]) : undefined);
+    const contest = served ?? (base === "" ? (contests.current() ?? contests.open[0]) : undefined);
     try {
-      await this.#send(target, owner?.service, visitor, request, response);
+      await this.#send(target, contest?.service, visitor, request, response);
     } catch (error) {
+      // Behind a load balancer, another of the contest's machines may have the file.
       const mayBeElsewhere = isMissing(error) && !visitor.isForwarded && readRouteOf(target.pathname) !== undefined;
-      if (!mayBeElsewhere || (await owner?.forwarder?.forwardToAny(request, response)) !== true) throw error;
+      if (!mayBeElsewhere || (await contest?.forwarder?.forwardToAny(request, response)) !== true) throw error;
     }
   }
 
@@ -123,13 +131,16 @@ export class Reads {
   async #sendPage({ base, pathname, path, served, contests }: Target, response: ServerResponse): Promise<void> {
     const prefix = this.#prefix;
     const successor = served === undefined ? contests.successorOf(path)?.served : undefined;
+    // An invitation link has more of the id's digits than the contest's usual path.
     const isLink = base.length > path.length && served !== undefined;
+    // Redirect such a link, a replaced contest's path, and the bare address unless its contest is served right there.
     if (isLink || successor !== undefined || (base === "" && (served === undefined || served !== contests.front()))) {
       // Browsers carry the fragment, with its token or login, over to the new address.
-      const place = successor ? contestPath(successor.service.contest) : served === undefined ? HOME_PATH : path;
-      const location = prefix + place + pathname;
+      const destination = successor ? contestPath(successor.service.contest) : served === undefined ? HOME_PATH : path;
+      const location = prefix + destination + pathname;
       return void response.writeHead(302, { ...pageHeaders(), "cache-control": "no-store", location }).end();
     }
+
     if (served === undefined && base !== HOME_PATH) throw notOnline();
     const nonce = randomBytes(16).toString("base64url");
     const html = pageHtml(

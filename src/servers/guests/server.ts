@@ -16,6 +16,9 @@
  * Behind a load balancer, `forwarding.ts` brings a request to the machine that has its session.
  * Those machines are partners, the one with the session is its home, and a pipe is the stream between two of them.
  * A request names its contest with a path such as `/c/5f0c19a2e7b4`, or with `?contest=ID`.
+ *
+ * `Admission` applies the rate limits, `Lines` queues responses by priority, and `Turns` spreads requests over turns of
+ * the event loop. A contest's `link` lets nodes join here, and a *standby* is a second machine of its organizer.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
@@ -63,6 +66,7 @@ export interface GuestServerOptions extends Pick<HttpServerOptions, "port" | "tl
   readonly client: Pick<Client, "files">;
   /** The first contest's service, under the option's released name. {@link GuestServer.add} adds more. */
   readonly desk?: ContestService;
+  /** The finished contests that are stored, and can be opened on request. */
   readonly closed?: ClosedContests | undefined;
   readonly limits?: Partial<GuestLimits>;
   /** The folder with the downloads that guests are offered. */
@@ -84,6 +88,7 @@ export class GuestServer {
   readonly #reads: Reads;
   readonly #operations: Operations;
   readonly #contests = new Set<ServedContest>();
+  /** The contest and the partner of each incoming pipe. */
   readonly #pipes = new WeakMap<Duplex, { readonly service: ContestService; readonly peer: NodeId }>();
   readonly #url: PublicUrl | undefined;
   readonly #proxies: TrustedProxies;
@@ -180,7 +185,7 @@ export class GuestServer {
     await this.#reads.buildPage();
   }
 
-  /** Serves a request that came over a channel. */
+  /** Serves a connection that did not come in through this server's port. */
   accept(connection: Parameters<HttpServer["accept"]>[0]): void {
     this.#http.accept(connection);
   }
@@ -210,6 +215,8 @@ export class GuestServer {
     this.#admission.admitRequest(visitor, this.#streams.countAt(visitor.address));
     // With TLS, the browser has already checked the name against the certificate.
     if (this.#options.tls === undefined) this.#checkHost(request);
+
+    // Find the contest. Everything outside `/guest/` is a read.
     const served = await contests.at(path);
     if (served === undefined && contests.isFromOutside) this.#noteOutOfReach(contests, path);
     const target = { base, pathname, path, served, contests };
@@ -218,6 +225,7 @@ export class GuestServer {
 
     this.#allowOrigin(served, contestId, request, response);
     if (operation === "contests") return await this.#operations.list(contests, visitor, request, response);
+    // A link's long path that leads to no open contest may be that of a replaced one.
     if (served === undefined && base.length > path.length)
       return this.#operations.answerOldLink(target, operation, request, response);
     if (served === undefined) throw notOnline();
@@ -239,13 +247,14 @@ export class GuestServer {
     return home !== undefined;
   }
 
-  /** A pipe stays open, so it may outlast its machine's right. @throws ApiError */
+  /** Checks each request on a pipe, because the partner may have lost its trust since it opened. @throws ApiError */
   #admitForwarded(request: IncomingMessage): void {
     const pipe = this.#pipes.get(request.socket);
     if (pipe?.service.partners?.isTrusted(pipe.peer) !== true) throw notOnline();
     restoreArrival(request);
   }
 
+  /** The contests that a request may see, given the way by which it came. */
   #reachedBy(request: IncomingMessage): ReachedContests {
     const { url, closed, trustedProxies } = this.#options;
     const givenAddresses = [url ?? [], this.#publicOrigins()].flat();
@@ -260,7 +269,7 @@ export class GuestServer {
     );
   }
 
-  /** The visitor is told nothing, but the organizer may have forgotten to open her contest. */
+  /** Warns the organizer that an outsider asked for her contest, which she may have forgotten to open. */
   #noteOutOfReach({ open }: ReachedContests, path: string): void {
     for (const served of this.#contests) {
       const isAddressed = path === "" ? open.length === 0 : path === contestPath(served.service.contest);
@@ -280,6 +289,7 @@ export class GuestServer {
     });
   }
 
+  /** Passes a node's WebSocket to its contest. */
   #takeNode(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     const served = this.#joinedBy(request);
     socket.on("error", () => socket.destroy());
@@ -294,6 +304,7 @@ export class GuestServer {
       .catch(logFailure("accept a node through the link"));
   }
 
+  /** The team whose session the request has, in any contest. */
   #teamOf({ headers }: IncomingMessage): string | undefined {
     const session = headers[OWN_HEADER];
     if (typeof session !== "string") return undefined;
@@ -314,13 +325,13 @@ export class GuestServer {
   /** A request for an HTTPS address that arrives as plain HTTP has passed a proxy, even if no header says so. */
   #wasDecrypted({ headers: { host, origin } }: IncomingMessage): boolean {
     if (this.#options.tls !== undefined) return false;
-    const secure = [this.#url?.origin ?? "", ...this.#publicOrigins()].filter((address) =>
+    const httpsOrigins = [this.#url?.origin ?? "", ...this.#publicOrigins()].filter((address) =>
       address.startsWith("https:"),
     );
-    return secure.some((address) => address === origin || new PublicUrl(address).isHost(host));
+    return httpsOrigins.some((address) => address === origin || new PublicUrl(address).isHost(host));
   }
 
-  /** Stops DNS rebinding. */
+  /** Refuses unknown host names, so that another site cannot point its own name here (DNS rebinding). */
   #checkHost({ headers: { host } }: IncomingMessage): void {
     if (isKnownHost(host, "network") || this.#url?.isHost(host) === true) return;
     if (this.#publicOrigins().some((origin) => new PublicUrl(origin).isHost(host))) return;

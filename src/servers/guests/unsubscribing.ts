@@ -1,4 +1,8 @@
-/** The page behind the link in an announcement. Its button and a mail program's (RFC 8058) both POST to it. */
+/**
+ * The page behind the link in an announcement. Its button and a mail program's (RFC 8058) both POST to it.
+ *
+ * An announcement is a mail to the contestants, and `token` identifies its recipient. A GET only shows the button.
+ */
 import { randomBytes } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { escapeHtml } from "../../../protocol/model/index.ts";

@@ -9,7 +9,8 @@
  * - `GET /manual/…` serves the manual.
  * - `GET /assets/…` serves the built client. Any other `GET` serves the page, which has routes of its own.
  *
- * A visitor is the owner or a helper, each with a token. A backend answers the operations of one contest for her.
+ * A visitor is the node's owner or a helper (a person who assists her), each with a token. A backend answers the
+ * operations of one contest for her. The token is in a cookie, and the page's key is derived from it.
  * With a `site`, all of these also exist below `/home` and below each contest's path, such as `/c/5f0c19a2e7b4`.
  */
 import { randomBytes } from "node:crypto";
@@ -94,8 +95,10 @@ export class PageServer {
       limits: { ...LIMITS, ...options.limits },
       sendError: sendErrorOrPage,
       handle: async (url, request, response) => {
+        // Refuse a tunnel that was not configured, and a host name that is not this server's.
         if (options.origin === undefined && isTunnelled(request)) throw privatePage();
         if (!this.#isPublic(request)) checkHost(request, options.place);
+
         const [base, pathname] = options.site === undefined ? ["", url.pathname] : splitPath(url.pathname);
         const target = { base, pathname, query: url.searchParams };
         if (request.method === "POST") await this.#answerPost(target, request, response);
@@ -161,6 +164,7 @@ export class PageServer {
     const [, operation] = /^\/node\/([a-z-]{1,40})$/.exec(pathname) ?? [];
     if (operation === undefined) throw notFound();
 
+    // The server answers these two operations itself, and the backend all others.
     if (operation === "sign-out")
       return sendJson(
         response,
@@ -214,19 +218,20 @@ export class PageServer {
     response: ServerResponse,
   ): Promise<void> {
     const [tokenInUrl, invite] = [query.get("token"), query.get("invite")];
-    const invited = tokenInUrl === null ? undefined : this.#visitors().find(({ token }) => isEqual(tokenInUrl, token));
+    const tokenHolder =
+      tokenInUrl === null ? undefined : this.#visitors().find(({ token }) => isEqual(tokenInUrl, token));
     const redirectHeaders = { ...pageHeaders(), "cache-control": "no-store" };
     const frontBase = base === "" ? this.#options.site?.frontBase() : undefined;
 
     // A link with a token sets the cookie, and redirects so that the token leaves the address bar.
-    if (invited !== undefined) {
+    if (tokenHolder !== undefined) {
       const search = invite === null ? "" : `?invite=${encodeURIComponent(invite)}`;
-      const fragment = invited.hasFragment ? "" : `#key=${pageKeyOf(invited.token)}`;
+      const fragment = tokenHolder.hasFragment ? "" : `#key=${pageKeyOf(tokenHolder.token)}`;
       // The demo links to the form for a new contest. Another origin may open only the root, so the page goes there.
       const start = query.get("view") === "make" ? `${HOME_PATH}/?view=make` : `${frontBase ?? base}/${search}`;
       const location = `${start}${fragment}`;
       const isSecure = this.#isPublic(request) && this.#options.origin?.startsWith("https:") === true;
-      const cookie = cookieOf(this.#cookiePort(request), invited.token) + (isSecure ? "; Secure" : "");
+      const cookie = cookieOf(this.#cookiePort(request), tokenHolder.token) + (isSecure ? "; Secure" : "");
       response.writeHead(303, { ...redirectHeaders, location, "set-cookie": cookie }).end();
       return;
     }
@@ -235,6 +240,7 @@ export class PageServer {
     if (visitor === undefined) return sendErrorPage(response, unknownBrowser(403));
     if (frontBase !== undefined)
       return void response.writeHead(302, { ...redirectHeaders, location: frontBase + pathname }).end();
+    // This throws if the path names no contest.
     await this.#backendOf(visitor, base, true);
 
     const nonce = randomBytes(16).toString("base64url");
@@ -242,6 +248,7 @@ export class PageServer {
     send(response, 200, HTML_TYPE, html, pageHeaders(nonce));
   }
 
+  /** The owner's backend depends on the contest in the path. A helper has only her own. @throws ApiError */
   async #backendOf(visitor: Visitor, base: string, isNavigation = false): Promise<PageBackend> {
     const { site, access } = this.#options;
     if (site === undefined || visitor.token !== access.token) return visitor.backend;
@@ -250,6 +257,7 @@ export class PageServer {
     throw new ApiError("DIKAST_NO_CONTEST", "this data directory has no such contest", { status: 404 });
   }
 
+  /** Whether the request was made to the configured `origin`. */
   #isPublic({ headers }: IncomingMessage): boolean {
     const { origin } = this.#options;
     return origin !== undefined && new PublicUrl(origin).isHost(headers.host);
@@ -272,6 +280,7 @@ export class PageServer {
   }
 }
 
+/** With port 0, it tries the last run's port first, so that bookmarks keep working, and then any free one. */
 export async function servePage(options: PageServerOptions): Promise<PageServer> {
   const { access, port } = options;
   const onKnownPort = new PageServer({ ...options, port: port === 0 ? access.port : port });

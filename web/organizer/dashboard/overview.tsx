@@ -2,6 +2,9 @@
  * The dashboard's first tab: pending requests and warnings, and below them the state of the contest or of the class.
  * `life` has the contest's timeline, and is null before the start. `nodes` are the machines that run dikast, and guests
  * are the contestants in browsers.
+ *
+ * A *sage* is an organizer's node, and a *standby* is a second one that can take over. A *cluster* is a group of
+ * judges. *Confirmations* are second judgings of verdicts by the organizer's machines, which may correct them.
  */
 import type { ComponentChildren } from "preact";
 import { connectionTexts } from "../../texts/en/connections.ts";
@@ -136,6 +139,7 @@ function Waiting() {
   );
 }
 
+/** Before the start: how many have registered, and how many of their nodes have all problems. */
 function Registered() {
   const words = dashboardTexts().opening;
   const activeNodes = nodes.value?.filter(({ removed }) => removed === null) ?? [];
@@ -149,6 +153,7 @@ function Registered() {
   );
 }
 
+/** The counts of submissions, and of the nodes and guests that are online. `registered` counts only nodes. */
 function Facts() {
   const words = dashboardTexts().now;
   const state = status.value;
@@ -174,6 +179,7 @@ function Facts() {
   );
 }
 
+/** The tone is the message's colour: `bad` for an error, `slow` for a warning and `quiet` for a remark. */
 function toneOf({ type }: Warning): Tone {
   if (type === "leaderless" || type === "disk" || type === "full-disks" || type === "minority") return "bad";
   return type === "away" || type === "other-judge" || type === "unreached" ? "quiet" : "slow";

@@ -4,6 +4,10 @@
  * Finalizing signs the result, and normally publishes the keys of the tests. Open items are what the organizer has yet
  * to decide. Doubts are the reasons why this machine may lack work that was accepted elsewhere, and confirmations are
  * second judgings of verdicts.
+ *
+ * *Late work* reached this machine only after the results were final, and finalizing again (a *revision*) includes it.
+ * *Vouched times* are submission times that another machine has recorded. `life` has the contest's timeline with its
+ * freeze, and is null before the start. The secrecy `level` says who may see the tests.
  */
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
@@ -140,13 +144,16 @@ function Finalize() {
   // From protocol 7 on, work that is missing can be included later.
   const canRevise = timeRecords.value?.records != null;
 
+  // The organizer's choices.
   const [withholdKeys, setWithholdKeys] = useState(false);
   const [skipConfirmations, setSkipConfirmations] = useState(false);
   // A teacher may set the same exercises again.
   const [wantsSolutions, setWantsSolutions] = useState(!isClass.value);
   const offersSolutions = !isRevision && !withholdKeys && status.value?.isExam !== true;
   const publishesSolutions = offersSolutions && wantsSolutions;
+  // Closing the dialog withdraws the command through this.
   const request = useRef<AbortController | null>(null);
+
   const level = status.value?.secrecy?.level;
   const doubts = usePolled(doubtsReply)?.doubts ?? [];
   if (openItems.value === null) return null;
@@ -164,6 +171,7 @@ function Finalize() {
   const publish = async (): Promise<void> => {
     if (publishesSolutions) await publishSolutions().catch(toastError);
   };
+  // `decision` overrules the node's guard, which refuses to finalize while there are doubts.
   const finalize = async (decision: Overruling): Promise<unknown> => {
     request.current = new AbortController();
     const { signal } = request.current;
@@ -252,12 +260,13 @@ function Finalize() {
   );
 }
 
-/** The node holds the command back meanwhile, so closing the dialog has to withdraw it. */
+/** The node holds the command back until the confirmations are done, so closing the dialog has to withdraw it. */
 function WaitForConfirmations({ onLeave }: { readonly onLeave: () => void }) {
   useEffect(() => onLeave, []);
   return (confirmations.value?.waiting ?? 0) > 0 ? <ConfirmationProgress /> : null;
 }
 
+/** Leads to the ceremony that reveals a frozen or hidden scoreboard, or lifts the freeze without one. */
 function Reveal() {
   const words = endTexts().reveal;
   const isFrozen = life.value !== null && life.value.frozenFrom !== null;

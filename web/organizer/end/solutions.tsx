@@ -1,4 +1,9 @@
-/** Publishing the solutions: with the final results, or afterwards. */
+/**
+ * Publishing the solutions: with the final results, or afterwards.
+ *
+ * They are the editorials, the reference solutions and the contestants' accepted programs. The first two come from the
+ * contest's folder, which this machine may lack. Nothing is offered for an exam, or while the tests' keys are withheld.
+ */
 import { call } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
 import { solutionsState } from "../../practice/live.tsx";

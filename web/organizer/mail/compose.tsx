@@ -1,4 +1,8 @@
-/** Starts a mailing, after showing one of its messages and the number of recipients. */
+/**
+ * Starts a mailing, after showing one of its messages and the number of recipients.
+ *
+ * A *mailing* sends one message to each contestant with an address, such as her login or an announcement.
+ */
 import { useState } from "preact/hooks";
 import {
   ANNOUNCEMENT_CHARACTERS_MAX,
@@ -83,6 +87,10 @@ export function Compose() {
   );
 }
 
+/**
+ * Sending repeats the preview's `id`, so that a repeated request sends nothing twice. `declined` counts those who have
+ * unsubscribed, and `sentAt` is when the same mailing was last sent.
+ */
 function PreviewDialog({ request, preview, onClose }: Previewed & { readonly onClose: () => void }) {
   const { compose: words, kinds } = mailTexts();
   const { id, sample, recipients, minutes, withoutAddress, declined, sentAt, isLinkPublic } = preview;

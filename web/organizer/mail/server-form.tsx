@@ -1,4 +1,4 @@
-/** Names the SMTP server. The page never gets the password back. */
+/** The form for the SMTP server. Saving sends a test message. The page never gets the password back. */
 import { useState } from "preact/hooks";
 import { DEFAULT_PER_MINUTE, type MailServerView } from "../../../src/api/views/index.ts";
 import { messageOf } from "../../error-text.ts";
@@ -12,9 +12,9 @@ type Fields = Readonly<Partial<Record<keyof MailServerView | "password" | "testT
 
 export function ServerForm({ saved }: { readonly saved: MailServerView | null }) {
   const words = mailTexts().server;
-  const [typed, setTyped] = useState<Fields>({});
+  const [edits, setEdits] = useState<Fields>({});
   const [outcome, setOutcome] = useState<{ readonly testedWith?: string; readonly fault?: string }>({});
-  const values: Fields = { ...saved, perMinute: saved?.perMinute.toString() ?? "", ...typed };
+  const values: Fields = { ...saved, perMinute: saved?.perMinute.toString() ?? "", ...edits };
 
   const field = (name: keyof Fields, attributes: object = {}) => (
     <label class="field">
@@ -24,7 +24,7 @@ export function ServerForm({ saved }: { readonly saved: MailServerView | null })
         autocomplete="off"
         spellcheck={false}
         value={values[name] ?? ""}
-        onInput={({ currentTarget: { value } }) => setTyped((before) => ({ ...before, [name]: value }))}
+        onInput={({ currentTarget: { value } }) => setEdits((before) => ({ ...before, [name]: value }))}
         {...attributes}
       />
     </label>
@@ -37,7 +37,7 @@ export function ServerForm({ saved }: { readonly saved: MailServerView | null })
     try {
       const reply = await call("mail-setup", { server, from, username, testTo, ...optional });
       mailReply.update(() => reply);
-      setTyped({});
+      setEdits({});
       setOutcome({ testedWith: reply.testedWith });
     } catch (error) {
       // A toast would be gone before she has compared the server's reply with her provider's instructions.

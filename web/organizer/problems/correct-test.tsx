@@ -1,4 +1,9 @@
-/** Under a submission's test: edits or removes that test, or takes the output as its answer. */
+/**
+ * Under a submission's test: edits or removes that test, or takes the output as its answer.
+ *
+ * `detail` is the test as the submission was judged with it, and `stored` is the test as the package has it now. They
+ * differ if it has been corrected since. Its `copies` are the tests with the same content, which change with it.
+ */
 import { useState } from "preact/hooks";
 import type { StoredTest } from "../../../src/api/operations/index.ts";
 import { call, type ReplyOf, type RequestOf } from "../../node.ts";
@@ -28,6 +33,7 @@ export function TestCorrections(judged: JudgedTest) {
   const [opened, setOpened] = useState<{ readonly action: Action; readonly stored: StoredTest } | null>(null);
   const open = async (action: Action): Promise<void> =>
     setOpened({ action, stored: await call("read-test", { problem: submission.problem, test: detail.test }) });
+  // Only a program's wrong answer (WA) can become the answer. An interactive test has `turns` and no output.
   const isProgram = submission.language !== "text" && files.every((file) => file.text !== null);
   const hasOutput = detail.verdict === "WA" && detail.turns === null && isProgram;
   const actions: readonly Action[] = [...(hasOutput ? (["useOutput"] as const) : []), "edit", "remove"];
@@ -53,21 +59,26 @@ function Correction({ submission, files, detail, action, stored, onClose }: Corr
   const words = editorTexts();
   const text = words.correction;
   const [edited, setEdited] = useState<Partial<Record<Part, File | undefined>>>({});
-  const editOf = async (): Promise<Change> => {
+  const uploadEdits = async (): Promise<Change> => {
     const changed = Object.entries(edited).flatMap(([path, file]) => (file === undefined ? [] : [{ path, file }]));
     if (changed.length === 0) throw new Error(text.unchanged);
-    const named = (part: Part): Part | null => (edited[part] === undefined ? null : part);
-    return { type: "edit", upload: await upload(changed, () => {}), input: named("input"), answer: named("answer") };
+    const pathIfEdited = (part: Part): Part | null => (edited[part] === undefined ? null : part);
+    return {
+      type: "edit",
+      upload: await upload(changed, () => {}),
+      input: pathIfEdited("input"),
+      answer: pathIfEdited("answer"),
+    };
   };
-  const changeOf = async (): Promise<Change> => {
-    if (action === "edit") return await editOf();
+  const prepareChange = async (): Promise<Change> => {
+    if (action === "edit") return await uploadEdits();
     if (action === "remove") return { type: "remove" };
     const sources = files.map((file) => ({ name: file.filename, source: file.text ?? "" }));
     return { type: "use-output", language: submission.language, files: sources, shown: detail.output };
   };
   const submit = async (field: Field): Promise<void> => {
     const request = { problem: submission.problem, test: detail.test, reason: field("reason") };
-    await afterEdit(await call("correct-test", { ...request, change: await changeOf() }), request.reason);
+    await afterEdit(await call("correct-test", { ...request, change: await prepareChange() }), request.reason);
   };
 
   const isCurrent = startsAlike(stored.input, detail.input) && startsAlike(stored.answer, detail.expected);
@@ -129,6 +140,7 @@ interface EditedFileProps {
   readonly onChange: (file: File | undefined) => void;
 }
 
+/** A text field, or a file chooser if the stored file is too large or is not text. */
 function EditedFile({ name, stored, onChange }: EditedFileProps) {
   if (stored.text === null)
     return (

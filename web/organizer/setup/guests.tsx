@@ -1,6 +1,8 @@
 /**
  * The link for guests (contestants in a browser), also for a projector or a poster, and the switch that turns it off.
  * `guests` is the node's reply about its server, and `link` says whether the link is ready and from where it works.
+ *
+ * The *entry code* is a short form of the token in the link, for typing. *Cards* are printed logins.
  */
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -45,6 +47,7 @@ function shortLink(): string | undefined {
   return current?.state === "ready" ? `${current.address}${new URL(current.url).hash.replace("#", "/#")}` : undefined;
 }
 
+/** Whether the link is meant for other networks. */
 function isForOutside(): boolean {
   const current = link.value?.link;
   return current?.state === "ready" && current.route !== "network";
@@ -141,13 +144,13 @@ export function GuestOptions() {
   const text = accessTexts();
   const reply = guests.value;
   if (reply?.isOn !== true) return null;
-  const others = isForOutside() ? [] : reply.addresses.slice(1);
+  const otherAddresses = isForOutside() ? [] : reply.addresses.slice(1);
   return (
     <section class="card padded setup-section" aria-label={text.title}>
       <h2>{text.title}</h2>
       <p>
         <strong>{text.count(reply.count)}.</strong>{" "}
-        {others.length > 0 && text.also(others.map((address) => address.split("/#")[0]).join(", "))}
+        {otherAddresses.length > 0 && text.also(otherAddresses.map((address) => address.split("/#")[0]).join(", "))}
       </p>
       {shortLink()?.startsWith("http:") && !isForOutside() && <p class="muted small">{text.plain}</p>}
       <div class="setup-buttons">
@@ -192,6 +195,7 @@ function FullScreenLink({ address }: { readonly address: string }) {
 function TypedAddress({ address }: { readonly address: string }) {
   const [typed] = address.split("/#token=");
   const code = guests.value?.code ?? null;
+  // In an exam with logins, the entry code is of no use.
   const isForLoginsOnly = status.value?.isExam === true && hasLogins.value !== false;
   return (
     <>
@@ -205,6 +209,7 @@ function TypedAddress({ address }: { readonly address: string }) {
   );
 }
 
+/** The poster for a wall or a projector. It records its address as handed out. */
 export function GuestsPoster({ address }: { readonly address: string }) {
   const text = accessTexts();
   useEffect(() => handOut(address), [address]);

@@ -1,4 +1,9 @@
-/** The button that drafts the round after a finished one, and opens the draft. */
+/**
+ * The button that drafts the round after a finished one, and opens the draft.
+ *
+ * A *round* is one contest of a series. `callHome` asks the program as a whole, and not this contest's node. Its
+ * operation `make` opens a folder in the setup, which is the view at `/make`.
+ */
 import { urlAt } from "../../base.ts";
 import { callHome } from "../../node.ts";
 import { isClass } from "../../state/classroom.ts";

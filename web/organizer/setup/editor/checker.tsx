@@ -1,4 +1,8 @@
-/** The checker of a problem with several right answers, and a field in which to try it. */
+/**
+ * The checker of a problem with several right answers, and a field in which to try it.
+ *
+ * A *checker* is a program that judges an output. The `form` is the problem as the organizer is editing it.
+ */
 import { useState } from "preact/hooks";
 import { severalAnswersIn } from "../../../../protocol/model/several-answers.ts";
 import type { ReplyOf } from "../../../node.ts";
@@ -14,6 +18,7 @@ const CHOICE_ID = "several-answers";
 /** These settings are for the comparison that a checker replaces. */
 const NO_COMPARISON = { tolerance: null, isCaseSensitive: false, comparesLines: false, order: "exact" } as const;
 
+/** Keeps a checker that was written earlier, and otherwise starts from a template. */
 function turnOn(): void {
   edit(({ checker, solution }) => {
     const language = solution.language === "cpp" ? "cpp" : "python3";
@@ -40,12 +45,13 @@ export function CheckerSuggestion({ reason }: { readonly reason: string }) {
   );
 }
 
+/** The checkbox, with a suggestion if the statement has a phrase that allows several answers. */
 export function CheckerChoice({ form }: { readonly form: Form }) {
   const text = editorTexts().checker;
-  const words = form.hasChecker ? undefined : severalAnswersIn(form.statement, form.signature !== null);
+  const phrase = form.hasChecker ? undefined : severalAnswersIn(form.statement, form.signature !== null);
   return (
     <>
-      {words !== undefined && <CheckerSuggestion reason={text.statementSays(words)} />}
+      {phrase !== undefined && <CheckerSuggestion reason={text.statementSays(phrase)} />}
       <label class="setup-inline">
         <input
           id={CHOICE_ID}
@@ -70,15 +76,16 @@ export function CheckerEditor({ form }: { readonly form: Form }) {
   );
 }
 
+/** Runs the checker on one test, with an output that the organizer types. */
 function CheckerTrial({ form }: { readonly form: Form }) {
   const text = editorTexts();
   const work = useWork();
-  const [key, setKey] = useState<number | null>(null);
+  const [testKey, setTestKey] = useState<number | null>(null);
   const [output, setOutput] = useState("");
   const [trial, setTrial] = useState<(ReplyOf<"try-checker"> & { readonly subject: string }) | null>(null);
   const tests = usedTests(form);
-  const test = tests.find((row) => row.key === key) ?? tests[0];
-  // A verdict is shown only as long as it is about what the page shows.
+  const test = tests.find((row) => row.key === testKey) ?? tests[0];
+  // `subject` identifies what was tried, so that a verdict disappears once the checker, test or output changes.
   const subject = JSON.stringify([form.checker, test?.key, test?.input.text, output]);
   const check = async (): Promise<void> => {
     setTrial(null);
@@ -89,7 +96,7 @@ function CheckerTrial({ form }: { readonly form: Form }) {
       <div class="setup-judging setup-trial">
         <label class="field">
           {text.checker.test}
-          <select class="input" value={test?.key} onChange={(event) => setKey(Number(event.currentTarget.value))}>
+          <select class="input" value={test?.key} onChange={(event) => setTestKey(Number(event.currentTarget.value))}>
             {tests.map((row) => (
               <option key={row.key} value={row.key}>
                 {text.test(form.tests.indexOf(row) + 1)}

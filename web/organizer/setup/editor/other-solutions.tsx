@@ -1,4 +1,9 @@
-/** Further solutions, each with the verdict that it must get. */
+/**
+ * Further solutions, each with the verdict that it must get.
+ *
+ * This is a part of the problem editor, whose `form` is the problem being edited. The model solution, which writes the
+ * answers, is number 1, so these count from 2.
+ */
 import type { ExpectedResult } from "../../../../src/api/operations/index.ts";
 import { Icon } from "../../../parts/icon.tsx";
 import { editorTexts } from "../../../texts/en/organizer/editor.ts";

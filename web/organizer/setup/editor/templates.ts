@@ -1,4 +1,10 @@
-/** The sources from which a checker and an input validator start. */
+/**
+ * The sources from which a checker and an input validator start.
+ *
+ * A *checker* judges an output, and an *input validator* checks a test's input. As the package format prescribes, both
+ * exit with 42 to accept and 43 to reject. A checker's arguments are the input, the answer and a folder for its
+ * message.
+ */
 import type { Language } from "../../../../protocol/model/language.ts";
 
 export type Templates = Readonly<Partial<Record<Language, string>>>;

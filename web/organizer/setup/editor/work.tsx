@@ -4,9 +4,11 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { messageOf } from "../../../error-text.ts";
 
+/** True while any part of the editor has a request under way. */
 export const isWorking = signal(false);
 
 interface Work {
+  /** True while this part's own request is under way. */
   readonly isBusy: boolean;
   readonly error: string;
   readonly setError: (error: string) => void;
