@@ -5,6 +5,9 @@
  * `m` is this node's whole state. `m.live` is null until the member list is known, which happens at the contest's
  * start. A sage is an organizer's machine. A message's validity says whether it was accepted, ignored, or rejected as
  * its sender's fault.
+ *
+ * The manifest is the contest's signed rules. The lobby holds announcements and questions from before the start. A
+ * repair is the catching up of a node that has lost data, during which it ignores some kinds of message.
  */
 import { setConnected } from "./liveness/state.ts";
 import {
@@ -203,6 +206,7 @@ function dispatch(m: Machine, event: LocalEvent): void {
       return;
     case "evaluation-finished":
       if (m.live === null) return;
+      // A run is either a rerun, which checks a logged verdict, or an ordinary evaluation.
       if (event.outcome.type === "paused") onEvaluationPaused(m, m.live, event.task, event.outcome);
       else if (!onRerunFinished(m, m.live, event.task, event.outcome))
         onEvaluationFinished(m, m.live, event.task, event.outcome);
@@ -222,6 +226,7 @@ function onConnected(m: Machine, peer: NodeId): void {
   setConnected(m, peer, true);
   if (m.live !== null) {
     onLeaderConnection(m, m.live, peer, true);
+    // A sage needs the losing branches of forks, to see whether the log lacks anything from them.
     if (m.joining.seats?.isHolder(peer) === true) offerBranchesSoon(m, m.live);
   }
   notifyFormerSage(m, peer);
@@ -241,6 +246,7 @@ function onStarted(m: Machine): void {
   checkClockAtStart(m);
   learnAuthorities(m, m.config.authorities ?? []);
 
+  // The member list comes from the configuration, or was restored from the store. Other nodes get it from a sage.
   if (m.live === null && memberList !== undefined) learnMemberList(m, memberList, true);
   else if (m.live !== null) m.pending.push({ type: "roster-known" });
 
@@ -280,15 +286,15 @@ const BATCH_ROUTE = route("batch", { handle: onBatch });
 
 /** Each part is checked and handled as if it had come alone. The batch counts as accepted if any part is. */
 function onBatch(m: Machine, { parts }: Batch, signer: NodeId, from: NodeId): Validity {
-  let outcome: Validity | undefined;
+  let batchValidity: Validity | undefined;
   for (const part of parts) {
     const validity = receive(m, from, messageOf(part, signer), part.signed === null && mayBeCovered(part.kind));
     // No honest node sends a forgery, and each one costs a verification.
     if (validity.code === "forged") return validity;
-    if (outcome?.outcome !== "accept") outcome = validity;
+    if (batchValidity?.outcome !== "accept") batchValidity = validity;
     drainInternalQueue(m);
   }
-  return outcome ?? ACCEPT;
+  return batchValidity ?? ACCEPT;
 }
 
 /** Messages to this node itself and events between submodules belong to the same step. */

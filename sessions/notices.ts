@@ -5,6 +5,11 @@
  * A sage is an organizer's machine, and its seat is its authority. A guest is a contestant in a browser, and a host
  * serves guests. The contest is divided into sessions, each with its own clusters of judges, or evaluators. The central
  * leader orders the log, and the council commits it. A receipt is the entry that records a submission.
+ *
+ * A term is one central leader's time in office, and a round is one attempt to elect a leader. A scope is where an
+ * election takes place. A standby is a spare sage. A fact is something signed that the log must get, such as a
+ * submission or a command. `attempt` numbers the times that a submission was assigned, and `index` is a block's place
+ * in the log. A dispute panel is the judges that run a disputed submission again.
  */
 import type { Outcome } from "../protocol/ledger/disputes/state.ts";
 import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../protocol/model/index.ts";
@@ -20,6 +25,7 @@ export type Notice =
   | { readonly type: "latecomer"; readonly node: NodeId; readonly displayName: string }
   /** The manifest has arrived, so problems can be fetched. */
   | { readonly type: "contest-known"; readonly name: string }
+  /** The sage `by` has admitted this node under `name`. `registered` is the number of registrations so far. */
   | { readonly type: "registered"; readonly by: NodeId; readonly name: string; readonly registered: number }
   | { readonly type: "registration-rejected"; readonly by: NodeId; readonly code: string; readonly reason: string }
   /** The request for a new name was refused. This node keeps the name `stays`. */
@@ -84,6 +90,7 @@ export type Notice =
       readonly problem: string;
       readonly at: Instant;
     }
+  /** `retryMs` is how long to wait before sending it again, if the refusal says so. */
   | {
       readonly type: "submission-refused";
       readonly submission: Hash;
@@ -92,6 +99,7 @@ export type Notice =
     }
   /** One of this node's submissions is waiting for machines. The reason is a sentence for people. */
   | { readonly type: "submission-waits"; readonly submission: Hash; readonly reason: string }
+  /** A cluster has been given the submission to judge. */
   | {
       readonly type: "assigned";
       readonly submission: Hash;
@@ -99,6 +107,7 @@ export type Notice =
       readonly cluster: number;
       readonly choice?: Choice;
     }
+  /** This node's own run of a submission has begun or, in the next notice, ended. */
   | { readonly type: "evaluation-started"; readonly submission: Hash; readonly attempt: number }
   | {
       readonly type: "evaluation-finished";
@@ -120,7 +129,9 @@ export type Notice =
   | { readonly type: "escalated"; readonly submission: Hash; readonly attempt: number; readonly asked: number }
   /** At a host: a sage removed one of its guests before the start. */
   | { readonly type: "guest-removed"; readonly guest: NodeId; readonly reason: string }
+  /** `done` of the `total` tests have run. */
   | { readonly type: "progress"; readonly submission: Hash; readonly done: number; readonly total: number }
+  /** The verdict is in the log. `voters` signed it, and `scoreMicros` is in millionths. */
   | {
       readonly type: "verdict-settled";
       readonly submission: Hash;
@@ -148,6 +159,7 @@ export type Notice =
   | { readonly type: "suspected"; readonly peer: NodeId; readonly scope: ElectionScope }
   | { readonly type: "died"; readonly peer: NodeId; readonly scope: ElectionScope }
   | { readonly type: "returned"; readonly peer: NodeId; readonly scope: ElectionScope }
+  /** This node has fetched the blocks `from` to `to`, which it had missed. */
   | { readonly type: "caught-up"; readonly from: number; readonly to: number }
   /** The node was proved to have lied, and can no longer lead or count towards a quorum. */
   | { readonly type: "excluded"; readonly node: NodeId; readonly offence: Offence }
@@ -187,6 +199,7 @@ export type Notice =
       readonly claimedAt: Instant;
       readonly at: Instant;
     }
+  /** A submission that no one could judge is being tried again. */
   | { readonly type: "dead-letter-retried"; readonly submission: Hash }
   /** At an organizer: the other nodes heard late that a pause had ended, so teams have lost time. */
   | { readonly type: "resume-unheard" }
@@ -205,6 +218,7 @@ export type Notice =
   | { readonly type: "lobby-changed" }
   /** Null if the last warning no longer applies. */
   | { readonly type: "clock-changed"; readonly warning: ClockWarning | null }
+  /** The organizers have made an announcement. */
   | { readonly type: "notice-posted"; readonly id: Hash; readonly problem: string | null; readonly text: string }
   | {
       readonly type: "question-asked";
@@ -242,6 +256,7 @@ export type Notice =
       readonly action: Action["type"];
       readonly fault: string;
     }
+  /** An organizer's command that was waiting for the log has failed, and its author must be told. */
   | ({ readonly type: "queued-command-failed" } & FailedCommand)
   /** A quota of unlogged facts is full, so this node cannot deliver the fact, or the end of the branch. */
   | { readonly type: "fact-refused"; readonly fact: FactType }
@@ -268,6 +283,7 @@ export type Notice =
       readonly dissenters: readonly NodeId[];
       readonly session: number;
     }
+  /** A dispute panel was drawn. It decides once `quorum` of its members agree. */
   | {
       readonly type: "jury-drawn";
       readonly submission: Hash;

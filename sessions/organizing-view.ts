@@ -35,6 +35,7 @@ export interface AdminCommandView {
   readonly commentOn?: Hash;
   /** Overrides: the submission, and the ruling if this node can read it. A null verdict removes the override. */
   readonly override?: { readonly submission: Hash } & Partial<Pick<Ruling, "verdict" | "pointsMicros">>;
+  /** A change to a team's total, in millionths of a point and in penalty minutes. */
   readonly adjustment?: { readonly pointsMicros: number; readonly penaltyMinutes: number };
   /** By how much an extension moves the end or a correction moves a clock, or a team's total extra time. */
   readonly byMs: number | null;
@@ -65,8 +66,9 @@ export function ordersOf(m: Machine): readonly AdminCommandView[] {
   const { live } = m;
   if (live === null) return [];
   const { administration, secrecy } = live.ledger;
+  // Opening frozen verdicts is automatic, so it is not listed.
   const commands = administration.orders.filter(({ action }) => action.type !== "open-verdicts");
-  // The approvals of a fleet that comes and goes must not push people's commands off the list.
+  // Judging machines may come and go by the hundred. Their approvals must not push people's commands off the list.
   const isCrowded = commands.length > COMMANDS_SHOWN_MAX;
   const approvesAbsentJudge = (action: Action): boolean =>
     action.type === "judge" && action.trusted && secrecy.away.has(action.node);
@@ -86,6 +88,7 @@ export function heldCommandsOf(m: Machine): readonly AdminCommandView[] {
     .map((command) => readableView(m, ledger, command));
 }
 
+/** A decision is a command that sets one subject, such as the end or a ruling. It is shown like any other command. */
 export function decisionView(m: Machine, ledger: Ledger, { id, by, at, action }: Decision): AdminCommandView {
   return readableView(m, ledger, { id, by, at: at as Instant, action });
 }
@@ -99,6 +102,7 @@ function readableView(m: Machine, ledger: Ledger, command: LoggedAdminCommand): 
   };
 }
 
+/** The text of an answer or a message, which is empty if this node cannot decrypt it. */
 function answerIn(m: Machine, ledger: Ledger, action: Action): Partial<AdminCommandView> {
   if (action.type === "message") return { text: openLetter(m, action.content) ?? "" };
   if (action.type !== "answer") return {};
@@ -111,6 +115,8 @@ function answerIn(m: Machine, ledger: Ledger, action: Action): Partial<AdminComm
 function overrideIn(m: Machine, ledger: Ledger, action: Action): Partial<AdminCommandView> {
   const submission = action.type === "override" ? ledger.submissions.get(action.submission) : undefined;
   if (action.type !== "override" || submission === undefined) return {};
+
+  // A ruling on a frozen verdict is encrypted, and stays undefined here if this node lacks the key.
   const key = action.ruling.type === "sealed" ? resultKeyFor(m, submission) : undefined;
   const ruling = action.ruling.type === "open" ? action.ruling : key && openRuling(action.ruling.box, key);
   const result = ruling && { verdict: ruling.verdict, pointsMicros: ruling.pointsMicros };
@@ -121,6 +127,7 @@ function overrideIn(m: Machine, ledger: Ledger, action: Action): Partial<AdminCo
   };
 }
 
+/** The parts of a command that anyone can read. */
 function adminCommandView(ledger: Ledger, { id, by, at, action }: LoggedAdminCommand): AdminCommandView {
   return {
     id,
@@ -141,6 +148,7 @@ function adminCommandView(ledger: Ledger, { id, by, at, action }: LoggedAdminCom
   };
 }
 
+/** The name of the team, judge or audience that the command concerns. */
 function teamOf(ledger: Ledger, action: Action): string | null {
   if (action.type === "judge") return action.name;
   if (action.type === "message") return action.audience;

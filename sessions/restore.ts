@@ -49,6 +49,8 @@ const LARGE_PREFIXES = [BODY_KEY_PREFIX, LOG_KEY_PREFIX] as const;
 export function* restoring(m: Machine): Restoring<void> {
   const smallRecords = yield* readSmallRecords();
   const stored = (name: string): Uint8Array | undefined => smallRecords.find(({ key }) => key === name)?.value;
+
+  // The record `forgotten` says that the store has lost data.
   if (stored(STORED.forgotten) !== undefined) yield* restoreFromSage(m, stored);
   restoreGuard(m, stored);
   restoreSignOffs(m, smallRecords);
@@ -62,6 +64,8 @@ export function* restoring(m: Machine): Restoring<void> {
     restoreFingerprint(m, key, value);
     if (key.startsWith(OUTBOX_KEY_PREFIX)) restoreOutboxItem(m, value);
   }
+
+  // Next is what waits for the log, and a sage's record of when it was in touch with the council.
   restoreFacts(m, smallRecords);
   restoreLobby(m, smallRecords);
   restoreContact(m, stored(STORED.contact));
@@ -69,6 +73,7 @@ export function* restoring(m: Machine): Restoring<void> {
 
   const { live } = m;
   const strays: string[] = [];
+  // Without a member list no block can be verified, so every stored one is a stray.
   if (live === null) {
     yield* recordsBelow(LOG_KEY_PREFIX, (records) => void strays.push(...records.map(({ key }) => key)), true);
     return restoreRepair(m, stored(STORED.forgotten), strays);
@@ -80,6 +85,7 @@ export function* restoring(m: Machine): Restoring<void> {
   yield* recordsBelow(LOG_KEY_PREFIX, (records) => {
     // Only the last piece's blocks stay in memory for peers. Older ones are read from the store on request.
     forgetRecent(live);
+    // The driver may still have the folded state from before the restart.
     if (resumeCommitted(m, live, records)) return;
     for (const { key, value } of records) {
       restoreCommitted(live, value, hasVoids);
@@ -87,6 +93,7 @@ export function* restoring(m: Machine): Restoring<void> {
     }
   });
 
+  // The rest builds on the committed log: the tail, this node's votes and promises, and the evidence that it holds.
   yield* restoreBodies(m, live);
   for (const { key, value } of smallRecords) {
     if (key.startsWith(TAIL_KEY_PREFIX)) restoreTail(live, Number(key.slice(TAIL_KEY_PREFIX.length)), value);
@@ -102,6 +109,7 @@ export function* restoring(m: Machine): Restoring<void> {
   restoreAcknowledged(live, stored(STORED.acknowledged));
   restoreFence(m, live, stored(STORED.fence));
   restoreRepair(m, stored(STORED.forgotten), strays);
+  // Submissions that have their verdict leave the outbox.
   dropSettled(m, live);
 }
 
@@ -116,6 +124,7 @@ function* restoreFromSage(m: Machine, stored: (key: string) => Uint8Array | unde
 /** Reads all of this machine's records outside the large ranges. */
 function* readSmallRecords(): Restoring<readonly StoredRecord[]> {
   const smallRecords: StoredRecord[] = [];
+  // Read the gaps around the large ranges. U+007F sorts after every character of a key.
   let from = PREFIX;
   for (const prefix of LARGE_PREFIXES) {
     smallRecords.push(...(yield { from, to: prefix }));
@@ -139,6 +148,8 @@ function* restoreBodies(m: Machine, live: Live): Restoring<void> {
     }
   };
   yield* recordsBelow(BODY_KEY_PREFIX, noteKeys, true);
+
+  // Only the keys were read so far. Now each needed body is read alone.
   for (const id of neededIds) {
     const key = BODY_KEY_PREFIX + id;
     const [record] = yield { from: key, to: `${key}\u0000` };

@@ -7,6 +7,10 @@
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. `signer` wrote the
  * message, and `from` delivered it. A sage is an organizer's machine. A guest is a contestant in a browser.
+ *
+ * The council is the few members that acknowledge the log's blocks, and a cluster is a group of judges, or evaluators.
+ * A host is a node that serves guests. After a fork of the log, the branch that has lost is called dropped. The ledger
+ * is the contest's state as the log gives it.
  */
 import {
   ACK_KIND,
@@ -133,7 +137,10 @@ function isMember(live: Live, node: NodeId): boolean {
   return live.ledger.maps.members.has(node);
 }
 
-/** A sage may sit on the council and lead. */
+/**
+ * Whether the node may vote, sit on the council and lead, as members and sages may. A `rule` is a function that
+ * contests of older protocols may replace.
+ */
 export const mayServe = rule((m: Machine, live: Live, node: NodeId): boolean => {
   return isMember(live, node) || isSage(m, node);
 });
@@ -192,6 +199,7 @@ function administrative(kind: "order" | "merge" | "stamp" | "findings"): Route {
   });
 }
 
+/** Handles the result of an election. `announcement` is the `leader` message, or null for a later report of it. */
 function learnLeader(
   m: Machine,
   live: Live,
@@ -272,6 +280,7 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
   // Committing blocks.
   append: members("append", { handle: (m, live, body, signer) => onAppend(m, live, body, signer) }),
   [ACK_KIND]: members(ACK_KIND, {
+    // Only an acknowledgement of the block that this leader is committing is worth verifying.
     screen: (_m, live, body) => (live.leading?.inFlight?.end.hash === body.hash ? undefined : ignore("other-block")),
     handle: (m, live, body, signer, _from, message) => onAck(m, live, body, signer, message.signature),
   }),
@@ -305,6 +314,7 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
   absence: members("absence", {
     handle: (m, live, body, _signer, _from, message) => onAbsence(m, live, body, message),
   }),
+  // A node claims a team's mandate, which is the team's right to judge and vote.
   "team-seat": during("team-seat", {
     handle: (m, live, body, _signer, from, message) => onMandateClaim(m, live, body, message, from),
   }),
@@ -338,12 +348,14 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
   "submission-request": during("submission-request", {
     handle(m, live, body, signer) {
       const { submissions } = body;
+      // A node that may not read every source still gets those that it may run again to check a verdict.
       const allowed = mayRead(live, signer) ? submissions : submissions.filter((id) => mayRerun(live, signer, id));
       if (allowed.length === 0) return ignore("not-entitled");
       answerBodies(m, live, signer, allowed);
       return ACCEPT;
     },
   }),
+  // The requested sources go to the sage's collection, to waiting reruns, and to the council's store.
   submissions: during("submissions", {
     screen: (_m, live, _body, signer) =>
       isMember(live, signer) || hasOrHadAuthority(live, signer) ? undefined : reject("not-in-roster"),
@@ -388,6 +400,7 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
     isQuoted: true,
     handle: (m, live, body, signer, from, message) => onSubmission(m, live, body, signer, from, message),
   }),
+  // A submission waits because too few machines can judge it.
   shortage: members("shortage", {
     handle: (m, live, body, signer, from, message) => {
       relayToTeammates(m, live, body.submission, from, message);
@@ -404,6 +417,7 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
     isQuoted: true,
     handle(m, live, body, _signer, _from, message) {
       const validity = onResult(m, live, body, message);
+      // A deputy collects results too, and sends the verdict if the cluster's leader does not.
       if (onDeputyResult(m, live, body, message)) return ACCEPT;
       // The task is settled, and its leader learns that this result differs from the verdict (§7).
       const isLate = validity.code === "unknown-task" && live.ledger.submissions.get(body.submission)?.verdict;
@@ -414,6 +428,7 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, body, signer, _from, message) => onCommitment(m, live, body, signer, message.signature),
   }),
   "commitment-set": members("commitment-set", { handle: onCommitmentSet }),
+  // A judge declines a task.
   abstention: evaluators("abstention", {
     handle(m, live, body, signer, _from, message) {
       if (onJudgeAbstained(m, live, body, signer)) return ACCEPT;
@@ -421,6 +436,7 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
       return countAbstention(m, live, body, message) ? ACCEPT : validity;
     },
   }),
+  // A cluster says why it has reached no verdict.
   hindrance: members("hindrance", { handle: (m, live, body, signer) => onNoVerdictReason(m, live, body, signer) }),
   stalled: members("stalled", { handle: onStalled }),
   progress: evaluators("progress", {
@@ -433,6 +449,7 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
       return ACCEPT;
     },
   }),
+  // A judge's report on the single tests, for the submitter. Its `filler` is only padding.
   detail: evaluators("detail", {
     handle(m, live, body, signer, from, message) {
       relayToTeammates(m, live, body.submission, from, message);
@@ -498,8 +515,9 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
     handle: (m, live, body, _signer, from) => onRecovery(m, live, body, from),
   }),
   hello: during("hello", { handle: onHello }),
-  // Sages answer too.
+  // This is the status reply to `hello`. Sages send it too.
   bearings: during("bearings", { handle: onStatusReply }),
+  // A node that has lost data reports the highest term in which it may have signed something.
   fence: during("fence", { handle: onFence }),
   "sync-request": during("sync-request", { handle: onSyncRequest }),
   "sync-report": during("sync-report", { handle: onSyncReport }),

@@ -7,6 +7,9 @@
  * sessions. In each, the members are drawn into clusters, which judge, and elect a central leader, which orders the log
  * for a term. A small council commits its blocks, and folding them gives the ledger, the contest's state. A fork is a
  * log that has continued in two branches. A rulebook has the rules that an older contest replaces.
+ *
+ * A fact is something signed that the log must get, such as a submission or a command. A body is a submission with its
+ * source. A task is one attempt to judge it, and a deputy sends a task's verdict if the cluster's leader does not.
  */
 import type { LineReport } from "../protocol/model/machine.ts";
 import type { CutOffCouncil } from "../protocol/ledger/attestation.ts";
@@ -95,9 +98,9 @@ export interface Machine {
   readonly timing: Timing;
   /** @owner machine.ts */
   readonly contest: ContestId;
-  /** @owner machine.ts */
+  /** This node's id. @owner machine.ts */
   readonly self: NodeId;
-  /** @owner everyone */
+  /** The seeded generator, which makes every step repeatable. @owner everyone */
   readonly random: RandomState;
   /**
    * The time of the event being handled, on the corrected clock. Only a step of the clock sets it back.
@@ -106,15 +109,15 @@ export interface Machine {
   now: Instant;
   /** @owner clock/ */
   readonly clock: ClockState;
-  /** @owner everyone */
+  /** What the current step asks the driver to do, in order. @owner everyone */
   effects: ParticipantEffect[];
   /** Messages to oneself, handled before the step ends. @owner everyone */
   readonly local: SignedMessage[];
   /** Events between submodules, handled before the step ends. @owner everyone */
   readonly pending: InternalEvent[];
-  /** @owner batching/ */
+  /** The load on this node, which decides how long it collects messages to send them together. @owner batching/ */
   readonly batching: Batching;
-  /** @owner joining/ */
+  /** The state of registering, and which machines are sages. @owner joining/ */
   readonly joining: Joining;
   /** @owner joining/ */
   manifest: Manifest | null;
@@ -122,7 +125,7 @@ export interface Machine {
   rulebook: SessionRulebook;
   /** @owner machine.ts */
   readonly rulebookOf: (manifest: Manifest) => SessionRulebook;
-  /** @owner joining/ */
+  /** The manifest as it was signed. @owner joining/ */
   manifestMessage: SignedMessage | null;
   /** A sage's confirmation that this node is registered. @owner joining/ */
   admission: Admission | null;
@@ -146,13 +149,13 @@ export interface Machine {
   readonly congestion: Congestion;
   /** Details of this node's submissions that are not in the log. @owner submissions/ */
   readonly details: Map<Hash, SubmissionDetail>;
-  /** @owner submissions/ */
+  /** The running totals of those details, in number and in bytes. @owner submissions/ */
   readonly detailUsage: DetailUsage;
   /** The last vote in this node's own cluster. @owner election/promise.ts */
   castVote: Vote | null;
   /** Set while this node catches up after losing data. @owner repair/ */
   repair: Repair | null;
-  /** The highest term in which it may have signed something that it forgot, or −1. @owner repair/ */
+  /** The highest term in which this node may have signed something that it forgot, or −1. @owner repair/ */
   fence: number;
   /** The session in which this node last began a new term for each council member. @owner repair/ */
   readonly fencesPassed: Map<NodeId, number>;
@@ -164,17 +167,17 @@ export interface Machine {
   stopping: Stopping | null;
   /** The contestants in browsers, and the nodes that serve them. @owner guests/ */
   readonly guests: Guests;
-  /** The registered number of slots, unless the owner has changed it since. @owner evaluation/ */
+  /** How many submissions it judges at once: as registered, unless its user has changed that. @owner evaluation/ */
   slots: number;
-  /** @owner secrecy/ */
+  /** The keys to secret tests and frozen verdicts that this node holds. @owner secrecy/ */
   readonly secrets: Secrets;
-  /** @owner review/ */
+  /** At a sage: what it remembers in order to tell its owner about the results. @owner review/ */
   readonly review: Review;
   /** Announcements, questions and decisions from before the start. @owner lobby/ */
   readonly lobby: Lobby;
   /** At a sage: its record of when it saw each submission, and of its outages. @owner stamps/ */
   readonly stamping: Stamping;
-  /** @owner upgrades/ */
+  /** What is known about other machines' sandboxes during an upgrade. @owner upgrades/ */
   readonly upgrades: Upgrades;
   /** Null until the member list is known. @owner joining/ */
   live: Live | null;
@@ -224,15 +227,15 @@ export interface Live {
   readonly chain: Chain;
   /** Indexes of the uncommitted blocks in the store. @owner log/ */
   readonly storedTail: Set<number>;
-  /** @owner log/ */
+  /** The checks that a block must pass to join the log. @owner log/ */
   readonly rules: LogRules;
-  /** @owner log/ */
+  /** How blocks are applied to the ledger. A driver may supply a faster way. @owner log/ */
   readonly folding: Folding;
   /** @owner log/ */
   readonly forks: Forks;
   /** The highest block that this node may have acknowledged. @owner election/promise.ts */
   acknowledged: LogHead | null;
-  /** @owner evidence/ */
+  /** The proof of another node's lie, which explains why an acknowledged block was dropped. @owner evidence/ */
   justification: Evidence | null;
   /** Signed proofs of submissions' times that this node holds for the log. @owner submissions/ */
   readonly attested: Backlog<Attested>;
@@ -244,19 +247,22 @@ export interface Live {
     {
       readonly message: SignedMessage;
       readonly since: Instant;
+      /** The leader's time in office in which it was last forwarded, and how often it was repeated in that time. */
       term: number;
       reminders: number;
       expiresAt?: number | undefined;
     }
   >;
-  /** @owner liveness/ */
+  /** The roll calls that decide which members the log records as absent. @owner liveness/ */
   readonly attendance: {
     /** At a council member: the suspects that it is contacting. */
     roll: { readonly term: number; readonly nodes: readonly NodeId[]; readonly since: Instant } | null;
+    /** How often in this term most of the leader's suspects turned out to be alive. */
     falseReports: { readonly term: number; readonly count: number };
+    /** How often this node has reported that it is back while the log has it as absent. */
     presenceTries: number;
   };
-  /** @owner recovery/ */
+  /** The watch over the council, and the votes to replace a lost one. @owner recovery/ */
   readonly recovery: RecoveryState;
   /** The current session and the ones whose tasks may still be at work, newest first. @owner session-views.ts */
   sessions: SessionView[];
@@ -290,7 +296,7 @@ export interface Live {
   readonly evaluator: Evaluator;
   /** The organizer's reruns, which confirm or correct verdicts. @owner confirmation/ */
   confirming: Confirming;
-  /** @owner log/ */
+  /** The requests for blocks that this node has missed. @owner log/ */
   readonly catchUp: CatchUp;
   /** The last committed messages, for those who ask. @owner log/ */
   readonly recent: RecentLog;
@@ -306,7 +312,7 @@ export interface Live {
   readonly reportedDead: Map<NodeId, Instant>;
   /** When each cluster leader last reported its silent members. @owner liveness/ */
   readonly clusterNotified: Map<NodeId, Instant>;
-  /** Reveals of sessions to come, as gossiped by the sages. @owner joining/ */
+  /** The sages' random values for drawing the coming sessions' clusters, as gossiped. @owner joining/ */
   readonly reveals: Map<string, Reveal>;
   /**
    * For each submitter, one submission that it presented to this council member because the leader did not answer.
@@ -319,7 +325,7 @@ export interface Live {
   readonly distrust: Distrust;
   /** Evidence against nodes that is not logged yet. @owner evidence/ */
   readonly accused: Map<NodeId, Evidence>;
-  /** @owner session.ts */
+  /** Whether the contest's end has been announced. An extension clears it. @owner session.ts */
   ended: boolean;
   /** At sages: the missing sources, each with the number of requests so far. @owner administration/ */
   readonly uncollected: Map<Hash, number>;
@@ -332,9 +338,14 @@ export interface Live {
   awaitedSources: number;
 }
 
-/** A replay has a `Live` of its own, so these types cannot be declared in `log/`. */
+/**
+ * The search for forks, and the work on their branches. A rival is a peer's branch, and a replay rebuilds the state
+ * along one. A replay has a `Live` of its own, so these types cannot be declared in `log/`.
+ */
 export interface Forks {
+  /** The running search for the block at which a peer's log differs from this node's. */
   probe: ForkProbe | null;
+  /** Until when each peer's branch is not examined again. */
   readonly pausedUntil: Map<NodeId, number>;
   /** While this is set the node is switching branches, and its log does not grow. */
   replay: Replay | null;
@@ -367,6 +378,7 @@ export interface FoldedBranch {
   readonly blocks: Block[];
 }
 
+/** A losing branch that is fetched from a peer in parts, and folded as they arrive. */
 export interface BranchFetch extends FoldedBranch, BranchRest {
   /** The part that is awaited. */
   part: number;
@@ -380,21 +392,27 @@ export interface Replay {
   /** The prefix of its reads. */
   readonly name: string;
   readonly rival: Rival;
+  /** The first of this node's own blocks that is not folded. */
   readonly until: number;
+  /** The state that is being built. */
   readonly fresh: Live;
   /** Present if the other branch starts from another member list. */
   readonly certificate?: MemberListCertificate;
   /** Present if the fork is still undecided: the peer that has shown a branch with a `finalize`. */
   readonly claimant?: NodeId;
+  /** The stored keys that mark groups of blocks with entries which the fold ignores. */
   readonly voids: Set<string>;
   /** This node's own groups of blocks from the fork on, and their keys in the store. */
   readonly own: Committed[];
   readonly ownKeys: string[];
 }
 
+/** One session as this node sees it. */
 export interface SessionView {
   readonly session: number;
+  /** All of the session's clusters. */
   readonly drawn: SessionMap;
+  /** This node's cluster, if it has one, and that cluster's members. */
   readonly cluster: number | null;
   readonly members: readonly NodeId[];
   /** Checked certificates of cluster leaders. */

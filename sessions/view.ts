@@ -4,6 +4,10 @@
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. The ledger is the
  * contest's state as the log gives it. A session is a period of the contest with its own clusters of judges. A sage is
  * an organizer's machine, and a standby is a spare one.
+ *
+ * The central leader orders the log, and the council commits its blocks. The outbox holds the submissions that have no
+ * verdict yet. From the freeze on, the public scoreboard hides new results. `isClosed` means that the viewer has not
+ * pressed Start yet, in a contest where each team has its own time.
  */
 import {
   type Board,
@@ -53,7 +57,7 @@ const SUBMISSIONS_SHOWN_MAX = 10_000;
 
 export function statusOf(m: Machine): Status {
   const { live } = m;
-  const view = live?.sessions[0];
+  const sessionView = live?.sessions[0];
   const waits = waitingReason(m);
   const outbox = ownOutbox(m);
   const secrecy = secrecyStatus(m);
@@ -79,13 +83,16 @@ export function statusOf(m: Machine): Status {
     ...(withdrawn && { withdrawn }),
     ...(secrecy === undefined ? {} : { secrecy }),
 
-    session: view?.session ?? null,
-    sessionEndsAt: live === null || view === undefined ? null : sessionStart(live.basis, view.session + 1),
+    // The current session, and who leads in it.
+    session: sessionView?.session ?? null,
+    sessionEndsAt:
+      live === null || sessionView === undefined ? null : sessionStart(live.basis, sessionView.session + 1),
     cluster: ownClusterOf(live),
-    clusters: view?.drawn.map.clusters.length ?? 0,
+    clusters: sessionView?.drawn.map.clusters.length ?? 0,
     central: live?.leader ? { leader: live.leader.leader, term: termOfCertificate(live.leader) } : null,
     council: live?.chain.committed.councils.at(-1) ?? [],
 
+    // The log.
     blocks: (live?.chain.committed.head.index ?? -1) + 1,
     head: live?.chain.committed.head.hash ?? null,
     pending: live?.ledger.pending.size ?? 0,
@@ -94,6 +101,7 @@ export function statusOf(m: Machine): Status {
     ...(live === null || live.forks.seen.length === 0 ? {} : { forks: [...live.forks.seen] }),
     ...repairView(m),
 
+    // This node's own submissions and duties.
     outbox: outbox.length,
     ...(waits === undefined ? {} : { waits }),
     undelivered: outbox.filter((id) => !live?.ledger.submissions.has(id)).length,
@@ -102,6 +110,7 @@ export function statusOf(m: Machine): Status {
     isClusterLeader: live !== null && leadsCluster(m, live),
     isCentralLeader: live?.leading?.status === "active",
 
+    // Its clock, its sandbox and its uplink.
     clock: { offsetMs: Math.round(m.clock.offsetMs), uncertaintyMs: uncertaintyMs(m) },
     ...(upgrade === undefined ? {} : { upgrade }),
     ...(m.line.isSlow && { isConnectionSlow: true }),
@@ -110,12 +119,16 @@ export function statusOf(m: Machine): Status {
 }
 
 function ownClusterOf(live: Live | null): Status["cluster"] {
-  const view = live?.sessions[0];
-  if (view === undefined || view.cluster === null) return null;
-  const leader = view.leaders.get(view.cluster)?.leader ?? null;
-  return { index: view.cluster, members: view.members, leader, isElecting: isElecting(live) };
+  const sessionView = live?.sessions[0];
+  if (sessionView === undefined || sessionView.cluster === null) return null;
+  const leader = sessionView.leaders.get(sessionView.cluster)?.leader ?? null;
+  return { index: sessionView.cluster, members: sessionView.members, leader, isElecting: isElecting(live) };
 }
 
+/**
+ * The start and the end for this node's team, with its own start and extra time. Until the member list is known, they
+ * are as planned.
+ */
 function scheduleOf(m: Machine): Pick<Status, "startsAt" | "endsAt" | "durationMs"> {
   // The organizer may have changed the duration before the start, and the log may not have that yet.
   const earlyMs = earlyDurationOf(m);
@@ -169,9 +182,9 @@ export function peersOf(m: Machine): readonly PeerView[] {
   ids.delete(m.self);
   // Judges and observers come and go, so they are listed only while they are connected.
   for (const [node, { connected }] of m.peers) {
-    const belongs =
+    const isPermanent =
       live?.ledger.maps.members.has(node) === true || sages.includes(node) || m.joining.seats?.wasSage(node) === true;
-    if (!connected && !belongs) ids.delete(node);
+    if (!connected && !isPermanent) ids.delete(node);
   }
   return [...ids].sort().map((peer) => peerView(m, live, peer, sages));
 }
@@ -180,6 +193,7 @@ export function peersOf(m: Machine): readonly PeerView[] {
 export function sageTitleOf(m: Machine, node: NodeId): string {
   const standbys = m.joining.seats?.standbys() ?? [];
   const isStandby = standbys.includes(node);
+  // Two machines of one kind are told apart by the ends of their ids.
   const hasNamesake = sagesOf(m).some((sage) => sage !== node && standbys.includes(sage) === isStandby);
   const title = `${isStandby ? "standby" : "sage"}${hasNamesake ? ` ${node.slice(-6)}` : ""}`;
   return (m.live && displayNameOf(m.live.ledger.maps, node)) ?? title;
@@ -187,8 +201,8 @@ export function sageTitleOf(m: Machine, node: NodeId): string {
 
 function peerView(m: Machine, live: Live | null, peer: NodeId, sages: readonly NodeId[]): PeerView {
   const member = live?.ledger.maps.members.get(peer);
-  const view = live?.sessions[0];
-  const cluster = view?.drawn.map.clusterOf.get(peer) ?? null;
+  const sessionView = live?.sessions[0];
+  const cluster = sessionView?.drawn.map.clusterOf.get(peer) ?? null;
   const isSage = sages.includes(peer);
   const work = live?.ledger.work.get(peer);
   return {
@@ -222,8 +236,8 @@ export function submissionsOf(m: Machine, of: NodeId | null, countMax: number): 
   // Those that the log does not have yet are the newest.
   for (const [id, { message }] of [...m.outbox].reverse()) {
     if (views.length >= limit) return views;
-    const matches = message.signer === (of ?? m.self);
-    const view = logged?.has(id) || !matches ? undefined : submissionView(m, id);
+    const isOfTeam = message.signer === (of ?? m.self);
+    const view = logged?.has(id) || !isOfTeam ? undefined : submissionView(m, id);
     if (view !== undefined) views.push(view);
   }
 
@@ -236,6 +250,7 @@ export function submissionsOf(m: Machine, of: NodeId | null, countMax: number): 
   return views;
 }
 
+/** `stored` is a judge's report on the single tests that the caller has read from the disk. */
 export function submissionOf(m: Machine, submission: Hash, stored?: Report): SubmissionView | undefined {
   return submissionView(m, submission, stored);
 }

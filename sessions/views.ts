@@ -4,6 +4,10 @@
  * The manifest is the contest's signed rules, and a sage is an organizer's machine. A session is a period of the
  * contest with its own clusters of judges, or evaluators. The central leader orders the log, and the council commits
  * it. A receipt is the entry that records a submission. A guest is a contestant in a browser, served by a host.
+ *
+ * An attempt is one assignment of a submission to a cluster. The outbox holds this node's submissions until they are
+ * settled. A juror is a node that only judges, and the jury is the people who rule on submissions. Scores whose names
+ * end in `Micros` are in millionths, and a cost is a run's executed instructions at fixed prices.
  */
 import type { Hash, Instant, Language, NodeId, TestResult, Verdict } from "../protocol/model/index.ts";
 import type { NodeRole } from "./config.ts";
@@ -66,6 +70,7 @@ export interface Status {
   readonly secrecy?: SecrecyStatus;
   readonly session: number | null;
   readonly sessionEndsAt: Instant | null;
+  /** This node's cluster in the current session, or null if it is in none. */
   readonly cluster: {
     readonly index: number;
     readonly members: readonly NodeId[];
@@ -73,7 +78,9 @@ export interface Status {
     /** True if the cluster has no leader, or has abandoned the one named here. */
     readonly isElecting: boolean;
   } | null;
+  /** The number of clusters. */
   readonly clusters: number;
+  /** The central leader, and the number of its term of office. */
   readonly central: { readonly leader: NodeId; readonly term: number } | null;
   readonly council: readonly NodeId[];
   /** Committed blocks. */
@@ -105,6 +112,7 @@ export interface Status {
    * before any reply.
    */
   readonly clock: { readonly offsetMs: number; readonly uncertaintyMs: number | null };
+  /** Present while this node's sandbox is not the one that the contest is judged with. */
   readonly upgrade?: UpgradeStatus;
   readonly clockWarning?: ClockWarning;
   /** This node's uplink cannot keep up with what it has to send. */
@@ -150,6 +158,7 @@ export interface SubmissionView {
   readonly rejudging: boolean;
   readonly cluster: number | null;
   readonly attempt: number;
+  /** How many of its tests have run. */
   readonly progress: { readonly done: number; readonly total: number } | null;
   readonly verdict: Verdict | null;
   readonly scoreMicros: number | null;
@@ -165,6 +174,7 @@ export interface SubmissionView {
   readonly costMax: number | null;
   readonly memoryBytesMax: number | null;
   readonly testsDone: number | null;
+  /** The hash of the result on which the evaluators agreed. */
   readonly digest: Hash | null;
   /** The evaluators whose signatures are in the verdict certificate. */
   readonly voters: readonly NodeId[];
@@ -173,11 +183,15 @@ export interface SubmissionView {
   readonly compileLog: string | null;
   /** Why the last delivery was refused, while undelivered. */
   readonly refusal: string | null;
-  /** For a guest at a secret level, in hex: its frozen verdict and its test details. The browser decrypts them. */
+  /**
+   * For a guest in a contest with secret tests: its frozen verdict and its test details, encrypted and in hex. The
+   * browser decrypts them.
+   */
   readonly sealedVerdict?: string;
   readonly sealedDetail?: string;
   /** A guest's page gets this in lists and events instead, and reads the submission when it shows the detail. */
   readonly detailId?: string;
+  /** The jury's ruling on a frozen verdict, encrypted in `box`. */
   readonly sealedOverride?: { readonly at: Instant; readonly box: string };
   /**
    * For this node's submissions, while too few machines are available to receive or judge it: a sentence that says so.

@@ -7,6 +7,9 @@
  * reported one, and `awaited` is the index for which the timer runs. A crowd is a very large contest, and the council
  * is the nodes that commit blocks. `m` is this node's whole state, and `live` is the part that exists once the member
  * list is known.
+ *
+ * `asked` is the peer whose reply is outstanding, and `attempts` counts the timeouts since the last progress. A line is
+ * a node's uplink. A transfer is a signed change in which machines act for the organizer.
  */
 import {
   AUTHORITIES_KIND,
@@ -57,6 +60,8 @@ export function expectHead(m: Machine, live: Live, from: NodeId, index: number):
   const missing = index - live.chain.committed.head.index;
   if (missing <= 0 || from === m.self) return;
   live.catchUp.claimant = from;
+
+  // A small gap is only waited for, unless an earlier request has gone unanswered.
   const { asked, askedAt } = live.catchUp;
   const isUnanswered = asked !== null && m.now - askedAt > TIMEOUT_PERIODS * periodMs(m);
   // In a crowd, a node may hear only from its cluster's leader, which could otherwise stay the only one that is asked.
@@ -80,6 +85,7 @@ export function awaitBlocks(m: Machine, live: Live, index: number): void {
   const { catchUp, chain } = live;
   const headIndex = chain.committed.head.index;
   catchUp.target = Math.max(catchUp.target, index);
+  // The timer is running already, for a request or for an earlier gap.
   if (catchUp.asked !== null || catchUp.awaited > headIndex) return;
   catchUp.awaited = catchUp.target;
   catchUp.startedFrom = headIndex;
@@ -92,6 +98,8 @@ export function noteHead(m: Machine, live: Live, from: NodeId, index: number): v
   const { catchUp, chain } = live;
   if (index <= chain.committed.head.index || from === m.self) return;
   if (index > catchUp.target) catchUp.target = index;
+
+  // A request that is still under way gets its time.
   if (catchUp.asked !== null && m.now - catchUp.askedAt < periodMs(m)) return;
   if (isAnswerArriving(m, live)) return;
   ask(m, live, from);
@@ -110,6 +118,7 @@ function isAnswerArriving(m: Machine, { catchUp: { asked, askedAt } }: Live): bo
   return asked !== null && m.now - askedAt < ANSWER_MS_MAX && m.now - arrivingAt(m, asked) < periodMs(m);
 }
 
+/** Requests the blocks after the head. The timeout doubles with each attempt. */
 function ask(m: Machine, live: Live, peer: NodeId): void {
   const { catchUp, chain } = live;
   if (catchUp.asked === null) catchUp.startedFrom = chain.committed.head.index;
@@ -120,7 +129,7 @@ function ask(m: Machine, live: Live, peer: NodeId): void {
   setTimer(m, CATCH_UP_TIMER, periodMs(m) * 2 ** Math.min(catchUp.attempts, 6));
 }
 
-/** For a candidate whose voter holds more than it does. */
+/** A candidate for leader asks a voter whose log is longer for its blocks, including the uncommitted ones. */
 export function requestTail(m: Machine, live: Live, voter: NodeId): void {
   send(m, voter, "log-request", { from: live.chain.committed.head.index + 1, tail: true });
 }
@@ -128,6 +137,7 @@ export function requestTail(m: Machine, live: Live, voter: NodeId): void {
 /** The missing blocks arrived neither by gossip nor from the peer that was asked, so another peer is asked. */
 export function onCatchUpTimer(m: Machine, live: Live): void {
   const { catchUp, chain } = live;
+  // This gap has closed, but a later one may have been reported meanwhile.
   if (chain.committed.head.index >= catchUp.awaited) {
     catchUp.asked = null;
     catchUp.attempts = 0;
@@ -177,17 +187,17 @@ function peerToAsk(m: Machine, live: Live): NodeId | undefined {
 
 /** The peers that surely have the log: leaders, the council and this node's cluster. */
 export function sourcesOf(m: Machine, live: Live): readonly NodeId[] {
-  const view = live.sessions[0];
+  const session = live.sessions[0];
   const sources = new Set<NodeId>([
     ...live.chain.committed.councils.flat(),
-    ...(view?.members ?? []),
+    ...(session?.members ?? []),
     ...(live.leader === null ? [] : [live.leader.leader]),
   ]);
   sources.delete(m.self);
   return [...sources];
 }
 
-/** Called when the committed end moved to `index`. */
+/** Called when the head has moved to `index`. The request is over once the target is reached. */
 export function onProgress(m: Machine, { catchUp }: Live, index: number): void {
   if (catchUp.asked === null || index < catchUp.target) return;
   if (index - catchUp.startedFrom > 1) notify(m, { type: "caught-up", from: catchUp.startedFrom + 1, to: index });
@@ -195,8 +205,9 @@ export function onProgress(m: Machine, { catchUp }: Live, index: number): void {
   catchUp.attempts = 0;
 }
 
+/** A committed message's bytes, with the indexes of its first and last block. */
 type Group = RecentLog["groups"][number];
-/** Shared by all nodes of a simulation. */
+/** The nodes of a simulation share these objects, to save memory. */
 const groups = memo<Uint8Array, Group>();
 
 function groupOf(first: number, last: number, body: Uint8Array): Group {
@@ -210,7 +221,8 @@ function groupOf(first: number, last: number, body: Uint8Array): Group {
 /** Keeps a committed group in memory for peers that have just missed it, and drops outdated cached replies. */
 export function remember(live: Live, first: number, last: number, body: Uint8Array): void {
   const { recent } = live;
-  while (ranges[0] !== undefined && ranges[0].range.head.index + RECENT_COUNT_MAX < last) ranges.shift();
+  while (cachedReplies[0] !== undefined && cachedReplies[0].range.head.index + RECENT_COUNT_MAX < last)
+    cachedReplies.shift();
   recent.groups.push(groupOf(first, last, body));
   recent.bytes += body.length;
   while (recent.groups.length > RECENT_COUNT_MAX || (recent.bytes > RECENT_BYTES_MAX && recent.groups.length > 1)) {
@@ -234,6 +246,7 @@ function leavesToOthers(m: Machine, { leading, ledger, chain, catchUp }: Live, p
   return chain.committed.head.index - from > IN_FLIGHT_BLOCKS_MAX && !catchUp.referred.has(peer);
 }
 
+/** Handles a peer's request for the blocks from `body.from` on. With `body.tail` it wants the uncommitted ones too. */
 export function onLogRequest(m: Machine, live: Live, body: codec.ShapeOf<typeof logRequest>, signer: NodeId): Validity {
   const { head } = live.chain.committed;
   const [oldest] = live.recent.groups;
@@ -246,6 +259,7 @@ export function onLogRequest(m: Machine, live: Live, body: codec.ShapeOf<typeof 
     return ignore("busy");
   }
 
+  // Recent blocks are in memory, and older ones must be read from the store.
   if (oldest !== undefined && oldest.first <= body.from) {
     const bodies = live.recent.groups.filter((group) => group.last >= body.from).map((group) => group.body);
     answer(m, live, signer, body.from, bodies, body.tail);
@@ -263,12 +277,14 @@ export function onLogRequest(m: Machine, live: Live, body: codec.ShapeOf<typeof 
   return ACCEPT;
 }
 
+/** Continues `onLogRequest` once the store has returned the records. */
 export function onLogRead(m: Machine, live: Live, read: string, records: readonly StoredRecord[]): void {
   const [peer, from, tail] = read.slice(LOG_READ_PREFIX.length).split("/");
   const bodies = records.map((record) => record.value);
   answer(m, live, peer as NodeId, Number(from), bodies, tail === "tail");
 }
 
+/** Sends as many of the encoded groups as fit in one reply, and always the first. */
 function answer(m: Machine, live: Live, to: NodeId, from: number, bodies: readonly Uint8Array[], tail: boolean): void {
   const rangeGroups: Committed[] = [];
   let bytes = 0;
@@ -292,7 +308,10 @@ function answer(m: Machine, live: Live, to: NodeId, from: number, bodies: readon
   forward(m, to, signMessage(m.config.signer, m.contest, "log-range", encodedRange(range)));
 }
 
-/** Both sides of a fork must know who was removed, or they would choose different branches. */
+/**
+ * Whether this node knows of a machine that no longer acts for the organizer. Both sides of a fork must know who was
+ * removed, or they would choose different branches.
+ */
 export const knowsRemoval = rule(({ joining }: Machine): boolean => {
   return (joining.seats?.formerHolders().length ?? 0) > 0;
 });
@@ -307,8 +326,8 @@ export function sendTransfers(m: Machine, to: NodeId): void {
 const readGroups = memo<Uint8Array, Committed>();
 const encodedGroups = memo<Committed, Uint8Array>();
 /** Caches recent replies, of at most a megabyte each, until the log advances. */
-const ranges: { readonly range: Range; readonly encoded: Uint8Array }[] = [];
-const RANGES_MAX = 4;
+const cachedReplies: { readonly range: Range; readonly encoded: Uint8Array }[] = [];
+const CACHED_REPLIES_MAX = 4;
 
 type Range = codec.ShapeOf<typeof logRange>;
 
@@ -329,11 +348,11 @@ export function encodingOf(group: Committed): Uint8Array {
 
 function encodedRange(range: Range): Uint8Array {
   // A hit moves to the end, so the least recently used reply is dropped first.
-  const index = ranges.findIndex((entry) => isSameRange(entry.range, range));
-  const [cached] = index < 0 ? [] : ranges.splice(index, 1);
+  const index = cachedReplies.findIndex((entry) => isSameRange(entry.range, range));
+  const [cached] = index < 0 ? [] : cachedReplies.splice(index, 1);
   const reply = cached ?? { range, encoded: encodeBody("log-range", range) };
-  if (ranges.length >= RANGES_MAX) ranges.shift();
-  ranges.push(reply);
+  if (cachedReplies.length >= CACHED_REPLIES_MAX) cachedReplies.shift();
+  cachedReplies.push(reply);
   return reply.encoded;
 }
 

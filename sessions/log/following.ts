@@ -5,6 +5,9 @@
  *
  * The head is the last committed block, and the tail is the stored blocks after it. `m` is this node's whole state, and
  * `live` is the part that exists once the member list is known.
+ *
+ * The council is the few members that acknowledge blocks, and a term is one leader's time in office. A recovery
+ * replaces a lost council. A handler returns a validity: accept, ignore, or reject as the sender's fault.
  */
 import { noticeOwnAck } from "../repair/noticing.ts";
 import {
@@ -39,7 +42,7 @@ import { isOverruling } from "../recovery/councils.ts";
 import { isFutureAttempt, isFutureTerm } from "./future.ts";
 import { measureWait } from "../submissions/retries.ts";
 
-/** Names the groups of blocks that hold void entries. */
+/** A key with this prefix marks a group of blocks that has void entries. */
 export const VOID_KEY_PREFIX = STORED.void;
 export const TAIL_KEY_PREFIX = STORED.tail;
 /** The limit on messages that are kept because they arrived before the blocks that they follow. */
@@ -81,8 +84,10 @@ function follow(
   from: NodeId,
   message: SignedMessage | null,
 ): Validity {
+  // After a fork, the log does not grow while this node rebuilds its state along the winning branch.
   if (live.forks.replay !== null) return ignore("switching-branches");
   const messages = body.blocks.map((block) => heldCopyOf(live, block));
+  // If they bear an acknowledgement that this node does not remember giving, it has lost data.
   noticeOwnAck(m, live, { ...body, blocks: messages });
 
   // In a simulation, another node at the same head may have verified this message already.
@@ -92,6 +97,7 @@ function follow(
     followOn(m, live, groups, followed.blocks, body, from, message);
     return ACCEPT;
   }
+
   const blocks = parseBlocks(messages);
   const [first] = blocks ?? [];
   const last = blocks?.at(-1);
@@ -102,6 +108,7 @@ function follow(
   // The group may be old, or may leave a gap after the head.
   const { head } = live.chain.committed;
   if (last.block.index <= head.index) {
+    // Another block at an index that this node has committed would reveal a fork.
     if (groups.length === 0) checkHead(m, live, from, { index: last.block.index, hash: last.hash });
     return ignore("known");
   }
@@ -122,6 +129,7 @@ function follow(
   const objection = objectionToCommitted(m, live, tail, from);
   if (objection !== undefined) return ignore(objection);
 
+  // Check the council's signatures, and move the head. The result is cached only if there was no tail.
   const behind = live.chain.tail.length === 0 ? live.chain.committed : undefined;
   const formerTail = live.chain.tail;
   const committedBlocks = commit(live.rules, live.chain, tail, body.acks);
@@ -140,12 +148,15 @@ function objectionToCommitted(
   blocks: readonly LinkedBlock[],
   from: NodeId,
 ): string | undefined {
+  // A machine whose clock is far ahead can sign for a term, or a recovery, that cannot have begun yet.
   if (isFutureTerm(m, live, blocks.at(-1)?.block.term ?? 0)) return "from-the-future";
   for (const { block } of blocks) {
     const recovery = recoveryIn(block);
     if (recovery !== undefined && isFutureAttempt(m, live, recovery)) return "from-the-future";
   }
-  // A node hands the blocks to itself when it has chosen their branch.
+
+  // An organizer's machine that is replacing a failing council takes no more blocks from it. Blocks from this node
+  // itself are exempt, because it passes them in only when it has chosen their branch.
   return from !== m.self && isOverruling(m, live) ? "overruled" : undefined;
 }
 
@@ -162,6 +173,7 @@ function setsCouncil({ type }: LogEntry): boolean {
 
 /** The result of applying a message at one log head. In a simulation, thousands of nodes share the same head. */
 interface Following {
+  /** The committed end of the log before the message. */
   readonly behind: LogView;
   readonly verifier: Verifier;
   readonly blocks: readonly LinkedBlock[];
@@ -204,6 +216,7 @@ interface BlockReport {
   /** A group that ends with this block is stored under it. */
   readonly key: string;
   readonly isPartlyVoid: boolean;
+  /** The notice for the node's user, and the event for its other modules. */
   readonly effect: ParticipantEffect;
   readonly event: Extract<InternalEvent, { readonly type: "block-committed" }>;
 }
@@ -260,7 +273,9 @@ function storeAndReport(
   if (end === undefined || first === undefined) return;
   const reports = blocks.map((block, position) => reportOf(block, changes[from + position] ?? []));
 
+  // Store the group, and delete the stored tail blocks that it supersedes.
   const writes: StoreWrite[] = [{ key: (reports.at(-1) as BlockReport).key, value: encoded }];
+  // This overwrites any damaged or unlinked record under the same key.
   forgetStray(m.repair, logKey(end.block.index));
   for (const index of live.storedTail) {
     if (index <= end.block.index) {
@@ -271,9 +286,11 @@ function storeAndReport(
   if (reports.some(({ isPartlyVoid }) => isPartlyVoid)) {
     writes.push({ key: VOID_KEY_PREFIX + String(end.block.index), value: new Uint8Array(0) });
   }
+  // The stored log no longer shows the highest block that this node has acknowledged, so that needs its own record.
   if (isBehindAcknowledged(live)) storeAcknowledged(m, live);
   m.effects.push({ type: "store", writes });
 
+  // Keep the group for peers, and announce each block.
   remember(live, first.block.index, end.block.index, encoded);
   for (const { block } of blocks) measureWait(m, block);
   for (const { effect, event } of reports) {
@@ -285,6 +302,7 @@ function storeAndReport(
 
 /** Handles a peer's reply to this node's request for blocks. */
 export function onLogRange(m: Machine, live: Live, body: codec.ShapeOf<typeof logRange>, signer: NodeId): Validity {
+  // It may answer a probe, which searches for the block at which a peer's log forks from this one.
   if (onProbeAnswer(m, live, body, signer)) return ACCEPT;
   const { catchUp, chain } = live;
   const formerIndex = chain.committed.head.index;
@@ -316,6 +334,8 @@ function adoptTail(m: Machine, live: Live, messages: readonly SignedMessage[], v
   const tail = blocks === undefined ? "stale" : linkTail(live.rules, live.chain, blocks);
   if (typeof tail === "string" || !supersedes(live.chain, tail)) return false;
   if (live.centralElection.role.type !== "candidate") return false;
+
+  // The candidate needs every submission that the blocks name, or as leader it could not have them judged.
   const missing = withoutBody(live, tail);
   if (missing.length > 0) {
     requestBodies(m, [voter], missing);
@@ -335,7 +355,7 @@ export function keepTail(
   otherWrites: readonly StoreWrite[] = [],
 ): void {
   const writes: StoreWrite[] = [...otherWrites];
-  const kept = new Set(live.chain.tail.map((link) => link.hash));
+  const formerHashes = new Set(live.chain.tail.map((link) => link.hash));
   const indexes = new Set(tail.map((link) => link.block.index));
   for (const index of live.storedTail) {
     if (!indexes.has(index)) {
@@ -344,7 +364,7 @@ export function keepTail(
     }
   }
   for (const link of tail) {
-    if (kept.has(link.hash) && live.storedTail.has(link.block.index)) continue;
+    if (formerHashes.has(link.hash) && live.storedTail.has(link.block.index)) continue;
     writes.push({ key: tailKey(link.block.index), value: encodeStored(link.message) });
     live.storedTail.add(link.block.index);
   }

@@ -12,6 +12,10 @@
  * machine, and holds a seat. If the sages are gone too, the members can sign a recovery themselves (`byMembers`). In
  * `live.recovery`, `signed` is this sage's latest statement, and `known` is the latest complete recovery. `m` is this
  * node's whole state, and `live` is the part that exists once the member list is known.
+ *
+ * A statement names the new council and its `base`, the head from which that continues. A recovery is a statement with
+ * enough signatures, and is in force while its base is the head. Its `attempt` orders it among the others. One that
+ * `overrules` replaces a council that is reachable but does not do its job. A term is one leader's time in office.
  */
 import { isByRemovedSages } from "../../protocol/ledger/log-rules.ts";
 import {
@@ -45,6 +49,7 @@ import { checkForClosing, scheduleClosing } from "./closing.ts";
 /** A sage signs another statement for the same head after this many timeouts. */
 const SIGN_AGAIN_TIMEOUTS = 4;
 
+/** Starts the timers with which members and sages watch the council. */
 export function startWatching(m: Machine, live: Live): void {
   scheduleMemberPoll(m, live);
   if (!isSage(m, m.self)) return;
@@ -52,21 +57,26 @@ export function startWatching(m: Machine, live: Live): void {
   setTimer(m, RECOVERY_TIMER, watchIntervalMs(m));
 }
 
+/** How often a sage checks the council. A `rule` is a function that contests of older protocols may replace. */
 export const watchIntervalMs = rule((m: Machine): number => {
   return checkIntervalMs(m);
 });
 
+/** A sage's periodic check of the council. */
 export function onRecoveryTimer(m: Machine, live: Live): void {
   if (!sagesOf(m).includes(m.self)) return;
   setTimer(m, RECOVERY_TIMER, watchIntervalMs(m));
   leaveFutureBlocks(m, live);
+  // The council's silence counts only from the start.
   if (m.now < live.basis.startsAt) {
     live.recovery.watchedSince = m.now;
     return;
   }
 
   const { known: latest } = live.recovery;
+  // The new council has committed nothing yet, so it may have missed its appointment.
   if (latest !== null && isInForce(live, latest)) sendAll(m, latest.statement.council, "recovery", latest);
+  // The same timer retries the submissions that no cluster could judge.
   retryDeadLetters(m, live);
   const proposal = lookAtCouncil(m, live);
   if (proposal !== undefined) propose(m, live, proposal);
@@ -92,6 +102,7 @@ export const mayRecoverAgainAtOnce = rule(({ joining, self }: Machine): boolean 
   return joining.seats?.areMajority([self]) === true;
 });
 
+/** Signs a statement for this proposal, unless this sage must still wait for votes on its last one. */
 function propose(m: Machine, live: Live, proposal: RecoveryProposal): void {
   const { signed: ownVote, known: latest } = live.recovery;
   const { head } = live.chain.committed;
@@ -116,6 +127,7 @@ function otherSages(m: Machine): readonly NodeId[] {
   return sagesOf(m).filter((sage) => sage !== m.self);
 }
 
+/** Stores this sage's vote before sending it, so that a restart cannot make it forget the vote. */
 function sign(m: Machine, live: Live, statement: RecoveryStatement): void {
   live.recovery.signed = { statement, at: m.now };
   store(m, { key: SIGNED_KEY, value: codec.encode(recoveryStatement, statement) });
@@ -143,12 +155,14 @@ export function onRecoveryVote(
 
   if (!isSage(m, m.self) || !sagesOf(m).includes(signer)) return reject("not-a-sage");
   const { signed: ownVote, known: latest } = live.recovery;
+  // The other sage agrees with the statement that this one has signed.
   if (ownVote !== null && sameStatement(ownVote.statement, body)) {
     live.recovery.votes.set(signer, signature);
     announceIfComplete(m, live);
     return ACCEPT;
   }
 
+  // It is a new proposal. This sage signs it only for its own head, and first catches up if it is behind.
   noteHead(m, live, signer, body.base.index);
   if (body.base.hash !== live.chain.committed.head.hash) return ignore("other-head");
   const maySign =
@@ -196,6 +210,7 @@ export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId)
   if (body.statement.byMembers === true && !isInForce(live, body)) return ignore("other-head");
   // No certificate can prove that a council was silent, so each node checks that for itself.
   if (body.statement.byMembers === true && hearsCouncil(m, live)) return ignore("council-alive");
+
   const { seats } = m.joining;
   if (seats === null || !live.rules.isCouncil(body.statement.council)) return ignore("unknown-seats");
   // A removed sage may simply not have heard of its removal, so this is no fault.
@@ -204,9 +219,9 @@ export function onRecovery(m: Machine, live: Live, body: Recovery, from: NodeId)
   if (body.votes.every(({ sage }) => body.statement.byMembers !== true && seats.wasRemoved(sage)))
     return ignore("former-sage");
   if (!live.rules.isRecovery(body)) return reject("forged");
-  const { head } = live.chain.committed;
 
   // A node that knows a later committed block tells the sages, and needs no recovery.
+  const { head } = live.chain.committed;
   if (head.index > body.statement.base.index) {
     sayHello(m, live, from);
     return ignore("outdated");
@@ -225,6 +240,7 @@ function accept(m: Machine, live: Live, recovery: Recovery): boolean {
   store(m, { key: RECOVERY_KEY, value: codec.encode(recoveryShape, recovery) });
 
   const { attempt, council, overrules, byMembers } = recovery.statement;
+  // After the end, contestants switch their machines off, so losing the council is no cause for alarm.
   const isClosing = overrules !== true && byMembers !== true && isOver(live.ledger.administration.timeline, m.now);
   notify(m, { type: "recovery", attempt, council, ...(isClosing && { isClosing }) });
   // A leader that has outlived its council still sends heartbeats, but only a new term can log the recovery.

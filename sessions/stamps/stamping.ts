@@ -9,6 +9,11 @@
  * its own time is believed.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
+ *
+ * An outage is a period in which this machine was out of touch with the council. An attestation is a stamp on a single
+ * fact, which the submitter gets at once (`isSingle`). In a stamp, `at` is when this machine had the fact, and
+ * `councilAt` is the council's earlier time that it confirms. `COUNCIL_LEAD_MS` is how far a council's time may
+ * honestly precede the moment at which the sage sees the fact.
  */
 import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import { type Hash, type NodeId, rule } from "../../protocol/model/index.ts";
@@ -42,7 +47,7 @@ export function mayStampNow(m: Machine): boolean {
 /** Stamps a fact that has reached this machine before the log has it. */
 export function stampArrival(m: Machine, live: Live, fact: TeamFact, at: number): void {
   const book = bookToStamp(m, live);
-  if (book === undefined || !mayStampNow(m) || ownTime(m, book, fact.id) !== undefined) return;
+  if (book === undefined || !mayStampNow(m) || ownStampTimes(m, book, fact.id) !== undefined) return;
   stamp(m, book, fact, { at });
 }
 
@@ -56,6 +61,7 @@ export function stampLogged(m: Machine, live: Live, id: Hash): void {
     m.stamping.late.add(id);
 }
 
+/** Whether no council has dated the fact in the future, by this machine's clock. */
 function isDatedNow({ now }: Machine, { result }: FactBook, id: Hash): boolean {
   return (result.councilStamps.get(id) ?? []).every(({ at }) => at <= now + COUNCIL_LEAD_MS);
 }
@@ -78,7 +84,7 @@ function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash, latestT
   );
   // A lost laptop's attestation counts only until that laptop is locked out, unless its successor repeats it.
   const attestations = countedMarks(book, id).filter(({ stamp }) => stamp.isSingle === true);
-  const previous = ownTime(m, book, id);
+  const previous = ownStampTimes(m, book, id);
   const arrivedAt = fact.type === "submission" ? completeUpload(m, live, fact) : m.now;
   const hadAt = Math.min(arrivedAt, previous?.at ?? m.now, ...[...witnessed, ...attestations].map(({ at }) => at));
   const latestAt = latestTimeOf(fact);
@@ -86,8 +92,10 @@ function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash, latestT
   // Compare the councils' times with it.
   const times = councilStamps.map(({ at }) => Math.min(at, latestAt));
   const seenAt = withSighting(m, live, id, hadAt, times);
+  // Confirm the earliest time that is close enough to this machine's own. Any earlier one needs an outage.
   const councilAt = Math.min(seenAt, ...times.filter((at) => at >= seenAt - COUNCIL_LEAD_MS));
   const isTimely = times.every((at) => at >= councilAt);
+  // A second stamp is needed only to confirm an earlier time than the first one did.
   const needsStamp = previous === undefined ? isTimely : councilAt < previous.earliest;
   if (needsStamp) stamp(m, book, fact, { at: seenAt, councilAt });
   return isTimely;
@@ -109,10 +117,10 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
   const { stamping } = m;
   const unstamped = [...book.result.unstamped].filter((id) => !isBeingStamped(stamping, id));
   const latestTimeOf = latestTimesIn(live);
-  const due = new Set([...stamping.late, ...unstamped]);
+  const dueIds = new Set([...stamping.late, ...unstamped]);
   stamping.late.clear();
 
-  for (const id of due) {
+  for (const id of dueIds) {
     const fact = book.result.teamFacts.get(id);
     if (fact === undefined || stampIfTimely(m, live, book, id, latestTimeOf)) continue;
     const latestAt = latestTimeOf(fact);
@@ -131,8 +139,9 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
       return outage === undefined ? [] : [{ ...councilStamp, outage }];
     });
 
-    const [first] = excused;
-    if (first !== undefined) stampInOutage(m, book, fact, first);
+    // Accept the earliest excused time. Without one, a fact that no sage has stamped gets this machine's own time.
+    const [earliestExcused] = excused;
+    if (earliestExcused !== undefined) stampInOutage(m, book, fact, earliestExcused);
     else if (book.result.unstamped.has(id) && !isBeingStamped(stamping, id)) {
       const times = councilStamps.map(({ at }) => at);
       stamp(m, book, fact, { at: withSighting(m, live, id, m.now, times) });
@@ -140,6 +149,7 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
   }
 }
 
+/** Gives the latest time at which a logged fact can have arrived, judging by the dates of the blocks since. */
 type LatestTimes = (fact: TeamFact) => number;
 
 /**
@@ -177,7 +187,10 @@ function wasAnotherThere(m: Machine, book: FactBook, id: Hash, at: number): bool
   return countedMarks(book, id).some((mark) => mark.stamp.by !== m.self && mark.at < backAt - COUNCIL_LEAD_MS);
 }
 
-/** A council that a sage gave up for dead may have gone on attesting, long after that sage was back in touch. */
+/**
+ * The outage that excuses a time from a replaced council. A council that a sage gave up for dead may have continued to
+ * attest, long after that sage was back in touch with a new one.
+ */
 function outageOfReplaced(m: Machine, live: Live, { at, council }: CouncilStamp): Outage | undefined {
   const { history } = live.ledger;
   for (const { index } of believedReplacements(live, m.timing.recoveryMs)) {
@@ -195,6 +208,7 @@ function outageOfReplaced(m: Machine, live: Live, { at, council }: CouncilStamp)
 /** A council's stamp that falls into an outage. */
 export interface FoundStamp {
   readonly at: number;
+  /** Whether the council took the contest to be open at that time. */
   readonly isOpen: boolean;
   readonly outage: Outage;
 }
@@ -204,11 +218,11 @@ export interface FoundStamp {
  */
 export function stampInOutage(m: Machine, book: FactBook, fact: TeamFact, { at, isOpen, outage }: FoundStamp): void {
   if (at < outage.from || at > outage.until) return;
-  const wasSeen = countedMarks(book, fact.id).some(
+  const isStampedByAnother = countedMarks(book, fact.id).some(
     (mark) => mark.stamp.by !== m.self && (mark.councilAt ?? mark.at) <= at,
   );
-  const previous = ownTime(m, book, fact.id);
-  if (wasSeen || (previous !== undefined && previous.earliest <= at)) return;
+  const previous = ownStampTimes(m, book, fact.id);
+  if (isStampedByAnother || (previous !== undefined && previous.earliest <= at)) return;
   const excuse = partAfterRejection(m, book, outage, at);
   stamp(m, book, fact, { at: Math.max(at, previous?.at ?? m.now), councilAt: at, outage: excuse, isOpen });
 }
@@ -220,6 +234,7 @@ export function stampInOutage(m: Machine, book: FactBook, fact: TeamFact, { at, 
  */
 function partAfterRejection(m: Machine, book: FactBook, outage: Outage, at: number): Outage {
   const rejection = knownDecisions(m, book.result).inForce.get(`reject-outage/${outageKey(m.self, outage.from)}`);
+  // `out` is false if the organizer has taken the rejection back.
   if (rejection?.action.type !== "reject-outage" || !rejection.action.out) return outage;
   if (rejection.at <= outage.from || at <= rejection.at) return outage;
   return partAfterRejection(m, book, { from: rejection.at, until: outage.until }, at);
@@ -231,7 +246,7 @@ function countedMarks({ result }: FactBook, id: Hash): readonly Mark[] {
 }
 
 /** What this machine has said about the fact so far: when it had it, and the earliest time that it gave it. */
-function ownTime(
+function ownStampTimes(
   { stamping, self }: Machine,
   { result }: FactBook,
   id: Hash,
@@ -269,6 +284,7 @@ export function stamp(m: Machine, { result }: FactBook, fact: TeamFact, details:
   const countsAt = Math.min(at, notBeforeOwnTime(fact, councilAt, at));
   const isOpen = details.isOpen === true || isOpenFor({ decided, timeline }, fact, countsAt);
 
+  // Compare that with what the results show now.
   const shown = result.outcomes.get(fact.id)?.time;
   const shownAt = shown?.at ?? result.councilStamps.get(fact.id)?.[0]?.at ?? countsAt;
   const isDecisive = Math.abs(shownAt - countsAt) > DECISIVE_MS || (shown !== undefined && shown.wasOpen !== isOpen);

@@ -52,6 +52,8 @@ export function validateNewSubmission(
   submitter: NodeId,
 ): Failure | undefined {
   const { manifest } = live.basis;
+
+  // The submitter must be allowed to submit now. A late joiner may do so while its admission waits for the log.
   if (m.now < live.basis.startsAt) return fail("not-started", "the contest has not started");
   const isJoining = submitter === m.self && awaitsOwnAdmission(m, live);
   if (!isJoining && !takesPart(live.ledger.maps, submitter))
@@ -65,6 +67,7 @@ export function validateNewSubmission(
   if (mustStartFirst(administration.timeline, submitter, m.now))
     return fail("not-started", "your time has not started; press Start on the page, or run `dikast begin`");
 
+  // The problem must exist, and allow the language. Companions are the program's other files.
   const files = { ...command, companions: command.companions ?? [] };
   const problem = manifest.problems.find((candidate) => candidate.id === command.problem);
   if (problem === undefined) return fail("unknown-problem", `there is no problem ${command.problem}`);
@@ -98,12 +101,13 @@ export function validateNewSubmission(
   if (files.companions.length > COMPANIONS_MAX)
     return fail("bad-filename", `at most ${COMPANIONS_MAX + 1} files`, { filesMax: COMPANIONS_MAX + 1 });
 
+  // The limit also counts submissions that are still on their way to the log. Practice after the end is unlimited.
   const { submissionsMax } = problem;
   if (submissionsMax !== null && !isOverFor(administration.timeline, submitter, m.now)) {
-    const waiting = [...m.outbox.of(submitter)].filter(
+    const unloggedCount = [...m.outbox.of(submitter)].filter(
       ([id, { submission }]) => submission.problem === problem.id && !live.ledger.submissions.has(id),
     ).length;
-    if (countOf(live.ledger.limits, submitter, problem.id) + waiting >= submissionsMax)
+    if (countOf(live.ledger.limits, submitter, problem.id) + unloggedCount >= submissionsMax)
       return fail("too-many", `the contest allows ${submissionsMax} submissions for ${problem.label}`, {
         submissionsMax,
       });

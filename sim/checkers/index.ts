@@ -78,8 +78,10 @@ const IN_EVERY_PROTOCOL: readonly CheckerMaker[] = [
   slowLines,
 ];
 
+/** From protocol 7 on, the result is a function of signed facts (`hasFacts`). These replace `OLDER_CHECKERS`. */
 const FROM_PROTOCOL_7: readonly CheckerMaker[] = [settledOnce, guardedSteps, scores, results, organizerNotAccused];
 
+/** Every checker, whichever scenarios it applies to. */
 export const CHECKERS: readonly CheckerMaker[] = [...IN_EVERY_PROTOCOL, ...FROM_PROTOCOL_7, ...OLDER_CHECKERS];
 
 /** These hold even against a cartel: cheaters who control the leader and the council, and so write the log. */

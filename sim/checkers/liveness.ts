@@ -7,6 +7,11 @@
  *
  * In an organized contest, simulated organizers follow an agenda of commands, so a submission may rightly be refused.
  * `excuses(name, condition)` says whether a named exemption applies, and counts its use.
+ *
+ * A host is a simulated machine, and a sage is one of the organizer's. A guest is a contestant in a browser. A receipt
+ * is a submission's entry in the log, and a dead letter is a submission that no cluster could judge. A fact is
+ * something signed that the log must get. A session is a period with its own clusters, which are drawn from a random
+ * beacon. A dispute is heard by a panel of other judges.
  */
 import {
   holdsDroppedFacts,
@@ -26,7 +31,10 @@ import { type CheckerContext, type CheckerMaker, Violation } from "./checker.ts"
 import { divergence } from "./one-log.ts";
 
 const NAME = "7-liveness";
-/** The session in which it is logged, the next one if that beacon is already known, and one for each panel. */
+/**
+ * How many sessions a dispute may take: the one in which it is logged, the next one if its beacon is already known, and
+ * one for each panel.
+ */
 const DISPUTE_SESSIONS = 2 + HEARINGS_MAX;
 
 export const liveness: CheckerMaker = (context) => ({
@@ -103,12 +111,14 @@ function mayStayAbsent({ live }: ParticipantState): boolean {
   return live !== null && !supports(live.basis.manifest, "merge") && isBehindAcknowledged(live);
 }
 
+/** What is still open at one node, in a contest without an agenda. */
 function unsettledAt(host: Host, { contest, excuses }: CheckerContext, isTimeUp: boolean): string | undefined {
   const state = contest.stateOf(host);
   if (state === undefined) return undefined;
   const status = statusOf(state);
   if (status.phase === "joining" || status.phase === "waiting") return `still ${status.phase}`;
-  // Final tests wait for open disputes, and those wait for the next session.
+  // Final tests replace the pretests after the end. They wait for open disputes, and those wait for the next session,
+  // which may come only after the run is over.
   const awaitsSession = status.disputed > 0 && contest.scenario.sessionMs >= contest.scenario.livenessMs;
   if ((status.secrecy?.pretests.length ?? 0) > 0 && !excuses("no-next-session", awaitsSession))
     return "the final tests have not decided";
@@ -171,6 +181,7 @@ function unfinishedAt(state: ParticipantState, { contest, excuses }: CheckerCont
 
   const status = statusOf(state);
   if (status.pending > 0) return `${status.pending} submissions pending`;
+  // A node that acknowledged a block on a losing branch must not stay recorded as absent for that reason.
   const isKeptOut = ledger.attendance.absent.has(state.self) && isBehindAcknowledged(state.live);
   if (isKeptOut && status.phase === "running" && !mayStayAbsent(state)) return "stays absent after a fork";
   return !status.frozen && ledger.secrecy.sealed.size > 0 ? "frozen verdicts are still encrypted" : undefined;
@@ -179,6 +190,7 @@ function unfinishedAt(state: ParticipantState, { contest, excuses }: CheckerCont
 /** Whether the node holds an attestation, a signed time of a submission, that it must still get into the log. */
 function awaitsLog({ live, self }: ParticipantState): boolean {
   const isSage = live?.ledger.administration.seats.isHolder(self) === true;
+  // If the log has the submission, only a sage still has a time to add. If not, any node that holds it must deliver it.
   return [...(live?.attested ?? [])].some(([id, { submission }]) =>
     live?.ledger.submissions.has(id) ? isSage : submission !== null,
   );

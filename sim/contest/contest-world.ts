@@ -5,6 +5,10 @@
  * A node is one identity, known by its index, and a host is the simulated machine that runs it. A twin is a node that
  * runs on two hosts. A liar is a node whose messages are altered. A sage is one of the organizer's machines. The
  * world's time is virtual, and in microseconds.
+ *
+ * A guest is a contestant in a browser. A mishap is the planned failure of one machine, and an agenda is the
+ * organizers' planned commands. A cartel is a group of cheaters who hold the leader's office. A node folds the log into
+ * a ledger, which is the contest's state. Faults stop at the scenario's `safetyMs`.
  */
 import type { Notice, ParticipantReply, ParticipantState } from "../../sessions/index.ts";
 import { type ContestId, type Hash, type NodeId, type SignedMessage } from "../../protocol/model/index.ts";
@@ -74,6 +78,7 @@ function expectedRegistrations({ sages, participants, jurors, lateJoiners = {}, 
 export class ContestWorld {
   readonly scenario: Scenario;
   readonly world: World;
+  /** The contest's signed rules. */
   readonly manifest: SignedMessage;
   readonly contest: ContestId;
   readonly keys: IdealKeys;
@@ -84,6 +89,7 @@ export class ContestWorld {
   /** Every submission that its own submitter has sent. */
   readonly signed = new Set<Hash>();
   readonly guests: GuestCrowd;
+  /** Plays the organizer's commands about keys, and the contestants who pry for them. */
   readonly secrets: SecretsScript;
   readonly organizer: Organizer;
   readonly mishap: MishapInjector;
@@ -91,6 +97,7 @@ export class ContestWorld {
   readonly failed = new Map<string, number>();
   /** Whether a submitter prefers to wait for a better moment. It is asked again with each retry. */
   holdsBack: ((planned: PlannedSubmission) => boolean) | undefined;
+  /** Numbers the submissions, so that no two have the same source. */
   #nextSerial = 0;
 
   /** @param isPlain each node folds the log into a ledger of its own */
@@ -108,6 +115,7 @@ export class ContestWorld {
       .map((node) => keys.signer(node).id);
     const memberList = scenario.joining === "given" ? givenMemberList(scenario, keys.signer) : undefined;
     const traits = new Randomness(scenario.seed);
+    // A node's own fixed deviation, between -max and max.
     const spread = (node: number, purpose: string, max: number): number =>
       max === 0 ? 0 : (traits.stream(node, purpose).fraction() * 2 - 1) * max;
     const ledgers = isPlain ? undefined : new SharedLedgers();
@@ -167,6 +175,7 @@ export class ContestWorld {
     this.organizer = new Organizer(this);
     this.mishap = new MishapInjector(this.world);
 
+    // Note every submission that a node signs, even if it crashes before its user has the reply.
     this.world.observers.push({
       stepped: (_host, _event, effects) => {
         // A command that arrives during a check of the clock is answered in a later step.
@@ -190,9 +199,9 @@ export class ContestWorld {
       const host = this.world.hosts[Number(node)];
       if (host === undefined) continue;
       const random = traits.stream(host.index, "liar");
-      const all = ids.filter((id) => id !== host.id);
+      const peers = ids.filter((id) => id !== host.id);
       // It talks to only some nodes, as every node in a large network does.
-      const others = all.length > LIED_TO_MAX ? random.shuffle(all).slice(0, LIED_TO_MAX) : all;
+      const others = peers.length > LIED_TO_MAX ? random.shuffle(peers).slice(0, LIED_TO_MAX) : peers;
       host.interceptors = [
         liar(role, {
           contest: this.contest,
@@ -213,6 +222,7 @@ export class ContestWorld {
     for (const host of this.world.hosts) {
       if (messageMicros !== undefined) host.costOf = ({ type }) => (type === "message-received" ? messageMicros : 0);
       const lateMs = this.scenario.lateJoiners?.[host.index] ?? 0;
+      // With an announced start, the sages are up first, and the others arrive over a longer time.
       const spreadMicros = lobby === undefined ? START_SPREAD_MICROS : host.index < sages ? 1 : 1000 * lobby.arrivalsMs;
       this.world.at(lateMs * 1000 + random.integer(spreadMicros), () => this.world.start(host.index));
     }
@@ -222,6 +232,7 @@ export class ContestWorld {
     this.organizer.begin();
     signInTeamNodes(this);
 
+    // Schedule the mishap and the upgrades, and then what the contestants do.
     const leader = (): Host | undefined => this.world.hosts.find((host) => this.stateOf(host)?.live?.leading != null);
     if (this.scenario.mishap !== undefined)
       this.mishap.schedule(this.scenario.mishap, leader, () => !this.#wouldShiftContest());
@@ -240,6 +251,7 @@ export class ContestWorld {
   /** How the node's machine judges if it has this role. */
   evaluatorAs(role: EvaluatorRole, node: number): EvaluatorModel {
     const { seed, machines } = this.scenario;
+    // Unless the scenario says otherwise, a machine is up to a quarter faster or slower than the norm.
     const speed = machines?.[node]?.speed ?? 1 + 0.5 * (new Randomness(seed).stream(node, "speed").fraction() - 0.5);
     return evaluatorOf(role, node, speed, machines?.[node]?.slots, this.scenario);
   }
@@ -249,8 +261,8 @@ export class ContestWorld {
   }
 
   /** A submitter reads its verdict, and disputes it if it is wrong. Quarrelsome ones also dispute correct verdicts. */
-  #readVerdict(host: Host, untyped: { readonly type: string }): void {
-    const notice = untyped as Notice;
+  #readVerdict(host: Host, anyNotice: { readonly type: string }): void {
+    const notice = anyNotice as Notice;
     if (notice.type !== "verdict-settled" || notice.submitter !== host.id) return;
     const planned = this.plannedOf.get(notice.submission);
     if (planned === undefined) return;
@@ -289,12 +301,14 @@ export class ContestWorld {
    */
   #wouldShiftContest(): boolean {
     const { mishap, faults, participants } = this.scenario;
+    // There may be no other machine if the contest has no contestants' nodes, or if several machines crash.
     const isAlone =
       faults.length > 0 && (participants === 0 || faults.filter(({ type }) => type === "crash").length > 1);
     if (mishap?.type !== "wrong-clock" || !isAlone || !hasFacts(this.scenario)) return false;
     return this.world.hosts.every((host) => this.stateOf(host)?.live == null);
   }
 
+  /** A contestant presses Start or asks a question, and retries until the node accepts it. */
   #request(planned: Omit<PlannedRequest, "atMs">): void {
     const again = (): void => this.retry(() => this.#request(planned));
     if (this.world.hosts[planned.contestant]?.status !== "up") return again();
@@ -321,6 +335,7 @@ export class ContestWorld {
     return new Uint8Array(words.buffer, 0, bytes);
   }
 
+  /** A contestant submits, and retries if the node is down, refuses, or dies before it replies. */
   #submit(planned: PlannedSubmission, serial: number): void {
     const again = (): void => this.retry(() => this.#submit(planned, serial));
     const host = this.world.hosts[planned.node];

@@ -5,6 +5,10 @@
  *
  * By default only sages, the organizer's machines, are hosts. Other nodes are then carriers: a browser keeps channels
  * to a few of them, and also sends them what is not logged soon. A host's incarnation counts its restarts.
+ *
+ * A receipt is a submission's entry in the log, and the ledger is the contest's state as the log gives it. An organized
+ * contest has an agenda of organizers' commands. A mishap is the planned failure of one machine, and `mayLackHelp` says
+ * that no other machine may be there to repair it. Faults stop at the scenario's `safetyMs`.
  */
 import {
   CHANNELS_OF_PAGE,
@@ -68,8 +72,10 @@ const POLL_INTERVAL_MICROS = 500_000;
 const DEVICE_STRIDE = 3;
 /** How long a browser waits for a receipt before it also uses its channels. */
 const CONFIRMATION_MICROS = 3_000_000;
+/** The address that hosts announce for their page. Nothing connects to it. */
 const PAGE = "http://192.0.2.1:8080";
 
+/** All guests of a contest. A guest is known by its index in the scenario, and may have several browsers. */
 export class GuestCrowd {
   readonly ids: ReadonlySet<string>;
   /** The guests' submissions, in the order of signing. Each must be judged exactly once. */
@@ -79,14 +85,15 @@ export class GuestCrowd {
   readonly registered = new Set<number>();
   /** The newest login key of each team whose login was reset. Only its first device signs in again. */
   readonly logins = new Map<string, Signer>();
+  /** Each guest's browsers, by the guest's id. */
   readonly browsers = new Map<string, readonly Pick<Browser, "request" | "hasVerdict">[]>();
-  readonly #stage: GuestWorld;
+  readonly #simulation: GuestWorld;
   readonly #signers: readonly Signer[];
   readonly #hosts: readonly number[];
 
-  constructor(stage: GuestWorld) {
-    const { scenario, keys } = stage;
-    this.#stage = stage;
+  constructor(simulation: GuestWorld) {
+    const { scenario, keys } = simulation;
+    this.#simulation = simulation;
     this.#signers = (scenario.guests ?? []).map((_, index) => keys.signer(GUEST_KEYS_FROM + index));
     this.ids = new Set(this.#signers.map(({ id }) => id));
 
@@ -100,12 +107,13 @@ export class GuestCrowd {
       .slice(0, scenario.agenda === undefined ? HOSTS_MAX : undefined);
   }
 
+  /** Schedules each guest's arrival, submissions and requests. Its devices take turns. */
   begin(): void {
-    const { scenario, world } = this.#stage;
+    const { scenario, world } = this.#simulation;
     if (this.ids.size > 0 && scenario.contestantsHost !== true) world.at(0, () => this.#startCarrying());
     for (const [guest, { comesMs, submissions, devices = 1 }] of (scenario.guests ?? []).entries()) {
       const browsers = nodesFrom(0, devices).map(
-        (device) => new Browser(this.#stage, guest, device, this.#signers[guest] as Signer, this.#hosts, this),
+        (device) => new Browser(this.#simulation, guest, device, this.#signers[guest] as Signer, this.#hosts, this),
       );
       this.browsers.set((this.#signers[guest] as Signer).id, browsers);
       for (const browser of browsers) world.at(comesMs * 1000, () => browser.poll());
@@ -119,10 +127,10 @@ export class GuestCrowd {
 
   /** Each node decides as a real one does that was started without `--guests`, also after a restart. */
   #startCarrying(): void {
-    const { scenario, world } = this.#stage;
+    const { scenario, world } = this.#simulation;
     world.after(POLL_INTERVAL_MICROS, () => this.#startCarrying());
     for (const host of world.hosts) {
-      const state = host.status === "up" ? this.#stage.stateOf(host) : undefined;
+      const state = host.status === "up" ? this.#simulation.stateOf(host) : undefined;
       if (state?.manifest == null) continue;
       const isOn = carriesGuests({
         guests: "default",
@@ -141,7 +149,7 @@ export class GuestCrowd {
 
   /** Describes what has not settled, or returns undefined. */
   unsettled(): string | undefined {
-    const planned = this.#stage.scenario.guests ?? [];
+    const planned = this.#simulation.scenario.guests ?? [];
     if (this.registered.size < planned.length)
       return `${this.registered.size} of ${planned.length} guests are registered`;
     const total = planned.reduce((sum, { submissions }) => sum + submissions.length, 0);
@@ -152,15 +160,17 @@ export class GuestCrowd {
   }
 
   #isLogged(submission: Hash): boolean {
-    const { world } = this.#stage;
+    const { world } = this.#simulation;
     return world.hosts.some(
-      (host) => host.status === "up" && this.#stage.stateOf(host)?.live?.ledger.submissions.has(submission) === true,
+      (host) =>
+        host.status === "up" && this.#simulation.stateOf(host)?.live?.ledger.submissions.has(submission) === true,
     );
   }
 }
 
+/** One device of one guest. */
 class Browser {
-  readonly #stage: GuestWorld;
+  readonly #simulation: GuestWorld;
   readonly #guest: number;
   readonly #device: number;
   readonly #signer: Signer;
@@ -184,14 +194,14 @@ class Browser {
   #servedBy = "";
 
   constructor(
-    stage: GuestWorld,
+    simulation: GuestWorld,
     guest: number,
     device: number,
     signer: Signer,
     hosts: readonly number[],
     crowd: GuestCrowd,
   ) {
-    this.#stage = stage;
+    this.#simulation = simulation;
     this.#guest = guest;
     this.#device = device;
     this.#signer = signer;
@@ -202,7 +212,7 @@ class Browser {
 
   /** Runs periodically: fails over, registers, and presents what the host may lack. */
   poll(): void {
-    const { world } = this.#stage;
+    const { world } = this.#simulation;
     world.after(POLL_INTERVAL_MICROS, () => this.poll());
     const host = world.hosts[this.#hosts[this.#hostIndex] ?? 0];
     const state = this.#stateAt(host);
@@ -220,9 +230,10 @@ class Browser {
     // again.
     const isLeftOut = state.live !== null && !state.live.ledger.maps.guests.has(this.#signer.id);
     if (isLeftOut) this.#crowd.registered.delete(this.#guest);
-    const isEnrolled = this.#stage.scenario.guests?.[this.#guest]?.enrolled === true;
+    const isEnrolled = this.#simulation.scenario.guests?.[this.#guest]?.enrolled === true;
     if (!isEnrolled && !this.#crowd.registered.has(this.#guest)) return this.#register(host, state);
 
+    // Forget what has a receipt. For each new verdict, ask for a checkpoint, from which the host can prove it.
     for (const id of this.#unlogged.keys())
       if (state.live?.ledger.submissions.has(id) === true) this.#unlogged.delete(id);
     for (const id of this.#unproven) {
@@ -232,11 +243,12 @@ class Browser {
     }
     this.#returnSources(host, state);
 
+    // A new or restarted host gets every submission that has no receipt yet.
     const incarnation = `${host.index}/${host.incarnation}`;
     if (incarnation === this.#servedBy || state.live === null) return;
     this.#servedBy = incarnation;
     // A real browser always presents what its new host lacks. The nodes may need that only if they lack other help.
-    const { scenario } = this.#stage;
+    const { scenario } = this.#simulation;
     if (losesData(scenario.mishap) && mayLackHelp(scenario))
       for (const [id, message] of this.#copies)
         if (!state.live.ledger.submissions.has(id)) this.#unlogged.set(id, message);
@@ -245,7 +257,7 @@ class Browser {
 
   /** A damaged disk can keep a receipt and lose its source. A real browser returns the sources that its host wants. */
   #returnSources(host: Host, state: ParticipantState): void {
-    const { scenario } = this.#stage;
+    const { scenario } = this.#simulation;
     if (!losesData(scenario.mishap) || !mayLackHelp(scenario) || host.incarnation === 0) return;
     const copies = [...this.#copies.keys()].map((submission) => ({ submission, at: null }));
     for (const id of wantedSources(state, copies)) this.#present(host, this.#copies.get(id) as SignedMessage);
@@ -253,27 +265,29 @@ class Browser {
 
   /** True with the product's defaults, where contestants' nodes are carriers and not hosts. */
   get #usesCarriers(): boolean {
-    return this.#stage.scenario.contestantsHost !== true;
+    return this.#simulation.scenario.contestantsHost !== true;
   }
 
   #stateAt(host: Host | undefined): ParticipantState | undefined {
-    return host?.status === "up" ? this.#stage.stateOf(host) : undefined;
+    return host?.status === "up" ? this.#simulation.stateOf(host) : undefined;
   }
 
+  /** Notes the ledger, the time and the carriers, for use while no host answers. */
   #learnFrom(state: ParticipantState): void {
     const { live, now } = state;
     if (live === null || now < live.basis.startsAt || !live.ledger.maps.guests.has(this.#signer.id)) return;
-    // A machine's time is that of its last step, so the largest difference is the best one.
-    const offsetMs = Math.max(now - this.#stage.world.now / 1000, this.#lastSeen?.offsetMs ?? 0);
+    // A machine's `now` is the time of its last step, so it lags. The largest offset seen is closest to the truth.
+    const offsetMs = Math.max(now - this.#simulation.world.now / 1000, this.#lastSeen?.offsetMs ?? 0);
     this.#lastSeen = { ledger: live.ledger, offsetMs };
     const carriers = carriersOf(state, this.#signer.id).slice(0, CHANNELS_OF_PAGE);
-    this.#carriers = carriers.flatMap((id) => this.#stage.nodeOf.get(id) ?? []);
+    this.#carriers = carriers.flatMap((id) => this.#simulation.nodeOf.get(id) ?? []);
   }
 
   hasVerdict(submission: Hash): boolean {
     return [this.#hosts[this.#hostIndex] ?? 0, ...this.#carriers].some(
       (node) =>
-        this.#stateAt(this.#stage.world.hosts[node])?.live?.ledger.submissions.get(submission)?.phase === "settled",
+        this.#stateAt(this.#simulation.world.hosts[node])?.live?.ledger.submissions.get(submission)?.phase ===
+        "settled",
     );
   }
 
@@ -287,25 +301,25 @@ class Browser {
       addresses: [],
       token: null,
     });
-    const message = signMessage(this.#signer, this.#stage.contest, "register", body);
-    this.#stage.world.command(host.index, { type: "register-guest", message } as never, (answer) => {
+    const message = signMessage(this.#signer, this.#simulation.contest, "register", body);
+    this.#simulation.world.command(host.index, { type: "register-guest", message } as never, (answer) => {
       if ((answer as ParticipantReply).type === "guest-registered") this.#crowd.registered.add(this.#guest);
     });
   }
 
   /** Signs as soon as the contest accepts submissions. From then on the browser is responsible for it. */
   submit(index: number, planned: PlannedGuest["submissions"][number]): void {
-    const { world, scenario, plannedOf } = this.#stage;
+    const { world, scenario, plannedOf } = this.#simulation;
     const host = world.hosts[this.#hosts[this.#hostIndex] ?? 0];
     const context = this.#signingContext(host);
     if (host === undefined || context === undefined) {
-      this.#stage.retry(() => this.submit(index, planned));
+      this.#simulation.retry(() => this.submit(index, planned));
       return;
     }
 
     const serial = GUEST_KEYS_FROM + this.#guest * 1000 + index;
     const program = { ...planned, signer: this.#signer, login: this.#login, at: context.at, serial };
-    const message = signProgram(this.#stage, context.ledger, program);
+    const message = signProgram(this.#simulation, context.ledger, program);
     const submission = submissionIdOf(message);
     const defaults = { atMs: world.now / 1000, node: scenario.sages, problem: 0 };
     plannedOf.set(submission, "node" in planned ? planned : { ...planned, ...defaults });
@@ -318,10 +332,11 @@ class Browser {
     else this.#present(host, message);
   }
 
+  /** The ledger and the time with which to sign. Undefined until the contest has started and has this guest. */
   #signingContext(host: Host | undefined): { readonly ledger: Ledger; readonly at: number } | undefined {
     const lastSeen = this.#lastSeen;
     if (this.#usesCarriers)
-      return lastSeen && { ...lastSeen, at: Math.floor(this.#stage.world.now / 1000 + lastSeen.offsetMs) };
+      return lastSeen && { ...lastSeen, at: Math.floor(this.#simulation.world.now / 1000 + lastSeen.offsetMs) };
     const state = this.#stateAt(host);
     if (state?.live == null || state.now < state.live.basis.startsAt) return undefined;
     const { ledger } = state.live;
@@ -333,7 +348,7 @@ class Browser {
    * refuse, but only stays silent. It may also fall asleep with what it has just stored.
    */
   #deliver(message: SignedMessage): void {
-    const { world } = this.#stage;
+    const { world } = this.#simulation;
     const host = world.hosts[this.#hosts[this.#hostIndex] ?? 0];
     if (host?.status === "up") this.#present(host, message);
     world.after(CONFIRMATION_MICROS, () => {
@@ -345,13 +360,13 @@ class Browser {
 
   /** Presses Start or asks a question, and tries the next host if this one refuses. */
   request(planned: Pick<PlannedRequest, "type">): void {
-    const { world, contest } = this.#stage;
+    const { world, contest } = this.#simulation;
     const again = (): void => {
       this.#hostIndex = (this.#hostIndex + 1) % Math.max(1, this.#hosts.length);
-      this.#stage.retry(() => this.request(planned));
+      this.#simulation.retry(() => this.request(planned));
     };
     const host = world.hosts[this.#hosts[this.#hostIndex] ?? 0];
-    const at = host?.status === "up" ? this.#stage.stateOf(host)?.now : undefined;
+    const at = host?.status === "up" ? this.#simulation.stateOf(host)?.now : undefined;
     if (host === undefined || at === undefined) return again();
 
     const content = { type: "open", text: "Is n > 0?" } as const;
@@ -366,23 +381,26 @@ class Browser {
     });
   }
 
+  /** In an organized contest a refusal can be permanent, so a guest stops retrying when the faults end. */
   get #hasGivenUp(): boolean {
-    const { scenario, world } = this.#stage;
+    const { scenario, world } = this.#simulation;
     return scenario.agenda !== undefined && world.now >= scenario.safetyMs * 1000;
   }
 
+  /** The key that also signs this device's messages, once the team's login has been reset. */
   get #login(): Signer | undefined {
     return this.#device === 0 ? this.#crowd.logins.get(this.#signer.id) : undefined;
   }
 
   #present(host: Host, message: SignedMessage): void {
-    this.#stage.world.command(host.index, { type: "present", message } as never, (answer) => {
+    this.#simulation.world.command(host.index, { type: "present", message } as never, (answer) => {
       const reply = answer as ParticipantReply;
       if (reply.type !== "failed") return;
       this.#crowd.refusals.set(submissionIdOf(message), reply.code);
-      // It was too early or rate-limited, and is retried at the next poll.
-      const endsSoon = (reply.code === "paused" || reply.code === "not-registered") && hasFacts(this.#stage.scenario);
-      if (endsSoon || !this.#hasGivenUp) this.#servedBy = "";
+      // The next poll retries it. A guest that has given up still does so after a refusal that will not last.
+      const isTemporary =
+        (reply.code === "paused" || reply.code === "not-registered") && hasFacts(this.#simulation.scenario);
+      if (isTemporary || !this.#hasGivenUp) this.#servedBy = "";
     });
   }
 }

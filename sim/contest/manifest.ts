@@ -1,5 +1,5 @@
 /**
- * Builds the signed manifest of a simulated contest from its scenario, and the member list if the scenario gives one.
+ * Builds a simulated contest's manifest (its signed rules) from the scenario, and the member list if that gives one.
  *
  * Nodes are numbered: first the sages (the organizer's machines), then the participants, then the jurors, who only
  * judge. Each sage has a secret from which it makes a hash chain. It reveals one link per session, as randomness for
@@ -29,15 +29,18 @@ import { entryOfKind, kindOf } from "./kinds.ts";
 export const JUDGE_PROFILE = hashOf(new TextEncoder().encode("simulated judge"));
 export const CAPABILITIES: Capabilities = { languages: ["cpp"], judgeProfile: JUDGE_PROFILE, slots: 1 };
 
+/**
+ * What a node registers. Its slots are how many submissions it judges at once, and its profile identifies its sandbox.
+ */
 export function capabilitiesOf({ machines, judgeProfile }: Scenario, node: number): Capabilities {
   const slots = machines?.[node]?.slots;
-  const usual =
+  const defaults =
     judgeProfile === undefined
       ? CAPABILITIES
       : { ...CAPABILITIES, judgeProfile: judgeProfile as Capabilities["judgeProfile"] };
-  if (slots === undefined) return usual;
+  if (slots === undefined) return defaults;
   // A real node without slots registers no languages either.
-  return { ...usual, slots, languages: slots === 0 ? [] : usual.languages };
+  return { ...defaults, slots, languages: slots === 0 ? [] : defaults.languages };
 }
 
 /** The length of a sage's hash chain, which needs one link for each session. */
@@ -52,11 +55,13 @@ export function beaconSecret(scenario: Scenario, sage: number): Uint8Array {
 export { problemId };
 
 export function drawManifest(scenario: Scenario, signerOf: (node: number) => Signer): SignedMessage {
+  // Standbys and successors are appointed later, so the manifest does not name them.
   const sages = nodesFrom(0, scenario.sages).filter((node) => scenario.appointed?.[node] === undefined);
   const recoveryKey = recoveryKeyOf(scenario, signerOf)?.id;
   const idOf = (node: number): NodeId => signerOf(node).id;
-  // If a removed machine has replaced the tests, the first bundle comes back.
-  const isSealed = scenario.lobby !== undefined || (scenario.removal !== undefined && hasFacts(scenario));
+  // A bundle is a problem's encrypted package. It is needed if nodes wait in a lobby for the keys, or if a machine is
+  // removed: should that one have replaced the tests, the first bundle comes back.
+  const hasBundles = scenario.lobby !== undefined || (scenario.removal !== undefined && hasFacts(scenario));
 
   const manifest = plainManifest(idOf(0), {
     name: `simulated ${scenario.seed}`,
@@ -71,7 +76,7 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
         ...secretsOfProblem(scenario, index),
         ...(scenario.sourceBytesMax !== undefined && { sourceBytesMax: scenario.sourceBytesMax }),
         ...entryOfKind(kindOf(scenario, problemId(index))),
-        sealedBundle: isSealed ? hashOf(Uint8Array.of(index)) : null,
+        sealedBundle: hasBundles ? hashOf(Uint8Array.of(index)) : null,
         submissionsMax: scenario.limits?.submissionsMax ?? null,
         label: String.fromCharCode(65 + (index % 26)) + (index < 26 ? "" : `${Math.floor(index / 26)}`),
       }),
@@ -101,6 +106,7 @@ export function drawManifest(scenario: Scenario, signerOf: (node: number) => Sig
     ...scenario.manifest,
   });
 
+  // The scenario's scoring rules override the defaults.
   const { freezeMs = manifest.rules.freezeMs, feedback, limits } = scenario;
   return signManifest(signerOf(0), {
     ...manifest,

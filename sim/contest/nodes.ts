@@ -4,6 +4,10 @@
  * Every node runs the participant's machine. A sage, which is one of the organizer's machines, runs the sage's machine
  * beside it. Its seat is its right to sign for the contest, and another node becomes a sage when it receives a seat. A
  * twin is a node that runs on two hosts at once, and an incarnation counts a host's restarts.
+ *
+ * The manifest is the contest's signed rules, and a ledger is its state as the log gives it. A `chain` is a sage's hash
+ * chain, whose links make the beacon: the random number from which each session's clusters are drawn. A juror only
+ * judges, and an observer is not on the member list.
  */
 import { beaconChain, type SageConfig } from "../../sage/index.ts";
 import {
@@ -42,7 +46,7 @@ export interface NodeParts {
   readonly manifest: SignedMessage;
   /** The member list that every node is given. If undefined, nodes register with the sages. */
   readonly roster: MemberListCertificate | undefined;
-  /** Present at a standby or a successor. */
+  /** The signed messages that give it a seat. Only a standby or a successor has them. */
   readonly authorities?: readonly SignedMessage[] | undefined;
   readonly sageIds: readonly NodeId[];
   /** How many registrations open the contest. */
@@ -61,6 +65,7 @@ export interface ContestMachine extends Machine {
 /** The time from signing the member list to the start. */
 const LEAD_MS = 1000;
 
+/** How the world boots this node, at first and after each crash. */
 export function contestBlueprint(parts: NodeParts): Blueprint {
   // Cached, because it takes thousands of hashes and is the same after every restart.
   let chain: readonly Hash[] | undefined;
@@ -69,7 +74,9 @@ export function contestBlueprint(parts: NodeParts): Blueprint {
     boot(boot) {
       const { scenario, node } = parts;
       if (!isSage(scenario, node)) return bootParticipant(parts, boot);
+      // With a given member list no one registers, so a sage only observes.
       if (parts.roster !== undefined) return bootParticipant(parts, boot, "observer");
+      // A standby or a successor has the first sage's seat, and so its chain.
       chain ??= beaconChain(beaconSecret(scenario, parts.authorities === undefined ? node : 0), beaconLinks(scenario));
       return bootSage(parts, boot, chain);
     },
@@ -103,25 +110,30 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     ...(parts.authorities === undefined ? {} : { authorities: parts.authorities }),
     // A liar alters single messages, so its machine sends no batches.
     timing: node in scenario.liars ? { ...timingOf(scenario), roundMaxMs: 0 } : timingOf(scenario),
+    // A rerun checks a logged verdict. An unattended node emits no notice for each block and submission.
     skipsReruns: scenario.reruns === "none" || (scenario.reruns === "members" && isSage(scenario, node)),
     isUnattended: scenario.attended === "sages" && !isSage(scenario, node),
     ...(parts.ledgers === undefined ? {} : { folding: parts.ledgers.foldingOf(host) }),
     ...(scenario.placementRule && { placementRule: scenario.placementRule }),
+    // `buggify` makes the machine take a legal but rare path, with the probability `maybe`.
     ...(scenario.maybe > 0 ? { buggify: () => rarePaths.chance(scenario.maybe) } : {}),
   };
 }
 
+/** Whether this is a juror that joins with the judges' invite, and so is not a member. */
 function isInvitedJudge({ invitesJudges, sages, participants }: Scenario, node: number): boolean {
   return invitesJudges === true && node >= sages + participants;
 }
 
 function roleOf({ node, scenario }: NodeParts): NodeRole {
+  // A node on which a team signs in does not register in its own name.
   if (scenario.teamNodes?.[node] !== undefined || isInvitedJudge(scenario, node)) return "observer";
   return node < scenario.sages + scenario.participants ? "participant" : "juror";
 }
 
 function bootParticipant(parts: NodeParts, boot: Boot, role: NodeRole = roleOf(parts)): ContestMachine {
   const records = boot.records.map(([key, value]) => ({ key, value }));
+  // Any node may receive a seat. One that did so before this restart has a sage's records.
   const asSage = sageConfig(parts, boot, []);
   const wasSage = records.some(({ key }) => key.startsWith("sage/"));
   const machine = nodeMachine(configOf(parts, boot, role), wasSage ? asSage : null, records);
@@ -189,6 +201,7 @@ function sageConfig(parts: NodeParts, boot: Boot, chain: readonly Hash[]): SageC
   return {
     signer: parts.signer,
     verifier: parts.verifier,
+    // The sage's machine must not draw the same numbers as the participant's.
     seed: boot.seed ^ 1n,
     manifest: parts.manifest,
     addresses: [],
@@ -214,8 +227,9 @@ export function sageNodes(scenario: Scenario): number[] {
 const timings = new WeakMap<Scenario["timing"], Scenario["timing"]>();
 
 /**
- * Stored scenarios must replay as they were recorded, so a world on the fixed overlay has steady heartbeats unless it
- * names `quietMs`, as every study and campaign does. All nodes share one object.
+ * Heartbeats slow down after `quietMs` of quiet. Stored scenarios must replay as they were recorded, so in a world with
+ * fixed connections (no `peering`) they never do, unless the scenario names `quietMs`, as every study and campaign
+ * does. All nodes share one object.
  */
 function timingOf({ timing, peering }: Scenario): Scenario["timing"] {
   if (peering !== undefined) return timing;

@@ -7,6 +7,10 @@
  * - A mishap is the planned failure of one machine, such as a damaged disk or a wrong clock.
  * - Faults stop at the scenario's `safetyMs`. After that the organizers bring the contest to a state in which it may
  *   end.
+ * - The roster is the list of teams with logins. The ledger is the contest's state as the log gives it.
+ * - Final tests replace the pretests after the end. A dead letter is a submission that no cluster could judge.
+ * - From protocol 7 on (`hasFacts`), work that arrives after a finalization can be included by another one.
+ * - `mayLackHelp` says that no other machine may be there to repair the one that has the mishap.
  */
 import { latestTimeline } from "../../protocol/ledger/administration/latest.ts";
 import type { SageCommand } from "../../sage/index.ts";
@@ -80,27 +84,30 @@ const REUNION_MS = 10_000;
 const WATCH_ERROR_MS = 10_000;
 /** A machine that continued from its last block is behind by its downtime, which the organizer accepts. */
 const LOST_TIME_MS_MAX = 60_000;
+/** The simulation's keys are numbered: first the nodes', then the guests', and then the logins'. */
 const LOGIN_KEYS_FROM = 2 * GUEST_KEYS_FROM;
+/** The steps that move a seat. They go to the sage's own state machine, and the others go to the log. */
 export const SEAT_STEPS: ReadonlySet<string> = new Set(["transfer", "give-back", "reclaim"]);
 
 export class Organizer {
-  readonly #stage: OrganizedWorld;
+  readonly #simulation: OrganizedWorld;
   /** Every login key that was made, by its id. */
   readonly #logins = new Map<NodeId, Signer>();
   /** Each team's latest reset that was acknowledged. */
   readonly #resets = new Map<NodeId, { readonly login: NodeId; readonly revision: number }>();
+  /** Whether a command was still on its way at the last poll. */
   #isBusy = false;
   /** The machines at which a person has overruled the guard. */
   readonly overruledAt = new Set<number>();
   /** When the organizer signed the scenario's removal, in virtual milliseconds. */
   removedMs = Number.POSITIVE_INFINITY;
 
-  constructor(stage: OrganizedWorld) {
-    this.#stage = stage;
+  constructor(simulation: OrganizedWorld) {
+    this.#simulation = simulation;
   }
 
   begin(): void {
-    const { scenario, world } = this.#stage;
+    const { scenario, world } = this.#simulation;
     if (scenario.finalTests === true) this.#watchFinalTests();
     if (scenario.agenda === undefined) return;
     world.at(ENROLL_MICROS, () => {
@@ -122,9 +129,12 @@ export class Organizer {
     return this.#isBusy ? "a command is on its way" : undefined;
   }
 
-  /** The nodes that an `isolate-sages` fault cuts off now. */
+  /**
+   * The nodes that an `isolate-sages` fault cuts off now: the holders of the first `seats` seats, and up to `members`
+   * members. `withCouncil` gives them a majority of the council instead.
+   */
   minoritySide(seats: number, members: number, withCouncil = false): readonly number[] {
-    const { nodeOf, scenario } = this.#stage;
+    const { nodeOf, scenario } = this.#simulation;
     const council = this.#stationOf(0)?.ledger.council.flatMap((id) => nodeOf.get(id) ?? []) ?? [];
     const holders = nodesFrom(0, Math.min(seats, scenario.sages)).map((seat) => this.#stationOf(seat)?.node ?? seat);
     if (withCouncil) return [...holders, ...council.slice(0, (council.length >> 1) + 1)];
@@ -138,47 +148,50 @@ export class Organizer {
 
   /** The node that holds a seat, as far as the seat's own sage knows. */
   #stationOf(seat: number): Station | undefined {
-    const { world, keys, nodeOf, scenario } = this.#stage;
+    const { world, keys, nodeOf, scenario } = this.#simulation;
     const { removal } = scenario;
+    // With a removal, the first organizer uses the machine that removes, and the others use the one that is removed.
     if (removal !== undefined) return this.#stationAt(seat === 0 ? removal.by : removal.removed);
     if (scenario.mishap !== undefined) return this.#stationAt(this.#workingSage(seat));
     const sage = scenario.appointed?.[seat] === undefined ? world.hosts[seat] : undefined;
-    const holder = sage && this.#stage.stateOf(sage)?.joining.seats?.holderOf(keys.signer(seat).id);
+    const holder = sage && this.#simulation.stateOf(sage)?.joining.seats?.holderOf(keys.signer(seat).id);
     return this.#stationAt(holder === undefined ? seat : (nodeOf.get(holder) ?? seat));
   }
 
   /** After a mishap, the organizer moves to another machine if the usual one is dead or says that it is damaged. */
   #workingSage(usual: number): number {
-    const { world, scenario } = this.#stage;
+    const { world, scenario } = this.#simulation;
     const working = world.hosts
       .slice(0, scenario.mishap === undefined ? 0 : scenario.sages)
-      .filter((host) => host.status === "up" && this.#stage.stateOf(host)?.repair === null);
+      .filter((host) => host.status === "up" && this.#simulation.stateOf(host)?.repair === null);
     return (working.find(({ index }) => index === usual) ?? working[0])?.index ?? usual;
   }
 
   #stationAt(node: number): Station | undefined {
-    const host = this.#stage.world.hosts[node];
-    const state = host?.status === "up" ? this.#stage.stateOf(host) : undefined;
+    const host = this.#simulation.world.hosts[node];
+    const state = host?.status === "up" ? this.#simulation.stateOf(host) : undefined;
     return state?.live == null ? undefined : { node, state, ledger: state.live.ledger };
   }
 
+  /** Issues a planned step, and tries again later if it does not apply yet or is refused. */
   #tryStep(step: PlannedStep, random: RandomStream, tries: number): void {
     const again = (): void => {
-      if (tries > 1) this.#stage.retry(() => this.#tryStep(step, random, tries - 1));
+      if (tries > 1) this.#simulation.retry(() => this.#tryStep(step, random, tries - 1));
     };
-    if (this.#stage.world.now >= this.#stage.scenario.safetyMs * 1000) return;
+    if (this.#simulation.world.now >= this.#simulation.scenario.safetyMs * 1000) return;
     const station = step.type === "reclaim" ? this.#stationAt(step.seat) : this.#stationOf(step.seat);
     const command = station && this.#choose(station, step, random);
     if (station === undefined || command === undefined) again();
     else this.#issue(station, command, again);
   }
 
+  /** Turns a step into a command, with targets drawn from the ledger. Undefined if the step does not apply now. */
   #choose(
     { state, ledger }: Station,
     { seat, type }: Omit<PlannedStep, "atMs">,
     random: RandomStream,
   ): AdminCommand | SageCommand | undefined {
-    const { scenario, keys } = this.#stage;
+    const { scenario, keys } = this.#simulation;
     const staff = nodesFrom(scenario.sages + scenario.participants, scenario.jurors).map(
       (node) => keys.signer(node).id,
     );
@@ -192,12 +205,13 @@ export class Organizer {
 
   /** Half of the organizers overrule the guard at once. The others do so only when no machine will come back. */
   #overrulesGuard(): boolean {
-    const { scenario, world } = this.#stage;
+    const { scenario, world } = this.#simulation;
     return scenario.seed % 2 === 0 || world.now >= (scenario.safetyMs + REUNION_MS) * 1000;
   }
 
+  /** Releases the final tests by force if the guard withholds them and this organizer overrules it. */
   #watchFinalTests(): void {
-    this.#stage.world.after(POLL_MICROS, () => this.#watchFinalTests());
+    this.#simulation.world.after(POLL_MICROS, () => this.#watchFinalTests());
     const station = this.#stationOf(0);
     if (station?.state.guard.withholdsFinalTests !== true || !this.#overrulesGuard()) return;
     const { state, ledger } = station;
@@ -206,15 +220,16 @@ export class Organizer {
       this.#issue(station, finalTestsOrder(state, state.live, problem), undefined, true);
   }
 
+  /** Gives a command, and reacts to a refusal as a person would. `force` overrules the guard. */
   #issue(station: Station, command: AdminCommand | SageCommand, onRefused?: () => void, force = false): void {
     const { node } = station;
     if (force) this.overruledAt.add(node);
     const body = SEAT_STEPS.has(command.type) ? command : { type: "order", wish: command, force };
-    this.#stage.world.command(node, body, (answer) => {
+    this.#simulation.world.command(node, body, (answer) => {
       const reply = answer as ParticipantReply;
       if (reply.type === "failed") {
         if (reply.code === "cut-off" && this.#overrulesGuard())
-          return this.#stage.world.after(0, () => this.#issue(station, command, onRefused, true));
+          return this.#simulation.world.after(0, () => this.#issue(station, command, onRefused, true));
         if (reply.code === "clock-disputed") this.#settleClock(station);
         if (reply.code === "final-tests-due") this.#rejectHiddenSource(station);
         onRefused?.();
@@ -222,12 +237,12 @@ export class Organizer {
       if (reply.type !== "ordered") return;
 
       // The contestants react to a restarted window, and to a new login.
-      if (command.type === "restart-window") this.#stage.startAgain(command.node);
+      if (command.type === "restart-window") this.#simulation.startAgain(command.node);
       if (command.type !== "teams") return;
       for (const { id, login, revision } of command.teams) {
         const signer = login && this.#logins.get(login);
         if (signer === undefined || !this.#isNewer(signer.id, this.#resets.get(id)?.login)) continue;
-        this.#stage.guests.logins.set(id, signer);
+        this.#simulation.guests.logins.set(id, signer);
         this.#resets.set(id, { login: signer.id, revision });
       }
     });
@@ -242,14 +257,14 @@ export class Organizer {
     const hidden = problemsWithPretests(ledger)
       .flatMap((problem) => failedFinalTests(ledger, problem))
       .find(({ id }) => state.live?.uncollected.has(id));
-    if (hidden === undefined || this.#stage.scenario.cartel === undefined) return;
+    if (hidden === undefined || this.#simulation.scenario.cartel === undefined) return;
     const ruling = { type: "override", submission: hidden.id, verdict: "WA", reason: "no source" } as const;
-    this.#stage.world.after(0, () => this.#issue(station, ruling));
+    this.#simulation.world.after(0, () => this.#issue(station, ruling));
   }
 
   /** The roster's teams that the organizer has imported by now. */
   #dueTeams(): readonly { readonly id: NodeId; readonly displayName: string }[] {
-    const { scenario, world, keys } = this.#stage;
+    const { scenario, world, keys } = this.#simulation;
     return (scenario.guests ?? []).flatMap(({ enrolled, comesMs }, guest) =>
       enrolled === true && comesMs * 1000 <= world.now
         ? [{ id: keys.signer(GUEST_KEYS_FROM + guest).id, displayName: `team ${guest}` }]
@@ -259,9 +274,9 @@ export class Organizer {
 
   /** The first organizer looks at the dashboard periodically, and issues one command at a time. */
   #poll(random: RandomStream): void {
-    this.#stage.world.after(POLL_MICROS, () => this.#poll(random));
+    this.#simulation.world.after(POLL_MICROS, () => this.#poll(random));
     const station = this.#stationOf(0);
-    const { scenario, world } = this.#stage;
+    const { scenario, world } = this.#simulation;
     if (station !== undefined) this.#removeIfDue(station);
     this.#acceptLoss();
 
@@ -271,6 +286,7 @@ export class Organizer {
     if (station === undefined && isOpenedByHand && world.now >= OPEN_MICROS && world.hosts[opener]?.status === "up")
       world.command(opener, { type: "open-contest", inMs: null } as SageCommand);
 
+    // Wait while an earlier command is not logged, or is waiting for the guard.
     this.#isBusy =
       station !== undefined && unloggedOf(station.state, "request").length + station.state.guard.waiting.size > 0;
     if (station === undefined || this.#isBusy) return;
@@ -286,11 +302,12 @@ export class Organizer {
         decision: hasFacts(scenario) || scenario.removal?.isStolen === true ? "discard" : "confirm",
       } as ParticipantCommand);
 
-    const { teams: logged, finalized } = station.ledger.administration;
+    // Bring the roster up to date, and only then work towards the end.
+    const { teams: loggedTeams, finalized } = station.ledger.administration;
     // A planned edit can come before the import, and then does not say that the team is on the roster.
     const teams = this.#dueTeams()
-      .filter(({ id }) => logged.get(id)?.enrolled !== true)
-      .map((team) => ({ ...team, revision: (logged.get(team.id)?.revision ?? 0) + 1, enrolled: true as const }));
+      .filter(({ id }) => loggedTeams.get(id)?.enrolled !== true)
+      .map((team) => ({ ...team, revision: (loggedTeams.get(team.id)?.revision ?? 0) + 1, enrolled: true as const }));
     if (teams.length > 0 && finalized === null) return this.#issue(station, { type: "teams", teams });
     const restored = this.#undoneResets(station);
     if (restored.length > 0 && finalized === null) return this.#issue(station, { type: "teams", teams: restored });
@@ -302,10 +319,10 @@ export class Organizer {
 
   /** After two mishaps, a damaged machine may have had the only copy of some blocks. It then asks its owner. */
   #acceptLoss(): void {
-    const { scenario, world } = this.#stage;
+    const { scenario, world } = this.#simulation;
     if (!mayLackHelp(scenario) || world.now < (scenario.safetyMs + REUNION_MS) * 1000) return;
     for (const host of world.hosts) {
-      const state = host.status === "up" ? this.#stage.stateOf(host) : undefined;
+      const state = host.status === "up" ? this.#simulation.stateOf(host) : undefined;
       if (state?.repair != null && statusOf(state).repair?.isIncomplete === true)
         world.command(host.index, { type: "accept-loss" });
     }
@@ -313,7 +330,7 @@ export class Organizer {
 
   /** After two mishaps, too few machines may be left to outvote a wrong clock. The organizer then looks at a watch. */
   #settleClock({ node, state }: Station): void {
-    const { scenario, world } = this.#stage;
+    const { scenario, world } = this.#simulation;
     if (scenario.mishap?.type !== "wrong-clock" || !mayLackHelp(scenario)) return;
     if (world.now < (scenario.safetyMs + REUNION_MS) * 1000) return;
     const aheadMs = state.now - contestTime(world.now);
@@ -324,8 +341,9 @@ export class Organizer {
     world.after(0, () => world.command(node, { type: "trust-clock", clock: "contest" } as ParticipantCommand));
   }
 
+  /** Signs the scenario's removal of a machine when its time has come. A stolen machine then acts for its thief. */
   #removeIfDue({ node, state }: Station): void {
-    const { scenario, world, keys } = this.#stage;
+    const { scenario, world, keys } = this.#simulation;
     const { removal } = scenario;
     if (removal === undefined || world.now < removal.atMs * 1000) return;
     const stolen = removal.isStolen === true && this.removedMs === Infinity ? world.hosts[removal.removed] : undefined;
@@ -344,6 +362,7 @@ export class Organizer {
     });
   }
 
+  /** Whether `login` was made after `other`. */
   #isNewer(login: NodeId, other: NodeId | undefined): boolean {
     const keys = [...this.#logins.keys()];
     return other === undefined || keys.indexOf(other) < keys.indexOf(login);
@@ -352,7 +371,7 @@ export class Organizer {
   /** The next step towards the state in which a run may end. */
   #dueStep({ state, ledger }: Station): OrganizerStep | undefined {
     const { now } = state;
-    const { scenario, world } = this.#stage;
+    const { scenario, world } = this.#simulation;
     const { finalized } = ledger.administration;
     const timeline = latestTimeline(ledger);
     // An attempt beyond the limit is judged only after the end, and one without a source is dismissed only then.
@@ -362,6 +381,7 @@ export class Organizer {
     );
     const isClosing = world.now >= 1000 * (scenario.agenda?.closesMs ?? (awaitsEnd ? scenario.safetyMs : Infinity));
 
+    // Once the faults are over or the contest is closing, undo what would keep submissions from settling.
     if (!isClosing && world.now < scenario.safetyMs * 1000) return undefined;
     if ((finalized === null || hasLateFacts(ledger)) && isPaused(timeline, now)) return "resume";
     const canApplyEarly = [...ledger.administration.rejudgings.values()].some(
@@ -376,6 +396,7 @@ export class Organizer {
       return isSecretLevel(scenario) && ledger.secrecy.rootKeys.size === 0 ? "publish-keys" : undefined;
     }
 
+    // Clear whatever stands in the way of a finalization, one thing at a time.
     const work = unfinished(ledger, now);
     if (work.unanswered > 0) return "answer";
     if (work.isRunning) return "end-early";

@@ -4,6 +4,10 @@
  *
  * Every decision takes its own named stream of the seed's randomness, so a new one does not change the worlds of
  * recorded seeds. A sage is one of the organizer's machines, and an agenda is the organizers' planned commands.
+ *
+ * A mishap is the planned failure of one machine, and a plot is the plan of a cartel of cheaters. The council is the
+ * few members that commit the log. `hasFacts` means protocol 7 or later. A stream's first argument is a node's index,
+ * or -1 for the whole world.
  */
 import { PROTOCOL, supports } from "../../protocol/model/index.ts";
 import { DEFAULT_TIMING } from "../../sessions/index.ts";
@@ -71,6 +75,7 @@ const RELEASED_PROTOCOLS = [4, 5, 6];
 const RELEASED_PROTOCOL_SHARE = 0.1;
 /** The share of each of the worlds that are not basic. */
 const SPECIAL_SHARE = 0.05;
+/** The cartel is listed twice, which doubles its share. */
 const SPECIAL_WORLDS = [
   "long-outage",
   "two-mishaps",
@@ -89,12 +94,18 @@ const RARE_PATHS_SHARE = 0.15;
 
 /** Overloaded worlds are few, because each has ten times the usual number of submissions. */
 const OVERLOAD_SHARE = 0.04;
-/** Sages that confirm decide nearly every dispute before its panel is drawn, so in some worlds they do not. */
+/**
+ * Sages run verdicts again to confirm them. That decides nearly every dispute before a panel of judges is drawn for it,
+ * so in this share of the worlds they do not.
+ */
 const UNCONFIRMED_SHARE = 0.3;
 /** The share of worlds that assign tasks by lot instead of by load. */
 const LOT_SHARE = 0.15;
 const ONE_MACHINE_SHARE = 0.25;
-/** The share of the other seeds. Most organized contests fork, so well over a fifth of adverse worlds do. */
+/**
+ * The share of organized contests among the remaining basic worlds. Most of them fork, so well over a fifth of adverse
+ * worlds do.
+ */
 const ORGANIZED_SHARE = 0.5;
 /** Contests of protocol 3 still run on today's code. The generator itself gives some seeds protocol 2. */
 const PROTOCOL_3_SHARE = 0.1;
@@ -119,6 +130,7 @@ export function steadyScenario(seed: number, worlds: WorldKind, protocol?: numbe
   return isByLot ? { ...scenario, manifest: { ...scenario.manifest, scheduling: "lot" } } : scenario;
 }
 
+/** In some worlds only the members run verdicts again, and the sages do not. */
 function withDrawnReruns(scenario: Scenario): Scenario {
   // Nothing else stops a cartel's false verdicts.
   if (scenario.plot !== undefined) return scenario;
@@ -143,6 +155,7 @@ function drawWorld(seed: number, worlds: WorldKind, protocol?: number): Scenario
 
 function drawAdverseWorld(seed: number, requestedProtocol: number | undefined): Scenario {
   const random = new Randomness(seed).stream(-1, "draw/mix");
+  // A fraction beyond the end of the list gives undefined, and so the default. The special worlds are drawn alike.
   const released = RELEASED_PROTOCOLS[Math.floor(random.fraction() / RELEASED_PROTOCOL_SHARE)];
   const protocol = requestedProtocol ?? released ?? PROTOCOL;
   // Protocol 4 has no standbys.
@@ -154,14 +167,16 @@ function drawAdverseWorld(seed: number, requestedProtocol: number | undefined): 
   if (protocol === 5) return { ...drawWorld(seed, kind === "removal" ? "basic" : kind), protocol };
 
   const drawn = { ...(protocol < PROTOCOL && { protocol }), ...drawWorld(seed, kind) };
+  // Add some of the jury's commands. `maybe` is the probability with which a machine takes a rare path.
   const withRulings = withDrawnSteps(withDrawnSteps(drawn, "withdraw", "withdrawals"), "adjust", "adjustments");
   const world = withDrawnSteps(withRulings, "message", "messages");
   return world.agenda !== undefined && random.chance(RARE_PATHS_SHARE) ? { ...world, maybe: 0.3 } : world;
 }
 
+/** The share of adverse worlds whose sandboxes take turns, and about how many long submissions each has. */
 const TURNS_SHARE = 0.5;
 const LONG_SUBMISSIONS = 3;
-/** Long enough to pause, and to open the quick lane. */
+/** A run of this length is paused, and makes the sandbox open its lane for short runs. */
 const LONG_COST_MS = 4_000;
 
 /** In some worlds a few submissions take long, and the sandboxes pause them to let short ones through. */

@@ -6,6 +6,10 @@
  *
  * Sages are the organizer's machines, and jurors only judge. For each session, the members are drawn into clusters that
  * judge by majority. A plot is two evaluators who agree on false verdicts.
+ *
+ * The council is the few members that commit the log, and a dispute panel judges a disputed verdict again. A liar is a
+ * node whose messages are altered. Faults stop at `safetyMs`, and everything must then settle within `livenessMs`. A
+ * value named `drawn…` is drawn even if it is then overridden, to keep the order of the draws.
  */
 import { DEFAULT_TIMING, type Timing } from "../../sessions/index.ts";
 import { LIAR_ROLES, type LiarRole } from "../byzantine/liar.ts";
@@ -36,44 +40,44 @@ export function drawScenario(seed: number): Scenario {
 /** A contest in which everyone judges. */
 export function drawOpenScenario(seed: number): Scenario {
   const randomness = new Randomness(seed);
-  const size = randomness.stream(-1, "draw/size");
-  const sages = size.pick([1, 1, 2, 3]);
+  const sizeRandom = randomness.stream(-1, "draw/size");
+  const sages = sizeRandom.pick([1, 1, 2, 3]);
   // One session for the whole run, as in a real contest's first minutes: the next session does not help.
   // tidy-allow: the label seeds the stream, so a new one would change the world of every recorded seed.
-  const smallContest = randomness.stream(-1, "draw/evening");
-  const isOneSession = smallContest.chance(0.25);
-  const isOneCluster = isOneSession && smallContest.chance(0.6);
+  const smallContestRandom = randomness.stream(-1, "draw/evening");
+  const isOneSession = smallContestRandom.chance(0.25);
+  const isOneCluster = isOneSession && smallContestRandom.chance(0.6);
   // A plot is exposed only by a dispute panel, which needs a later session.
   const hasPlot = !isOneSession && randomness.stream(-1, "draw/plot").chance(0.3);
 
-  const drawnParticipants = Math.max(hasPlot ? PLOT_PARTICIPANTS_MIN : 0, size.between(3, 12));
-  const participants = isOneCluster ? smallContest.between(3, 5) : drawnParticipants;
-  const drawnJurors = size.chance(0.25) ? size.between(1, 4) : 0;
+  const drawnParticipants = Math.max(hasPlot ? PLOT_PARTICIPANTS_MIN : 0, sizeRandom.between(3, 12));
+  const participants = isOneCluster ? smallContestRandom.between(3, 5) : drawnParticipants;
+  const drawnJurors = sizeRandom.chance(0.25) ? sizeRandom.between(1, 4) : 0;
   const jurors = isOneCluster ? 0 : drawnJurors;
   const nodes = sages + participants + jurors;
 
-  const drawnSessionMs = size.pick([8000, 12_000, 20_000, 60_000]);
+  const drawnSessionMs = sizeRandom.pick([8000, 12_000, 20_000, 60_000]);
   const sessionMs = isOneSession ? LONG_SESSION_MS : drawnSessionMs;
-  const drawnSafetyMs = size.between(10_000, 40_000);
+  const drawnSafetyMs = sizeRandom.between(10_000, 40_000);
   // Long enough for a majority to be without a leader for too long while others come and go.
-  const safetyMs = isOneCluster ? smallContest.between(40_000, 160_000) : drawnSafetyMs;
+  const safetyMs = isOneCluster ? smallContestRandom.between(40_000, 160_000) : drawnSafetyMs;
 
-  const network = randomness.stream(-1, "draw/network");
+  const networkRandom = randomness.stream(-1, "draw/network");
   const timing = drawTiming(randomness.stream(-1, "draw/timing"));
-  const disk = randomness.stream(-1, "draw/disk");
-  const clock = randomness.stream(-1, "draw/clock");
-  const work = randomness.stream(-1, "draw/workload");
-  const down = randomness.stream(-1, "draw/left-down");
+  const diskRandom = randomness.stream(-1, "draw/disk");
+  const clockRandom = randomness.stream(-1, "draw/clock");
+  const workRandom = randomness.stream(-1, "draw/workload");
+  const downRandom = randomness.stream(-1, "draw/left-down");
 
   // If one machine is absent or mute, submissions rightly wait for it: for ever in a cluster of three, and until the
   // next session in one of four.
   const isEachNeeded =
     isOneCluster || participants + jurors <= (isOneSession ? CLUSTER_SIZE_MIN + 1 : CLUSTER_SIZE_MIN);
-  const drawnBad = drawBadNode(randomness, sages, participants, isOneSession ? LEADING_LIARS : []);
-  const wouldBlockForEver = isEachNeeded && drawnBad.type === "liar" && drawnBad.role === "mute";
-  const bad: BadNode = wouldBlockForEver ? { ...drawnBad, role: "stalling" } : drawnBad;
+  const drawnBadNode = drawBadNode(randomness, sages, participants, isOneSession ? LEADING_LIARS : []);
+  const wouldBlockForEver = isEachNeeded && drawnBadNode.type === "liar" && drawnBadNode.role === "mute";
+  const badNode: BadNode = wouldBlockForEver ? { ...drawnBadNode, role: "stalling" } : drawnBadNode;
   // At most one node stays down, because two of a cluster's three members must be left.
-  const mayStayDown = bad.type === "none" && !isEachNeeded;
+  const mayStayDown = badNode.type === "none" && !isEachNeeded;
 
   const faults = [
     ...drawFaults(randomness, nodes, safetyMs),
@@ -81,32 +85,35 @@ export function drawOpenScenario(seed: number): Scenario {
     ...drawRestarts(randomness, safetyMs),
     ...drawOutage(randomness, sages, nodes, safetyMs),
   ]
-    .flatMap((fault) => onlyOneForgets(fault, bad))
+    .flatMap((fault) => onlyOneForgets(fault, badNode))
     .sort((a, b) => a.atMs - b.atMs);
 
-  const joining = size.chance(0.8) ? "sages" : "given";
-  const problems = size.between(1, 4);
-  const drawnClusterSize = size.pick([3, 3, 5, 7]);
+  const joining = sizeRandom.chance(0.8) ? "sages" : "given";
+  const problems = sizeRandom.between(1, 4);
+  const drawnClusterSize = sizeRandom.pick([3, 3, 5, 7]);
   const clusterSize = hasPlot ? CLUSTER_SIZE_MIN : drawnClusterSize;
+  // Dishonest judges need later sessions too, so a run with one session has none.
   const evaluatorRoles = hasPlot
     ? drawPlot(randomness.stream(-1, "draw/plotters"), sages, nodes)
     : isOneSession
       ? {}
       : drawRoles(randomness.stream(-1, "draw/roles"), sages, nodes);
-  const workload = drawWorkload(work, sages, participants, safetyMs);
+  const workload = drawWorkload(workRandom, sages, participants, safetyMs);
 
-  const rules = randomness.stream(-1, "draw/rules");
-  const isProtocol2 = rules.chance(0.1);
+  // Protocol 2 has neither recoveries, in which the sages replace a lost council, nor disqualifications.
+  const rulesRandom = randomness.stream(-1, "draw/rules");
+  const isProtocol2 = rulesRandom.chance(0.1);
   // Short enough for the sages to take over during a partition or a long crash.
-  const recovery = !isProtocol2 && rules.chance(0.35) ? { recoveryMs: rules.pick([6000, 10_000, 20_000]) } : {};
-  const banned = sages + rules.integer(participants + jurors);
-  const hasBan = !isProtocol2 && rules.chance(0.15) && !workload.some(({ node }) => node === banned);
+  const recovery =
+    !isProtocol2 && rulesRandom.chance(0.35) ? { recoveryMs: rulesRandom.pick([6000, 10_000, 20_000]) } : {};
+  const banned = sages + rulesRandom.integer(participants + jurors);
+  const hasBan = !isProtocol2 && rulesRandom.chance(0.15) && !workload.some(({ node }) => node === banned);
 
   return {
     seed,
     ...(isProtocol2 ? { protocol: 2 } : {}),
     ...(hasBan
-      ? { orders: [{ atMs: rules.between(WARM_UP_MS, safetyMs), order: { type: "disqualify", node: banned } }] }
+      ? { orders: [{ atMs: rulesRandom.between(WARM_UP_MS, safetyMs), order: { type: "disqualify", node: banned } }] }
       : {}),
     sages,
     joining,
@@ -114,35 +121,38 @@ export function drawOpenScenario(seed: number): Scenario {
     jurors,
     problems,
     clusterSize,
-    councilSize: size.pick([3, 5, 5]),
-    redundancy: size.chance(0.3) ? size.pick([1, 3]) : null,
+    councilSize: sizeRandom.pick([3, 5, 5]),
+    redundancy: sizeRandom.chance(0.3) ? sizeRandom.pick([1, 3]) : null,
     checksPercent: randomness.stream(-1, "draw/checks").pick([0, 0, 3, 20, 60]),
-    attemptsMax: size.between(2, 5),
+    attemptsMax: sizeRandom.between(2, 5),
     evaluators: "all",
     fillsClusters: randomness.stream(-1, "draw/fills-clusters").chance(0.75),
     sessionMs,
     durationMs: 3_600_000,
-    // The timing of large networks.
     timing: {
       ...timing,
       ...recovery,
+      // Some values make these few nodes behave as a large network does.
       standingClusters: randomness.stream(-1, "draw/standing").pick([1, 2, 16, 16]),
       announcePerThousandMs: randomness.stream(-1, "draw/announce").pick([1000, 1000, 20_000, 60_000]),
     },
-    latency: drawLatencyModel(network),
-    loss: network.chance(0.5) ? network.fraction() * 0.05 : 0,
-    duplication: network.chance(0.5) ? network.fraction() * 0.05 : 0,
-    reordering: network.chance(0.5) ? network.fraction() * 0.2 : 0,
-    uplinkBitsPerSecond: network.chance(0.2) ? 10_000_000 : 0,
-    detectionMicros: network.pick([20_000, 200_000, 2_000_000]),
-    degree: network.pick([4, 8, 16]),
-    diskMicros: disk.pick([0, 0, 300, 2000, 10_000]),
-    diskStallEvery: disk.chance(0.3) ? 50 : 0,
-    clockOffsetMsMax: clock.pick([0, 0, 50, 1000]),
-    clockDriftPpmMax: clock.pick([0, 50, 100]),
+    latency: drawLatencyModel(networkRandom),
+    loss: networkRandom.chance(0.5) ? networkRandom.fraction() * 0.05 : 0,
+    duplication: networkRandom.chance(0.5) ? networkRandom.fraction() * 0.05 : 0,
+    reordering: networkRandom.chance(0.5) ? networkRandom.fraction() * 0.2 : 0,
+    uplinkBitsPerSecond: networkRandom.chance(0.2) ? 10_000_000 : 0,
+    detectionMicros: networkRandom.pick([20_000, 200_000, 2_000_000]),
+    degree: networkRandom.pick([4, 8, 16]),
+    diskMicros: diskRandom.pick([0, 0, 300, 2000, 10_000]),
+    diskStallEvery: diskRandom.chance(0.3) ? 50 : 0,
+    clockOffsetMsMax: clockRandom.pick([0, 0, 50, 1000]),
+    clockDriftPpmMax: clockRandom.pick([0, 50, 100]),
     evaluatorRoles,
-    liars: bad.type === "liar" && !(isProtocol2 && NEW_LIARS.includes(bad.role)) ? { [bad.node]: bad.role } : {},
-    twin: bad.type === "twin" ? bad.node : null,
+    liars:
+      badNode.type === "liar" && !(isProtocol2 && NEW_LIARS.includes(badNode.role))
+        ? { [badNode.node]: badNode.role }
+        : {},
+    twin: badNode.type === "twin" ? badNode.node : null,
     maybe: drawRarePathChance(randomness.stream(-1, "draw/maybe")),
     workload,
     // Both sides of a split then have guests.
@@ -153,7 +163,7 @@ export function drawOpenScenario(seed: number): Scenario {
     disputers: randomness.stream(-1, "draw/disputers").pick(["none", "wronged", "wronged", "quarrelsome"]),
     // A dispute may be heard in three sessions.
     livenessMs: 360_000,
-    leftDown: mayStayDown && down.chance(0.25) ? [sages + down.integer(participants)] : [],
+    leftDown: mayStayDown && downRandom.chance(0.25) ? [sages + downRandom.integer(participants)] : [],
   };
 }
 
@@ -214,6 +224,7 @@ function drawTiming(random: RandomStream): Partial<Timing> {
   };
 }
 
+/** In about half of the calls, makes up to 30% of the judges faulty, most of them in the same way. */
 function drawRoles(random: RandomStream, sages: number, nodes: number): Record<number, EvaluatorRole> {
   const roles: Record<number, EvaluatorRole> = {};
   if (random.chance(0.5)) return roles;
@@ -314,7 +325,7 @@ function drawRarePathChance(random: RandomStream): number {
 }
 
 /** A node that loses its disk is untrustworthy, so a run has at most one, and only if all others are honest. */
-function onlyOneForgets(fault: Fault, bad: BadNode): Fault[] {
+function onlyOneForgets(fault: Fault, badNode: BadNode): Fault[] {
   if (fault.type !== "wipe") return [fault];
-  return bad.type === "forgetful" ? [{ ...fault, node: bad.node }] : [];
+  return badNode.type === "forgetful" ? [{ ...fault, node: badNode.node }] : [];
 }

@@ -2,6 +2,9 @@
  * Runs one scenario: a safety phase under faults, and then a liveness phase, in which the faults are healed and
  * everything must settle. The referee passes each event to the checkers, which throw a `Violation` if an invariant
  * breaks. Time is virtual, and advances in slices.
+ *
+ * A scenario describes a simulated contest and its faults. A host is a simulated machine, and a notice is an event that
+ * it reports to its user. A ledger is the contest's state as a node computes it from the log.
  */
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";
@@ -27,21 +30,24 @@ export interface RunResult {
   readonly forkedAt?: number;
   /** A hash of the run's trace. A replay must give the same one. */
   readonly traceHash: string;
+  /** How long the run lasted in simulated time. */
   readonly virtualMs: number;
   readonly events: number;
   readonly steps: number;
+  /** How often each kind of fault or attack occurred. */
   readonly faults: Readonly<Record<string, number>>;
   /** How often each noteworthy situation came up, which shows what the run has covered. */
   readonly sometimes: Readonly<Record<string, number>>;
 }
 
 export interface RunOptions {
+  /** Writes a transcript of the run. */
   readonly narrator?: Narrator;
-  /** Instead of all of them, to show what one checker catches alone. */
+  /** Replaces the scenario's checkers, to show what one checker catches alone. */
   readonly checkers?: readonly CheckerMaker[];
   /** Runs beside the checkers, for a test that wants to see what has happened. */
   readonly spy?: CheckerMaker;
-  /** Instead of ideal signatures. */
+  /** Replaces the ideal signatures, which are the simulation's cheap stand-in for real ones. */
   readonly keys?: IdealKeys;
   /** Every message is encoded, hashed and read as between real nodes; slower, and nothing else changes. */
   readonly isPlain?: boolean;
@@ -57,6 +63,7 @@ const FORK_INVARIANTS: ReadonlySet<string> = new Set(["1-one-leader", "2-committ
 /** A shared ledger hides a fold that differs between nodes, so it is used only where separate ones cost too much. */
 const OWN_LEDGERS_NODES_MAX = 50;
 const SLICE_MICROS = 250_000;
+/** The referee makes its periodic checks once in this many slices. */
 const CHECKPOINT_SLICES = 8;
 /** Everything must stay settled for this many slices before a run ends. */
 const CALM_SLICES = 2;
@@ -66,6 +73,7 @@ export function runScenario(scenario: Scenario, options: RunOptions = {}): RunRe
 }
 
 function run(drawn: Scenario, options: RunOptions): RunResult {
+  // Build the world. Some cheaters are chosen only now, because they must be the nodes that win the first election.
   const narrator = options.narrator ?? SILENT;
   const keys = options.keys ?? idealKeys(drawn.seed);
   const scenario = castCartel(castLyingLeader(drawn, keys), keys);
@@ -79,6 +87,7 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
   const referee = new Referee(contest, spy === undefined ? checkers : [...checkers, spy]);
   const { context, sometimes } = referee;
 
+  // Faults can target the current leaders, so the run follows the elections.
   const leaders = new Leaders();
   const admitted = new Set<number | undefined>();
   const injector = new FaultInjector(
@@ -98,11 +107,11 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
       injector.sent(host, message);
       referee.sent(host, message);
     },
-    noticed(host, untyped) {
-      const notice = untyped as Notice;
+    noticed(host, anyNotice) {
+      const notice = anyNotice as Notice;
       narrator.noticed(world.now / 1000, host, notice);
       leaders.noticed(notice);
-      const sageNotice = untyped as SageNotice;
+      const sageNotice = anyNotice as SageNotice;
       if (sageNotice.type === "admitted") admitted.add(contest.nodeOf.get(sageNotice.node));
       referee.noticed(host, notice);
     },
@@ -118,6 +127,7 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
     play(referee, () => injector.heal(scenario.leftDown.filter(maySleep), contest.mishap.victim));
   } catch (error) {
     failure = { ...explain(error), atMs: Math.round(world.now / 1000) };
+    // Protocols before 3 promise nothing once a node has signed two contradicting messages.
     const mayForkForGood = !hasLots(scenario) && context.contradicted.size > 0;
     const looksLikeFork = FORK_INVARIANTS.has(failure.invariant) || failure.invariant === "machine";
     if (mayForkForGood && looksLikeFork) {
@@ -146,6 +156,7 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
   };
 }
 
+/** Runs the safety phase, heals the faults, and continues until everything has settled or the time is up. */
 function play(referee: Referee, heal: () => void): void {
   const { world, scenario } = referee.context.contest;
   // A world with slow timers changes slowly, so it can be checked less often.
@@ -163,9 +174,9 @@ function play(referee: Referee, heal: () => void): void {
 
   const livenessEnd = safetyEnd + scenario.livenessMs * 1000;
   // The last step's notices wait for the disk, and the log's model waits for those notices.
-  for (let calm = 0; world.now < livenessEnd && calm < CALM_SLICES; ) {
+  for (let calmSlices = 0; world.now < livenessEnd && calmSlices < CALM_SLICES; ) {
     runSlice(livenessEnd);
-    calm = referee.isSettled ? calm + 1 : 0;
+    calmSlices = referee.isSettled ? calmSlices + 1 : 0;
   }
   referee.finish();
 }

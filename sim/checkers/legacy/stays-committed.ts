@@ -14,6 +14,11 @@
  * - A finalization prevails over whatever the other side did without knowing of it. Those submissions become practice.
  * - A merged submission is judged again. In the middle of an upgrade, that can end in a judging error that the
  *   organizer must retry or dismiss.
+ *
+ * The ledger is the contest's state as the log gives it. A sage is an organizer's machine, and a seat is its authority.
+ * A receipt is a submission's entry in the log. During the freeze, verdicts are encrypted, or sealed. A promise is
+ * binding if it reached the log in time for the final results. Each `broken…` function yields a sentence for every
+ * promise that the ledger breaks.
  */
 import { OTHER_SANDBOX } from "../../../sessions/index.ts";
 import { isOverFor, isOverForAll, isPaused } from "../../../protocol/contest/index.ts";
@@ -40,18 +45,23 @@ const TOLERANCE_MS = 1000;
 type IsBinding = (id: string) => boolean;
 
 export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) => {
+  // Only contests with an agenda, the organizers' planned commands, are checked.
   if (contest.scenario.agenda === undefined) return { name: NAME, kinds: [] };
   const seen = new Sightings();
-  const heads = new Set<string>();
+  const checkedHeads = new Set<string>();
+  /** The index of the host at which each submission was first seen. */
   const firstSeenBy = new Map<Hash, number>();
 
-  /** A browser can take its submission to the other side of a partition, which cannot know of the freeze. */
+  /**
+   * Marks the submissions whose verdicts may rightly be readable. A browser can take its submission to the other side
+   * of a partition, which cannot know of the freeze.
+   */
   const notePlainReceipts = ({ index }: Host, { submissions }: Ledger): void => {
     for (const [id, sighting] of seen.submissions) {
-      const first = firstSeenBy.get(id) ?? index;
-      firstSeenBy.set(id, first);
+      const firstHost = firstSeenBy.get(id) ?? index;
+      firstSeenBy.set(id, firstHost);
       const isPlainHere = submissions.has(id) && submissions.get(id)?.sealed !== true;
-      sighting.plain ||= isPlainHere && contest.world.network.severed(first, index);
+      sighting.plain ||= isPlainHere && contest.world.network.severed(firstHost, index);
     }
   };
 
@@ -77,8 +87,8 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
       const live = notice.type === "block-committed" && isHonest(host.index) ? contest.stateOf(host)?.live : null;
       // The notice has waited for the disk. A later block that the ledger already has may still be lost in a crash.
       if (live == null || notice.type !== "block-committed" || live.chain.committed.head.hash !== notice.hash) return;
-      if (heads.has(notice.hash) || mayHaveOnlyCopy(contest, host, live.ledger)) return;
-      heads.add(notice.hash);
+      if (checkedHeads.has(notice.hash) || mayHaveOnlyCopy(contest, host, live.ledger)) return;
+      checkedHeads.add(notice.hash);
       seen.add(live.ledger);
       notePlainReceipts(host, live.ledger);
       const leak = leakedVerdict(seen, live.ledger);
@@ -93,8 +103,8 @@ export const staysCommitted: CheckerMaker = ({ contest, isHonest, log, fork }) =
 };
 
 /**
- * A sage that has taken over alone, and is about to lose its disk. Nothing can save its blocks unless another node gets
- * them, so they are promised only when that node shows them.
+ * Whether this is a sage that commits blocks alone, and is about to lose its disk. Nothing can save its blocks unless
+ * another node gets them, so they are promised only when that node shows them.
  */
 function mayHaveOnlyCopy({ scenario, mishap }: ContestWorld, host: Host, { council }: Ledger): boolean {
   const planned = scenario.mishap;
@@ -102,7 +112,10 @@ function mayHaveOnlyCopy({ scenario, mishap }: ContestWorld, host: Host, { counc
   return losesData(planned) && council.every((member) => member === host.id);
 }
 
-/** A leak cannot be repaired later, so this is checked after every block. */
+/**
+ * Returns the short id of a frozen verdict that is readable too early. A leak cannot be repaired later, so this is
+ * checked after every block.
+ */
 function leakedVerdict(seen: Sightings, { submissions, administration }: Ledger): string | undefined {
   for (const [id, { encrypted, plain, at }] of seen.submissions) {
     const current = encrypted && !plain ? submissions.get(id) : undefined;
@@ -111,6 +124,7 @@ function leakedVerdict(seen: Sightings, { submissions, administration }: Ledger)
     if (administration.finalized !== null && current.practice) continue;
 
     const commands = [...seen.commands.values()];
+    // The organizer may have opened it, by lifting the freeze or by accepting an earlier time for it.
     const mayOpen = commands.some(
       ({ action, at: issuedAt }) =>
         (action.type === "unfreeze" && issuedAt >= at) || (action.type === "accept-time" && action.submission === id),
@@ -141,12 +155,15 @@ function timelinessOf(
     for (const entry of block.entries) {
       for (const { id, at, action } of commandsIn(entry, block.at)) {
         const { type } = action;
+        // After a finalization only announcements and messages count. After the final tests more time may be refused,
+        // if the guard was overruled or the contest was over when it was given.
         const mayBeRefused = wasOverruled || isOverForAll(administration.timeline, at);
         const isTooLate =
           (effectiveTypes.has("finalize") && type !== "notice" && type !== "message") ||
           (effectiveTypes.has("final-tests") && mayBeRefused && (type === "extend" || type === "extra-time"));
         // A removed machine's command arrives only when the organizer confirms it.
         const isDecision = entry.type === "merge" && decodeBody("merge", entry.message.body)?.decision !== undefined;
+        // The first merge that brings a command decides, unless such a confirmation follows.
         if (entry.type === "merge" && (isDecision || !inTime.has(id))) inTime.set(id, effective.has(id) || !isTooLate);
         if (effective.has(id)) effectiveTypes.add(type);
       }
@@ -174,6 +191,7 @@ function* brokenPromises(
   for (const [seat, serial] of seen.transfers) if (seats.nextSerial(seat) < serial) yield "a seat's transfer is undone";
   yield* brokenTimeline(seen, ledger, isBinding);
 
+  // A submission's time is not promised if the command that accepted it came too late.
   const retimedTooLate = [...seen.commands.values()].flatMap(({ id, action }) =>
     action.type === "accept-time" && !isBinding(id) ? [action.submission as string] : [],
   );
@@ -216,22 +234,25 @@ function* brokenDuration(
 
   // If both sides ended the contest early, the later command must not move the end into its own past.
   const endedTwice = [...extensions.values()].filter((byMs) => byMs < 0).length > 1;
-  const lastAt = Math.max(...commands.map(({ action, at }) => (action.type === "extend" ? at : 0)));
+  const lastExtensionAt = Math.max(...commands.map(({ action, at }) => (action.type === "extend" ? at : 0)));
   const addedMs = [...extensions.values()].reduce((sum, byMs) => sum + Math.max(0, byMs), 0);
-  // The same holds for an early end that followed an extension which the merge had to refuse.
+  // The contest may also last longer if an early end followed an extension which the merge had to refuse.
   const wasRefused = [...seen.commands.values()].some(({ id, action }) => action.type === "extend" && !isBinding(id));
-  // And for one that counted on a pause which the other side had ended sooner.
+  // Or if the early end counted on a pause which the other side had ended sooner.
   const countOf = (type: Action["type"]): number => commands.filter(({ action }) => action.type === type).length;
   const missedResume = ledger.administration.merges.some((merge) =>
-    merge.commands.some(({ action, at }) => action.type === "resume" && at < lastAt && lastAt <= merge.at),
+    merge.commands.some(
+      ({ action, at }) => action.type === "resume" && at < lastExtensionAt && lastExtensionAt <= merge.at,
+    ),
   );
-  // And for one from a side that signed its own member list, with a later start.
+  // Or if it came from a side that signed its own member list, with a later start.
   const mayHaveStartedTwice = ledger.administration.merges.some(({ fork }) => fork === 0);
+  // Or if both sides resumed after the same pause.
   const hasExtraResume = countOf("resume") > (timeline.pauses?.length ?? 0);
 
   const mayEndLater = endedTwice || wasRefused || missedResume || mayHaveStartedTwice || hasExtraResume;
-  const mostMs = mayEndLater ? Math.max(durationMs, lastAt - timeline.startsAt + addedMs) : durationMs;
-  if (timeline.durationMs < durationMs || timeline.durationMs > mostMs)
+  const durationMsMax = mayEndLater ? Math.max(durationMs, lastExtensionAt - timeline.startsAt + addedMs) : durationMs;
+  if (timeline.durationMs < durationMs || timeline.durationMs > durationMsMax)
     yield `the contest lasts ${timeline.durationMs} ms instead of ${durationMs}`;
 }
 
@@ -243,9 +264,10 @@ function* brokenPauses(seen: Sightings, ledger: Ledger, commands: readonly Logge
     // If both sides paused, or one command took effect on both, the first `resume` ends the pause.
     const resumedAt = commands.flatMap(({ action, at }) => (action.type === "resume" && at >= from ? [at] : []));
     const isRepeated = commands.some(({ id, at }) => id === pause?.id && at !== from);
-    const last = Math.min(until ?? Number.POSITIVE_INFINITY, ...resumedAt) - 1;
-    if (pause === undefined || isRepeated || last < from) continue;
-    if (!isPaused(timeline, from) || (Number.isFinite(last) && !isPaused(timeline, last))) yield "a pause is undone";
+    const lastPausedAt = Math.min(until ?? Number.POSITIVE_INFINITY, ...resumedAt) - 1;
+    if (pause === undefined || isRepeated || lastPausedAt < from) continue;
+    if (!isPaused(timeline, from) || (Number.isFinite(lastPausedAt) && !isPaused(timeline, lastPausedAt)))
+      yield "a pause is undone";
   }
 
   for (const { from, until } of timeline.pauses ?? []) {
@@ -255,6 +277,7 @@ function* brokenPauses(seen: Sightings, ledger: Ledger, commands: readonly Logge
   }
 }
 
+/** Where each team has its own window of time, no team's start may be lost or become later. */
 function* brokenStarts(seen: Sightings, ledger: Ledger, isBinding: IsBinding): Generator<string> {
   const { timeline } = ledger.administration;
   for (const [team, at] of seen.starts) {
@@ -267,6 +290,10 @@ function* brokenStarts(seen: Sightings, ledger: Ledger, isBinding: IsBinding): G
   }
 }
 
+/**
+ * Every submission must still be there. One that is in the results must also keep its time, its scoring and its
+ * verdict.
+ */
 function* brokenSubmissions(seen: Sightings, ledger: Ledger, isInResults: IsBinding): Generator<string> {
   const { finalized, merges } = ledger.administration;
   // An earlier receipt that is merged only after the finalization cannot change the results.
@@ -274,6 +301,7 @@ function* brokenSubmissions(seen: Sightings, ledger: Ledger, isInResults: IsBind
   for (const [id, { submitter, at, counted, verdict }] of seen.submissions) {
     const current = ledger.submissions.get(id);
     const name = `submission ${id.slice(0, 6)}`;
+    // A team that started on both sides keeps its first window, so its later submissions may become practice.
     const isPastWindow =
       current !== undefined &&
       seen.restarted.has(submitter) &&
@@ -308,6 +336,7 @@ function subjectOf(action: Action): string | undefined {
   return isAboutNode ? `${action.type}/${action.node}` : undefined;
 }
 
+/** Whether the final ledger still shows the command's effect. */
 function isInForce({ id, at, action }: LoggedAdminCommand, ledger: Ledger): boolean {
   const { administration, submissions, secrecy } = ledger;
   const isLogged = (): boolean => administration.orders.some((command) => command.id === id);

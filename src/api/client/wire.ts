@@ -32,10 +32,12 @@ interface SocketCommands {
 export const COMMAND_ALIASES = { invite: "invite-until" } as const satisfies Record<string, OperationName>;
 
 type CommandName = OperationName | keyof typeof COMMAND_ALIASES;
+/** The operation that a command calls, with aliases resolved. */
 type OperationOf<Name> = Name extends keyof typeof COMMAND_ALIASES
   ? (typeof COMMAND_ALIASES)[Name]
   : Extract<Name, OperationName>;
 
+/** What a client can send. `type` names a command of the socket, or an operation. */
 export type ApiCommand =
   | { [Name in keyof SocketCommands]: { readonly type: Name } }[keyof SocketCommands]
   | { readonly type: "overview"; readonly isBrief: boolean }
@@ -59,6 +61,7 @@ type Infallible =
   | "board"
   | "peers";
 
+/** The bodies that a command's responses can have: its reply, its progress updates, or a refusal. */
 export type AnswerTo<Command extends ApiCommand, Name = Command["type"]> = Name extends keyof SocketCommands
   ? SocketCommands[Name]
   : Name extends CommandName
@@ -114,6 +117,7 @@ const LINE_FEED = 0x0a;
 /** Splits a byte stream into lines. */
 export class LineSplitter {
   readonly #bytesMax: number;
+  /** The pieces of the unfinished line, and their total length. */
   #parts: Buffer[] = [];
   #bytes = 0;
 

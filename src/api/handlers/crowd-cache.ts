@@ -6,12 +6,14 @@ import type { ServiceNode } from "./node-info.ts";
 const LARGE_TEAMS_MIN = 1_000;
 
 interface Kept<Value> {
+  /** The caller's summary of the circumstances in which the value is valid, such as the contest's phase. */
   readonly occasion: string;
+  /** When it was made, on the monotonic clock. */
   readonly madeMs: number;
   readonly value: Value;
 }
 
-/** A value lasts longer the more teams there are, so that making it takes the same share of a host's time at any size. */
+/** A value lasts longer the more teams there are, so making it takes the same share of a host's time at any size. */
 export class CrowdCache<Value> {
   readonly #msPerTeam: number;
   readonly #kept = new WeakMap<ServiceNode, Kept<Value>>();
@@ -20,7 +22,7 @@ export class CrowdCache<Value> {
     this.#msPerTeam = msPerTeam;
   }
 
-  /** It is made again at once if `occasion` differs from the last one. */
+  /** Returns the cached value, or calls `make` if that is too old or was made for another `occasion`. */
   async get(node: ServiceNode, occasion: string, make: () => Promise<Value>): Promise<Value> {
     const teams = node.state.live?.ledger.standings.teams.size ?? 0;
     const kept = this.#kept.get(node);

@@ -1,4 +1,9 @@
-/** The latest submissions, the leaders and each problem's statistics. */
+/**
+ * Builds the dashboard's views: the latest submissions, the leading teams and each problem's statistics.
+ *
+ * The ledger is the contest's state as the log gives it, and is missing until the member list is known. The timeline
+ * has the start, the pauses and each team's own time. `hiddenFrom` is when the scoreboard's freeze began.
+ */
 import { logOf, rankingOf, standingsChange } from "../../../sessions/index.ts";
 import { elapsedMs, type JudgedSubmission, leadersOf, ownTimelineAt } from "../../../protocol/contest/index.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
@@ -10,8 +15,10 @@ import type { ServiceNode } from "./node-info.ts";
 
 const LATEST_SHOWN = 8;
 const LEADERS_SHOWN = 5;
+/** The number of periods into which a problem's chart divides the contest. */
 const BUCKETS = 30;
 
+/** With `isFull`, an organizer sees the leading teams behind the freeze. */
 export function activityAt(node: ServiceNode, isFull: boolean): ActivityView {
   const state = node.stateNow();
   const ledger = state.live?.ledger;
@@ -33,16 +40,18 @@ export function activityAt(node: ServiceNode, isFull: boolean): ActivityView {
   };
 }
 
+/** The ids of the latest submissions that count, newest first. */
 function latestIn(ledger: Ledger): readonly Hash[] {
-  const all = submissionsBy(ledger, null);
+  const submissions = submissionsBy(ledger, null);
   const latest: Hash[] = [];
-  for (let place = all.length - 1; place >= 0 && latest.length < LATEST_SHOWN; place -= 1) {
-    const submission = all[place];
+  for (let place = submissions.length - 1; place >= 0 && latest.length < LATEST_SHOWN; place -= 1) {
+    const submission = submissions[place];
     if (submission?.practice === false && !submission.dismissed) latest.push(submission.id);
   }
   return latest;
 }
 
+/** The time of the oldest submission that counts and still has no result, or null. */
 function waitingSince({ pending }: Ledger): number | null {
   let since: number | null = null;
   for (const { at, verdict, practice, override } of pending.values())
@@ -55,18 +64,19 @@ export function statisticsAt(node: ServiceNode): readonly ProblemStatistics[] {
   if (ledger === undefined) return [];
   const { rules, submissions } = ledger.standings;
   const byProblem = new Map(rules.problems.map(({ id }) => [id, [] as JudgedSubmission[]]));
-  for (const made of submissions.values())
-    for (const submission of made) byProblem.get(submission.problem)?.push(submission);
+  for (const teamSubmissions of submissions.values())
+    for (const submission of teamSubmissions) byProblem.get(submission.problem)?.push(submission);
 
   const { timeline } = ledger.administration;
-  return [...byProblem].map(([problem, made]) => {
-    const accepted = made.filter(({ verdict }) => verdict === "AC");
+  return [...byProblem].map(([problem, attempts]) => {
+    const accepted = attempts.filter(({ verdict }) => verdict === "AC");
+    // The earliest accepted submission. Of two at the same time, the one that was logged first wins.
     const first = accepted.reduce((a, b) => (a && (a.at - b.at || a.index - b.index) < 0 ? a : b), accepted[0]);
     return {
       problem,
-      buckets: bucketsOf(made, (at) => elapsedMs(timeline, at), timeline.durationMs, BUCKETS),
-      submissions: made.length,
-      tried: teamsAmong(made),
+      buckets: bucketsOf(attempts, (at) => elapsedMs(timeline, at), timeline.durationMs, BUCKETS),
+      submissions: attempts.length,
+      tried: teamsAmong(attempts),
       solved: teamsAmong(accepted),
       first:
         first === undefined
@@ -76,7 +86,7 @@ export function statisticsAt(node: ServiceNode): readonly ProblemStatistics[] {
   });
 }
 
-/** Each team's submissions stand together. */
-function teamsAmong(made: readonly JudgedSubmission[]): number {
-  return made.filter(({ submitter }, place) => submitter !== made[place - 1]?.submitter).length;
+/** Counts the distinct teams. Each team's submissions are adjacent in the list, so it counts the changes of team. */
+function teamsAmong(attempts: readonly JudgedSubmission[]): number {
+  return attempts.filter(({ submitter }, place) => submitter !== attempts[place - 1]?.submitter).length;
 }

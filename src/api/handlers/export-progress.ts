@@ -3,8 +3,8 @@ import { monotonicTime } from "../../../system/clock/index.ts";
 import type { ExportProgress, OnExportProgress } from "../../archive/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 
-/** A small export is over by then, and reports nothing. */
-const EVERY_MS = 300;
+/** The least time between two updates. A small export is over before the first, and reports nothing. */
+const UPDATE_INTERVAL_MS = 300;
 
 export interface ExportUpdate extends ExportProgress {
   readonly type: "export-progress";
@@ -16,10 +16,12 @@ export function exportReporter(
   isWanted: boolean,
 ): OnExportProgress | undefined {
   if (!isWanted) return undefined;
-  let lastMs = monotonicTime();
+  let lastUpdateMs = monotonicTime();
   return ({ step, done, total }) => {
-    if (monotonicTime() - lastMs < EVERY_MS) return;
-    lastMs = monotonicTime();
+    if (monotonicTime() - lastUpdateMs < UPDATE_INTERVAL_MS) return;
+    lastUpdateMs = monotonicTime();
+
+    // An export does not know the log's length beforehand, but the node does.
     const blocks = step === "log" ? Math.max(done, node.status().blocks) : null;
     emit({ type: "export-progress", step, done, total: total ?? blocks });
   };

@@ -1,4 +1,10 @@
-/** Describes a contest's mail, and takes the answer of someone who declines announcements. */
+/**
+ * Describes the e-mail that organizers send to contestants, and takes the answer of someone who declines announcements.
+ *
+ * A mailing is one message to many teams, such as an announcement or the results. The queue sends its items one by one,
+ * and defers those that must be tried again. `fault` is what keeps this machine from sending. The roster is the
+ * contest's teams, and the registry is the lasting list of people from which classes fill their rosters.
+ */
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { addressesOf, addressKey, type ContactDetails } from "../../classroom/rules/roster/index.ts";
 import { editRegistry, everyoneIn, put } from "../../classroom/store/index.ts";
@@ -17,7 +23,13 @@ export function mailStatusOf(node: ServiceNode): { readonly type: "mail" } & Mai
     username: settings.username,
     perMinute: settings.perMinute,
   };
-  return { type: "mail", server: server ?? null, fault, waiting, mailings: mailings.map((one) => viewOf(node, one)) };
+  return {
+    type: "mail",
+    server: server ?? null,
+    fault,
+    waiting,
+    mailings: mailings.map((mailing) => viewOf(node, mailing)),
+  };
 }
 
 function viewOf({ organizing: { mail } }: ServiceNode, mailing: Mailing): MailingView {
@@ -27,13 +39,18 @@ function viewOf({ organizing: { mail } }: ServiceNode, mailing: Mailing): Mailin
   const deferred = [...retries.values()].filter(({ content }) => (content as MailingItem).mailing === id).length;
   const failed = [...failures.values()].filter(({ item }) => item?.mailing === id).length;
 
+  // A mailing is held while it must wait, as results must while they are being revised.
   let state: MailingView["state"] = mail.mailings.isHeld(mailing) ? "held" : "sending";
   if (isAtEnd && deferred === 0) state = "done";
   else if (mailing.isCancelled === true) state = "cancelled";
   return { id, kind, subject, createdAt, recipients, sent, deferred, failed, state };
 }
 
-/** @throws TeamError */
+/**
+ * Shows whom a mailing would reach and how it would look, and sends nothing.
+ *
+ * @throws TeamError unless the mailing could start now
+ */
 export async function previewOf(
   node: ServiceNode,
   request: MailingRequest,
@@ -41,10 +58,13 @@ export async function previewOf(
   const { mail, roster } = node.organizing;
   const { mailing, declined, sample } = mail.plan(request);
   const { id, kind, text, teams, recipients, link } = mailing;
-  const isWithoutAddress = (await roster.teams()).filter(
+
+  // A mailing without `teams` goes to everyone.
+  const teamsWithoutAddress = (await roster.teams()).filter(
     (team) => !team.email && team.isErased !== true && teams?.includes(team.id) !== false,
   );
-  const earlier = [...mail.queue.mailings.values()].filter(
+  // The organizer is told if everyone has been sent the same text before.
+  const earlierCopies = [...mail.queue.mailings.values()].filter(
     (other) => other.kind === kind && other.text === text && other.teams === undefined,
   );
   return {
@@ -52,14 +72,15 @@ export async function previewOf(
     id,
     recipients,
     declined,
-    withoutAddress: isWithoutAddress.length,
+    withoutAddress: teamsWithoutAddress.length,
     minutes: Math.ceil(recipients / mail.requireSettings().perMinute),
-    sentAt: earlier.length === 0 ? null : Math.max(...earlier.map(({ createdAt }) => createdAt)),
+    sentAt: earlierCopies.length === 0 ? null : Math.max(...earlierCopies.map(({ createdAt }) => createdAt)),
     isLinkPublic: isPublicUrl(link),
     sample: { to: sample.to, subject: sample.subject, text: sample.text },
   };
 }
 
+/** The messages that could not be delivered, each with its team. */
 export function mailTroubleAt({ organizing: { mail } }: ServiceNode): MailTrouble {
   const failures = [...mail.queue.failures].flatMap(([key, { team, item, reason }]) => {
     // Before the start, a team that has been reset has another id, and the log has no names.
@@ -75,6 +96,7 @@ export async function eraseMail(node: ServiceNode, teams: readonly NodeId[]): Pr
   await node.archived.store.purge?.();
 }
 
+/** The page behind an announcement's link for unsubscribing. */
 export interface DeclinePage {
   readonly language: string;
   readonly text: string;
@@ -97,16 +119,17 @@ export async function declineAnnouncements(
     return { language, text: texts.declineQuestion(node.manifest()?.name ?? ""), button: texts.decline };
 
   const key = addressKey(subscriber.address);
-  const declining = <T extends ContactDetails>(people: readonly T[]): readonly T[] =>
+  // Returns those who use this address and have not declined yet, each with the address marked as unsubscribed.
+  const withAddressDeclined = <T extends ContactDetails>(people: readonly T[]): readonly T[] =>
     people
       .filter((person) => addressesOf(person).map(addressKey).includes(key) && !person.unsubscribed?.includes(key))
       .map((person) => ({ ...person, unsubscribed: [...(person.unsubscribed ?? []), key] }));
-  const changed = declining(mail.store.records());
+  const changed = withAddressDeclined(mail.store.records());
   // The contest copies these people from their class, and so will its later rounds.
   if (changed.some(({ person }) => person !== undefined))
     await editRegistry(classLink.root, (registry) => {
-      for (const person of declining(everyoneIn(registry))) put(registry.people, person);
+      for (const person of withAddressDeclined(everyoneIn(registry))) put(registry.people, person);
     });
-  await mail.store.write(declining(mail.store.records()));
+  await mail.store.write(withAddressDeclined(mail.store.records()));
   return { language, text: texts.declined };
 }

@@ -1,4 +1,9 @@
-/** Which contests only their members may read, and who those are. */
+/**
+ * Which contests only their members may read, and who those are.
+ *
+ * The manifest is the contest's signed rules. A guest is a contestant in a browser, and a host is a node that serves
+ * guests. The roster is the teams that the organizer has imported.
+ */
 import { guestNameOf } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -7,6 +12,7 @@ import type { ServiceNode } from "./node-info.ts";
 export function isForMembersOnly(node: ServiceNode): boolean {
   const registration = node.manifest()?.registration;
   if (registration?.policy !== "open" || registration.exam === true) return true;
+  // A contest that belongs to a class is private, whatever its policy.
   return node.organizing.classLink.record !== undefined;
 }
 

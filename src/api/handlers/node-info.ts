@@ -2,6 +2,9 @@
  * Defines what the API's handlers need from a running node, and builds the reply in which a node describes itself.
  * `organized` is set on a sage, which is an organizer's node. The manifest has the contest's signed rules, and is null
  * until this node has received them.
+ *
+ * The roster is the teams with logins. Guests are contestants in browsers, and a receipt is a submission's entry in the
+ * log. A judge's profile is the hash of everything that determines a run, such as its compilers.
  */
 import { mandateStatus, type SubmissionView } from "../../../sessions/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
@@ -81,6 +84,7 @@ export interface ServiceOptions {
   readonly activity?: Activity;
   /** One warning for each stored setting that was left out when the node started. */
   readonly ignoredSettings?: readonly string[];
+  /** Measures the resources that the process uses. */
   readonly meter?: { measure(): Promise<ResourceUse> } | undefined;
 }
 
@@ -91,6 +95,7 @@ export interface TeamClient {
   /** The number of the team's submissions that have no receipt yet. */
   readonly undelivered?: number;
   readonly unsent?: readonly SubmissionView[];
+  /** Calls an operation at the team's host. */
   ask(name: string, request: unknown, onProgress: (progress: unknown) => void, signal?: AbortSignal): Promise<unknown>;
   listen(onEvent: (event: never) => void, onLost: () => void): () => void;
 }
@@ -107,13 +112,16 @@ export interface TeamLogin {
 }
 
 export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): NodeInfo {
+  // This is the state of a team's mandate: its right to judge and vote, which one of its nodes holds at a time.
   const teamSeat = mandateStatus(node.state);
   const manifest = node.manifest();
   // A sage judges when too few other machines can.
   const isFallback =
     node.organized !== undefined && manifest !== null && hasFallback(manifest) && node.settings.slots !== 0;
+  // This describes any data that the node has found damaged.
   const damage = node.damage.view();
   const { region } = node.state.config;
+  // This is the judging time that the node has given to others, and that its submissions have used.
   const work = node.state.live?.ledger.work.get(node.id);
 
   return {
@@ -134,6 +142,7 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
     judge: {
       sandbox: node.profile.sandbox,
       profile: node.profile.hash,
+      // An upgrade during the contest replaces the manifest's profile.
       contestProfile:
         node.state.live?.ledger.administration.upgrades.at(-1)?.judgeProfile ?? manifest?.judgeProfile ?? null,
       costPerVirtualMs: node.profile.costPerVirtualMs,

@@ -1,4 +1,10 @@
-/** The contest's people, sorted by name. The list is built once, and then takes single arrivals and edits. */
+/**
+ * The contest's people, sorted by name. The list is built once, and then takes single arrivals and edits.
+ *
+ * Changes come from three places: a sage (an organizer's machine) admits someone, the log changes a team, or an
+ * organizer edits a team's record in the desk, which is the organizers' private store. Two names look alike if they
+ * share a key from `lookAlikeKeys`. Each such team's row names the other, so a change to one rebuilds the list.
+ */
 import Mutex from "p-mutex";
 import { teamChangesIn } from "../../../protocol/contest/index.ts";
 import { lookAlikeKeys, type NodeId } from "../../../protocol/model/index.ts";
@@ -7,8 +13,8 @@ import { machinesOf } from "./machines.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { teamViews } from "./roster.ts";
 
-/** These may change anyone. */
-const CHANGES_ALL: ReadonlySet<string> = new Set([
+/** After a notice of one of these types, anyone may have changed. */
+const REBUILDING_NOTICES: ReadonlySet<string> = new Set([
   "roster",
   "caught-up",
   "removed",
@@ -16,7 +22,7 @@ const CHANGES_ALL: ReadonlySet<string> = new Set([
   "authority-passed",
 ]);
 /** The sections of the desk that hold the teams' records. */
-const RECORDS = ["team/", "reset/"];
+const RECORD_SECTIONS = ["team/", "reset/"];
 /** For more changes, as after an import, sorting everyone is faster. */
 const CHANGES_MAX = 2_000;
 const COLLATOR = new Intl.Collator(undefined, { numeric: true });
@@ -27,13 +33,17 @@ export interface Entry extends Pick<PersonRow, "id" | "name" | "team"> {
   readonly text: string;
 }
 
+/** The sorted list, with the number of teams in each category, organization, division and room. */
 export class Listing {
   /** The teams by name, and then those who were banned. */
   readonly entries: Entry[];
+  /** The number of teams that have a username. */
   logins = 0;
   readonly #teams = new Map<NodeId, RosterTeam>();
   readonly #banned: ReadonlySet<NodeId>;
+  /** The look-alike keys of all teams' names. */
   readonly #nameKeys: Set<string>;
+  /** For each grouping, the number of teams by group name. The sorted names are cached until a group comes or goes. */
   readonly #groups = new Map(GROUPINGS.map((grouping) => [grouping, new Map<string, number>()]));
   readonly #sortedGroups = new Map<TeamGrouping, readonly string[]>();
 
@@ -60,19 +70,22 @@ export class Listing {
     return names.map((name) => ({ name, teams: counts.get(name) ?? 0 }));
   }
 
-  /** `team` is undefined if there is none with this id. Returns false if the change concerns others too. */
+  /**
+   * Adds or replaces one team. `team` is undefined if there is none with this id. Returns false if the list must be
+   * built again, because the team is gone, was banned, or has a name that looks like another's.
+   */
   update(id: NodeId, team: RosterTeam | undefined): boolean {
-    const old = this.#teams.get(id);
-    if (team === undefined) return old === undefined;
-    if (this.#banned.has(id) || old?.lookAlike != null) return false;
+    const previous = this.#teams.get(id);
+    if (team === undefined) return previous === undefined;
+    if (this.#banned.has(id) || previous?.lookAlike != null) return false;
 
     const keys = this.#nameKeys;
-    for (const key of old === undefined ? [] : lookAlikeKeys(old.name)) keys.delete(key);
-    const own = lookAlikeKeys(team.name);
-    if (own.some((key) => keys.has(key))) return false;
-    for (const key of own) keys.add(key);
+    for (const key of previous === undefined ? [] : lookAlikeKeys(previous.name)) keys.delete(key);
+    const newKeys = lookAlikeKeys(team.name);
+    if (newKeys.some((key) => keys.has(key))) return false;
+    for (const key of newKeys) keys.add(key);
 
-    if (old !== undefined) this.#remove(old);
+    if (previous !== undefined) this.#remove(previous);
     this.entries.splice(this.#placeAfter(team.name), 0, entryOf(team));
     this.#count(team, 1);
     return true;
@@ -86,6 +99,7 @@ export class Listing {
     this.#count(team, -1);
   }
 
+  /** The index after the last team whose name sorts no later than this one, by binary search. */
   #placeAfter(name: string): number {
     let [low, high] = [0, this.#teams.size];
     while (low < high) {
@@ -96,6 +110,7 @@ export class Listing {
     return low;
   }
 
+  /** Adds a team to the totals and the groups, or takes it out. */
   #count(team: RosterTeam, change: 1 | -1): void {
     if (change === 1) this.#teams.set(team.id, team);
     else this.#teams.delete(team.id);
@@ -122,8 +137,11 @@ class ListKeeper {
   readonly #node: ServiceNode;
   readonly #lock = new Mutex();
   #listing: Listing | undefined;
+  /** Whether the list must be built again. */
   #isStale = true;
+  /** Those who were admitted since the last call. */
   readonly #admitted = new Set<NodeId>();
+  /** The desk's revision that the list reflects. */
   #deskRevision = 0;
   /** The standings' table of teams, and how many of its changes the list has. */
   #table: { readonly teams: unknown; readonly changes: number } = { teams: undefined, changes: 0 };
@@ -131,7 +149,7 @@ class ListKeeper {
   constructor(node: ServiceNode) {
     this.#node = node;
     node.subscribe((notice) => {
-      this.#isStale ||= CHANGES_ALL.has(notice.type) || this.#admitted.size > CHANGES_MAX;
+      this.#isStale ||= REBUILDING_NOTICES.has(notice.type) || this.#admitted.size > CHANGES_MAX;
       // A sage's notices come the same way, but are not part of the type.
       const { type, node: id } = notice as { readonly type: string; readonly node: NodeId };
       if (type === "admitted" && !this.#isStale) this.#admitted.add(id);
@@ -141,11 +159,11 @@ class ListKeeper {
   async listing(): Promise<Listing> {
     return await this.#lock.withLock(async () => {
       const changed = this.#takeChanges();
-      const kept = this.#listing;
+      const previous = this.#listing;
       // If this fails, the changes are gone, so the next call must start again.
       this.#listing = undefined;
-      const isUpdated = kept !== undefined && changed !== undefined && (await this.#update(kept, changed));
-      this.#listing = isUpdated ? kept : await this.#build();
+      const isUpdated = previous !== undefined && changed !== undefined && (await this.#update(previous, changed));
+      this.#listing = isUpdated ? previous : await this.#build();
       return this.#listing;
     });
   }
@@ -154,18 +172,20 @@ class ListKeeper {
   #takeChanges(): readonly NodeId[] | undefined {
     const { desk } = this.#node.organizing;
     const teams = this.#node.state.live?.ledger.standings.teams;
-    const logged = teams === undefined ? [] : teamChangesIn(teams);
+    const loggedChanges = teams === undefined ? [] : teamChangesIn(teams);
     const isStale = this.#isStale || teams !== this.#table.teams;
 
-    const changed = new Set([...this.#admitted, ...logged.slice(this.#table.changes)]);
-    if (!isStale && desk.revisionOf(RECORDS) > this.#deskRevision)
+    const changed = new Set([...this.#admitted, ...loggedChanges.slice(this.#table.changes)]);
+    // A record's key is its section, followed by the team's id.
+    if (!isStale && desk.revisionOf(RECORD_SECTIONS) > this.#deskRevision)
       for (const { key } of desk.changesSince(this.#deskRevision))
-        if (RECORDS.some((section) => key.startsWith(section))) changed.add(key.slice(key.indexOf("/") + 1) as NodeId);
+        if (RECORD_SECTIONS.some((section) => key.startsWith(section)))
+          changed.add(key.slice(key.indexOf("/") + 1) as NodeId);
 
     this.#isStale = false;
     this.#admitted.clear();
     this.#deskRevision = desk.revision;
-    this.#table = { teams, changes: logged.length };
+    this.#table = { teams, changes: loggedChanges.length };
     return isStale || changed.size > CHANGES_MAX ? undefined : [...changed];
   }
 
@@ -178,9 +198,10 @@ class ListKeeper {
   async #build(): Promise<Listing> {
     const teams = await this.#teams();
     const listed = new Set(teams.map(({ id }) => id));
-    const others = (await machinesOf(this.#node)).filter(({ node, role }) => role !== "juror" && !listed.has(node));
+    // A contestant that the node knows and the roster does not list has been banned. Jurors only judge.
+    const unlisted = (await machinesOf(this.#node)).filter(({ node, role }) => role !== "juror" && !listed.has(node));
     const banned = this.#node
-      .named(others)
+      .named(unlisted)
       .map(({ node: id, displayName: name }) => ({ id, name, text: name.toLowerCase() }));
     return new Listing(teams, banned);
   }
