@@ -123,8 +123,8 @@ export function summed(
 }
 
 /**
- * ICPC ranks by problems solved, then penalty, then the time of the last solve. IOI ranks by points alone. Equal rows
- * share a rank; names only decide the display order.
+ * ICPC ranks by problems solved, then penalty, then the time of the last solve. IOI ranks by points.
+ * A contest's `measure` is compared too. Equal rows share a rank; names only decide the display order.
  */
 export function compareRows({ rules, measure, sharedRanks }: Order, a: UnrankedRow, b: UnrankedRow): number {
   if (rules === "ioi") return b.pointsMicros - a.pointsMicros || (measure === undefined ? 0 : compareMeasured(a, b));

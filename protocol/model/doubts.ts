@@ -17,7 +17,7 @@ export function isGuarded(command: string): command is GuardedStep {
   return Object.hasOwn(LOSSES, command);
 }
 
-/** Why this machine's log may be incomplete. Replies and the functions that build them call it a doubt. */
+/** Why this machine's log may be incomplete. Replies list these reasons in their field `doubts`. */
 export type ReasonToWait =
   /** Another organizer's machine has not answered, or has something that this machine's log lacks. */
   | { readonly type: "silent" | "ahead"; readonly node: NodeId; readonly name: string }

@@ -281,7 +281,7 @@ function notOrganizer(m: Machine): Failed {
   const holder = seats?.seats.includes(m.self) === true ? seats.holderOf(m.self) : undefined;
   const reason =
     holder === undefined
-      ? "this command needs the organizer's or a sage's node; issue its data directory with --data-dir"
+      ? "this command needs the organizer's or a sage's node; give its data directory with --data-dir"
       : `the authority of this sage is with ${nameOf(m, holder)}; run the command there, or take it back with \`dikast sage transfer --back\``;
   return failed("not-an-organizer", reason);
 }

@@ -2,7 +2,7 @@
  * Turns a seed of `dikast sim test` into a scenario, also called a world: first it draws the kind of world, then the
  * world itself, and then optional rules and hardships on top.
  *
- * Every decision takes its own named stream of the seed's randomness, so a new one does not change the worlds of
+ * Give a new decision its own named stream of the seed's randomness, so that it does not change the worlds of
  * recorded seeds. A sage is one of the organizer's machines, and an agenda is the organizers' planned commands.
  *
  * A mishap is the planned failure of one machine, and a plot is the plan of a cartel of cheaters. The council is the

@@ -192,7 +192,7 @@ export function drawLatencyModel(random: RandomStream): LatencyModel {
   }
 }
 
-/** Draws each constant between a third and three times its default, within the constraints between them. */
+/** Most worlds get timeouts between a third and three times their defaults, within the constraints between them. */
 function drawTiming(random: RandomStream): Partial<Timing> {
   if (random.chance(0.3)) return { assignmentMs: 8000, evaluationSilentMs: 2000, retryMaxMs: 3000 };
   const around = (value: number): number => Math.round(value * 3 ** (random.fraction() * 2 - 1));

@@ -100,7 +100,7 @@ export function isCurrentLogin({ administration }: Ledger, team: NodeId, key: No
 export function isCountersigned(verifier: Verifier, { basis }: Ledger, { kind, body }: SignedMessage): boolean {
   if (!isMessageKind(kind)) return false;
   const shape = MESSAGES[kind].shape as codec.Shape<object>;
-  const decoded = decodeBody(kind, body) as object | undefined;
+  const decoded: object | undefined = decodeBody(kind, body);
   return decoded !== undefined && countersignatureHolds(verifier, basis.contest, shape, decoded);
 }
 

@@ -7,13 +7,13 @@ import { linkedHosts } from "../../../support/linked-hosts.ts";
 import { contest, idsOf, signersNamed } from "../../../support/signers.ts";
 
 const [NODE, LAPTOP, STANDBY] = idsOf(signersNamed("machine", 3));
+const organizers = () => [LAPTOP, STANDBY];
 
 function hall() {
   const links = linkedHosts();
   /** The returned function says who has decided, and for which client. */
   async function start(self, name, options = {}) {
     const decide = async (_box, client) => new TextEncoder().encode(`${name} for ${client}`);
-    const organizers = () => [LAPTOP, STANDBY];
     const router = new AccountRouter({ contest, self, host: links.hostOf(self), organizers, decide, ...options });
     await router.serve();
     return async () => {
