@@ -7,7 +7,7 @@
 import { urlAt } from "../../base.ts";
 import { callHome } from "../../node.ts";
 import { isClass } from "../../state/classroom.ts";
-import { status } from "../../state/contest.ts";
+import { hello, status } from "../../state/contest.ts";
 import { homeTexts } from "../../texts/en/home.ts";
 import { nextTexts } from "../../texts/en/organizer/next.ts";
 import { useResource } from "../../use-resource.ts";
@@ -17,7 +17,9 @@ import { ActionButton } from "../action-button.tsx";
 export function useFinishedRound(): string | undefined {
   const hasFolder = useResource("contest-folder", {}).value?.folder != null;
   const { contest, phase } = status.value ?? {};
-  return hasFolder && phase === "ended" && !isClass.value ? contest : undefined;
+  // A read-only contest has moved to another machine, and its club belongs there.
+  const isOwnContest = hasFolder && hello.value?.isReadOnly !== true;
+  return isOwnContest && phase === "ended" && !isClass.value ? contest : undefined;
 }
 
 export function NextRound() {
