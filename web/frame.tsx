@@ -18,6 +18,7 @@ import { Announcements } from "./parts/announce.tsx";
 import { Icon, type IconName, Mark } from "./parts/icon.tsx";
 import { lazy } from "./parts/lazy.tsx";
 import { duration } from "./parts/time.tsx";
+import { resource } from "./resource.ts";
 import { route } from "./router.ts";
 import { siteKind } from "./site/addresses.ts";
 import { siteParts } from "./site/parts.ts";
@@ -43,14 +44,19 @@ const WaitingCount = lazy(async () => (await import("./organizer/dashboard/waiti
 
 const ClubBar = lazy(async () => (await import("./club/bar.tsx")).ClubBar, { isQuiet: true });
 
+const seasonReply = resource("season", {});
+
 /**
  * Whether to load the bar of a club, which is a lasting group with a season's standings. A guest's page knows whether
- * there is one, but the contest can still be added to a club after its end. A node's page always has to ask.
+ * there is one, but the contest can still be added to a club after its end. A node's page has to ask.
  */
 const mayHaveClub = computed(() => {
   if (hello.value?.state !== "contest" || hello.value.organizes === true || isArchived.value) return false;
   const isFrontView = route.value.length < 2 && ["problems", "board", "season"].includes(route.value[0] ?? "problems");
-  return isFrontView && (guest.value?.hasClub.value !== false || (status.value?.phase === "ended" && !isClass.value));
+  if (!isFrontView) return false;
+
+  const hasClub = guest.value === null ? seasonReply.value?.season != null : guest.value.hasClub.value;
+  return hasClub || (status.value?.phase === "ended" && !isClass.value);
 });
 
 const NAVIGATION = ["problems", "submissions", "board", "questions", "network"] as const satisfies readonly IconName[];
