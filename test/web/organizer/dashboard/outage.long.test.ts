@@ -62,10 +62,13 @@ test("a fork updates the pages, and the organizer accepts a delayed submission",
 
   await team.goto(new URL(`/submissions/${late}`, team.url()).href);
   await team.getByText("no one could confirm that time").waitFor();
-  await organizer.getByText(/An outage of .* affected .*p1/).waitFor();
+  // On a fast machine the sage was away for less than ten seconds, which is not recorded as an outage.
+  const item = organizer.locator("li[data-kind=outage], li[data-kind=claimed-times]").first();
+  await item.filter({ hasText: "p1" }).waitFor();
   await checkView(organizer, "delayed");
-  await organizer.getByRole("button", { name: "Count the work from when it was sent" }).click();
-  await organizer.getByRole("dialog").getByRole("button", { name: "Count the work from when it was sent" }).click();
+  const accept = { name: /^(?:Count the work from when it was sent|Accept the time)/ };
+  await item.getByRole("button", accept).first().click();
+  await organizer.getByRole("dialog").getByRole("button", accept).click();
   await settled(network, organizer, team);
   const { rows } = (await sage().ask("board", { full: true })).board;
   assert.equal(rows.find((row) => row.displayName === "p1").solved, 2);
