@@ -87,9 +87,14 @@ describe("bin: sim run", () => {
       await page.goto(`${pathToFileURL(replay).href}#t=4500`);
       assert.equal(await page.locator("#clock").textContent(), "4.500 s");
       await page.locator("#log a[aria-current]").waitFor();
-      await page.locator("#log li:first-child a").click();
-      const at = Number(/t=([\d.]+)/.exec(page.url())?.[1]);
-      assert.equal(await page.locator("#clock").textContent(), `${(at / 1000).toFixed(3)} s`);
+      const first = page.locator("#log li:first-child a");
+      const at = Number(/t=([\d.]+)/.exec(await first.getAttribute("href"))?.[1]);
+      assert.ok(at < 4500);
+      await first.click();
+      await page
+        .locator("#clock")
+        .getByText(`${(at / 1000).toFixed(3)} s`, { exact: true })
+        .waitFor();
       assert.deepEqual([requests.filter((url) => !url.startsWith("file:")), errors], [[], []]);
     } finally {
       await browser.close();
