@@ -54,11 +54,10 @@ for (const who of ["guest", "node"]) {
       const page = await openEditor(step, who, (path) => void requests.push(path));
       await getVerdict(page, 1);
       const scripts = requests.filter((path) => path.startsWith("/assets/") && path.endsWith(".js"));
-      // The browser's own sandbox is requested only once the editor is there.
-      const sandbox = scripts.findIndex((path) => path.includes("/guest-runs-"));
-      const count = sandbox === -1 ? scripts.length : sandbox;
-      t.diagnostic(`${count} scripts before the sandbox, and ${scripts.length} until the verdict`);
-      assert.ok(count <= 15, scripts.join(" "));
+      // The editor waits for none of these: a grammar, the sandbox and the verdict's view. Their order varies.
+      const count = scripts.findIndex((path) => /\/(dist|guest-runs|contestant-parts)-/.test(path));
+      t.diagnostic(`${count} scripts until the editor, and ${scripts.length} until the verdict`);
+      assert.ok(count > 0 && count <= 15, scripts.join(" "));
       assert.deepEqual(scripts, [...new Set(scripts)], "each script is downloaded once");
     });
     const unmade = [];
