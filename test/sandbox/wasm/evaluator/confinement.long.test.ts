@@ -171,13 +171,17 @@ test("confinement: native code: forbidden system calls fail", { skip: noCompiler
 
 const ALL_LAYERS = /the sandbox works.* a system-call filter, and Linux namespaces/;
 const notRoot = skip || (process.getuid() !== 0 && "needs root");
-/** Runs `doctor` from `user/dikast`. All of the mounts are private to it. */
+/**
+ * Runs `doctor` from `user/dikast`. All of the mounts are private to it. conda-forge's Node reads OpenSSL's settings
+ * where it was installed, and does not start if that is in a home folder that its user cannot enter.
+ */
 const doctorAfter = (change) => `
   mount -t tmpfs -o mode=755 none "$1"; cd "$1"
   mkdir -p user/dikast home bin node; mkdir -m 777 data
   mount --rbind -o ro "$2" user/dikast; mount --rbind -o ro "$3" node
   ${change}
-  exec env -i PATH="$1/bin:$1/node/bin:$PATH" HOME="$1/home" $as node user/dikast/bin/main.ts doctor --json --data-dir data`;
+  exec env -i PATH="$1/bin:$1/node/bin:$PATH" HOME="$1/home" OPENSSL_CONF=/dev/null \\
+    $as node user/dikast/bin/main.ts doctor --json --data-dir data`;
 
 for (const [situation, change, state, text] of [
   ["sudo, with dikast in a private home folder", "chown 1000:1000 user; chmod 750 user", "ok", ALL_LAYERS],
