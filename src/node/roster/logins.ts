@@ -30,6 +30,7 @@ import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
 import { framesOf } from "../network/frames.ts";
 import type { Libp2pHost } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
+import { LastAnswer } from "./last-answer.ts";
 import { idOfKey, type Login, RETIRED, vaultOf } from "./records.ts";
 import type { TeamStore } from "./store.ts";
 
@@ -42,10 +43,6 @@ const STREAMS_MAX = 128;
 /** After this many wrong passwords, a login gets one more guess in each interval: 600 in a contest of five hours. */
 const FREE_GUESSES = 5;
 const GUESS_INTERVAL_MS = 30_000;
-/** How long a host remembers that the contest has no logins. */
-const NO_LOGINS_MS = 2_000;
-/** Opening the page must not wait long for an organizer's machine that is off. */
-const OFFER_TIMEOUT_MS = 500;
 /** A secret key of secp256k1 is below this. */
 const CURVE_ORDER = "fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141";
 
@@ -89,9 +86,15 @@ export class Logins {
   readonly #options: LoginsOptions;
   /** When each login's wrong guesses will all be forgiven. A new password starts with none. */
   readonly #forgivenAt = new Map<NodeId, { readonly password: string; readonly atMs: number }>();
-  #offer: { readonly atMs: number; readonly hasLogins: Promise<boolean> } | undefined;
+  readonly #offer = new LastAnswer(false, async () => {
+    const answer = await this.#ask(null);
+    return answer?.type === "offer" ? answer.hasLogins : undefined;
+  });
   #hasLogins = false;
-  #terms: { readonly atMs: number; readonly answer: Promise<Terms> } | undefined;
+  readonly #terms = new LastAnswer(NO_TERMS, async () => {
+    const answer = await this.#ask(TERMS_QUESTION);
+    return answer?.type === "terms" ? answer.terms : undefined;
+  });
 
   constructor(options: LoginsOptions) {
     this.#options = options;
@@ -116,7 +119,7 @@ export class Logins {
 
   /** Undefined if no organizer's machine answers. */
   async signIn(box: Uint8Array): Promise<LoginAnswer | undefined> {
-    return await this.#ask(box, TIMEOUT_MS);
+    return await this.#ask(box);
   }
 
   /** Whether this machine knows a newer login than the one that the log's vault opens with. */
@@ -143,33 +146,20 @@ export class Logins {
 
   /** Whether the sign-in form should ask for a login first. */
   async areOffered(): Promise<boolean> {
-    if (this.#hasLogins) return true;
-    const atMs = monotonicTime();
-    if (this.#offer === undefined || this.#isOrganizer || atMs - this.#offer.atMs > NO_LOGINS_MS) {
-      const asked = this.#ask(null, OFFER_TIMEOUT_MS);
-      this.#offer = { atMs, hasLogins: asked.then((answer) => answer?.type === "offer" && answer.hasLogins) };
-    }
-    this.#hasLogins = await this.#offer.hasLogins;
+    this.#hasLogins ||= this.#isOrganizer ? this.areListed : await this.#offer.read();
     return this.#hasLogins;
   }
 
   /** While no organizer's machine answers, the last terms stay. */
   async terms(): Promise<Terms> {
-    if (this.#isOrganizer) return this.#options.terms?.() ?? NO_TERMS;
-    const [atMs, last] = [monotonicTime(), this.#terms];
-    if (last !== undefined && atMs - last.atMs <= NO_LOGINS_MS) return await last.answer;
-    const answer = this.#ask(TERMS_QUESTION, OFFER_TIMEOUT_MS).then(async (reply) =>
-      reply?.type === "terms" ? reply.terms : ((await last?.answer) ?? NO_TERMS),
-    );
-    this.#terms = { atMs, answer };
-    return await answer;
+    return this.#isOrganizer ? (this.#options.terms?.() ?? NO_TERMS) : await this.#terms.read();
   }
 
   get #isOrganizer(): boolean {
     return this.#options.organizers().includes(this.#options.self);
   }
 
-  async #ask(box: Uint8Array | null, timeoutMs: number): Promise<LoginAnswer | undefined> {
+  async #ask(box: Uint8Array | null): Promise<LoginAnswer | undefined> {
     if (this.#isOrganizer) return await this.#answer(box);
     const { host, contest, organizers } = this.#options;
     const mayDial = box !== null && box !== TERMS_QUESTION;
@@ -178,7 +168,7 @@ export class Logins {
       if (!mayDial && isConnected(organizer) === 0) break;
       let stream: Stream | undefined;
       try {
-        const signal = timeoutSignal(timeoutMs);
+        const signal = timeoutSignal(TIMEOUT_MS);
         stream = await host.dialProtocol(peerIdOf(organizer), LOGIN_PROTOCOL, { signal, runOnLimitedConnection: true });
         const frames = framesOf(stream, { maxDataLength: FRAME_BYTES_MAX });
         await frames.write(codec.encode(question, { contest, box }), { signal });

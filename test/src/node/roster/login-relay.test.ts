@@ -7,10 +7,12 @@ import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { Logins } from "../../../../src/node/roster/logins.ts";
 import { defaultDetails } from "../../../../src/node/roster/records.ts";
 import { TeamStore } from "../../../../src/node/roster/store.ts";
+import { delay } from "../../../../system/clock/index.ts";
 import { instantWaits } from "../../../support/instant-waits.ts";
 import { linkedHosts } from "../../../support/linked-hosts.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
 import { contest, idsOf, signersNamed } from "../../../support/signers.ts";
+import { virtualTime } from "../../../support/virtual-time.ts";
 
 const [HOST, LAPTOP, STANDBY] = idsOf(signersNamed("machine", 3));
 const LOGIN = { username: "ada", password: "k7mp-x2qa-9dne", isGenerated: true, key: "01".repeat(32), loginKey: null };
@@ -80,4 +82,42 @@ test("login relay: a host remembers for 2 s that there are no logins, and for go
   disconnected.clear();
   assert.deepEqual(await offerAt(4002), [true, [LAPTOP]]);
   assert.deepEqual(await offerAt(60_000), [true, []]);
+});
+
+async function hostOnSlowLink(t, latencyMs) {
+  const time = virtualTime(t);
+  const { start, hostOf } = hall();
+  await start(LAPTOP, [LOGIN], { terms: () => ({ divisions: ["Europe"], hasMail: false }) });
+  const direct = hostOf(HOST);
+  const dialProtocol = async (peer, protocol, options) => {
+    await delay(latencyMs);
+    return await direct.dialProtocol(peer, protocol, options);
+  };
+  // The system's own timeouts would not follow the test's clock.
+  t.mock.method(AbortSignal, "timeout", (ms) => {
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(), ms);
+    return controller.signal;
+  });
+  const host = await start(HOST, [], { host: { ...direct, dialProtocol } });
+  const visit = async () => {
+    const [hasLogins, { divisions }] = await time.until(Promise.all([host.areOffered(), host.terms()]));
+    return [hasLogins, divisions];
+  };
+  return { ...time, visit };
+}
+
+test("login relay: the organizer takes a second to answer: the first visitor gets the right form", async (t) => {
+  const { visit } = await hostOnSlowLink(t, 1000);
+  assert.deepEqual(await visit(), [true, ["Europe"]]);
+});
+
+test("login relay: an answer that is too late for one visitor serves the next", async (t) => {
+  const { visit, until, elapsedMs } = await hostOnSlowLink(t, 4000);
+  assert.deepEqual(await visit(), [false, []]);
+  assert.ok(elapsedMs() < 3000, "a page would have tried another host");
+  await until(delay(2000));
+  const beforeMs = elapsedMs();
+  assert.deepEqual(await visit(), [true, ["Europe"]]);
+  assert.ok(elapsedMs() - beforeMs < 1000, "only the first question is worth a long wait");
 });
