@@ -1,7 +1,7 @@
 /** From an organizer at home to a verdict for a browser and for a node, each in another home, with one link. */
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { test } from "node:test";
@@ -48,6 +48,13 @@ class Round {
     page.setDefaultTimeout(60_000);
     await page.goto(address);
     return page;
+  }
+
+  /** The sage repeats a request to the router or a test that has failed, and prints the link when it works. */
+  async linkAt(address) {
+    const printed = () => this.sage.notices("link").find(({ link }) => link.address === address)?.link;
+    await until(`${address} works`, () => printed() !== undefined);
+    return printed();
   }
 
   /** The organizer says in the page that people are elsewhere, and learns that they cannot reach her. */
@@ -115,9 +122,9 @@ test("link: a router that forwards on request: --internet is all it takes", { sk
   const round = new Round(t);
   const home = await homeThatForwards(round.contest, "UPnP");
   await round.host(home, "--guests", "--internet");
-  const { link } = await lineOf(round.sage.running, "link", 60_000);
+  const link = await round.linkAt(`http://${home.ip}:8080`);
   // This router does not loop connections back.
-  assert.partialDeepStrictEqual(link, { address: `http://${home.ip}:8080`, route: "router", proof: "inconclusive" });
+  assert.partialDeepStrictEqual(link, { route: "router", proof: "inconclusive" });
   const { bob } = await round.follow(link.url);
   await settled(round.sage.running);
   assert.equal(round.sage.notices("link").at(-1).link.proof, "arrival");
@@ -172,14 +179,16 @@ test("link: a tunnel of OpenSSH and Caddy: HTTPS for both", {
   mkdirSync("/run/sshd", { recursive: true });
   internet.serve("server", ["/usr/sbin/sshd", "-D", "-f", round.at("sshd_config")]);
   await round.host(laptop, "--guests");
+  await until("sshd listens", () => internet.isListening("server", 22));
 
   const blocked = await round.sage.command("invite", "--internet");
   assert.equal(blocked.code, 1);
   const [, words] = /^ *ssh (.*)$/m.exec(blocked.stdout);
   const ssh = round.run(laptop, ["ssh", "-F", round.at("ssh_config"), ...words.replaceAll("SERVER", NAME).split(" ")]);
+  // Caddy listens before it has loaded the certificate, and says this afterwards.
   await until(
-    "Caddy listens",
-    () => assert.equal(ssh.child.exitCode, null, ssh.output) ?? internet.isListening("server", 443),
+    "Caddy has started",
+    () => assert.equal(ssh.child.exitCode, null, ssh.output) ?? /caddy proxying/i.test(ssh.output),
   );
   const { stdout } = await round.sage.command("invite", "--guests-url", `https://${NAME}`);
   assert.match(stdout, /Send everyone this link[^]*The link works from this machine/);
@@ -205,6 +214,8 @@ test("link: a tunnel with Cloudflare's limits: a crowd gets in, and people follo
   await page.getByText("Use a tunnel", { exact: true }).click();
   const command = await page.getByLabel("Cloudflare", { exact: true }).inputValue();
   round.run(laptop, [...tunnel, "laptop", round.at("tunnel"), command.split(" ").at(-1)]);
+  const areEdgesUp = () => edges.every((_, index) => internet.isListening(`edge${index}`, 443));
+  await until("the tunnel is open", () => existsSync(round.at("tunnel")) && areEdgesUp());
   await page.getByLabel("The tunnel's address").fill(`|  https://${NAME}   |`);
   await page.getByRole("button", { name: "Use this address" }).click();
   const link = await linkIn(page);
@@ -234,11 +245,7 @@ test("link: a tunnel with Cloudflare's limits: a crowd gets in, and people follo
   await write(ada, "// Half an idea\n");
   edges[0].child.kill("SIGKILL");
   await round.sage.command("invite", "--guests-url", `https://${NEXT_NAME}`);
-  // The sage repeats a test that has failed, and prints the link when it works.
-  const readyLink = () =>
-    round.sage.notices("link").find(({ link: { address } }) => address === `https://${NEXT_NAME}`)?.link.url;
-  await until("the new address works", () => readyLink() !== undefined);
-  const next = readyLink();
+  const { url: next } = await round.linkAt(`https://${NEXT_NAME}`);
   await bob.kill();
   const bobAgain = round.contest.launch(round.homes[1], ["join", next], round.environment);
   await ada.getByRole("button", { name: /new address/i }).click();
