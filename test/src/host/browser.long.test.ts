@@ -4,6 +4,7 @@ import { readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { temporaryDirectory } from "../../support/directories.ts";
+import { settled } from "../../support/settled.ts";
 import { NO_BROWSER, startBrowser, savedPath } from "../../web/browser.ts";
 import { newPage, submit } from "../../web/guests/actions.ts";
 import { inspect } from "../../web/organizer/setup/laptop.ts";
@@ -35,6 +36,10 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
   for (const page of [teacher, pupil]) page.on("pageerror", (error) => errors.push(error.message));
   const verdicts = async () =>
     (await laptop.call(homework.contest, "jury-submissions")).submissions.map(({ verdict }) => verdict);
+  const listed = async (stage) => {
+    await settled(laptop, teacher);
+    return await teacher.getByRole("region", { name: stage }).innerText();
+  };
   let lesson;
   // Each step needs the previous one, so the first failure ends the test.
   const step = async (what, work) => {
@@ -48,9 +53,9 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
   await step("the teacher leaves the homework and opens a lesson, and the homework stays online", async () => {
     await teacher.goto(homework.page);
     await teacher.getByRole("link", { name: "All contests" }).click();
-    await teacher.getByRole("region", { name: "Running" }).getByRole("strong").getByText("Homework").waitFor();
+    assert.match(await listed("Running"), /Homework/);
     await laptop.ask(null, "make", { folder: await folder("Lesson") });
-    await teacher.getByRole("region", { name: "Drafts" }).getByRole("strong").filter({ hasText: "Lesson" }).waitFor();
+    assert.match(await listed("Drafts"), /Lesson/);
     await inspect(teacher, "home");
     await teacher.getByRole("button", { name: "Edit" }).click();
     await teacher.getByRole("button", { name: "Add Sum" }).click();
@@ -157,7 +162,9 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
       await teacher.getByText("This is not the backup's passphrase.").waitFor();
       await inspect(teacher, "restore");
     }
-    await teacher.getByRole("region", { name: "Finished" }).getByRole("strong").getByText("Homework").waitFor();
+    // The page reloads when the backup is restored.
+    await teacher.getByLabel("Backup file").waitFor({ state: "detached" });
+    assert.match(await listed("Finished"), /Homework/);
     await until("the lesson is online", async () => await laptop.call(lesson.contest, "open-contest", { inMs: 0 }));
     // The contest answers on its socket a moment before the guests' server listens.
     await until(

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { COUNCIL_LEAD_MS } from "../../../../protocol/result/times.ts";
 import { run } from "../../../support/in-process.ts";
+import { settled } from "../../../support/settled.ts";
 import { until } from "../../../internet/contest.ts";
 import { CANNOT_SPLIT, NODES, openSplitContest, RIGHT, WRONG } from "./split-contest.ts";
 
@@ -28,23 +29,21 @@ test("real processes: the link between two rooms fails: a pause, an override and
   // The sage vouches for a submission that reaches it this soon, and would not need to name an outage.
   await until("the submission is too old for that", () => Date.now() > acceptedAt + COUNCIL_LEAD_MS);
   contest.heal();
+  await until("the sage has both rooms' work", async () => (await contest.submissions("sage")).length === 2);
+  await settled(network);
+  assert.ok(await contest.boardsAgree());
   for (const name of NODES) {
-    const accepted = async () => (await contest.submissions(name)).filter(({ verdict }) => verdict === "AC");
-    await until(`${name} has both rooms' work`, async () => (await accepted()).length === 2);
-    await until(`${name} has the pause`, async () => (await life(name)).endsAt === endsAt);
-  }
-  await until("all scoreboards agree", contest.boardsAgree);
-  for (const name of NODES) {
-    const merged = (await contest.submissions(name)).find(({ submission }) => submission === wrong.submission);
+    const submissions = await contest.submissions(name);
+    assert.equal(submissions.filter(({ verdict }) => verdict === "AC").length, 2, `both rooms' work at ${name}`);
+    assert.equal((await life(name)).endsAt, endsAt, `the pause at ${name}`);
+    const merged = submissions.find(({ submission }) => submission === wrong.submission);
     assert.deepEqual([merged?.verdict, merged?.receivedAt], ["AC", wrong.receivedAt], `the override at ${name}`);
   }
   assert.ok(NODES.some((name) => network.lines(name).some(({ type }) => type === "fork")));
-  const isNamed = async () => /vouches for these times:\n.* Far /.test((await order("contest", "times")).stdout);
-  await until("the organizer sees whose time the other room's submission has", isNamed);
   assert.ok((await contest.submissions("sage")).every(({ receivedAt }) => receivedAt < acceptedAt));
-  const isExplained = async () =>
-    / Near .*\n.*because the network was split/.test((await order("contest", "times")).stdout);
-  await until("the organizer sees why the council's time of this room's submission differs", isExplained);
+  const times = (await order("contest", "times")).stdout;
+  assert.match(times, /vouches for these times:\n.* Far /);
+  assert.match(times, / Near .*\n.*because the network was split/);
 
   await near.sees("Accepted");
   await near.submit(RIGHT);

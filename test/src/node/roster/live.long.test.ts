@@ -14,6 +14,7 @@ import { openGuest } from "../../../../src/guest-client/index.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { writeFolder } from "../../../support/folders.ts";
 import { LiveNetwork } from "../../../support/live-network.ts";
+import { settled } from "../../../support/settled.ts";
 
 const RIGHT = "# @FAKE@ sum\n";
 const FILES = {
@@ -57,7 +58,6 @@ describe("rosters on a real network", () => {
     version: "1",
   });
   const organizer = async (name, request = {}, at = "sage") => await new NodeService(optionsOf(at)).call(name, request);
-  const fileAt = async (at) => (await organizer("roster-file", {}, at)).text;
   const team = async (name) => (await organizer("roster")).teams.find((each) => each.name === name);
 
   async function browserAt(host) {
@@ -103,12 +103,8 @@ describe("rosters on a real network", () => {
     }
     // As an open dashboard does, so that the second sage follows quickly.
     network.node("sage2").organizing.watch();
-    await sagesAgree();
+    await settled(network);
   });
-
-  async function sagesAgree() {
-    await eventually("both sages have the roster", async () => (await fileAt("sage")) === (await fileAt("sage2")));
-  }
 
   after(async () => {
     for (const server of hosts.values()) await server.close();
@@ -128,7 +124,7 @@ describe("rosters on a real network", () => {
     const old = await team("Ada");
     const device = await signIn("p2", old);
     const { team: reset } = await organizer("roster-reset", { team: old.id });
-    await sagesAgree();
+    await settled(network);
     await assert.rejects(signIn("p2", old), { code: "DIKAST_WRONG_LOGIN" });
     await assert.rejects(device.register("Ada", null), { code: "DIKAST_REJECTED_BANNED" });
     assert.equal((await organizer("machines")).machines.filter(({ displayName }) => displayName === "Ada").length, 1);
@@ -189,10 +185,10 @@ describe("rosters on a real network", () => {
 
     const { team: late } = await organizer("roster-add", { name: "Teacher", unofficial: true, password: "chosen" });
     await organizer("roster-edit", { teams: [login.id], name: "Zoë M.", members: ["Zoë Müller"] });
-    await sagesAgree();
+    await settled(network);
     await solve(await signIn("p2", late));
     await assert.rejects(organizer("roster-remove", { team: late.id }), /disqualify/);
-    await eventually("the scoreboard has it", async () => (await network.board("p3")).rows[1].solved === 1);
+    await settled(network);
     assert.deepEqual(
       (await network.board("p3")).rows
         .slice(0, 5)
@@ -210,7 +206,7 @@ describe("rosters on a real network", () => {
 
   test("guesses: a chosen password locks after five, and no rival can lock out a generated one", async () => {
     const { team: strong } = await organizer("roster-add", { name: "Strong" });
-    await sagesAgree();
+    await settled(network);
     const guest = await browserAt("p1");
     const codeOf = async (username, password) =>
       await guest.signIn(username, password).then(

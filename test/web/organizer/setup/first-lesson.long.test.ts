@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
+import { settled } from "../../../support/settled.ts";
 import { NO_BROWSER } from "../../browser.ts";
 import { codeIn, write } from "../../guests/actions.ts";
 import { User } from "../user.ts";
@@ -44,7 +45,8 @@ test("a first lesson with shipped exercises", { skip: NO_BROWSER }, async (t) =>
 
   t.diagnostic("an exam asks for a list, which makes the class the home page");
   await follow("All contests");
-  await page.getByRole("strong").getByText("Lesson 1").waitFor();
+  await settled(page);
+  assert.match(await page.getByRole("region", { name: "Running" }).innerText(), /Lesson 1/);
   await fitsLaptop(page, "home-without-class");
   await teacher.press("New exam");
   await page.getByText("An exam needs a class list").waitFor();
