@@ -19,8 +19,14 @@ export const RUN_PROCESS_FLAGS: readonly string[] = [
  */
 export const RUN_THREAD_HEAP_MIB = 65_536;
 
+/**
+ * A compile process keeps V8's background threads busy with optimizing clang, often at a low priority. After a
+ * collection, the compiling thread would spin until one of them has had time to sweep.
+ */
+const COLLECT_ON_OWN_THREAD = "--single-threaded-gc";
+
 /** clang spreads its time over thousands of functions, many of which never use up V8's usual budget of 13 million. */
-export const COMPILE_PROCESS_FLAGS: readonly string[] = ["--wasm-tiering-budget=2000000"];
+export const COMPILE_PROCESS_FLAGS: readonly string[] = ["--wasm-tiering-budget=2000000", COLLECT_ON_OWN_THREAD];
 
 /**
  * Optimizing all of those takes a minute of processor time, which a few dozen compilations never earn back. With these
@@ -34,4 +40,5 @@ export const SHORT_LIVED_COMPILE_PROCESS_FLAGS: readonly string[] = [
   "--no-wasm-loop-peeling",
   // Most of clang is never called. Each function is still validated before it runs.
   "--wasm-lazy-validation",
+  COLLECT_ON_OWN_THREAD,
 ];
