@@ -42,8 +42,13 @@ const LOOPBACK = "/ip4/127.0.0.1/tcp/0";
 /** After a longer step, the node would take itself to have been asleep. */
 const STEP_MS = 500;
 const REAL_SECONDS_MAX = 60;
+const NAP_MS = 0.2;
+const NEVER_CHANGED = new Int32Array(new SharedArrayBuffer(4));
 
 const isUsingFiles = () => process.getActiveResourcesInfo().some((kind) => /FSReq|CloseReq/.test(kind));
+
+/** Leaves the processor to the disk's threads or the mail server. Timers cannot, because they are mocked. */
+const nap = () => Atomics.wait(NEVER_CHANGED, 0, 0, NAP_MS);
 
 /** A signer that can also encrypt its submissions. */
 export const guestNamed = (name) => ({ ...fastSigner(secretKeyFor(name)), secret: secretKeyFor(name) });
@@ -69,7 +74,9 @@ function roomOf(t, startMs = Date.now()) {
     const deadline = process.uptime() + REAL_SECONDS_MAX;
     while (!condition()) {
       assert.ok(process.uptime() < deadline, `timed out: ${what}`);
-      await clock.pass(isUsingFiles() || mails.some(({ isSending }) => isSending) ? 0 : stepMs);
+      const isPaused = isUsingFiles() || mails.some(({ isSending }) => isSending);
+      if (isPaused) nap();
+      await clock.pass(isPaused ? 0 : stepMs);
     }
   }
 
