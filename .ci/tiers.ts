@@ -1,5 +1,7 @@
 /** When each test file runs. CI runs every file that neither waits for a release nor repeats another. */
 import { existsSync } from "node:fs";
+import { homedir } from "node:os";
+import path from "node:path";
 import { PUBLIC_DATA } from "../test/support/public-data.ts";
 
 /**
@@ -180,6 +182,13 @@ export const GROUPS: readonly Group[] = [
   { name: "shared browser", minutes: 5 },
 ];
 
+/** Mailpit comes from conda-forge. `.ci/install-programs` leaves a mark if it has tried and failed. */
+function canInstallMailpit(): boolean {
+  const folders = (process.env["PATH"] ?? "").split(path.delimiter);
+  const hasMicromamba = folders.some((folder) => existsSync(path.join(folder, "micromamba")));
+  return hasMicromamba && !existsSync(path.join(homedir(), ".cache", "dikast", "mailpit-failed"));
+}
+
 /** A test may be skipped if the reason that it gives matches one of these. */
 export const EXPECTED_SKIPS: readonly RegExp[] = [
   /^only the full form repeats /,
@@ -192,8 +201,7 @@ export const EXPECTED_SKIPS: readonly RegExp[] = [
   /^the npm registry cannot be reached/,
   /^needs a Docker engine/,
   /^needs a private cluster/,
-  // It comes from conda-forge, and not every machine has micromamba.
-  /^needs Mailpit/,
+  ...(canInstallMailpit() ? [] : [/^needs Mailpit/]),
   // Other people's problems and schemas are not part of the repository.
   ...(existsSync(PUBLIC_DATA) ? [] : [/^needs the public data /]),
 ];
