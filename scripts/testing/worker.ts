@@ -4,13 +4,15 @@
  */
 import { syncBuiltinESMExports } from "node:module";
 import { createInterface } from "node:readline";
-import { describe, test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { setFlagsFromString } from "node:v8";
+import { loadNodeTest } from "./node-test.ts";
 import { FILE_SUITE, PLACEHOLDER } from "./reporter.ts";
 
 const EXIT_MS = 2_000;
 const FLUSH_MS = 500;
 
+const { describe, test } = loadNodeTest();
 const environment = { ...process.env };
 const directory = process.cwd();
 
@@ -21,6 +23,8 @@ input.on("line", (file) => {
   process.chdir(directory);
   // Work that waited for a test's clock never ends, and the next file must not wait for it (system/clock/work.ts).
   Reflect.deleteProperty(globalThis, Symbol.for("dikast.work"));
+  // A node that has restored a long log leaves V8 collecting often, and rejecting the compile cache (restoring.ts).
+  setFlagsFromString("--heap-growing-percent=0");
   // When a mock of a built-in function ends, named imports keep it.
   syncBuiltinESMExports();
   void describe(FILE_SUITE, async () => {

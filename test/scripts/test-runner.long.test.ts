@@ -62,6 +62,23 @@ test("test runner: quick files share a process, but not their hooks or environme
   assert.match((await run(t, tests, "--jobs=1", "--isolate")).stdout, /seen is not defined/);
 });
 
+test("test runner: no promise is tracked, and yet hooks and stray errors find their test after a pause", async (t) => {
+  const source = `${IMPORT} import { executionAsyncId } from "node:async_hooks"; import { readFile } from "node:fs";
+    const pause = () => new Promise((resolve) => setTimeout(resolve, 10));
+    const forever = () => new Promise(() => {});
+    let isCleanedUp = false;
+    test("hook", async () => { await pause(); after(() => (isCleanedUp = true)); });
+    test("its end", () => assert.ok(isCleanedUp));
+    test("untracked", async () => { await pause(); assert.equal(executionAsyncId(), 0); });
+    test("timer", async () => { await pause(); setTimeout(() => assert.fail()); await forever(); });
+    test("callback", async () => { await pause(); readFile(".", () => assert.fail()); await forever(); });
+    test("rejection", async () => { await pause(); void Promise.reject(new Error()); await forever(); });`;
+  const { stdout } = await run(t, { "test/a.test.ts": source });
+  const tracked = process.versions.node.startsWith("24.") ? [] : ["untracked"];
+  const failed = stdout.match(/(?<=^Failed in \S+ ).*/gm);
+  assert.deepEqual(failed, [...tracked, "timer", "callback", "rejection"], stdout);
+});
+
 /** Its test prints the names of all the files that its process has run. */
 const telling = (name, more = "") => [
   `test/${name}.long.test.ts`,
