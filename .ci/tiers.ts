@@ -166,20 +166,23 @@ export interface Group {
   readonly files?: RegExp;
 }
 
-/** Where CI's 107 processor minutes may go. A file belongs to the first group that matches it. */
+/**
+ * Where CI's processor time may go, on the machine that docs/internals/testing.md names. A file belongs to the first
+ * group that matches it. `scripts/test-costs.ts --budgets` rewrites the minutes.
+ */
 export const GROUPS: readonly Group[] = [
-  { name: "checks and builds", minutes: 9, files: /^\.ci\/run$/ },
-  { name: "quick tests", minutes: 12, files: /(?<!\.long)\.test\.ts$/ },
-  { name: "releases", minutes: 6, files: /^test\/(released\/|src\/\w+\/released\.)/ },
-  { name: "sandbox", minutes: 13, files: /^test\/(web\/)?sandbox\// },
-  { name: "simulator", minutes: 7, files: /^test\/(sim|sessions|protocol)\// },
-  { name: "pages", minutes: 8, files: /^test\/web\// },
-  { name: "networks", minutes: 10, files: /^test\/(internet|src\/node)\// },
-  { name: "commands and packages", minutes: 12, files: /^test\/(bin|docs|problems)\// },
-  { name: "host and API", minutes: 12, files: /^test\/src\// },
-  { name: "installation and tools", minutes: 8, files: /^test\// },
-  { name: "shared evaluator", minutes: 5 },
-  { name: "shared browser", minutes: 5 },
+  { name: "checks and builds", minutes: 2.1, files: /^\.ci\/run$/ },
+  { name: "quick tests", minutes: 4.7, files: /(?<!\.long)\.test\.ts$/ },
+  { name: "releases", minutes: 2.9, files: /^test\/(released\/|src\/\w+\/released\.)/ },
+  { name: "sandbox", minutes: 5.2, files: /^test\/(web\/)?sandbox\// },
+  { name: "simulator", minutes: 2.4, files: /^test\/(sim|sessions|protocol)\// },
+  { name: "pages", minutes: 3.4, files: /^test\/web\// },
+  { name: "networks", minutes: 4.4, files: /^test\/(internet|src\/node)\// },
+  { name: "commands and packages", minutes: 5.5, files: /^test\/(bin|docs|problems)\// },
+  { name: "host and API", minutes: 5.6, files: /^test\/src\// },
+  { name: "installation and tools", minutes: 3.9, files: /^test\// },
+  { name: "shared evaluator", minutes: 1.8 },
+  { name: "shared browser", minutes: 6 },
 ];
 
 /** Mailpit comes from conda-forge. `.ci/install-programs` leaves a mark if it has tried and failed. */

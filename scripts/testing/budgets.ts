@@ -14,6 +14,8 @@ export interface Budget {
 }
 
 const SAMPLE_MS = 1_000;
+/** A renewed budget leaves this much room, because no two runs use the same time. */
+const MARGIN = 1.1;
 
 /**
  * Meters the services that have just started. The returned function reads them, and must be called before they stop.
@@ -49,7 +51,8 @@ export function budgetLines(rows: readonly Budget[]): readonly string[] {
   const total = {
     name: "total",
     used: sum(rows.map(({ used }) => used)),
-    budget: sum(rows.map(({ budget }) => budget)),
+    // A sum of tenths has rounding errors.
+    budget: Number(sum(rows.map(({ budget }) => budget)).toFixed(2)),
   };
   return [
     line("processor minutes", "used", "budget"),
@@ -61,6 +64,21 @@ export function overBudgetLines(rows: readonly Budget[]): readonly string[] {
   return rows
     .filter(({ used, budget }) => used > budget)
     .map(({ name, used, budget }) => `Over budget: ${name}, with ${used.toFixed(1)} of ${budget} processor minutes`);
+}
+
+/**
+ * Returns the source of `.ci/tiers.ts` with the budgets that the last table in a run's output calls for.
+ * @throws if that table lacks a group
+ */
+export function withRenewedBudgets(source: string, log: string): string {
+  const table = log.slice(log.lastIndexOf(line("processor minutes", "used", "budget")));
+  const rows = table.matchAll(/(\w[\w ]*?) +(\d+\.\d) +[\d.]+\r?$/gm);
+  const used = new Map(Array.from(rows, ([, name, minutes]) => [name, Number(minutes)]));
+  return source.replaceAll(/(?<=name: "([^"]+)", minutes: )[\d.]+/g, (_, name: string) => {
+    const minutes = used.get(name);
+    if (minutes === undefined) throw new RangeError(`The log is not from a whole run: its table has no "${name}".`);
+    return `${Math.max(1, Math.round(10 * MARGIN * minutes)) / 10}`;
+  });
 }
 
 function line(name: string, used: string, budget: string): string {

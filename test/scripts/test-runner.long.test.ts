@@ -239,6 +239,23 @@ test("test runner: a file's cost includes its child processes, counts against it
   assert.match(read(".ci/costs.txt"), /^test\/a.long.test.ts: [1-9]\.\d s processor/);
 });
 
+const table = (...rows) => ["processor minutes         used  budget", ...rows, ""].join("\n");
+
+test("test runner: a whole run's log renews the budgets from its last table, and a part's log is refused", async (t) => {
+  const { start, read, write } = await project(t, { "test/a.long.test.ts": PASSES });
+  const renew = (log) => {
+    write("ci.log", log);
+    return start(process.execPath, "scripts/test-costs.ts", "--budgets", "ci.log");
+  };
+  const part = table("small    9.0    0.01");
+  assert.match(renew(part).stderr, /its table has no "large"/);
+  renew(
+    `${part}ok   test/a.long.test.ts: 7.0 s processor, 8.0 s elapsed\n${table("small  2.0  0.01", "large  3.0  5")}`,
+  );
+  assert.match(read(".ci/tiers.ts"), /"small", minutes: 2\.2,.*"large", minutes: 3\.3,/);
+  assert.equal(read(".ci/costs.txt"), "test/a.long.test.ts: 7.0 s processor, 8.0 s elapsed\n");
+});
+
 test("test runner: a plain run has the promises' tests whatever they cost, and those of uncommitted changes", async (t) => {
   const { run, start, write } = await project(t, {
     ".ci/tiers.ts": tiers(["test/core/"]),
