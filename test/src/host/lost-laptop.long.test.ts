@@ -179,7 +179,9 @@ describe("a lost laptop", { concurrency: true }, () => {
     const missing = async () => (await spare.call(contest, "life")).life.uncollected;
     await until("only the sources from after the backup are missing", async () => (await missing()) === 4);
     const rejudging = spare.ok("rejudge", "--verdict", "AC", "--apply");
-    await until("it has begun", async () => (await spare.call(contest, "rejudgings")).rejudgings.length === 1);
+    // It selects every encrypted verdict, and a submission can be in only one rejudging at a time.
+    const rejudged = async () => (await spare.call(contest, "rejudgings")).rejudgings[0].judged;
+    await until("the source from the backup is rejudged", async () => (await rejudged()) === 1);
     await spare.ok("rejudge", "--verdict", "WA", "--apply");
     await queueLost(`http://${other}`, new GuestMemory(storage), contest);
     await rejudging;
