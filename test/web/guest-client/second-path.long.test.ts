@@ -124,11 +124,9 @@ describe("second paths", () => {
       const options = { node: network.node(name), dataDirectory, version: "1", activity };
       pages.set(name, 0);
       services.set(name, sharedGuestService(options));
-      const carrier = await startCarrying(options, {
-        dataDirectory,
-        guests: "off",
-        explicit: name === "p3" ? ["guests"] : [],
-      });
+      // Closing the sage's address stands for losing it. If it took channels, the page could still reach it over one.
+      const explicit = name === "p3" || name === "sage" ? ["guests"] : [];
+      const carrier = await startCarrying(options, { dataDirectory, guests: "off", explicit });
       opened.defer(async () => await carrier.close());
     }
     server = await serve("sage");
