@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { describe, test } from "node:test";
 import { SHARED_EVALUATOR } from "../support/command.ts";
+import { atDeadline } from "../support/deadline.ts";
 import { eventually } from "../support/eventually.ts";
 import { MAIN } from "../support/main.ts";
 import { isShown, stepsOf } from "./transcript.ts";
@@ -63,9 +64,9 @@ class Reader {
   async run(line: string, input = ""): Promise<string> {
     const terminal = this.#start(line);
     terminal.child.stdin.on("error", () => {}).end(input);
-    const timer = setTimeout(() => terminal.child.kill("SIGKILL"), STEP_MS_MAX);
+    const cancel = atDeadline(STEP_MS_MAX, () => terminal.child.kill("SIGKILL"));
     await terminal.closed;
-    clearTimeout(timer);
+    cancel();
     return terminal.printed;
   }
 

@@ -83,7 +83,8 @@ test("an exam's host fails around the end: no grade looks settled while work may
         await press(page, "Give the time back");
         await press(page.getByRole("dialog"), "Give the time back");
         await page.locator("[data-kind=lost-time]").waitFor({ state: "detached" });
-        assert.ok((await ask("life")).life.endsAt >= Math.max(endsAt, pressedAt) + outage.teams[0].lostMs - 1_000);
+        const givenMs = (await ask("life")).life.endsAt - Math.max(endsAt, pressedAt);
+        assert.ok(givenMs >= outage.teams[0].lostMs - 1_000, `${givenMs} ms for ${JSON.stringify(outage)}`);
         await assert.rejects(ask("answer-outage", { answer: "give-back" }), /no lost time left/);
         // The pupil opens the same browser again.
         const again = await closes.context().newPage();
