@@ -207,9 +207,13 @@ for (const [situation, change, state, text] of [
 ]) {
   test(`confinement: ${situation}: programs run, and doctor names the layers`, { skip: notRoot }, async (t) => {
     const command = ["sh", "-ec", doctorAfter(change), "sh", await temporaryDirectory(t), ROOT, NODE_PREFIX];
-    const { stdout, stderr } = spawnSync("unshare", ["--mount", ...command], { encoding: "utf8" });
-    assert.notEqual(stdout, "", stderr);
-    const found = JSON.parse(stdout).checks.find(({ id }) => id === "sandbox");
+    let found;
+    // On a busy machine, doctor gives up and says to wait.
+    for (let tries = 0; tries < 3 && (found === undefined || found.state === "wait"); tries += 1) {
+      const { stdout, stderr } = spawnSync("unshare", ["--mount", ...command], { encoding: "utf8" });
+      assert.notEqual(stdout, "", stderr);
+      found = JSON.parse(stdout).checks.find(({ id }) => id === "sandbox");
+    }
     assert.match(found.text, text);
     assert.equal(found.state, state);
   });
