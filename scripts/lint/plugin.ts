@@ -43,6 +43,8 @@ const noCurrentDate: Rule = {
 
 const SYSTEM_TIME = new Set(["Date.now", "performance.now", "AbortSignal.timeout"]);
 const TIMERS = new Set(["setTimeout", "setInterval"]);
+const TIMER_MODULE = /^(?:node:)?timers\b/;
+const GLOBAL_OBJECT = /^(?:globalThis|global|window|self)\./;
 const OWN_CLOCK = "A test cannot move the system's clock. Import the time and the timers from system/clock.";
 
 const noSystemClock: Rule = {
@@ -54,15 +56,15 @@ const noSystemClock: Rule = {
       ImportDeclaration({ source, specifiers }) {
         for (const specifier of specifiers) {
           imported.add(specifier.local.name);
+          // An import of the whole module has its timers too.
           const isTimer =
-            "imported" in specifier && "name" in specifier.imported && TIMERS.has(specifier.imported.name);
-          if (isTimer && source.value.startsWith("node:timers")) report(specifier);
+            !("imported" in specifier) || ("name" in specifier.imported && TIMERS.has(specifier.imported.name));
+          if (isTimer && TIMER_MODULE.test(source.value)) report(specifier);
         }
       },
       MemberExpression(node) {
-        const { object, property } = node;
-        if (object.type !== "Identifier" || property.type !== "Identifier") return;
-        if (SYSTEM_TIME.has(`${object.name}.${property.name}`)) report(node);
+        const name = context.sourceCode.getText(node).replace(GLOBAL_OBJECT, "");
+        if (SYSTEM_TIME.has(name) || TIMERS.has(name)) report(node);
       },
       CallExpression({ callee }) {
         if (callee.type === "Identifier" && TIMERS.has(callee.name) && !imported.has(callee.name)) report(callee);

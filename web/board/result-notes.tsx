@@ -1,5 +1,6 @@
 /** Says whether the organizer's machine was away, and whether the results were revised. */
 import { useEffect } from "preact/hooks";
+import { poll } from "../../system/clock/index.ts";
 import { calendarTime } from "../parts/time.tsx";
 import { resource } from "../resource.ts";
 import { status } from "../state/contest.ts";
@@ -18,8 +19,7 @@ function Notes() {
   const words = boardTexts();
   useEffect(() => {
     if (reply.isKnown) void reply.reload();
-    const timer = setInterval(() => void reply.reload(), RELOAD_MS);
-    return () => clearInterval(timer);
+    return poll(() => void reply.reload(), RELOAD_MS);
   }, []);
   const notes = reply.value?.notes;
   if (notes == null) return null;

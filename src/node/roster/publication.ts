@@ -66,6 +66,11 @@ export class Publication {
     return this.#isStopped;
   }
 
+  /** A publication is planned or under way. */
+  get isBusy(): boolean {
+    return !this.#isStopped && (this.#timer !== undefined || this.#editLock.isLocked || this.#logLock.isLocked);
+  }
+
   start(): void {
     this.#publishSoon(GATHER_MS);
   }

@@ -81,6 +81,10 @@ export class Roster {
     this.#publication.stop();
   }
 
+  get isPublishing(): boolean {
+    return this.#publication.isBusy;
+  }
+
   onNotice(notice: RosterNotice): void {
     this.#publication.onNotice(notice);
   }

@@ -34,6 +34,7 @@ export function unfinishedWork(node: WorkingNode, driver: Driver, isRefresh: boo
     "waiting for verdicts on its own submissions": status.outbox > 0,
     "waiting for the log's verdicts": status.pending > 0,
     judging: status.evaluating + status.queued > 0,
+    "publishing the roster": organizing.roster.isPublishing,
     // This also starts the downloads that were put off.
     "fetching bundles": library.hurry(),
   };

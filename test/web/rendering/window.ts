@@ -27,12 +27,12 @@ const WITHOUT_PDF_VIEWER = {
 
 let compiled;
 
-/** The page as one function, whose global scope is its argument. */
-async function compilePage() {
+/** The bundled code as one function, whose global scope is its argument. */
+async function compile(input) {
   const options = clientBuildOptions(ROOT, "unused", "node");
   const { outputFiles } = await build({
     ...options,
-    entryPoints: [path.join(import.meta.dirname, ENTRY)],
+    ...input,
     define: { ...options.define, "import.meta.url": "location.href" },
     loader: { ...options.loader, ".css": "empty" },
     plugins: [WITHOUT_PDF_VIEWER, ...options.plugins],
@@ -107,8 +107,26 @@ class SilentChannel extends EventTarget {
 
 const textOf = (element) => element.textContent.replaceAll(/\s+/g, " ").trim();
 
+/** Returns the exports of these files of `web/`, which run in an empty window and use the test's timers. */
+export async function pageModules(t, ...files) {
+  const imports = files.map((file, index) => `import * as m${index} from "./web/${file}";`);
+  const contents = `${imports.join("")} Object.assign(exported, ${files.map((_, index) => `m${index}`).join()});`;
+  const run = await compile({ entryPoints: [], stdin: { contents, resolveDir: ROOT } });
+
+  const window = new GlobalWindow({ url: "http://127.0.0.1/" });
+  t.after(async () => await window.happyDOM.close());
+  Object.assign(window, FROM_NODE, {
+    clearTimeout: (timer) => clearTimeout(timer),
+    exported: {},
+    globalThis: window,
+    setTimeout: (work, ms) => setTimeout(work, ms),
+  });
+  await run(window);
+  return window.exported;
+}
+
 export async function openWindow(link) {
-  const run = await (compiled ??= compilePage());
+  const run = await (compiled ??= compile({ entryPoints: [path.join(import.meta.dirname, ENTRY)] }));
   const closing = new AbortController();
   const request = fetchWithCookies(new URL(link).origin, closing.signal);
   const response = await request(link, { headers: { accept: "text/html" } });

@@ -1,6 +1,7 @@
 /** One submission for the jury: its tests, with the first failed one open, and its source. */
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { poll } from "../../../system/clock/index.ts";
 import type { ReplyOf } from "../../node.ts";
 import { bytes, milliseconds } from "../../parts/quantity.ts";
 import { Table } from "../../parts/table.tsx";
@@ -50,10 +51,7 @@ function SubmissionDetails({ id }: { readonly id: string }) {
   const { submission, previous = null, files = [] } = value ?? {};
   // The source reaches this node a moment after the submission, and no event announces it.
   const isWaiting = submission !== undefined && files.length === 0;
-  useEffect(() => {
-    const timer = isWaiting ? setInterval(reload, 1_000) : undefined;
-    return () => clearInterval(timer);
-  }, [isWaiting]);
+  useEffect(() => (isWaiting ? poll(reload, 1_000) : undefined), [isWaiting]);
   if (submission === undefined) return <JuryPage fault={fault}>{null}</JuryPage>;
   const { submitter, displayName, problem, elapsedMs, language } = submission;
   const source = <Source key="source" submission={submission} others={previous === null ? [] : [previous]} />;
