@@ -69,6 +69,11 @@ export interface CostTable {
   readonly growPage: number;
   /** Every call of a host function, before what the function charges by size. */
   readonly hostCall: number;
+  /**
+   * What a branch costs in addition when it is mispredicted. Without this, the meter predicts nothing, and the price of
+   * each branch includes an average share.
+   */
+  readonly misprediction?: number;
 }
 
 /** Raise this whenever a figure below changes. */
@@ -76,6 +81,7 @@ export const COST_TABLE_VERSION = 7;
 /** 0.01 ns each. */
 export const COST_PER_VIRTUAL_MS = 100_000_000;
 
+/** For C and C++ in contests that began with 0.10.0 or earlier. It is also the basis of the other tables. */
 export const COST_TABLE: CostTable = {
   instructions: {
     none: 0,
@@ -120,6 +126,9 @@ export const COST_TABLE: CostTable = {
   growPage: 500_000,
   hostCall: 5_000,
 };
+
+/** For C and C++. */
+export const C_COST_TABLE: CostTable = { ...COST_TABLE };
 
 /** For the instructions of a function that has a fixed price. */
 export const FREE_COST_TABLE: CostTable = {

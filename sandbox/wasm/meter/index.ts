@@ -11,6 +11,7 @@
  * const cost = 1_000_000n - exports[METER_EXPORT.fuel].value;
  */
 export {
+  C_COST_TABLE,
   COST_CLASSES,
   COST_PER_VIRTUAL_MS,
   COST_TABLE,
