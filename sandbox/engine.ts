@@ -43,6 +43,7 @@ export interface CompileLimits {
   readonly build?: Build;
   /** See `JudgeTask`. */
   readonly plainC?: boolean;
+  readonly plainBranches?: boolean;
 }
 
 export interface Toolchain {
@@ -67,6 +68,7 @@ export interface RunLimits {
   readonly plainPython?: boolean;
   readonly plainJavaScript?: boolean;
   readonly plainC?: boolean;
+  readonly plainBranches?: boolean;
 }
 
 /** The first limit that was hit decides the status. */

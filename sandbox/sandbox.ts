@@ -62,6 +62,11 @@ export interface JudgeTask {
    * so that an upgrade changes no verdict.
    */
   readonly plainC?: boolean;
+  /**
+   * The contest began with 0.10.0 or earlier. A branch has one price, however predictable it is, and programs are
+   * compiled, linked and charged as they were then.
+   */
+  readonly plainBranches?: boolean;
   /** Lets the embedded sandbox pause a submission. The others ignore it. */
   readonly turn?: JudgingTurn | undefined;
 }
@@ -165,6 +170,7 @@ export interface RunTask {
   readonly plainPython?: boolean;
   readonly plainJavaScript?: boolean;
   readonly plainC?: boolean;
+  readonly plainBranches?: boolean;
   /** Instead of one run on `stdin`, a batch of a stress test. Only the embedded sandbox does them. */
   readonly stress?: StressTask;
 }

@@ -72,6 +72,7 @@ const RELEASED_PROFILES: ReadonlyMap<string, string> = new Map([
   ["faaa7179d667542f7c76c39a97005015c683c51eb38003e0ef390e808dd5decb", "23db08c"],
   ["8c3684744b7c0802dcafb4096da96bdddc5f7acda0aa58bc59d9f0db03d0f00e", "7d256bc"],
   ["3ea0abbcd3f818676d0f035f5396e52ec9d20a16324a205bdca2c4ff58f3001b", "780ddfc"],
+  ["856ca05758ec33ddcfee4a76869afd7857fb744bda3c545ac481a09d0ebf7ae1", "cb5d160"],
 ]);
 
 /** The release whose embedded sandbox has this profile. */
@@ -85,6 +86,14 @@ const RELEASES_WITH_PLAIN_C: ReadonlySet<string> = new Set(["85cd43f", "f2bfc31"
 /** Whether a contest that began with this profile has `plainC` (see `JudgeTask`). */
 export function hasPlainC(profile: string): boolean {
   return RELEASES_WITH_PLAIN_C.has(releaseOfProfile(profile) ?? "");
+}
+
+/** The releases with the profiles of 0.1.0 to 0.10.0. */
+const RELEASES_WITH_PLAIN_BRANCHES: ReadonlySet<string> = new Set([...RELEASES_WITH_PLAIN_C, "cb5d160"]);
+
+/** Whether a contest that began with this profile has `plainBranches` (see `JudgeTask`). */
+export function hasPlainBranches(profile: string): boolean {
+  return RELEASES_WITH_PLAIN_BRANCHES.has(releaseOfProfile(profile) ?? "");
 }
 
 /**

@@ -20,8 +20,12 @@ export function freeLimits(task: RunTask, engine: Pick<JudgeEngine, "costMaxFor"
   };
 }
 
-export function compileOptionsOf({ build, plainC }: Pick<RunTask, "build" | "plainC">): Partial<CompileLimits> {
-  return { ...(build && { build }), ...(plainC && { plainC }) };
+export function compileOptionsOf({
+  build,
+  plainC,
+  plainBranches,
+}: Pick<RunTask, "build" | "plainC" | "plainBranches">): Partial<CompileLimits> {
+  return { ...(build && { build }), ...(plainC && { plainC }), ...(plainBranches && { plainBranches }) };
 }
 
 type Figures = Pick<RunOutcome, "cost" | "memoryBytes">;

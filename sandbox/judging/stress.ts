@@ -14,7 +14,7 @@ import { inputsOf } from "./generator.ts";
 import { explainMissingLibrary } from "./hints.ts";
 import { compileSubmission, runLimits } from "./judge.ts";
 import { withLibrary } from "./libraries.ts";
-import { FREE_RUN_COMPILE_LIMITS, freeLimits } from "./limits.ts";
+import { compileOptionsOf, FREE_RUN_COMPILE_LIMITS, freeLimits } from "./limits.ts";
 import { SHOWN_BYTES_MAX, TestRecorder } from "./report.ts";
 import { type PreparedValidator, prepareValidator, runTest, statusVerdict } from "./validation.ts";
 import { describeCall } from "../../protocol/model/functions/call-report.ts";
@@ -88,6 +88,7 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
   const { problem, packageDirectory = "" } = judged ?? {};
   const judgeTaskOf = ({ language, sources }: StressProgram) =>
     judged && ({ ...judged, language, sources, tests: "samples", ...earlierPricesIn(task) } as const);
+  const compileLimits = { ...FREE_RUN_COMPILE_LIMITS, ...compileOptionsOf(earlierPricesIn(task)) };
   const compile = async (role: Role, { language, sources }: StressProgram): Promise<Compiled> => {
     // The brute force gets the problem's grader files too.
     const submitted = role === "generator" ? undefined : judgeTaskOf({ language, sources });
@@ -95,7 +96,7 @@ async function prepareCases(task: RunTask, stress: StressTask, engine: JudgeEngi
       submitted !== undefined && (problem?.function !== undefined || problem?.languages?.includes(language) !== false);
     const outcome = await (needsProblem
       ? compileSubmission(submitted, engine, undefined)
-      : engine.compile(language, withLibrary(language, sources, problem?.libraries), FREE_RUN_COMPILE_LIMITS));
+      : engine.compile(language, withLibrary(language, sources, problem?.libraries), compileLimits));
     if (outcome.type === "rejected")
       throw new Fault({ type: "compile", role, log: explainMissingLibrary(outcome.log) });
     return { ...outcome, language, sources };

@@ -62,6 +62,7 @@ export interface StoredSubmission {
   readonly plainPython?: boolean;
   readonly plainJavaScript?: boolean;
   readonly plainC?: boolean;
+  readonly plainBranches?: boolean;
 }
 
 export type AuditResult =

@@ -88,7 +88,7 @@ export interface SiteSource {
 export interface SiteSubmission
   extends Pick<
     StoredSubmission,
-    "measure" | "hasTestValues" | "addsSubtasks" | "plainPython" | "plainJavaScript" | "plainC"
+    "measure" | "hasTestValues" | "addsSubtasks" | "plainPython" | "plainJavaScript" | "plainC" | "plainBranches"
   > {
   readonly submitter: NodeId;
   readonly problem: string;

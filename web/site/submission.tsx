@@ -104,6 +104,7 @@ async function runAgain(
     plainPython: submission.plainPython === true,
     plainJavaScript: submission.plainJavaScript === true,
     plainC: submission.plainC === true,
+    plainBranches: submission.plainBranches === true,
   } as const;
   const contest = { manifest: site.record.manifest, judge: site.judge };
   const { sandbox } = await siteContest();

@@ -60,12 +60,15 @@ export class Session {
   readonly explains: Build | undefined;
   /** See `plainC` in `JudgeTask`. */
   readonly isPlain: boolean;
+  /** See `plainBranches` in `JudgeTask`. */
+  readonly hasPlainBranches: boolean;
   readonly #prepared: Prepared;
   #stepsLeft: bigint;
 
   constructor(prepared: Prepared, sources: readonly SourceFile[], limits: CompileLimits) {
     this.explains = limits.build;
     this.isPlain = limits.plainC === true;
+    this.hasPlainBranches = limits.plainBranches === true;
     this.#prepared = prepared;
     this.memoryMiB = limits.memoryMiB;
     this.#stepsLeft = BigInt(limits.timeMs) * BigInt(STEPS_PER_MS);

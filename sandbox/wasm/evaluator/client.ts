@@ -120,7 +120,14 @@ class RemoteSandbox implements Sandbox {
           reject(signal?.reason as Error);
         };
         signal?.addEventListener("abort", onAbort, { once: true });
-        sendFrame(this.#socket, { ...request, id, packs, hasNodePrices: true, knowsPlainC: true });
+        sendFrame(this.#socket, {
+          ...request,
+          id,
+          packs,
+          hasNodePrices: true,
+          knowsPlainC: true,
+          knowsPlainBranches: true,
+        });
       });
     } finally {
       if (onAbort !== undefined) signal?.removeEventListener("abort", onAbort);

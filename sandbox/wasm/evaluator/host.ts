@@ -44,9 +44,14 @@ export type HostRequest =
  */
 export interface KnownPrices {
   readonly hasNodePrices?: true;
-  /** A client says this if it asks for `plainC` where its contest needs that. */
+  /** A client says this if it asks for `plainC` where its contest needs that. An evaluator of 0.10.0 requires it. */
   readonly knowsPlainC?: true;
+  /** The same for `plainBranches`. */
+  readonly knowsPlainBranches?: true;
 }
+
+/** An older client never asks for `plainBranches`, so it may only use the languages that this does not affect. */
+const LANGUAGES_OF_OLDER_CLIENTS: readonly Language[] = ["javascript", "typescript", "text"];
 
 export type HostReply =
   /** The first message of every connection. */
@@ -136,7 +141,11 @@ function serveClient(connection: LocalConnection, evaluator: Evaluator, profile:
     const onTest = (report: TestReport): void => reply({ type: "test", id: request.id, report });
     try {
       // It would sign this evaluator's profile for other results than upgraded nodes have, and be taken for a liar.
-      if ("task" in request && request.knowsPlainC !== true && ["c", "cpp"].includes(request.task.language))
+      if (
+        "task" in request &&
+        !request.knowsPlainBranches &&
+        !LANGUAGES_OF_OLDER_CLIENTS.includes(request.task.language)
+      )
         throw new SandboxError("DIKAST_SANDBOX_FAILED", "this node is older than the shared evaluator; upgrade it");
       switch (request.type) {
         case "judge":

@@ -3,6 +3,7 @@ import { profileHash } from "../../../protocol/model/judge-profile.ts";
 import { EMBEDDED_LANGUAGES, type Language } from "../../../protocol/model/language-table.ts";
 import type { JudgeProfile } from "../../sandbox.ts";
 import {
+  C_COST_TABLE,
   COST_PER_VIRTUAL_MS,
   COST_TABLE,
   COST_TABLE_VERSION,
@@ -21,6 +22,7 @@ export const SANDBOX_LANGUAGES: readonly Language[] = EMBEDDED_LANGUAGES;
 export function judgeProfile(toolchainParts: Readonly<Record<string, string>>): JudgeProfile {
   const parts: Record<string, string> = {
     ...toolchainParts,
+    "clang.costs": sha256(JSON.stringify(C_COST_TABLE)),
     "meter.version": String(METER_VERSION),
     "meter.costs": `${COST_TABLE_VERSION} ${sha256(JSON.stringify([COST_TABLE, INTERPRETER_COST_TABLE, PYTHON_COST_TABLE]))}`,
     "judging.version": String(JUDGING_VERSION),

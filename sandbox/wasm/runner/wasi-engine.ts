@@ -20,8 +20,9 @@ export class WasiEngine implements ProgramEngine<ProgramOf<"wasi">> {
     let prepared: PreparedModule;
     let explained: ExplainedModule | undefined;
     try {
-      explained = explains && new ExplainedModule(bytes, explains.build, explains.files, programMeterOptions());
-      prepared = explained === undefined ? this.#modules.get(bytes) : new PreparedModule(explained.metered);
+      explained = explains && new ExplainedModule(bytes, explains.build, explains.files, programMeterOptions(limits));
+      prepared =
+        explained === undefined ? this.#modules.get(bytes, true, limits) : new PreparedModule(explained.metered);
     } catch (error) {
       if (!(error instanceof MeterError) && !(error instanceof WebAssembly.CompileError)) throw error;
       return notStarted({ type: "trapped", reason: error.message }, 0);
@@ -43,7 +44,7 @@ export class WasiEngine implements ProgramEngine<ProgramOf<"wasi">> {
     const outcome =
       prepared.runShort(run, limits.costMax, explained !== undefined) ?? run(prepared.optimized(), limits.costMax);
     if (overdraft <= OVERDRAFT_MAX || explained !== undefined || limits.isLowered) return outcome;
-    const again = run(this.#modules.get(bytes, false).optimized(), limits.costMax);
+    const again = run(this.#modules.get(bytes, false, limits).optimized(), limits.costMax);
     return again.status.type === "trapped" || again.status.type === "abstained" ? again : outcome;
   }
 }

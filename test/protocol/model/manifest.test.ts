@@ -367,6 +367,7 @@ const RELEASED = {
   "23db08c": "faaa7179d667542f7c76c39a97005015c683c51eb38003e0ef390e808dd5decb",
   "7d256bc": "8c3684744b7c0802dcafb4096da96bdddc5f7acda0aa58bc59d9f0db03d0f00e",
   "780ddfc": "3ea0abbcd3f818676d0f035f5396e52ec9d20a16324a205bdca2c4ff58f3001b",
+  cb5d160: "856ca05758ec33ddcfee4a76869afd7857fb744bda3c545ac481a09d0ebf7ae1",
 };
 
 test("profiles: a contest continues on its own sandbox, on a later release of it, or on one of the kind that it names", () => {

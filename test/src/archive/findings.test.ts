@@ -238,7 +238,12 @@ for (const [what, manifest, expected] of [
   [
     "the rules of 0.9.0 for C and C++",
     { judgeProfile: "3ea0abbcd3f818676d0f035f5396e52ec9d20a16324a205bdca2c4ff58f3001b" },
-    [{ plainC: true }],
+    [{ plainC: true, plainBranches: true }],
+  ],
+  [
+    "the prices of 0.10.0",
+    { judgeProfile: "856ca05758ec33ddcfee4a76869afd7857fb744bda3c545ac481a09d0ebf7ae1" },
+    [{ plainC: undefined, plainBranches: true }],
   ],
   ["the prices of an earlier release", { protocol: 3 }, [{ plainPython: true, plainJavaScript: true }]],
 ] as const) {

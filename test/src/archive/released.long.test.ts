@@ -10,9 +10,6 @@ import { run } from "../../support/in-process.ts";
 import { eventually } from "../../support/eventually.ts";
 import { RELEASED_COMMITS, RELEASES, releasedSample } from "../../support/released.ts";
 
-/** The release whose judge profile is still today's. */
-const SAME_SANDBOX = "cb5d160";
-
 // 0.6.0 judged three programs: a short loop in JavaScript and in TypeScript, and a loop that only its prices make TLE.
 test("audit: JavaScript that 0.6.0 judged: it keeps the prices of that release", async () => {
   const ran = await run("audit", path.join(RELEASES, "55a38c2.javascript.dikast-archive"), "--reexecute", "all");
@@ -27,7 +24,6 @@ for (const release of sized(RELEASED_COMMITS.slice(-2), RELEASED_COMMITS)) {
     const ran = await run("audit", path.join(sample.directory, "contest.dikast-archive"), "--reexecute", "all");
     assert.equal(ran.code, 0, ran.stdout + ran.stderr);
     assert.match(ran.stdout, new RegExp(`^judge profile \\w+, dikast .*${release}`, "m"));
-    if (release === SAME_SANDBOX) return assert.match(ran.stdout, /4 verdicts re-executed: all equal, bit for bit\n/);
     assert.match(ran.stdout, /verdicts and scores are compared instead of bits/);
     assert.match(ran.stdout, new RegExp(`bit-for-bit comparison, run this audit with dikast .*${release}`));
     assert.match(ran.stdout, /4 verdicts re-executed: all equal\n/);

@@ -108,7 +108,9 @@ test("shared evaluator: a client of 0.6.0 is charged the plain price of JavaScri
   const socket = createConnection(socketOf(file)).on("error", () => {});
   // It cannot say by which rules its contest judges C, so that job is refused.
   sendFrame(socket, { type: "run", id: 0, task: TASK });
-  sendFrame(socket, { type: "run", id: 1, task: { language: "javascript" } });
+  // Nor can a client of 0.10.0 say which prices its contest has.
+  sendFrame(socket, { type: "run", id: 1, task: { language: "python3" }, hasNodePrices: true, knowsPlainC: true });
+  sendFrame(socket, { type: "run", id: 2, task: { language: "javascript" } });
   await eventually("the job has arrived", () => jobs.length > 0);
   socket.destroy();
   assert.deepEqual(jobs[0][1].task, { language: "javascript", plainJavaScript: true });
