@@ -243,7 +243,7 @@ for (const [what, manifest, expected] of [
   [
     "the prices of 0.10.0",
     { judgeProfile: "856ca05758ec33ddcfee4a76869afd7857fb744bda3c545ac481a09d0ebf7ae1" },
-    [{ plainC: undefined, plainBranches: true }],
+    [{ plainBranches: true }],
   ],
   ["the prices of an earlier release", { protocol: 3 }, [{ plainPython: true, plainJavaScript: true }]],
 ] as const) {
