@@ -1,13 +1,14 @@
 /**
- * WebKit allows one memory in a module, but the meter keeps its model of caches in a second one. Only the meter's probe
- * functions use that. So the memory moves into an instance of its own, and the probes call its `load` and `store`.
- * The calls are not metered, so costs stay the same.
+ * WebKit allows one memory in a module, but the meter keeps its models of caches and branches in a second one. Only
+ * the meter's probe functions use that. So the memory moves into an instance of its own, and the probes call its `load`
+ * and `store`. The calls are not metered, so costs stay the same.
  */
 import { Assembler, exportEntry, FUNCREF, functionType, importEntry, limits } from "../../wasm/binary/assembler.ts";
 import { I32 } from "../../wasm/binary/code.ts";
 import { EXTERNAL } from "../../wasm/binary/module.ts";
 import { Reader } from "../../wasm/binary/reader.ts";
 import { Writer } from "../../wasm/binary/writer.ts";
+import { checkpointFunction } from "../../wasm/meter/branch-model.ts";
 import { probeFunction } from "../../wasm/meter/cache-model.ts";
 import { METER_EXPORT } from "../../wasm/meter/index.ts";
 import { readLimits } from "../../wasm/meter/module-shape.ts";
@@ -25,8 +26,11 @@ const SLOT = { load: 0, store: 1 } as const;
 const TYPE_OF = { load: functionType([I32, I32], [I32]), store: functionType([I32, I32, I32], []) } as const;
 /** The alignment of a word, and the index of the second memory. */
 const SECOND_MEMORY_WORD = [0x42, 1] as const;
-/** Probes differ only in their costs, which come after this many bytes. These include a load from the second memory. */
-const PROBE_START_BYTES = 17;
+/** How the two kinds of probes begin, up to and including their first load from the second memory. */
+const PROBE_STARTS = [
+  probeFunction({ beyondNear: 0, beyondFar: 0 }).subarray(0, 17),
+  checkpointFunction(0, 0).subarray(0, 8),
+];
 
 export interface SecondMemory {
   /** Undefined if the module had its own. */
@@ -55,8 +59,8 @@ export function withoutSecondMemory(
   const importedTables = imports.filter(({ value }) => value === EXTERNAL.table).length;
   const table = importedTables + assembler.add("table", [FUNCREF, limits(2)]);
   const types = { load: assembler.add("type", TYPE_OF.load), store: assembler.add("type", TYPE_OF.store) };
-  const probeStart = probeFunction({ beyondNear: 0, beyondFar: 0 }).subarray(0, PROBE_START_BYTES);
-  const isProbe = (body: Uint8Array): boolean => probeStart.every((byte, at) => body[at] === byte);
+  const isProbe = (body: Uint8Array): boolean =>
+    PROBE_STARTS.some((start) => start.every((byte, at) => body[at] === byte));
   assembler.set({
     import: imports.filter((each) => each !== second).map(({ bytes }) => bytes),
     memory: defined.filter((each) => each !== second).map(({ bytes }) => bytes),

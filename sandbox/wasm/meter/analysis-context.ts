@@ -14,6 +14,8 @@ export interface AnalysisContext {
   readonly addressTaken: Uint8Array;
   /** Whether accesses that may miss the cache are modelled. */
   readonly caches: boolean;
+  /** Whether branches are shown to the model of branches. */
+  readonly predicts: boolean;
   readonly managed?: ManagedOptions | undefined;
   /** See `MeterOptions`. */
   readonly hints?: Hints | undefined;

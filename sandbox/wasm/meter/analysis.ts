@@ -360,6 +360,7 @@ export class FunctionAnalyzer {
       case OP.loop:
         return this.#flow.loop(offset);
       case OP.if:
+        this.#flow.checkpoints?.branch();
         this.#flow.open(opcode);
         return this.#flow.startRegion();
       case OP.tryTable: {
@@ -399,12 +400,14 @@ export class FunctionAnalyzer {
         const label = reader.u32();
         if (this.#flow.decidesLoop(label))
           plans.regionCosts[this.#flow.region]! += this.#loopBranchCost - this.#costs.plain[opcode]!;
+        else this.#flow.checkpoints?.branch();
         if (label === 0 && this.#flow.prepayIfCounted(this.#recent)) this.#accesses.needs.count = true;
         if (label === 0) this.#flow.endIfIdle(opcode, offset);
         this.#flow.branch(label, this.#flow.frames.length);
         return this.#flow.startRegion();
       }
       case OP.brTable:
+        this.#flow.checkpoints?.branch();
         for (let targets = reader.count(); targets >= 0; targets--)
           this.#flow.branch(reader.u32(), this.#flow.frames.length);
         return this.#flow.die();
@@ -474,6 +477,7 @@ export class FunctionAnalyzer {
   /** `kind` is one of the `EDIT`s for calls. `argument` is the callee's index, or 0 for an indirect call. */
   #planCall(kind: number, offset: number, typeIndex: number, argument: number): void {
     this.#flow.entryCheck.need(this.#flow.region, false);
+    this.#flow.checkpoints?.call();
     this.#flow.openLoop = undefined;
     const type = this.#shape.types[typeIndex]!;
     this.#plans.addEdit(kind, offset, this.#reader.offset, argument);

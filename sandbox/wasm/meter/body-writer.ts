@@ -181,7 +181,13 @@ export class BodyWriter {
   }
 
   ifNegative(): void {
-    this.out.ops(OP.i64Const, 0, OP.i64LtS);
+    this.out.ops(OP.i64Const, 0);
+    this.ifRarelyLess();
+  }
+
+  /** With two `i64` on the stack. */
+  ifRarelyLess(): void {
+    this.out.byte(OP.i64LtS);
     this.unlikely.push(this.out.length);
     this.out.ops(OP.if, EMPTY_BLOCK);
   }

@@ -17,17 +17,17 @@ const LINE_SHIFT = 6;
  * Odd, so that different lines have different hashes; 2^32 divided by the golden ratio spreads those at equal
  * distances.
  */
-const HASH = 0x9e37_79b1;
+export const HASH = 0x9e37_79b1;
 /** One line of 2^6 is in the sample: those with hashes below 2^26. */
 const SAMPLE_SHIFT = 6;
 const HASH_BITS = 32 - SAMPLE_SHIFT;
 /** 2^8 and 2^12 sampled lines stand for 2^14 and 2^18 lines, 1 MiB and 16 MiB. */
 const NEAR = { bits: 8, offset: 0 } as const;
 const FAR = { bits: 12, offset: 4 << NEAR.bits } as const;
+export const CACHE_MODEL_BYTES: number = FAR.offset + (4 << FAR.bits);
 
-/** Index of the model's memory: after the module's own one. */
-const MEMORY = 1;
-const ALIGNED_WORD = 0x42;
+/** What follows the opcode of an access to the model: a word's alignment, and the index of the second memory. */
+export const MODEL_WORD = [0x42, 1] as const;
 
 /** With an address on top of the stack: leaves it there, and calls `probeFunction` if its line is in the sample. */
 export interface ProbeSnippet {
@@ -85,7 +85,7 @@ export function probeFunction({ beyondNear, beyondFar }: CacheCosts): Uint8Array
     out.u32(index);
   };
   const word = (opcode: number, offset: number): void => {
-    out.ops(opcode, ALIGNED_WORD, MEMORY);
+    out.ops(opcode, ...MODEL_WORD);
     out.u32(offset);
   };
   const lookUp = ({ bits, offset }: typeof NEAR | typeof FAR, cost: number): void => {

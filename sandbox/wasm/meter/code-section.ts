@@ -1,11 +1,13 @@
 /**
  * Writes the code of a metered module from the plans that analysis has made. The module's own functions come first.
  * The meter's follow in this order: the one that grows memory, the *probes* that show a load to the model of caches,
- * those that give NaNs canonical bits, a wrapper for each import, and the one that switches a profile's account.
+ * the one that checkpoints call, those that give NaNs canonical bits, a wrapper for each import, and the one that
+ * switches a profile's account.
  */
 import { stackNeeds } from "./call-graph.ts";
 import type { CacheCosts, CostTable } from "./cost-table.ts";
 import { canonicalFunction, growFunction, importWrapper } from "./added-functions.ts";
+import { checkpointFunction } from "./branch-model.ts";
 import { probeFunction } from "./cache-model.ts";
 import { type Convention, conventionOf } from "./conventions.ts";
 import { FunctionEmitter } from "./emission.ts";
@@ -21,7 +23,7 @@ import { Writer } from "../binary/writer.ts";
 /** The custom section that tells the engine which of the meter's branches are hardly ever taken. */
 export const BRANCH_HINTS = "metadata.code.branch_hint";
 
-interface Analyzed extends Pick<EmissionContext, "nullBytes" | "fillMap" | "testsNull" | "traces"> {
+interface Analyzed extends Pick<EmissionContext, "nullBytes" | "fillMap" | "testsNull" | "traces" | "predicts"> {
   readonly accounts: RegionAccounts | undefined;
   readonly shape: ModuleShape;
   readonly plans: PlanBuffer;
@@ -41,7 +43,7 @@ function probeCosts({ scattered, chained }: CostTable, marksLoads: boolean): rea
 
 /** Decides how each function receives its fuel and stack, and numbers the meter's functions and globals. */
 export function emissionContext(analyzed: Analyzed): EmissionContext {
-  const { shape, plans, costs, functions, types, addressTaken, exported, marksLoads, accounts } = analyzed;
+  const { shape, plans, costs, functions, types, addressTaken, exported, marksLoads, accounts, predicts } = analyzed;
   const importCount = shape.importedFunctionCount;
   const stackBytes = stackNeeds(functions, importCount);
   const countsStack = (index: number): boolean => index < importCount || stackBytes[index - importCount] === Infinity;
@@ -53,9 +55,10 @@ export function emissionContext(analyzed: Analyzed): EmissionContext {
     return exported[importCount + i] === 1 ? "memory" : "register";
   });
 
-  // In a profile, each function pays for its own entry.
+  // In a profile, each function pays for its own entry. Checkpoints must see the same fuel with and without a profile.
+  const callersPay = accounts === undefined && !predicts;
   const entryCosts = functions.map((plan, i) =>
-    conventions[i] === "register" && addressTaken[importCount + i] === 0 && accounts === undefined
+    conventions[i] === "register" && addressTaken[importCount + i] === 0 && callersPay
       ? plans.regionCosts[plan.entryRegion]!
       : 0,
   );
@@ -63,7 +66,8 @@ export function emissionContext(analyzed: Analyzed): EmissionContext {
 
   const firstAdded = shape.functionTypes.length;
   const firstLook = firstAdded + (shape.memory === undefined ? 0 : 1);
-  const firstCanonical = firstLook + (plans.looks ? probeCosts(costs, marksLoads).length : 0);
+  const afterLooks = firstLook + (plans.looks ? probeCosts(costs, marksLoads).length : 0);
+  const firstCanonical = afterLooks + (predicts ? 1 : 0);
   const firstWrapper = firstCanonical + plans.canonicalHelpers.length;
   return {
     shape,
@@ -77,14 +81,17 @@ export function emissionContext(analyzed: Analyzed): EmissionContext {
     profile: accounts && new ProfileWriter(accounts, profileMemory(plans), firstWrapper + importCount),
     managed: exported !== undefined,
     marksLoads,
+    predicts,
     tableTypeOf: (typeIndex) => types.register(typeIndex, true),
     indices: {
       fuelGlobal: shape.globalCount,
       stackGlobal: shape.globalCount + 1,
       pagesMaxGlobal: shape.globalCount + 2,
       stopGlobal: shape.globalCount + 3,
+      alarmGlobal: shape.globalCount + 4,
       growFunction: firstAdded,
       firstLook,
+      checkpointFunction: afterLooks,
       firstCanonical,
       firstWrapper,
     },
@@ -124,6 +131,10 @@ export function writeCode(
   if (context.plans.looks)
     for (const costs of probeCosts(context.costs, context.marksLoads))
       added.push({ typeIndex: types.look(), body: probeFunction(costs) });
+  if (context.predicts) {
+    const body = checkpointFunction(context.costs.misprediction!, context.indices.alarmGlobal);
+    added.push({ typeIndex: types.look(), body });
+  }
   for (const helper of context.plans.canonicalHelpers)
     added.push({ typeIndex: types.canonical(helper.stores + helper.others), body: canonicalFunction(helper) });
   for (let i = 0; i < shape.importedFunctionCount; i++) {

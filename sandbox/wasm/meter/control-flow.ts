@@ -9,6 +9,7 @@
 import { malformed } from "../binary/errors.ts";
 import { Reader } from "../binary/reader.ts";
 import type { AnalysisContext } from "./analysis-context.ts";
+import { CheckpointPlanner } from "./checkpoints.ts";
 import { countedLoop, independentRounds, type RecentInstructions } from "./counted-loop.ts";
 import { skipDead } from "./dead-code.ts";
 import { EntryCheck } from "./entry-check.ts";
@@ -50,6 +51,7 @@ const UNCHECKED_MAX = 8;
 
 export class ControlFlow {
   readonly entryCheck = new EntryCheck();
+  readonly checkpoints: CheckpointPlanner | undefined;
   frames: Frame[] = [];
   region = 0;
   maxHeight = 0;
@@ -67,6 +69,7 @@ export class ControlFlow {
   #height = 0;
 
   constructor(context: AnalysisContext) {
+    this.checkpoints = context.predicts ? new CheckpointPlanner(context.plans) : undefined;
     this.#shape = context.shape;
     this.#plans = context.plans;
     this.#managed = context.managed;
@@ -81,6 +84,7 @@ export class ControlFlow {
     this.#reader = reader;
     this.region = entryRegion;
     this.entryCheck.enter(entryRegion);
+    this.checkpoints?.enter();
     this.#height = this.maxHeight = 0;
     this.leavesEarly = this.hasLoop = false;
     this.frames = [];
@@ -102,6 +106,7 @@ export class ControlFlow {
     this.hasLoop = true;
     const chargeEdit = plans.editCount;
     this.startRegion(EDIT.chargeLoop);
+    this.checkpoints?.openLoop(chargeEdit);
     plans.regionCosts[this.region]! += this.#iterationCost;
     this.openLoop = {
       depth: this.frames.length,
@@ -127,7 +132,8 @@ export class ControlFlow {
     if (this.#reader.bytes[this.#reader.offset] !== OP.end) return false;
     if (plans.regionCosts.length === loop.region + 1 && independentRounds(this.#shape, loop.start, recent.offset(0)))
       plans.regionCosts[loop.region] = Math.floor((plans.regionCosts[loop.region]! * this.#steadyPercent) / 100);
-    if (!this.#prepays) return false;
+    // A checkpoint must see the same fuel whether loops are prepaid or not.
+    if (!this.#prepays || this.checkpoints?.isInCheckedLoop) return false;
     let beside = 0;
     for (let region = loop.region + 1; region < plans.regionCosts.length; region++)
       beside += plans.regionCosts[region]!;
@@ -176,6 +182,7 @@ export class ControlFlow {
     for (let i = depth - 1; i > target; i--) this.frames[i]!.escaped = true;
     const frame = this.frames[target]!;
     if (frame.opcode !== OP.loop) frame.targeted = true;
+    else this.checkpoints?.repeatLoop();
     if (target === 0) this.leavesEarly = true;
   }
 
@@ -211,6 +218,8 @@ export class ControlFlow {
     this.#height = frame.baseHeight;
     this.move(frame.resultCount);
     if (this.frames.length === 0) return;
+    if (frame.opcode === OP.loop) this.checkpoints?.closeLoop(this.#reader.offset);
+    else if (frame.targeted || frame.opcode === OP.if) this.checkpoints?.meet(this.#reader.offset);
     if (!frame.escaped) this.region = frame.entryRegion;
     else this.startRegion();
   }

@@ -128,7 +128,11 @@ export const COST_TABLE: CostTable = {
 };
 
 /** For C and C++. */
-export const C_COST_TABLE: CostTable = { ...COST_TABLE };
+export const C_COST_TABLE: CostTable = {
+  ...COST_TABLE,
+  instructions: { ...COST_TABLE.instructions, branch: 20, switch: 60, loop: 15 },
+  misprediction: 600,
+};
 
 /** For the instructions of a function that has a fixed price. */
 export const FREE_COST_TABLE: CostTable = {

@@ -11,9 +11,12 @@ export interface MeterIndices {
   readonly stackGlobal: number;
   readonly pagesMaxGlobal: number;
   readonly stopGlobal: number;
+  /** It exists only in a module that predicts branches. */
+  readonly alarmGlobal: number;
   readonly growFunction: number;
   /** The first cache probe function. The one for `scattered` accesses precedes the one for `chained` ones. */
   readonly firstLook: number;
+  readonly checkpointFunction: number;
   /** The first helper that canonicalizes a group's stores. */
   readonly firstCanonical: number;
   /** Wrapper of imported function `i`: `firstWrapper + i`. */
@@ -27,6 +30,8 @@ export interface EmissionContext {
   /** See `managed.ts`. */
   readonly managed: boolean;
   readonly marksLoads: boolean;
+  /** Whether the module has a model of branches. */
+  readonly predicts: boolean;
   /** See `MeterOptions`. */
   readonly nullBytes: number;
   readonly fillMap: number | undefined;

@@ -35,6 +35,8 @@ export class FunctionEmitter {
   readonly #body: BodyWriter;
   readonly #accesses: AccessEmitter;
   readonly #out: Writer;
+  /** Checkpoints are numbered, because their offsets change with a module's debug information. */
+  #checkpointCount = 0;
 
   // The function being written.
   #checks = false;
@@ -103,13 +105,14 @@ export class FunctionEmitter {
       this.#body.profile.current(this.#out);
       this.#body.local(OP.localSet, this.#body.accountLocal);
     }
-    if (plan.checkRegion === plan.entryRegion) this.#checkForAll();
+    if (plan.checkRegion === plan.entryRegion) this.#checkForAll(plan.codeStart);
   }
 
   /** Takes the frame's stack, and stops unless there is stack and fuel left. */
-  #checkForAll(): void {
+  #checkForAll(offset: number): void {
     if (!this.#checks || (this.#loopFirst && !this.#body.tracked)) return;
     const out = this.#out;
+    if (this.#context.predicts && this.#body.tracked) this.#checkpoint(offset, false);
     if (this.#body.tracked) {
       if (this.#body.convention === "register") this.#body.local(OP.localGet, this.#body.stackLocal);
       else this.#body.local(OP.globalGet, this.#context.indices.stackGlobal);
@@ -158,11 +161,18 @@ export class FunctionEmitter {
     switch (plans.kind(edit)) {
       case EDIT.charge:
         this.#chargeRegion(argument);
-        if (argument === this.#checkRegion) this.#checkForAll();
+        if (argument === this.#checkRegion) this.#checkForAll(to);
         break;
       case EDIT.chargeLoop:
         this.#chargeRegion(argument);
         this.#body.stopIfOut();
+        break;
+      case EDIT.checkpoint:
+        this.#checkpoint(to, false);
+        break;
+      case EDIT.checkpointLoop:
+        this.#chargeRegion(argument);
+        this.#checkpoint(to, true);
         break;
       case EDIT.prepay:
         this.#prepay(plans.countedLoops[argument]!);
@@ -245,6 +255,23 @@ export class FunctionEmitter {
         throw new Error(`unknown edit ${plans.kind(edit)}`);
     }
     return to;
+  }
+
+  /** The alarm is never negative, so one test serves a checkpoint that also `stops` when the fuel is gone. */
+  #checkpoint(offset: number, stops: boolean): void {
+    const { alarmGlobal, checkpointFunction } = this.#context.indices;
+    const body = this.#body;
+    body.getFuel();
+    body.local(OP.globalGet, alarmGlobal);
+    body.ifRarelyLess();
+    body.enterAccount(offset);
+    body.constant(this.#checkpointCount++);
+    body.getFuel();
+    body.local(OP.call, checkpointFunction);
+    body.setFuel();
+    body.leaveAccount(offset);
+    if (stops) body.stopIfOut();
+    this.#out.byte(OP.end);
   }
 
   /** Imported functions are only reached through their wrappers. */

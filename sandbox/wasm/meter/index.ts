@@ -22,6 +22,7 @@ export {
   INTERPRETER_COST_TABLE,
   PYTHON_COST_TABLE,
 } from "./cost-table.ts";
+export { FIRST_ALARM } from "./branch-model.ts";
 export { STOP } from "./snippets.ts";
 export { MeterError } from "../binary/errors.ts";
 export {

@@ -32,7 +32,7 @@ export interface ManagedOptions extends Hints {
   readonly stateFrom?: string;
 }
 
-/** The import section with the meter's globals: two mutable `i64`, then two mutable `i32`. */
+/** The import section with the meter's globals: two mutable `i64`, two mutable `i32`, and perhaps the alarm. */
 export function importsWithState(
   section: Uint8Array | undefined,
   shape: ModuleShape,
@@ -45,7 +45,7 @@ export function importsWithState(
     names.forEach((name, i) => {
       out.name(from);
       out.name(name);
-      out.ops(EXTERNAL.global, i < 2 ? TYPE.i64 : TYPE.i32, 1);
+      out.ops(EXTERNAL.global, i === 2 || i === 3 ? TYPE.i32 : TYPE.i64, 1);
     }),
   );
 }

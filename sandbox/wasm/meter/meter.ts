@@ -47,11 +47,13 @@ export const METER_EXPORT = {
   pagesMax: "dikast.pages-max",
   /** i32, mutable: a `STOP` reason. */
   stop: "dikast.stop",
+  /** i64, mutable, if branches are predicted: a host that uses an instance again sets it back to `FIRST_ALARM`. */
+  alarm: "dikast.alarm",
   /** The memory, if the module has one, under a name that the module cannot choose. */
   memory: "dikast.memory",
   /** The start function, if any: to be called by the host once fuel is set. */
   start: "dikast.start",
-  /** For managed code with a model of caches: the model's memory. */
+  /** For managed code with a model of caches or branches: their memory. */
   cacheModel: "dikast.cache-model",
   /** With a profile: the memory of its accounts. */
   profile: "dikast.profile",
@@ -94,8 +96,8 @@ export interface MeterOptions {
   readonly discount?: Discount;
   readonly costs?: CostTable;
   /**
-   * Charges for cache misses with a cache model (default). The model starts empty with each instance, so turn it off if
-   * instances are reused.
+   * Charges for cache misses with a cache model (default), and for mispredictions if the table has a price for them. The
+   * models start empty with each instance, so turn them off if instances are reused.
    */
   readonly caches?: boolean;
   /** Inlines small recursive functions into themselves (default). */
@@ -154,7 +156,11 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
   for (const [id, { start, end }] of shape.sections) sections.set(id, bytes.subarray(start, end));
   const addressTaken = findAddressTaken(shape, sections);
   const exported = managed && findAddressTaken(shape, new Map([...sections].filter(([id]) => id === SECTION.export)));
+  const caches = options.caches ?? true;
+  // The models' memory must be the second one.
+  const predicts = caches && costs.misprediction !== undefined && shape.memory !== undefined;
   const plans = new PlanBuffer();
+  plans.looks = predicts;
   const guardsNull = (shape.memory?.minimum ?? 0) * 65_536 > (options.nullBytes ?? Infinity);
   const nullBytes = guardsNull ? options.nullBytes! : 0;
   const safe = nullBytes > 0 ? options.safeAccesses?.(shape, nullBytes) : undefined;
@@ -168,13 +174,14 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     fillMap: options.fillMap,
     testsNull,
     accounts,
+    predicts,
     prepays: options.prepays ?? profile === undefined,
   };
   const analysis = {
     ...common,
     costs,
     addressTaken: exported ?? addressTaken,
-    caches: options.caches ?? true,
+    caches,
     managed,
     hints: options.hints,
     idleLoops: profile === undefined ? options.idleLoops : undefined,
@@ -190,7 +197,13 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
       return new FunctionAnalyzer({ ...analysis, costs: discounted }).analyze(index, start, end);
     }
     if (price === undefined) return analyzer.analyze(index, start, end);
-    freeAnalyzer ??= new FunctionAnalyzer({ ...common, costs: FREE_COST_TABLE, addressTaken, caches: false });
+    freeAnalyzer ??= new FunctionAnalyzer({
+      ...common,
+      costs: FREE_COST_TABLE,
+      addressTaken,
+      caches: false,
+      predicts: false,
+    });
     const plan = freeAnalyzer.analyze(index, start, end);
     plans.regionCosts[plan.entryRegion] = price;
     return plan;
@@ -223,9 +236,10 @@ export function meterModule(original: Uint8Array, options: MeterOptions = {}): M
     sections.set(SECTION.memory, memorySection(sections.get(SECTION.memory), profilePages(profile)));
   sections.set(SECTION.function, code.functionSection);
 
-  const stateNames = [METER_EXPORT.fuel, METER_EXPORT.stack, METER_EXPORT.pagesMax, METER_EXPORT.stop];
+  const stateNames: string[] = [METER_EXPORT.fuel, METER_EXPORT.stack, METER_EXPORT.pagesMax, METER_EXPORT.stop];
+  if (predicts) stateNames.push(METER_EXPORT.alarm);
   if (managed?.stateFrom === undefined)
-    sections.set(SECTION.global, globalSection(sections.get(SECTION.global), redirect));
+    sections.set(SECTION.global, globalSection(sections.get(SECTION.global), redirect, predicts));
   else
     sections.set(SECTION.import, importsWithState(sections.get(SECTION.import), shape, managed.stateFrom, stateNames));
 
@@ -323,6 +337,7 @@ function addedExports(context: EmissionContext, redirect: Redirect): readonly Ad
     { name: METER_EXPORT.pagesMax, kind: EXTERNAL.global, index: indices.pagesMaxGlobal },
     { name: METER_EXPORT.stop, kind: EXTERNAL.global, index: indices.stopGlobal },
   ];
+  if (context.predicts) added.push({ name: METER_EXPORT.alarm, kind: EXTERNAL.global, index: indices.alarmGlobal });
   if (shape.memory !== undefined) added.push({ name: METER_EXPORT.memory, kind: EXTERNAL.memory, index: 0 });
   if (managed && plans.looks) added.push({ name: METER_EXPORT.cacheModel, kind: EXTERNAL.memory, index: 1 });
   if (profile !== undefined)

@@ -57,6 +57,10 @@ export const EDIT = {
   guardBulk: 24,
   /** The branch in `[from, to)` repeats an idle loop, and takes all the fuel; `argument`: its opcode. */
   repeatIdle: 25,
+  /** A checkpoint of the model of branches, before `from`. */
+  checkpoint: 26,
+  /** Like `chargeLoop`, with a checkpoint. */
+  checkpointLoop: 27,
 } as const;
 
 /** The operand that is above an access's address on the stack. */
@@ -84,7 +88,7 @@ export class PlanBuffer {
   /** Direct calls of defined functions: regions and callees. */
   readonly #callRegions: number[] = [];
   readonly #callees: number[] = [];
-  /** Whether there is any cache probe. */
+  /** Whether the module needs the memory of the models: it has a cache probe or predicts branches. */
   looks = false;
 
   addEdit(kind: number, from: number, to: number, argument: number): void {

@@ -1,5 +1,7 @@
 /** Sections that the meter rewrites, with its own items after the module's and with functions redirected. */
+import { encode, END, i64 } from "../binary/code.ts";
 import { unsupported } from "../binary/errors.ts";
+import { FIRST_ALARM } from "./branch-model.ts";
 import { type ModuleShape, readHeapType, readLimits, readValueType, TABLE_ENTRIES_MAX } from "./module-shape.ts";
 import { OP } from "./opcodes.ts";
 import { EXTERNAL } from "../binary/module.ts";
@@ -71,7 +73,7 @@ export class TypeAdditions {
     );
   }
 
-  /** The type of the cache probe functions. */
+  /** The type of the cache probe functions, and of the one that checkpoints call. */
   look(): number {
     const [i32, i64] = [Uint8Array.of(TYPE.i32), Uint8Array.of(TYPE.i64)];
     return this.#add([i32, i64], [i64]);
@@ -161,11 +163,11 @@ export function memorySection(section: Uint8Array | undefined, pages = 1): Uint8
   });
 }
 
-export function globalSection(section: Uint8Array | undefined, redirect: Redirect): Uint8Array {
+export function globalSection(section: Uint8Array | undefined, redirect: Redirect, hasAlarm = false): Uint8Array {
   const reader = new Reader(section ?? Uint8Array.of(0));
   const out = new Writer(reader.bytes.length + 64);
   const count = reader.count();
-  out.u32(count + METER_GLOBALS);
+  out.u32(count + METER_GLOBALS + Number(hasAlarm));
   for (let i = 0; i < count; i++) {
     const start = reader.offset;
     readValueType(reader);
@@ -176,6 +178,7 @@ export function globalSection(section: Uint8Array | undefined, redirect: Redirec
   // fuel, stack: mutable i64; pages-max, stop: mutable i32.
   for (let i = 0; i < 2; i++) out.ops(0x7e, 1, OP.i64Const, 0, OP.end);
   for (let i = 0; i < 2; i++) out.ops(0x7f, 1, OP.i32Const, 0, OP.end);
+  if (hasAlarm) encode([TYPE.i64, 1, i64.of(FIRST_ALARM), END], out);
   return out.finish();
 }
 

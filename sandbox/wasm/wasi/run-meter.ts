@@ -1,6 +1,6 @@
 /** The host's interface to a running instance's meter. It reads and charges fuel, and stops the program. */
 import type { RunLimits, RunStatus } from "../../engine.ts";
-import { beginProfile, METER_EXPORT, readProfile, STOP } from "../meter/index.ts";
+import { beginProfile, FIRST_ALARM, METER_EXPORT, readProfile, STOP } from "../meter/index.ts";
 
 /** The fuel of a stopped program, a value that no running one can have. */
 const STOPPED = -(2n ** 62n);
@@ -32,6 +32,8 @@ export class RunMeter {
     this.#costMax = limits.costMax;
     this.#fuel.value = BigInt(limits.costMax);
     this.#stack.value = BigInt(STACK_BYTES_MAX);
+    const alarm = exports[METER_EXPORT.alarm] as WebAssembly.Global | undefined;
+    if (alarm !== undefined) alarm.value = FIRST_ALARM;
     (exports[METER_EXPORT.pagesMax] as WebAssembly.Global).value = Math.floor(
       (limits.memoryBytesMax + reservedBytes) / PAGE_BYTES,
     );
