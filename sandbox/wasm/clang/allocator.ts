@@ -1,6 +1,7 @@
 /**
- * The C library's allocator, with other names for the functions that `runtime/heap.cc` stands in front of. The linker's
- * `--wrap` would also redirect a `free` that the program defines itself.
+ * The allocator has three layers: `runtime/small-blocks.cc`, `runtime/heap.cc` and the C library's. Each defines the
+ * same functions, so those of the lower ones get other names here. The linker's `--wrap` would also redirect a `free`
+ * that the program defines itself.
  */
 import { SandboxError } from "../../sandbox.ts";
 import type { DirectoryNode } from "../wasi/index.ts";
@@ -12,10 +13,13 @@ const ARCHIVE = "lib/wasm32-wasip1/libc.a";
 const MEMBER = "dlmalloc.c.obj/";
 /** An archive's member starts with a header of text, which has the size at a fixed place. */
 const HEADER = { bytes: 60, sizeStart: 48, sizeEnd: 58 } as const;
-/** As in `x87.ts`, the last character becomes `$`, so that the object's offsets stay valid. */
-const RENAMED = ["free", "calloc", "realloc", "sbrk"];
+const BEHIND_HEAP = ["free", "calloc", "realloc", "sbrk"];
+const BEHIND_SMALL_BLOCKS = ["malloc", "free", "calloc", "realloc", "aligned_alloc", "posix_memalign"];
 
-/** @throws SandboxError if the installation is damaged. */
+/**
+ * The C library's allocator, as `runtime/heap.cc` calls it.
+ * @throws SandboxError if the installation is damaged.
+ */
 export function renamedAllocator(usr: DirectoryNode): Uint8Array {
   const bytes = fileAt(usr, ARCHIVE) ?? new Uint8Array(0);
   const archive = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -23,10 +27,20 @@ export function renamedAllocator(usr: DirectoryNode): Uint8Array {
   if (at < 0) throw new SandboxError("DIKAST_SANDBOX_COMPILER", "the C library has no allocator");
   const start = at + HEADER.bytes;
   const end = start + Number(archive.toString("latin1", at + HEADER.sizeStart, at + HEADER.sizeEnd));
-  let object = archive.toString("latin1", start, end);
-  for (const name of RENAMED) {
+  return renamed(archive.subarray(start, end), BEHIND_HEAP, "$");
+}
+
+/** The object of a lower layer, as `runtime/small-blocks.cc` calls it. */
+export function behindSmallBlocks(object: Uint8Array): Uint8Array {
+  return renamed(object, BEHIND_SMALL_BLOCKS, "%");
+}
+
+/** As in `x87.ts`, only a name's last character changes, so that the object's offsets stay valid. */
+function renamed(object: Uint8Array, names: readonly string[], mark: string): Uint8Array {
+  let text = Buffer.from(object).toString("latin1");
+  for (const name of names) {
     const length = String.fromCharCode(name.length);
-    object = object.replaceAll(length + name, () => `${length}${name.slice(0, -1)}$`);
+    text = text.replaceAll(length + name, () => length + name.slice(0, -1) + mark);
   }
-  return Buffer.from(object, "latin1");
+  return Buffer.from(text, "latin1");
 }

@@ -97,12 +97,18 @@ function compileAndLink(session: Session, language: "c" | "cpp", sources: readon
     if (content !== undefined) redirectToX87(content);
   }
   const objects = [...own, KIT.buffer];
-  const main = session.isPlain ? KIT.main : [...KIT.main, ...KIT.heap];
+  const main = commonRuntime(session);
   if (language === "c") return linked(session, { objects, runtime: main, cpp: false }, warnings);
   const input: LinkInput = needs.catches
     ? { objects: [...objects, ...KIT.throwing], start: KIT.start, runtime: [...KIT.library, ...main], cpp: true }
     : { objects, runtime: [...KIT.terminating, ...KIT.library, ...main], cpp: true };
   return linked(session, input, warnings);
+}
+
+/** The objects for both C and C++. An older contest keeps those that it began with, since they decide the cost. */
+function commonRuntime({ isPlain, hasPlainBranches }: Session): readonly string[] {
+  if (isPlain) return KIT.main;
+  return hasPlainBranches ? [...KIT.main, ...KIT.heap] : [...KIT.faster, ...KIT.main];
 }
 
 function linked(session: Session, input: LinkInput, logs: Uint8Array[]): CompileOutcome {

@@ -34,6 +34,9 @@ int main() {
   if (use == "frees") { { vector<int> v(5 << 20, 7); keep(v.data()); } iota(table, table + (5 << 20), 1); }
   if (use == "reuses") for (int i = 0; i < 3; i++) { char* p = (char*)calloc(1 + i, 1 << 20); keep(p); assert(count(p, p + (1 + i << 20), 0) == 1 + i << 20); memset(p, 1, 1 + i << 20); keep(p); free(p); }
   if (use == "moves") { char* p = (char*)malloc(20 << 20); memset(p, 1, 20 << 20); keep(malloc(1 << 20)); p = (char*)realloc(p, 40 << 20); keep(p); assert(p[10 << 20]); }
+  if (use == "resizes") for (int bytes : {24, 100, 200, 40, 900, 4000}) { vector<vector<char>> rows((12 << 20) / (bytes + 24), vector<char>(bytes, 1)); keep(rows.data()); }
+  if (use == "relinks") { list<array<int, 5>>(400000); list<array<int, 9>>(260000); list<array<int, 25>>(110000); }
+  if (use == "aligns") for (int i = 0; i < 1000000; i++) { void* p = aligned_alloc(64, 64); keep(p); free(p); }
   if (use == "leaks") for (queue<int> q;;) q.push(1), keep(&q);
   keep(table);
 }`;
@@ -45,6 +48,9 @@ for (const [use, verdict, mib] of [
   ["frees", "AC", 20],
   ["reuses", "AC", 3],
   ["moves", "AC", 20],
+  ["resizes", "AC", 12],
+  ["relinks", "AC", 12],
+  ["aligns", "AC", 0],
   ["fills", "MLE", 32],
   ["clears", "MLE", 32],
   ["zeroes", "MLE", 32],
@@ -62,6 +68,31 @@ void* malloc(__SIZE_TYPE__ bytes) { return (next += bytes) - bytes; }
 void free(void* block) {}
 int main(void) { char* volatile p = malloc(9); free(p); return p != pool; }`;
   assert.equal((await run("c", source)).verdict, "AC");
+});
+
+const FREES = `${HEAD}int deleted;
+void operator delete(void* block) noexcept { deleted++; free(block); }
+void* kept(void* block) { asm volatile("" : "+r"(block) : : "memory"); return block; }
+int main() {
+  string use;
+  cin >> use;
+  char *first = (char*)kept(malloc(40)), *second = (char*)kept(malloc(40));
+  memset(second, 1, 40);
+  free(kept(first)), free(kept(second));
+  if (use == "twice") free(kept(first));
+  char* zeros = (char*)kept(calloc(4, 10));
+  deleted = 0;
+  delete[] (int*)kept(new int[3]), delete (int*)kept(new int);
+  cout << (zeros == second) << ' ' << count(zeros, zeros + 40, 0) << ' ' << (kept(malloc(33)) == first) << ' ' << deleted;
+}`;
+
+test("memory: a small block serves the next request of its size, and a program's own delete gets every block", async () => {
+  const ran = await run("cpp", FREES);
+  assert.equal(Buffer.from(ran.stdout).toString(), "1 40 1 2", ran.compileLog);
+});
+
+test("memory: a small block that is freed twice: RE, as with glibc", async () => {
+  assert.equal((await run("cpp", FREES, { stdin: Buffer.from("twice") })).verdict, "RE");
 });
 
 test("a contest of 0.9.0 keeps its verdicts: reserved memory counts, and void main is refused", async () => {
