@@ -6,8 +6,8 @@
  * one, which tells the paths between them apart. It predicts each such *step* from the steps before, so it learns
  * patterns, branches that depend on each other, and loops of constant length.
  *
- * To save real time, it works only during *windows* that make up a 64th of the cost, and each misprediction there is
- * charged for 64. A checkpoint calls it when the fuel is below the *alarm*, a global that marks the start of the next
+ * To save real time, it works only during *windows* that make up a 128th of the cost, and each misprediction there is
+ * charged for 128. A checkpoint calls it when the fuel is below the *alarm*, a global that marks the start of the next
  * window. Windows are placed by the cost so far, never by the limit, so they are the same in every run.
  */
 import { type Code, encode, END, i32, i64, local, ret, select, set, tee, when } from "../binary/code.ts";
@@ -19,9 +19,9 @@ import { TYPE } from "./snippets.ts";
 /** More than any fuel. A run starts with this alarm, so its first checkpoint places the first window. */
 export const FIRST_ALARM: bigint = 2n ** 62n;
 
-/** About 5 µs. That is long enough to recognize a pattern, and a second has thousands of windows. */
-const WINDOW_COST = 2 ** 19;
-const SAMPLE_RATIO = 64;
+/** About 3 µs. That is long enough to recognize a pattern, and a second has thousands of windows. */
+const WINDOW_COST = 2 ** 18;
+const SAMPLE_RATIO = 128;
 /** Periods vary at random by this much, so that windows cannot fall in step with a loop. */
 const PERIOD_RANGE = (SAMPLE_RATIO / 2) * WINDOW_COST;
 const PERIOD_MIN = SAMPLE_RATIO * WINDOW_COST - PERIOD_RANGE / 2;
