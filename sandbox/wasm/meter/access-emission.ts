@@ -119,8 +119,8 @@ export class AccessEmitter {
   }
 
   /** With a target, a source or a value, and a count on the stack. An empty range may be anywhere. */
-  guardBulk(hasSource: boolean): void {
-    const { nullBytes, fillMap } = this.#context;
+  guardBulk(hasSource: boolean, offset: number): void {
+    const { nullBytes, fillMap, costs, shape } = this.#context;
     this.#body.local(OP.localSet, this.#body.countLocal);
     this.#body.local(OP.localSet, this.#body.sourceLocal);
     this.#body.local(OP.localTee, this.#body.addressLocal);
@@ -135,7 +135,11 @@ export class AccessEmitter {
     this.#stopIfNull();
     this.#body.local(OP.localGet, this.#body.sourceLocal);
     this.#body.local(OP.localGet, this.#body.countLocal);
-    if (fillMap !== undefined) emitFillMark(this.#body, fillMap);
+    if (fillMap === undefined) return;
+    const fresh = costs.freshPage
+      ? { pageCost: costs.freshPage, staticPages: shape.memory!.minimum, offset }
+      : undefined;
+    emitFillMark(this.#body, fillMap, fresh);
   }
 
   #isBelow(local: number, bound: number): void {

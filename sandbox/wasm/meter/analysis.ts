@@ -362,7 +362,7 @@ export class FunctionAnalyzer {
       case OP.if:
         this.#flow.checkpoints?.branch();
         this.#flow.open(opcode);
-        return this.#flow.startRegion();
+        return this.#flow.startArm();
       case OP.tryTable: {
         if (this.#managed !== undefined) unsupported("try_table in managed code");
         this.#hasHandler = true;
@@ -398,13 +398,13 @@ export class FunctionAnalyzer {
       }
       case OP.brIf: {
         const label = reader.u32();
-        if (this.#flow.decidesLoop(label))
-          plans.regionCosts[this.#flow.region]! += this.#loopBranchCost - this.#costs.plain[opcode]!;
+        const decidesLoop = this.#flow.decidesLoop(label);
+        if (decidesLoop) plans.regionCosts[this.#flow.region]! += this.#loopBranchCost - this.#costs.plain[opcode]!;
         else this.#flow.checkpoints?.branch();
         if (label === 0 && this.#flow.prepayIfCounted(this.#recent)) this.#accesses.needs.count = true;
         if (label === 0) this.#flow.endIfIdle(opcode, offset);
         this.#flow.branch(label, this.#flow.frames.length);
-        return this.#flow.startRegion();
+        return decidesLoop ? this.#flow.startRegion() : this.#flow.startArm();
       }
       case OP.brTable:
         this.#flow.checkpoints?.branch();

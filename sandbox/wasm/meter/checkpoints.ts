@@ -22,6 +22,7 @@ export class CheckpointPlanner {
   /** There has been a branch since the last choice. */
   #hasBranched = false;
   #choices = 0;
+  #armCount = 0;
   /** The edit after the last choice. It becomes a checkpoint only if another choice follows before the next one. */
   #dueEdit: number | undefined;
 
@@ -37,6 +38,7 @@ export class CheckpointPlanner {
   /** Starts a function. */
   enter(): void {
     this.#loops = [];
+    this.#armCount = 0;
     this.#restart();
   }
 
@@ -44,6 +46,11 @@ export class CheckpointPlanner {
   branch(): void {
     this.#hasBranched = true;
     this.call();
+  }
+
+  /** The model tells paths apart by their cost, so equal arms, also of consecutive branches, must differ a little. */
+  armSurcharge(): number {
+    return 1 + (this.#armCount++ % CHOICES_PER_CHECKPOINT);
   }
 
   /** The callee's choices are not known. */

@@ -19,12 +19,15 @@ import type { ManagedOptions } from "./managed.ts";
 import type { ModuleShape } from "./module-shape.ts";
 import { OP } from "./opcodes.ts";
 import { EDIT, type PlanBuffer } from "./plan.ts";
+import { recurrenceCycles } from "./recurrence.ts";
 
 interface Frame {
   readonly opcode: number;
   /** The offset of its first instruction. */
   readonly start: number;
   readonly entryRegion: number;
+  /** The first region that begins inside of it. */
+  readonly firstRegion: number;
   /** Operand heights: below the frame's parameters, and after its end. */
   readonly baseHeight: number;
   readonly paramCount: number;
@@ -62,6 +65,7 @@ export class ControlFlow {
   readonly #plans: PlanBuffer;
   readonly #managed: ManagedOptions | undefined;
   readonly #iterationCost: number;
+  readonly #cycleCost: number;
   readonly #steadyPercent: number;
   readonly #prepays: boolean;
   readonly #idleLoops: IdleLoopOptions | undefined;
@@ -74,6 +78,7 @@ export class ControlFlow {
     this.#plans = context.plans;
     this.#managed = context.managed;
     this.#iterationCost = context.costs.instructions.iteration;
+    this.#cycleCost = context.costs.cycle ?? 0;
     this.#steadyPercent = context.costs.steadyPercent;
     this.#prepays = context.prepays;
     this.#idleLoops = context.idleLoops;
@@ -159,6 +164,7 @@ export class ControlFlow {
       opcode,
       start: this.#reader.offset,
       entryRegion: this.region,
+      firstRegion: this.#plans.regionCosts.length,
       baseHeight: this.#height - paramCount,
       paramCount,
       resultCount,
@@ -192,6 +198,12 @@ export class ControlFlow {
     this.#plans.addEdit(kind, this.#reader.offset, this.#reader.offset, this.region);
   }
 
+  /** Starts the region that directly follows a conditional branch. */
+  startArm(): void {
+    this.startRegion();
+    this.#plans.regionCosts[this.region]! += this.checkpoints?.armSurcharge() ?? 0;
+  }
+
   /** `else`, `catch`, `catch_all`: the frame's next arm. */
   alternative(opcode: number): void {
     const frame = this.frames.at(-1);
@@ -214,7 +226,7 @@ export class ControlFlow {
     const frame = this.frames.pop();
     if (frame === undefined) malformed("unbalanced blocks");
     this.entryCheck.leave(this.frames.length);
-    if (frame.opcode === OP.loop) this.openLoop = undefined;
+    if (frame.opcode === OP.loop) this.#closeLoop(frame);
     this.#height = frame.baseHeight;
     this.move(frame.resultCount);
     if (this.frames.length === 0) return;
@@ -222,6 +234,17 @@ export class ControlFlow {
     else if (frame.targeted || frame.opcode === OP.if) this.checkpoints?.meet(this.#reader.offset);
     if (!frame.escaped) this.region = frame.entryRegion;
     else this.startRegion();
+  }
+
+  /** Raises the cost of an iteration to that of the loop's recurrence. */
+  #closeLoop({ start, firstRegion }: Frame): void {
+    this.openLoop = undefined;
+    if (this.#cycleCost === 0) return;
+    const { regionCosts } = this.#plans;
+    let missing = this.#cycleCost * recurrenceCycles(this.#shape, start, this.#reader.offset - 1);
+    for (let region = firstRegion; region < regionCosts.length && missing > 0; region++)
+      missing -= regionCosts[region]!;
+    if (missing > 0) regionCosts[firstRegion]! += missing;
   }
 
   /** The code up to the current frame's next arm or end is unreachable, so it is parsed but omitted. */

@@ -74,6 +74,12 @@ export interface CostTable {
    * each branch includes an average share.
    */
   readonly misprediction?: number;
+  /** An iteration costs at least this much for each cycle that it waits for the one before (`recurrence.ts`). */
+  readonly cycle?: number;
+  /** Replaces `integer` for `i32.add`, and for `i32.shl` by a constant. Most of them are part of a native address. */
+  readonly addressing?: number;
+  /** For 4 KiB of static memory, when a large fill or copy is the first to write them. The heap pays `growPage`. */
+  readonly freshPage?: number;
 }
 
 /** Raise this whenever a figure below changes. */
@@ -127,11 +133,41 @@ export const COST_TABLE: CostTable = {
   hostCall: 5_000,
 };
 
-/** For C and C++. */
+/** For C and C++. Its prices are for code that is predicted and overlaps. Waiting is charged separately. */
 export const C_COST_TABLE: CostTable = {
   ...COST_TABLE,
-  instructions: { ...COST_TABLE.instructions, branch: 20, switch: 60, loop: 15 },
-  misprediction: 600,
+  instructions: {
+    ...COST_TABLE.instructions,
+    integer: 13,
+    compare: 3,
+    multiply: 38,
+    divide32: 300,
+    divide64: 310,
+    divide32Constant: 67,
+    divide64Constant: 104,
+    select: 22,
+    float: 22,
+    floatCompare: 30,
+    floatDivide: 150,
+    load: 5,
+    store: 30,
+    branch: 12,
+    loopBranch: 8,
+    switch: 56,
+    call: 45,
+    callIndirect: 146,
+    entry: 44,
+    loop: 27,
+    iteration: 7,
+  },
+  steadyPercent: 64,
+  scattered: { beyondNear: 600, beyondFar: 4_000 },
+  chained: { beyondNear: 4_500, beyondFar: 7_000 },
+  growPage: 4_000_000,
+  misprediction: 1_050,
+  cycle: 48,
+  addressing: 6,
+  freshPage: 250_000,
 };
 
 /** For the instructions of a function that has a fixed price. */

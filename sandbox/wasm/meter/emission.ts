@@ -246,7 +246,7 @@ export class FunctionEmitter {
         this.#accesses.guard(to, argument);
         break;
       case EDIT.guardBulk:
-        this.#accesses.guardBulk(argument === 1);
+        this.#accesses.guardBulk(argument === 1, to);
         break;
       case EDIT.local:
         this.#body.local(this.#bytes[plans.from(edit)]!, argument + this.#body.shift);

@@ -2,6 +2,7 @@
  * Notes which pages a large `memory.fill` or `memory.copy` has written, because a page of zeros would look untouched.
  * The map has a byte for each page and is in the module's own memory. Keeping it is not charged.
  */
+import { either, encode, I64, i32, i64, local, select } from "../binary/code.ts";
 import type { BodyWriter } from "./body-writer.ts";
 import { NUMERIC, OP } from "./opcodes.ts";
 import { EMPTY_BLOCK } from "./snippets.ts";
@@ -12,8 +13,16 @@ export const FILL_MAP_BYTES = 2 ** (32 - PAGE_SHIFT);
 /** From the engine's pages of 64 KiB to those of the map. */
 const ENGINE_PAGE_SHIFT = 16 - PAGE_SHIFT;
 
+export interface FreshPages {
+  readonly pageCost: number;
+  /** The size of the memory at the start, in the engine's pages. */
+  readonly staticPages: number;
+  /** Where the instruction is in the original module. */
+  readonly offset: number;
+}
+
 /** With the instruction's target in `addressLocal` and its length in `countLocal`. It overwrites both. */
-export function emitFillMark(body: BodyWriter, mapAddress: number): void {
+export function emitFillMark(body: BodyWriter, mapAddress: number, fresh?: FreshPages): void {
   const { out, addressLocal: first, countLocal: count } = body;
   const toPage = (): void => {
     body.constant(PAGE_SHIFT);
@@ -37,6 +46,7 @@ export function emitFillMark(body: BodyWriter, mapAddress: number): void {
   body.local(OP.localGet, first);
   toPage();
   body.local(OP.localSet, first);
+  if (fresh !== undefined) chargeFreshPages(body, mapAddress, fresh);
   body.constant(mapAddress);
   body.local(OP.localGet, first);
   out.byte(OP.i32Add);
@@ -50,4 +60,20 @@ export function emitFillMark(body: BodyWriter, mapAddress: number): void {
   body.local(OP.localGet, first);
   body.local(OP.localGet, count);
   out.ops(OP.i32Add, OP.i32LtU, OP.select, OP.prefixNumeric, NUMERIC.memoryFill, 0, OP.end);
+}
+
+/**
+ * Natively, the first write to a page takes a page fault. The middle page stands for all, so a range that grows with
+ * each fill pays at most twice. One page is free, because it is usually shared with the range before.
+ */
+function chargeFreshPages(body: BodyWriter, mapAddress: number, { pageCost, staticPages, offset }: FreshPages): void {
+  const [first, count] = [local(body.addressLocal), local(body.countLocal)];
+  const isStatic = i32.leU(i32.add(first, count), staticPages << ENGINE_PAGE_SHIFT);
+  const isFresh = i32.eqz(i32.load8(i32.add(first, i32.shrU(count, 1)), mapAddress));
+  const cost = i64.mul(i64.extendU(i32.sub(count, i32.ne(count, 0))), pageCost);
+  body.enterAccount(offset);
+  body.getFuel();
+  encode([either(isStatic, select(isFresh, cost, i64.of(0)), i64.of(0), I64), OP.i64Sub], body.out);
+  body.setFuel();
+  body.leaveAccount(offset);
 }

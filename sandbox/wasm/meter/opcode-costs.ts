@@ -12,7 +12,7 @@ export interface OpcodeCosts {
 
 export function opcodeCosts(costs: CostTable): OpcodeCosts {
   return {
-    plain: costsOf(PLAIN, costs),
+    plain: plainCosts(costs),
     afterConstant: costsAfterConstant(costs),
     numeric: costsOf(NUMERIC_TABLE, costs),
     vector: costsOf(VECTOR_TABLE, costs),
@@ -22,8 +22,15 @@ export function opcodeCosts(costs: CostTable): OpcodeCosts {
 /** Division and remainder, signed and unsigned: four instructions of each width. */
 const DIVISIONS = 4;
 
-function costsAfterConstant(costs: CostTable): Float64Array {
+function plainCosts(costs: CostTable): Float64Array {
   const result = costsOf(PLAIN, costs);
+  result[OP.i32Add] = costs.addressing ?? costs.instructions.integer;
+  return result;
+}
+
+function costsAfterConstant(costs: CostTable): Float64Array {
+  const result = plainCosts(costs);
+  result[OP.i32Shl] = result[OP.i32Add]!;
   result.fill(costs.instructions.divide32Constant, OP.i32DivS, OP.i32DivS + DIVISIONS);
   result.fill(costs.instructions.divide64Constant, OP.i64DivS, OP.i64DivS + DIVISIONS);
   return result;

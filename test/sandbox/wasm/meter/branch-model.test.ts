@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { attachSecondMemory, withoutSecondMemory } from "../../../../sandbox/browser/worker/second-memory.ts";
-import { call, encode, i32, local, repeat, ret, set, when } from "../../../../sandbox/wasm/binary/code.ts";
+import { call, either, encode, i32, local, repeat, ret, set, when } from "../../../../sandbox/wasm/binary/code.ts";
 import {
   beginProfile,
   C_COST_TABLE,
@@ -57,6 +57,7 @@ const CASES = {
   "a loop of constant length": [[set(INNER, i32.of(5)), repeat(INNER, decrement(INNER))], 0, 0.01],
   "a random branch": [COIN, 0.4, 0.6],
   "a random branch that is rarely taken": [when(i32.eqz(i32.shrU(RANDOM, 28)), WORK), 0.04, 0.09],
+  "a random branch between equal arms": [either(randomBit(0), WORK, WORK), 0.4, 0.6],
   "three branches on one random bit": [[COIN, COIN, COIN], 0.4, 0.7],
   "six independent random branches": [
     [0, 1, 2, 3, 4, 5].map((bit) => when(randomBit(bit), Array(bit + 1).fill(WORK))),
@@ -87,10 +88,10 @@ const MIXED_COST = costOf(start(MIXED));
 
 test("meter: branches: the cost does not depend on the limit, and a run stops soon after it", () => {
   assert.equal(costOf(start(MIXED), MIXED_COST + 1), MIXED_COST);
-  for (const limit of [1000, Math.floor(MIXED_COST / 2)]) {
+  for (const limit of [1000, 10 ** 8]) {
     const instance = start(COIN);
-    assert.throws(() => costOf(instance, Math.floor(limit / 10)), WebAssembly.RuntimeError);
-    assert.ok(instance.exports[METER_EXPORT.fuel].value > -100 * C_COST_TABLE.misprediction);
+    assert.throws(() => costOf(instance, limit), WebAssembly.RuntimeError);
+    assert.ok(instance.exports[METER_EXPORT.fuel].value > -200 * C_COST_TABLE.misprediction);
   }
 });
 

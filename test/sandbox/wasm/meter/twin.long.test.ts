@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { fc } from "../../../support/properties.ts";
-import { COST_TABLE, METER_EXPORT, meterModule } from "../../../../sandbox/wasm/meter/index.ts";
+import { C_COST_TABLE, COST_TABLE, METER_EXPORT, meterModule } from "../../../../sandbox/wasm/meter/index.ts";
 import { ACCESS, LocalityAnalyzer } from "../../../../sandbox/wasm/meter/locality.ts";
 import { SECTION } from "../../../../sandbox/wasm/binary/module.ts";
 import { readModuleShape } from "../../../../sandbox/wasm/meter/module-shape.ts";
@@ -83,6 +83,19 @@ function predict(each: Program, encoded: Encoded): { readonly ending: Ending; re
   }
 }
 
+/** Checkpoints change no result. They add at most 2 units to a branch, and prepaying loops changes no cost. */
+function assertPredictedAlike(original, { ending, memory, fuel }, twin) {
+  const [marked, prepaid, unprepaid] = [
+    { costs: { ...ALONE, misprediction: 0 } },
+    { costs: C_COST_TABLE },
+    { costs: C_COST_TABLE, prepays: false },
+  ].map((options) => execute(meterModule(original, { ...options, copies: false }).bytes, PLENTY));
+  assert.deepEqual(prepaid.ending, ending);
+  assert.ok(Buffer.from(prepaid.memory).equals(memory), "memory differs with checkpoints");
+  assert.ok(marked.fuel <= fuel && fuel - marked.fuel <= 2 * twin.branches);
+  assert.equal(prepaid.fuel, unprepaid.fuel);
+}
+
 test("meter: random programs: results, traps, memory and cost are the twin's", () => {
   let ended = 0;
   fc.assert(
@@ -105,6 +118,7 @@ test("meter: random programs: results, traps, memory and cost are the twin's", (
       }
       if (ending.trapped) return;
       ended++;
+      assertPredictedAlike(original, run, twin);
       assert.equal(PLENTY - run.fuel, BigInt(twin.cost));
       // Exactly enough is enough; one unit less is not.
       assert.deepEqual(execute(metered, BigInt(twin.cost)).ending, ending);

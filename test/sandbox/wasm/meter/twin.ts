@@ -77,6 +77,8 @@ export class CacheTwin {
 
 export class Twin {
   cost = 0;
+  /** How many conditional branches were executed, other than those that control a loop. */
+  branches = 0;
   memory = new DataView(new ArrayBuffer(MEMORY_PAGES * PAGE));
   /** A NaN became visible as bits: unmetered runs may differ there. */
   sawNanBits = false;
@@ -167,6 +169,7 @@ export class Twin {
       case "if": {
         const condition = this.#int(s.condition);
         this.#pay(PRICE.branch);
+        this.branches++;
         return this.#leave(this.#list(condition !== 0 ? s.yes : s.no, [false, ...labels]));
       }
       case "block":
@@ -179,7 +182,9 @@ export class Twin {
         if (labels.length === 0) return NEXT;
         const condition = this.#int(s.condition);
         const target = Math.min(s.depth, labels.length - 1);
-        this.#pay(labels.slice(0, target + 1).includes(true) ? PRICE.loopBranch : PRICE.branch);
+        const decidesLoop = labels.slice(0, target + 1).includes(true);
+        this.#pay(decidesLoop ? PRICE.loopBranch : PRICE.branch);
+        if (!decidesLoop) this.branches++;
         return condition === 0 ? NEXT : { to: "label", depth: target };
       }
       case "branch":
@@ -263,6 +268,7 @@ export class Twin {
   #callStatement(s: Statement & { readonly op: "call" }): Flow {
     const depth = this.#locals.ints.get(LOCALS.depth) ?? 0;
     this.#pay(PRICE.local + PRICE.branch);
+    this.branches++;
     if (depth === 0) return NEXT;
     this.#pay(PRICE.local + PRICE.constant + PRICE.integer);
     const argument = this.#long(s.argument);

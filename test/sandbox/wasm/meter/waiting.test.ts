@@ -1,0 +1,71 @@
+/** What the table for C and C++ charges beside instructions: results that a loop waits for, and fresh pages. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { encode, i32, local, repeat, set, when } from "../../../../sandbox/wasm/binary/code.ts";
+import { FREE_COST_TABLE, METER_EXPORT, meterModule } from "../../../../sandbox/wasm/meter/index.ts";
+import { craft, I32 } from "../support/assembler.ts";
+
+const FUEL = 10n ** 12n;
+const FREE = { ...FREE_COST_TABLE, bulkUnits: 0, growPage: 0 };
+const [LEFT, A, B, C] = [0, 1, 2, 3].map(local);
+
+function costOf(code, prices, options) {
+  const functions = [{ locals: [1, 4, I32], code: [...encode(code).finish()] }];
+  const costs = { ...FREE, ...prices };
+  const { bytes } = meterModule(craft({ functions, memory: [1, 0, 64] }), { costs, caches: false, ...options });
+  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(bytes));
+  exports[METER_EXPORT.fuel].value = FUEL;
+  exports[METER_EXPORT.pagesMax].value = 100;
+  exports._start();
+  return Number(FUEL - exports[METER_EXPORT.fuel].value);
+}
+
+const countDown = (body) => [
+  set(LEFT, i32.of(100)),
+  [0x03, 0x40, body, i32.sub(LEFT, 1), 0x22, LEFT.index, 0x0d, 0, 0x0b],
+];
+const step = (from) => i32.add(i32.mul(from, 5), 1);
+
+const RECURRENCES = {
+  "only the counter": [set(A, step(LEFT)), 1],
+  "a product and a sum": [set(A, step(A)), 4],
+  "the longer of two": [[set(A, step(A)), set(B, i32.remU(step(B), 7))], 15],
+  "one through two locals": [[set(C, step(A)), set(A, B), set(B, C)], 2],
+  "a list in memory": [set(A, i32.load(A)), 4],
+  "one that a branch may skip": [when(B, set(A, step(A))), 1],
+  "one after such a branch": [[when(B, set(C, A)), set(A, step(A))], 4],
+  "none around an inner loop": [[set(A, step(A)), repeat(B)], 0],
+};
+
+for (const [name, [body, cycles]] of Object.entries(RECURRENCES))
+  test(`meter: recurrence: ${name}: ${cycles} cycles`, () => {
+    assert.equal(costOf(countDown(body), { cycle: 10 }), 100 * 10 * cycles);
+  });
+
+test("meter: recurrence: an iteration costs its instructions or its recurrence, whichever is more", () => {
+  const costs = [30, 70].map((multiply) =>
+    costOf(countDown(set(A, step(A))), { cycle: 10, instructions: { ...FREE.instructions, multiply } }),
+  );
+  assert.deepEqual(costs, [100 * 40, 100 * 70]);
+});
+
+test("meter: addressing: replaces the price of an addition and of a shift by a constant, and of nothing else", () => {
+  const prices = { addressing: 1, instructions: { ...FREE.instructions, integer: 100 } };
+  const costs = [i32.add(A, B), i32.shl(A, 2), i32.shl(A, B), i32.sub(A, 2)].map((value) =>
+    costOf(set(A, value), prices),
+  );
+  assert.deepEqual(costs, [1, 1, 100, 100]);
+});
+
+test("meter: fresh pages: static memory is charged at its first large fill, and the heap never", () => {
+  const MIB = 2 ** 20;
+  const fill = (at, bytes) => [i32.of(at), i32.of(0), i32.of(bytes), 0xfc, 11, 0];
+  const grow = [i32.of(16), 0x40, 0, 0x1a];
+  const costs = [
+    fill(3 * MIB, MIB),
+    [fill(3 * MIB, MIB), fill(3 * MIB, MIB)],
+    fill(3 * MIB, 4000),
+    [grow, fill(4 * MIB, MIB)],
+  ].map((code) => costOf(code, { freshPage: 1 }, { nullBytes: 2 * MIB, fillMap: 0 }));
+  assert.deepEqual(costs, [255, 255, 0, 0]);
+});
