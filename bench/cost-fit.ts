@@ -1,6 +1,6 @@
 /**
- * Fits the cost table: counts the instructions of each class that the corpus executes on its medium sizes, and lines of
- * memory that it waits for (by metering with a table that charges for one class only), measures native times on all
+ * Fits the cost table of C and C++: counts the instructions of each class that the corpus executes on its medium sizes,
+ * and what it waits for (by metering with a table that charges for one thing only), measures native times on all
  * sizes, and finds the prices that make virtual time follow native time. Prints the prices, and for each program the
  * ratios of virtual to native time with them and, in brackets, with prices fitted without this program.
  *
@@ -10,15 +10,16 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import {
+  C_COST_TABLE,
   COST_CLASSES,
   COST_PER_VIRTUAL_MS,
   COST_TABLE,
-  type CostClass,
   type CostTable,
   METER_VERSION,
 } from "../sandbox/wasm/meter/index.ts";
 import { buildCorpus, type CorpusProgram, nativeMs, WORK } from "./support/corpus.ts";
 import { Prepared } from "./support/execution.ts";
+import { machineSpeed } from "./support/machine-speed.ts";
 import { type Expectation, type Fit, fitPrices, type Sample, virtualMs } from "./support/price-fit.ts";
 import { determination, logDetermination, median, type Pair, round3 } from "./support/statistics.ts";
 import { inRunThread } from "./support/thread.ts";
@@ -27,51 +28,57 @@ const ROUNDS = Number(process.env["DIKAST_BENCH_ROUNDS"] ?? 7);
 const MEDIUM = 1;
 
 /**
- * The prior for each class that the corpus can price, and its weight. Prices assume a superscalar machine, and branches
- * include their share of mispredictions.
+ * What the corpus can price, and the weight of its present price. That was fitted to real solutions too, so it is the
+ * prior. Few programs of the corpus use much of those with a high weight.
  */
-const CLASSES: Partial<Record<CostClass, Expectation>> = {
-  local: { price: 1, weight: 0.5 },
-  constant: { price: 1, weight: 0.5 },
-  integer: { price: 15, weight: 0.02 },
-  compare: { price: 6, weight: 0.3 },
-  multiply: { price: 30, weight: 0.1 },
-  select: { price: 8, weight: 0.2 },
-  float: { price: 30, weight: 0.2 },
-  floatCompare: { price: 30, weight: 0.2 },
-  floatDivide: { price: 150, weight: 0.2 },
-  convert: { price: 40, weight: 0.2 },
-  load: { price: 6, weight: 0.5 },
-  store: { price: 20, weight: 0.05 },
-  global: { price: 15, weight: 0.2 },
-  branch: { price: 40, weight: 0.02 },
-  loopBranch: { price: 15, weight: 0.2 },
-  loop: { price: 100, weight: 0.05 },
-  call: { price: 40, weight: 0.2 },
-  entry: { price: 40, weight: 0.2 },
-  iteration: { price: 15, weight: 0.2 },
-  // Few programs of the corpus use much of these.
-  divide32: { price: 400, weight: 4 },
-  divide64: { price: 700, weight: 4 },
-  divide32Constant: { price: 60, weight: 4 },
-  divide64Constant: { price: 100, weight: 4 },
-  callIndirect: { price: 300, weight: 4 },
-  // These stand for little else in one or two programs: jumps through tables, of which many are mispredicted.
-  jump: { price: 8, weight: 0.1 },
-  switch: { price: 100, weight: 0.1 },
-};
-/** Lines that miss the near caches, and lines that miss all caches. */
-const WAITS = {
-  "scattered.beyondNear": { price: 1_000, weight: 1 },
-  "scattered.beyondFar": { price: 5_000, weight: 1 },
-  "chained.beyondNear": { price: 4_500, weight: 1 },
-  "chained.beyondFar": { price: 8_000, weight: 1 },
+const WEIGHTS = {
+  local: 1,
+  constant: 1,
+  integer: 0.2,
+  addressing: 0.2,
+  compare: 0.3,
+  multiply: 0.2,
+  select: 0.2,
+  float: 0.3,
+  floatCompare: 0.5,
+  floatDivide: 0.5,
+  convert: 0.5,
+  load: 0.2,
+  store: 0.2,
+  global: 0.5,
+  branch: 0.2,
+  loopBranch: 0.3,
+  loop: 0.5,
+  iteration: 0.3,
+  jump: 0.5,
+  switch: 0.5,
+  call: 0.3,
+  entry: 0.3,
+  callIndirect: 4,
+  divide32: 4,
+  divide64: 4,
+  divide32Constant: 4,
+  divide64Constant: 4,
+  misprediction: 0.2,
+  cycle: 1,
+  growPage: 4,
+  "scattered.beyondNear": 1,
+  "scattered.beyondFar": 1,
+  "chained.beyondNear": 1,
+  "chained.beyondFar": 1,
 } as const;
-type Wait = keyof typeof WAITS;
+type Counted = keyof typeof WEIGHTS;
 
-const EXPECTED: Partial<Record<CostClass | Wait, Expectation>> = { ...CLASSES, ...WAITS };
-const COUNTED = Object.keys(EXPECTED) as (CostClass | Wait)[];
-const EXPECTATIONS = COUNTED.map((each) => EXPECTED[each]!);
+const PRESENT = {
+  ...C_COST_TABLE,
+  ...C_COST_TABLE.instructions,
+  "scattered.beyondNear": C_COST_TABLE.scattered.beyondNear,
+  "scattered.beyondFar": C_COST_TABLE.scattered.beyondFar,
+  "chained.beyondNear": C_COST_TABLE.chained.beyondNear,
+  "chained.beyondFar": C_COST_TABLE.chained.beyondFar,
+};
+const COUNTED = Object.keys(WEIGHTS) as Counted[];
+const EXPECTATIONS = COUNTED.map((name): Expectation => ({ price: PRESENT[name]!, weight: WEIGHTS[name] }));
 
 await inRunThread(import.meta.url, buildCorpus, async (only) => {
   const samples = measure(await buildCorpus(only));
@@ -117,7 +124,16 @@ function measure(programs: readonly CorpusProgram[]): readonly Sample[] {
     });
     writeSync(2, `native times: round ${round + 1} of ${ROUNDS}\n`);
   }
-  return programs.map((program, i) => sampleOf(program, least[i]!));
+  const speed = machineSpeed(
+    programs,
+    least.map((times) => times[MEDIUM]!),
+  );
+  return programs.map((program, i) =>
+    sampleOf(
+      program,
+      least[i]!.map((ms) => ms * speed),
+    ),
+  );
 }
 
 function sampleOf(program: CorpusProgram, nativeTimes: readonly number[]): Sample {
@@ -138,24 +154,30 @@ function countsOf({ name, wasm, sizes }: CorpusProgram, steadyPercent: number): 
   const size = sizes[MEDIUM];
   const key = createHash("sha256")
     .update(wasm)
-    .update(JSON.stringify([size, METER_VERSION, steadyPercent]))
+    .update(JSON.stringify([size, METER_VERSION, C_COST_TABLE, steadyPercent]))
     .digest("hex");
   const file = join(WORK, `counts-${key.slice(0, 16)}.json`);
   const known = (existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {}) as Record<string, number>;
-  const costOf = (charged?: CostClass | Wait): number =>
-    new Prepared(wasm, true, { ...chargingOnly(charged), steadyPercent }).run(size).cost;
+  const costOf = (costs: CostTable): number => new Prepared(wasm, true, costs).run(size).cost;
+  // These two depend on the other prices, so they are counted by what they add to the present table.
+  const addedBy = (field: "misprediction" | "cycle"): number =>
+    (costOf(C_COST_TABLE) - costOf({ ...C_COST_TABLE, [field]: 0 })) / C_COST_TABLE[field]!;
   const missing = COUNTED.filter((each) => known[each] === undefined);
   if (missing.length > 0) {
     writeSync(2, `counting ${name}\n`);
     // What the host charges for input and output is no instruction.
-    const base = costOf();
-    for (const each of missing) known[each] = costOf(each) - base;
+    const base = costOf(chargingOnly(undefined));
+    for (const each of missing)
+      known[each] =
+        each === "misprediction" || each === "cycle"
+          ? addedBy(each)
+          : costOf({ ...chargingOnly(each), steadyPercent }) - base;
     writeFileSync(file, JSON.stringify(known));
   }
   return COUNTED.map((each) => known[each]!);
 }
 
-function chargingOnly(name: CostClass | Wait | undefined): CostTable {
+function chargingOnly(name: Counted | undefined): CostTable {
   const instructions = Object.fromEntries(COST_CLASSES.map((each) => [each, each === name ? 1 : 0]));
   const caches = (kind: "scattered" | "chained"): CostTable["scattered"] => ({
     beyondNear: name === `${kind}.beyondNear` ? 1 : 0,
@@ -167,7 +189,8 @@ function chargingOnly(name: CostClass | Wait | undefined): CostTable {
     scattered: caches("scattered"),
     chained: caches("chained"),
     bulkUnits: 0,
-    growPage: 0,
+    addressing: name === "addressing" ? 1 : 0,
+    growPage: name === "growPage" ? 1 : 0,
     hostCall: 0,
   };
 }

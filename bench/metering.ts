@@ -3,7 +3,7 @@
  *
  * - Every program on its medium size, metered, unmetered and built by `g++ -O2`, in turns. Targets: metered ≤1.15×
  *   unmetered in the median and ≤1.25× at worst, ≤1.5× native in the median.
- * - Every program on all three sizes, virtual against native time. Target: R² ≥0.9.
+ * - Every program on all three sizes, virtual against native time, scaled to the reference machine. Target: R² ≥0.9.
  *
  *     node bench/metering.ts [program…]        DIKAST_BENCH_ROUNDS=7
  */
@@ -11,6 +11,7 @@ import { writeSync } from "node:fs";
 import { COST_PER_VIRTUAL_MS } from "../sandbox/wasm/meter/index.ts";
 import { buildCorpus, type CorpusProgram, nativeMs } from "./support/corpus.ts";
 import { Prepared } from "./support/execution.ts";
+import { machineSpeed } from "./support/machine-speed.ts";
 import { determination, logDetermination, median, round3 } from "./support/statistics.ts";
 import { inRunThread } from "./support/thread.ts";
 
@@ -39,6 +40,11 @@ await inRunThread(import.meta.url, buildCorpus, async (only) => {
     for (const each of prepared) measure(each);
     writeSync(2, `round ${round + 1} of ${ROUNDS}\n`);
   }
+  const machine = machineSpeed(
+    prepared.map(({ program }) => program),
+    prepared.map(({ speed }) => speed.native),
+  );
+  for (const point of prepared.flatMap(({ points }) => points)) point.native *= machine;
   for (const { program, speed, points } of prepared)
     say(
       `${program.name.padEnd(14)} native ${ms(speed.native)} unmetered ${ms(speed.plain)} metered ${ms(speed.metered)} ` +
@@ -47,7 +53,15 @@ await inRunThread(import.meta.url, buildCorpus, async (only) => {
     );
   const speeds = prepared.map(({ speed }) => speed);
   const points = prepared.flatMap((each) => each.points);
-  say(JSON.stringify({ type: "metering", programs: speeds.length, ...overhead(speeds), ...following(points) }));
+  say(
+    JSON.stringify({
+      type: "metering",
+      programs: speeds.length,
+      machineSpeed: round3(machine),
+      ...overhead(speeds),
+      ...following(points),
+    }),
+  );
 });
 
 interface Measured {

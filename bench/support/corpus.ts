@@ -10,12 +10,16 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { createClangToolchain } from "../../sandbox/wasm/clang/index.ts";
 
-const CORPUS = fileURLToPath(new URL("../corpus/cpp/", import.meta.url));
+const CORPUS = fileURLToPath(new URL("../corpus/", import.meta.url));
+/** The first folder also measures the machine's speed (`machine-speed.ts`), so it must stay as it is. */
+const FOLDERS = ["cpp", "cpp-textbook"];
 export const WORK = join(tmpdir(), "dikast-bench");
 const COMPILE = { timeMs: 60_000, memoryMiB: 2048 };
 
 export interface CorpusProgram {
   readonly name: string;
+  /** It is in the first folder. */
+  readonly isReference: boolean;
   readonly wasm: Uint8Array;
   /** Executable made by `g++ -O2`. */
   readonly native: string;
@@ -28,12 +32,17 @@ export async function buildCorpus(only: readonly string[] = []): Promise<readonl
   mkdirSync(WORK, { recursive: true });
   const { cpp } = createClangToolchain({ cacheDirectory: join(WORK, "cache") });
   const programs: CorpusProgram[] = [];
-  for (const file of readdirSync(CORPUS)
-    .filter((each) => each.endsWith(".cc"))
-    .sort()) {
+  const files = FOLDERS.flatMap((folder) =>
+    readdirSync(join(CORPUS, folder))
+      .filter((file) => file.endsWith(".cc"))
+      .sort()
+      .map((file) => ({ folder, file })),
+  );
+  for (const { folder, file } of files) {
+    const path = join(CORPUS, folder, file);
     const name = basename(file, ".cc");
     if (only.length > 0 && !only.includes(name)) continue;
-    const source = readFileSync(join(CORPUS, file));
+    const source = readFileSync(path);
     const key = createHash("sha256").update(source).update(JSON.stringify(cpp.parts)).digest("hex").slice(0, 16);
     const wasmPath = join(WORK, `${name}-${key}.wasm`);
     if (!existsSync(wasmPath)) {
@@ -42,8 +51,9 @@ export async function buildCorpus(only: readonly string[] = []): Promise<readonl
       writeFileSync(wasmPath, outcome.program.module);
     }
     const native = join(WORK, `${name}-${key}`);
-    if (!existsSync(native)) execFileSync("g++", ["-O2", "-std=gnu++23", "-o", native, join(CORPUS, file)]);
-    programs.push({ name, wasm: readFileSync(wasmPath), native, sizes: sizesOf(source.toString()) });
+    if (!existsSync(native)) execFileSync("g++", ["-O2", "-std=gnu++23", "-o", native, path]);
+    const isReference = folder === FOLDERS[0];
+    programs.push({ name, isReference, wasm: readFileSync(wasmPath), native, sizes: sizesOf(source.toString()) });
   }
   return programs;
 }

@@ -1,5 +1,5 @@
 /** Runs corpus programs in this thread, with or without the meter. */
-import { type CostTable, METER_EXPORT, meterModule } from "../../sandbox/wasm/meter/index.ts";
+import { C_COST_TABLE, type CostTable, METER_EXPORT, meterModule } from "../../sandbox/wasm/meter/index.ts";
 import { GuestMemory, type RunMeter, RunMeter as Meter, WasiSystem } from "../../sandbox/wasm/wasi/index.ts";
 import { NULL_BYTES, STACK_BYTES } from "../../sandbox/wasm/clang/index.ts";
 import { safeAccesses } from "../../sandbox/wasm/runner/safe-accesses.ts";
@@ -18,11 +18,11 @@ export class Prepared {
   readonly #module: WebAssembly.Module;
   readonly #metered: boolean;
 
-  constructor(wasm: Uint8Array, metered: boolean, costs?: CostTable) {
+  constructor(wasm: Uint8Array, metered: boolean, costs: CostTable = C_COST_TABLE) {
     this.#metered = metered;
     this.#module = new WebAssembly.Module(
       (metered
-        ? meterModule(wasm, { nullBytes: NULL_BYTES, safeAccesses, ...(costs && { costs }) }).bytes
+        ? meterModule(wasm, { nullBytes: NULL_BYTES, safeAccesses, costs }).bytes
         : wasm) as Uint8Array<ArrayBuffer>,
     );
   }
