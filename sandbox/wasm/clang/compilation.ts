@@ -4,6 +4,7 @@ import { isLibraryFile } from "../../judging/libraries.ts";
 import { SandboxError, type SourceFile } from "../../sandbox.ts";
 import { errorCount, readableLog } from "./compile-log.ts";
 import { differencesIn, withTaggedWarnings } from "./differences.ts";
+import { errorsIn } from "./errors.ts";
 import { fileAt } from "./trees.ts";
 import { compileC, compileCpp, CPP_STANDARD, type CppMode, link, type LinkInput, withoutObject } from "./flags.ts";
 import { withUsualWords } from "./lp64.ts";
@@ -11,6 +12,7 @@ import { BUILD, inputPath, KIT, objectPath, type Prepared, Session, Stopped } fr
 import { latin1, needsOf, refusal, translationUnits } from "./sources.ts";
 import { MODULE_WITHOUT_ROOM, STATIC_BYTES_MANY, staticBytes } from "./static-data.ts";
 import { compileUnits, compileUnitsC } from "./unit.ts";
+import { adviceFor } from "./unsupported.ts";
 import { hasUnusualMain, withOrdinaryMain } from "./unusual-main.ts";
 import { redirectToX87 } from "./x87.ts";
 
@@ -89,7 +91,10 @@ function compileAndLink(session: Session, language: "c" | "cpp", sources: readon
   const needs = { ...needsOf(sources), ...(session.explains === "lines" && { catches: false }) };
   const units = translationUnits(sources, language);
   const { ok, log } = (language === "c" ? compileUnitsC : compileUnits)(session, { sources, units, needs });
-  if (!ok) return { type: "rejected", log: readableLog(log) };
+  if (!ok) {
+    const advice = session.hasPlainBranches ? "" : adviceFor(errorsIn(latin1(log)));
+    return { type: "rejected", log: readableLog(log, advice) };
+  }
   const warnings = [Buffer.from(differencesIn(sources)), Buffer.from(withTaggedWarnings(latin1(log)), "latin1")];
   const own = units.map(({ name }) => objectPath(name));
   for (const object of needs.quadruples ? [] : own) {

@@ -5,7 +5,7 @@ const CUT = "\n[cut]\n";
 
 /** Paths of the compiler's own tree mean nothing to a contestant: `<vector>` does. */
 const INTERNAL =
-  /(?:(?<![\w.])\/library\/|\/usr\/include\/(?:dikast\/|c\+\+\/v1\/|wasm32-wasip1\/(?:c\+\+\/v1\/)?)?)([\w+./-]+)/g;
+  /(?:(?<![\w.])\/library\/|\/build\/extensions\/(?:headers\/)?|\/usr\/include\/(?:dikast\/|c\+\+\/v1\/|wasm32-wasip1\/(?:c\+\+\/v1\/)?)?)([\w+./-]+)/g;
 const OBJECT = /\/build\/([^/:\s]+)\.o\b/g;
 /** The object and symbol behind a missing `main`. */
 const MAIN = /\/kit\/main-void\.o: undefined symbol: (?:__main_argc_argv|main)/g;

@@ -1,4 +1,5 @@
 /** Reads the compiler's errors, to tell a program's own mistakes from those that another attempt could avoid. */
+import { EXTENSIONS_FOLDER } from "./flags.ts";
 import { NEWER_NAMES } from "./newer-names.ts";
 
 interface Message {
@@ -12,6 +13,11 @@ export interface CompileError extends Message {
 }
 
 const DIAGNOSTIC = /^(\S[^\n]*?):(\d+):\d+: (fatal error|error|warning|note): ([^\n]*)$/gm;
+
+const UNKNOWN_NAME = /: warning: (?=use of unknown builtin|call to undeclared function '_)/g;
+
+/** In C, a call of a missing builtin is only a warning, and fails when the program is linked. */
+export const errorsInC = (log: string): CompileError[] => errorsIn(log.replace(UNKNOWN_NAME, ": error: "));
 
 export function errorsIn(log: string): CompileError[] {
   const errors: CompileError[] = [];
@@ -30,6 +36,12 @@ export function sharedErrors(earlier: readonly CompileError[], later: readonly C
   return later.filter((error) => known.has(JSON.stringify(error)));
 }
 
+const NOT_FOUND = "undeclared (?:identifier|function)|unknown (?:builtin|type name)|no (?:member|template|type) named";
+
+/** Matches the error that one of these names is not declared. They are regular expressions. */
+export const missing = (...names: readonly string[]): RegExp =>
+  new RegExp(`^.{0,30}(?:${NOT_FOUND}) '(?:${names.join("|")})'`);
+
 const CLASH = /ambiguous|redefinition|conflict|already|different kind|cannot overload|previous/;
 const OVERLOAD = /^(?:call to|use of overloaded operator) .*ambiguous/;
 const CLASHING_NAME =
@@ -39,7 +51,7 @@ const NEWER_HEADER =
   /\/__(?:bit|chrono|compare|concepts|coroutine|expected|flat_\w+|format|mdspan|ranges|stop_token)\/|\/(?:barrier|generator|inplace_vector|latch|numbers|print|semaphore|span|spanstream|cxx23\.h|views\.h)$/;
 const NEWER_OPERATOR = /operator '(?:==|!=)'/;
 
-const isInLibrary = ({ file }: Message): boolean => file.startsWith("/usr/");
+const isInLibrary = ({ file }: Message): boolean => file.startsWith("/usr/") || file.startsWith(EXTENSIONS_FOLDER);
 
 /** Whether the source and a header declare the same thing. Two overloads of the library alone are no clash. */
 export function isClash(error: CompileError): boolean {

@@ -26,6 +26,9 @@ const BUILTINS = `${SYSTEM_ROOT}/lib/wasm32-unknown-wasip1/libclang_rt.builtins.
 const OWN_HEADERS = `${SYSTEM_ROOT}/include/dikast`;
 const OWN_C_HEADERS = `${OWN_HEADERS}/c`;
 
+/** Where a compilation finds the headers of `gnu-extensions.ts`, once it needs one. */
+export const EXTENSIONS_FOLDER = "/build/extensions";
+
 const words = (text: string) => text.split(" ");
 
 const TARGET = [

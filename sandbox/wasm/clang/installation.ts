@@ -21,6 +21,9 @@ export interface Installation {
   readonly usr: DirectoryNode;
   /** Our runtime's sources, by file name. */
   readonly runtime: ReadonlyMap<string, Uint8Array>;
+  /** The headers of `gnu-extensions.ts`. They are not in `usr`, so nothing that is prebuilt depends on them. */
+  readonly extensions: ReadonlyMap<string, Uint8Array>;
+  readonly extensionsHash: string;
 }
 
 /**
@@ -33,6 +36,7 @@ export function openInstallation(cache: DiskCache): Installation {
   const resources = shippedFile("llvm-resources.tar", cache);
   const forwarding = FORWARDING_HEADERS.map(([name, text]) => ({ name, bytes: Buffer.from(text) }));
   const own = { include: [...ownFiles("include"), ...forwarding], runtime: ownFiles("runtime") };
+  const extensions = ownFiles("extensions");
   let tree: DirectoryNode | undefined;
   return {
     get llvm() {
@@ -46,6 +50,8 @@ export function openInstallation(cache: DiskCache): Installation {
     headersHash: hashOfFiles(JSON.stringify(HEADER_PATCHES), own.include),
     runtimeHash: hashOfFiles("", own.runtime),
     runtime: new Map(own.runtime.map(({ name, bytes }) => [name, bytes])),
+    extensions: new Map(extensions.map(({ name, bytes }) => [name, bytes])),
+    extensionsHash: hashOfFiles("", extensions),
   };
 }
 

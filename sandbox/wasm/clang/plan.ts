@@ -5,7 +5,8 @@
  * 1. The widest wording of the source is tried (`lp64.ts`). If it fails, the source is tried as it is. An error that
  *    both have is the program's own. Only otherwise are the wordings between them tried.
  * 2. Within a wording, each failure takes the first of `STEPS` that its messages call for, up to `ATTEMPTS_MAX`.
- *    C has only one step, which declares the `void` functions that are called before their definition (`unit.ts`).
+ *    C has only two steps (`unit.ts`). One adds GCC's extensions, and one declares the `void` functions that are
+ *    called before their definition.
  */
 import { clashingMacros, neededMoreSteps } from "./compile-log.ts";
 import { clashingName, type CompileError, errorsIn, isClash, isNewer, sharedErrors } from "./errors.ts";
@@ -16,7 +17,7 @@ import { latin1 } from "./sources.ts";
 import { FILL, withAssignedArrays } from "./variable-arrays.ts";
 
 /** Part of the judge profile. Raise it whenever a source could be compiled in another way. */
-export const PLAN_VERSION = 3;
+export const PLAN_VERSION = 4;
 
 /** Real programs need at most three steps. The compiler's budget of time is shared by all attempts. */
 const ATTEMPTS_MAX = 8;
@@ -34,6 +35,8 @@ export interface Attempt {
   readonly prologue: string;
   /** The source's names that get another one, because the library has them too. */
   readonly renamed: readonly string[];
+  /** See `gnu-extensions.ts`. */
+  readonly extensions: readonly string[];
   readonly standard: string;
   readonly evaluationSteps?: number;
   /** Reads the source's own headers instead of the precompiled one, which takes many times as long. */
@@ -51,6 +54,8 @@ interface Failure {
   readonly isPlain: boolean;
   /** Whether the file really includes `<bits/stdc++.h>`. Ask it last, since that may take a run of the compiler. */
   readonly includesEverything: () => boolean;
+  /** The extensions that errors call for, as far as the contest has them. */
+  readonly extensionsFor: (errors: readonly CompileError[]) => readonly string[];
 }
 
 /** What to change for the next attempt, or undefined if the step does not apply. */
@@ -59,6 +64,7 @@ type Step = (failure: Failure) => Partial<Attempt> | undefined;
 const STEPS: readonly Step[] = [
   evaluateLonger,
   rewriteGnuDialect,
+  addExtensions,
   (failure) => (readsPointers(failure.log) ? adding(failure, POINTER_READER) : undefined),
   (failure) => (hasUnsignedAbs(failure.log) ? adding(failure, UNSIGNED_ABS) : undefined),
   allowChainedComparisons,
@@ -92,7 +98,7 @@ export function tryWordings<Wording, Tried extends Outcome>(
 /** Returns the attempt that compiled, or else the one with the fewest errors. */
 export function trySteps(
   first: Attempt,
-  unit: Pick<Failure, "name" | "isPlain" | "includesEverything">,
+  unit: Pick<Failure, "name" | "isPlain" | "includesEverything" | "extensionsFor">,
   compile: (attempt: Attempt) => Outcome,
 ): Outcome & { readonly attempt: Attempt } {
   let attempt: Attempt | undefined = first;
@@ -103,10 +109,16 @@ export function trySteps(
     if (outcome.ok) return { ...outcome, attempt };
     const errors = errorsOf(outcome);
     last = { ...unit, attempt, log: outcome.log, errors, persistent: sharedErrors(last?.errors ?? [], errors) };
-    if (best === undefined || (errors.length < best.errors.length && !isCertainClash(last))) best = last;
+    if (best === undefined || isBetter(last, best)) best = last;
     attempt = attemptAfter(last);
   }
   return { ok: false, log: best?.log ?? new Uint8Array(0), attempt: best?.attempt ?? first };
+}
+
+function isBetter(failure: Failure, best: Failure): boolean {
+  // A missing header is one error that hides all others, and is no mistake of the program's.
+  if (failure.attempt.extensions.length > best.attempt.extensions.length) return true;
+  return failure.errors.length < best.errors.length && !isCertainClash(failure);
 }
 
 const errorsOf = ({ log }: Outcome): CompileError[] => errorsIn(latin1(log));
@@ -133,6 +145,11 @@ function evaluateLonger({ attempt, log }: Failure): Partial<Attempt> | undefined
 function rewriteGnuDialect({ attempt, log }: Failure): Partial<Attempt> | undefined {
   const source = withoutGnuDialect(attempt.source, latin1(log));
   return source === undefined ? undefined : { source };
+}
+
+function addExtensions({ attempt, errors, extensionsFor }: Failure): Partial<Attempt> | undefined {
+  const extensions = [...new Set([...attempt.extensions, ...extensionsFor(errors)])];
+  return extensions.length === attempt.extensions.length ? undefined : { extensions };
 }
 
 /** A pragma cannot turn an error into a warning directly. */

@@ -5,6 +5,7 @@ import { readableLog } from "./compile-log.ts";
 import type { DirectoryNode, FileNode, FileTree } from "../wasi/index.ts";
 import { runTree } from "./trees.ts";
 import { checking, explaining } from "./flags.ts";
+import { addExtensions } from "./gnu-extensions.ts";
 import type { Llvm, ToolLimits, ToolOutcome } from "./llvm.ts";
 import type { CompilerSnapshot } from "./snapshot-format.ts";
 
@@ -25,6 +26,8 @@ export interface Prepared {
   readonly usr: DirectoryNode;
   /** Holds the precompiled header and the runtime's objects; mounted at `/kit`. */
   readonly kit: DirectoryNode;
+  /** The files of `extensions/`, by name. */
+  readonly extensions: ReadonlyMap<string, Uint8Array>;
   /** Made when the first source in C++ needs it. */
   readonly snapshot: () => CompilerSnapshot;
   readonly onlyChecks: boolean;
@@ -82,6 +85,11 @@ export class Session {
   /** Adds a source or replaces its text. The names of library files are paths. */
   setSource({ name, bytes }: SourceFile): void {
     this.files.addFile(name, bytes);
+  }
+
+  /** Makes the headers of `gnu-extensions.ts` visible. */
+  addExtensions(): void {
+    addExtensions(this.files, this.#prepared.extensions);
   }
 
   get onlyChecks(): boolean {

@@ -24,6 +24,7 @@ import {
 } from "./flags.ts";
 import { type Installation, openInstallation } from "./installation.ts";
 import { fixedPrices } from "./fixed-prices.ts";
+import { EXTENSION_PARTS } from "./gnu-extensions.ts";
 import { COUNTING_VERSION } from "./instrument.ts";
 import { SNAPSHOT_PARTS, snapshotOf } from "./snapshot.ts";
 import { HEADER_FILE, type LazySysroot, lazySysroot, RUNTIME_PARTS } from "./sysroot.ts";
@@ -70,7 +71,7 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
   /** Sets up the compiler on first use. The snapshot is made only when a compilation asks for it. */
   const prepare = (): Prepared & LazySysroot => {
     const profile = madeUnder(installation);
-    const { usr, runtime } = installation;
+    const { usr, runtime, extensions } = installation;
     const sysroot = lazySysroot({
       runtime,
       usr,
@@ -83,7 +84,7 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
     let cachedSnapshot: CompilerSnapshot | undefined;
     const snapshot = (): CompilerSnapshot =>
       (cachedSnapshot ??= snapshotOf(loadLlvm(), { usr, kit: sysroot.kit }, cache, profile));
-    return { ...sysroot, llvm: loadLlvm(), usr, snapshot, onlyChecks: options.onlyChecks === true };
+    return { ...sysroot, llvm: loadLlvm(), usr, extensions, snapshot, onlyChecks: options.onlyChecks === true };
   };
 
   const compilerFor = (language: "c" | "cpp"): Prepared & LazySysroot => {
@@ -159,6 +160,7 @@ function partsOf(installation: Installation): Readonly<Record<string, string>> {
     "clang.crashes": `${CRASH_VERSION} ${NULL_BYTES} ${OVERDRAFT_MAX}`,
     "clang.memory": String(MEMORY_VERSION),
     "clang.plan": String(PLAN_VERSION),
+    "clang.extensions": sha256([installation.extensionsHash, EXTENSION_PARTS]),
     "clang.prices": sha256(fixedPrices()),
     "clang.evaluationSteps": String(EVALUATION_STEPS_MORE),
     "clang.stepsPerMs": String(STEPS_PER_MS),

@@ -3,9 +3,11 @@ import { isLibraryFile } from "../../judging/libraries.ts";
 import type { SourceFile } from "../../sandbox.ts";
 import { withOwnPlaces } from "./compile-log.ts";
 import { difference } from "./differences.ts";
+import { type CompileError, errorsInC } from "./errors.ts";
 import { includesEverything } from "./everything.ts";
 import { FITTED_FORMATS, FITTED_FORMATS_C } from "./fitted-formats.ts";
 import { lateProcedures } from "./gnu-dialect.ts";
+import { extensionsFor, flagsOf, prologueOf } from "./gnu-extensions.ts";
 import { fileAt } from "./trees.ts";
 import { compileC, compileCpp, CPP_STANDARD, type CppMode, LOOSE_C } from "./flags.ts";
 import { compileFromSnapshot } from "./snapshot.ts";
@@ -33,7 +35,7 @@ export function compileUnitsC(session: Session, program: ProgramSources): Outcom
     [...ways, originals].map((texts) => [texts.join("\0"), texts]),
   ).values();
   return tryWordings([widest, ...others], (texts) => {
-    const outcome = compileEach(session, program, texts, (unit) => compileFittedC(session, unit, program.needs));
+    const outcome = compileEach(session, program, texts, (unit) => compileFittedC(session, unit, program));
     if (!outcome.ok) return outcome;
     const hasWideSizes = texts === widest && texts.some((text, at) => text !== ways[1]?.[at]);
     if (hasWideSizes && WRONG_SIGNATURE.test(latin1(outcome.log))) return { ...outcome, ok: false };
@@ -42,12 +44,54 @@ export function compileUnitsC(session: Session, program: ProgramSources): Outcom
 }
 
 const DECLARATIONS = `/${BUILD}/declarations.h`;
+const EXTENDED = `/${BUILD}/extended.h`;
+/** The first finds a missing header, which hides the missing names. Twenty of their errors hide further ones. */
+const EXTENDING_ROUNDS_MAX = 3;
 
-function compileFittedC(session: Session, { name }: SourceFile, needs: Needs): Outcome {
-  const args = [...compileC(inputPath(name), objectPath(name), needs), ...(session.isPlain ? [] : LOOSE_C)];
-  const attempt = (...more: readonly string[]): Outcome => session.run([...args, ...more]);
+/** Contests that began with 0.10.0 or earlier have no extensions. */
+function neededExtensions(
+  session: Session,
+  { sources }: ProgramSources,
+  errors: readonly CompileError[],
+  language: "c" | "cpp",
+): readonly string[] {
+  if (session.hasPlainBranches || errors.length === 0) return [];
+  return extensionsFor(errors, sources.map(sourceAsLatin1).join("\n"), language);
+}
+
+/** A prologue that includes a header comes before the source can ask for the library's extensions. */
+const featuresOf = (source: string): string => (source.includes("_GNU_SOURCE") ? "#define _GNU_SOURCE\n" : "");
+
+/** Compiles a C file with the extensions that it needs. Returns the arguments of the last attempt too. */
+function compileExtendedC(
+  session: Session,
+  program: ProgramSources,
+  source: string,
+  usual: readonly string[],
+): { readonly args: string[]; readonly outcome: Outcome } {
+  const first = session.run(usual);
+  let last = { args: [...usual], outcome: first };
+  let extensions: readonly string[] = [];
+  for (let round = 0; round < EXTENDING_ROUNDS_MAX; round += 1) {
+    const errors = errorsInC(latin1(last.outcome.log));
+    const more = [...new Set([...extensions, ...neededExtensions(session, program, errors, "c")])];
+    if (more.length === extensions.length) break;
+    extensions = more;
+    session.addExtensions();
+    session.files.addFile(EXTENDED, Buffer.from(featuresOf(source) + prologueOf(extensions)));
+    const args = [...usual, ...flagsOf(extensions), "-include", EXTENDED];
+    last = { args, outcome: session.run(args) };
+  }
+  // A program may define such a function itself, after its first call.
+  return first.ok && !last.outcome.ok ? { args: [...usual], outcome: session.run(usual) } : last;
+}
+
+function compileFittedC(session: Session, { name }: SourceFile, program: ProgramSources): Outcome {
+  const usual = [...compileC(inputPath(name), objectPath(name), program.needs), ...(session.isPlain ? [] : LOOSE_C)];
   const source = latin1(fileAt(session.files.root, name) ?? new Uint8Array(0));
-  let outcome = attempt();
+  const { args, outcome: extended } = compileExtendedC(session, program, source, usual);
+  const attempt = (...more: readonly string[]): Outcome => session.run([...args, ...more]);
+  let outcome = extended;
   const declarations = outcome.ok || session.isPlain ? "" : lateProcedures(source, latin1(outcome.log));
   if (declarations !== "") {
     session.files.addFile(DECLARATIONS, Buffer.from(declarations));
@@ -55,9 +99,7 @@ function compileFittedC(session: Session, { name }: SourceFile, needs: Needs): O
     outcome = attempt();
   }
   if (!outcome.ok || !(hasFormatMismatch(outcome.log) || saysLong(source))) return outcome;
-  // The prologue includes <stdio.h> before the source can ask for its extensions.
-  const isGnu = source.includes("_GNU_SOURCE");
-  session.files.addFile(`/${BUILD}/prologue.h`, Buffer.from((isGnu ? "#define _GNU_SOURCE\n" : "") + FITTED_FORMATS_C));
+  session.files.addFile(`/${BUILD}/prologue.h`, Buffer.from(featuresOf(source) + FITTED_FORMATS_C));
   const fitted = attempt("-include", `/${BUILD}/prologue.h`);
   return fitted.ok ? fitted : attempt();
 }
@@ -131,22 +173,27 @@ function withOriginalPlaces(log: Uint8Array, { sources }: ProgramSources, texts:
 function compileFitted(
   session: Session,
   unit: SourceFile,
-  { sources, needs }: ProgramSources,
+  program: ProgramSources,
   prologue: string,
   fits: boolean,
 ): Outcome {
   const { name } = unit;
+  const { sources, needs } = program;
   const first: Attempt = {
     source: latin1(fileAt(session.files.root, name) ?? unit.bytes),
     prologue: prologue + (fits ? FITTED_FORMATS : ""),
     renamed: [],
+    extensions: [],
     standard: CPP_STANDARD,
     readsHeaders: needs.exactIncludes,
   };
   const compile = (attempt: Attempt): Outcome => compileOnce(session, name, needs, attempt);
   let known: boolean | undefined;
   const ask = (): boolean => (known ??= includesEverything(session, unit, sources));
-  const { attempt, ...outcome } = trySteps(first, { name, isPlain: session.isPlain, includesEverything: ask }, compile);
+  const extend = (errors: readonly CompileError[]): readonly string[] =>
+    neededExtensions(session, program, errors, "cpp");
+  const facts = { name, isPlain: session.isPlain, includesEverything: ask, extensionsFor: extend };
+  const { attempt, ...outcome } = trySteps(first, facts, compile);
   if (!outcome.ok || fits || !hasFormatMismatch(outcome.log)) return outcome;
   const fitted = compile({ ...attempt, prologue: attempt.prologue + FITTED_FORMATS });
   // The object file is that of the last attempt.
@@ -155,11 +202,14 @@ function compileFitted(
 
 /** Compiles from the snapshot if it has the attempt's flags and can decide, or else normally. */
 function compileOnce(session: Session, name: string, needs: Needs, attempt: Attempt): Outcome {
-  const { standard, evaluationSteps, readsHeaders } = attempt;
+  const { standard, evaluationSteps, readsHeaders, extensions } = attempt;
   const source = { name, bytes: Buffer.from(attempt.source, "latin1") };
-  const prologue = attempt.prologue + attempt.renamed.map((each) => `#define ${each} ${each}__\n`).join("");
+  const renaming = attempt.renamed.map((each) => `#define ${each} ${each}__\n`).join("");
+  const prologue = prologueOf(extensions) + attempt.prologue + renaming;
+  const flags = flagsOf(extensions);
+  if (extensions.length > 0) session.addExtensions();
   session.setSource(source);
-  const isUsual = standard === CPP_STANDARD && evaluationSteps === undefined && !readsHeaders;
+  const isUsual = standard === CPP_STANDARD && evaluationSteps === undefined && !readsHeaders && flags.length === 0;
   const quick = isUsual && fitsSnapshot(session, needs) ? compileFromSnapshot(session, source, prologue) : undefined;
   if (quick !== undefined) return quick;
   session.files.addFile(`/${BUILD}/prologue.h`, Buffer.from(prologue));
@@ -170,7 +220,7 @@ function compileOnce(session: Session, name: string, needs: Needs, attempt: Atte
     ...(!readsHeaders && { precompiled: KIT.header }),
     ...(prologue !== "" && { prologue: `/${BUILD}/prologue.h` }),
   };
-  return session.run(compileCpp(inputPath(name), objectPath(name), mode));
+  return session.run([...compileCpp(inputPath(name), objectPath(name), mode), ...flags]);
 }
 
 /** Whether the snapshot's flags are the ones that the sources need. */

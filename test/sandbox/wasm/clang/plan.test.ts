@@ -1,6 +1,7 @@
 /** Which attempts a failed compilation leads to. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { extensionsFor } from "../../../../sandbox/wasm/clang/gnu-extensions.ts";
 import { trySteps, tryWordings } from "../../../../sandbox/wasm/clang/plan.ts";
 import { mayComeFromSnapshot } from "../../../../sandbox/wasm/clang/snapshot.ts";
 
@@ -13,12 +14,16 @@ const outcomeOf = (log) => ({ ok: log === undefined, log: Buffer.from(log ?? "")
 /** The compiler answers with these logs, and then succeeds. */
 function attemptsFor(includesEverything, logs, source = "int main() {}") {
   const attempts = [];
-  const first = { source, prologue: "", renamed: [], standard: "gnu++23", readsHeaders: false };
+  const first = { source, prologue: "", renamed: [], extensions: [], standard: "gnu++23", readsHeaders: false };
   trySteps(
     first,
-    { name: "a.cc", includesEverything: () => includesEverything },
-    ({ renamed, standard, readsHeaders }) => {
-      attempts.push(readsHeaders ? `headers of ${standard}` : (renamed[0] ?? "usual"));
+    {
+      name: "a.cc",
+      includesEverything: () => includesEverything,
+      extensionsFor: (errors) => extensionsFor(errors, source, "cpp"),
+    },
+    ({ renamed, extensions, standard, readsHeaders }) => {
+      attempts.push(readsHeaders ? `headers of ${standard}` : (renamed[0] ?? extensions.at(-1) ?? "usual"));
       return outcomeOf(logs[attempts.length - 1]);
     },
   );
@@ -26,10 +31,16 @@ function attemptsFor(includesEverything, logs, source = "int main() {}") {
 }
 
 const member = (name) => error(`no member named '${name}__' in 'std::set<int>'`);
+const WIDTH = error("no member named '__bit_width' in namespace 'std'; did you mean 'bit_width'?");
 
 for (const [what, includesEverything, logs, attempts] of [
   ["a typo", true, [TYPO], "usual"],
   ["a wrong constructor", true, [error("no matching constructor for initialization of 'P'")], "usual"],
+  ["a name of GCC's and a typo", true, [WIDTH + TYPO, TYPO], "usual, bit.h"],
+  ["a name that its extension does not provide", true, [WIDTH, WIDTH], "usual, bit.h"],
+  ["a typo that resembles a name of GCC's", true, [error("no member named '__bit_widht' in namespace 'std'")], "usual"],
+  ["a header of GCC's", true, [error("'tr1/array' file not found"), WIDTH], "usual, headers, bit.h"],
+  ["a misspelled header", true, [error("'bits/stdc+++.h' file not found")], "usual"],
   ["a name that clashes in every standard", true, [clash("count")], "usual"],
   ["a name of a newer standard", true, [clash("span")], "usual, span"],
   ["such a name and a typo", true, [clash("erase") + TYPO, member("erase") + TYPO], "usual, erase"],
