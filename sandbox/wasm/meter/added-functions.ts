@@ -14,11 +14,13 @@ import { Writer } from "../binary/writer.ts";
 export function importWrapper(type: FunctionType, importIndex: number, context: EmissionContext): Uint8Array {
   const out = new Writer(64);
   const { fuelGlobal } = context.indices;
+  const { hostCall, writeCall = 0 } = context.costs;
+  const writes = context.shape.importedFunctionNames[importIndex] === "fd_write";
   out.u32(0);
   out.byte(OP.globalGet);
   out.u32(fuelGlobal);
   out.byte(OP.i64Const);
-  out.signed(context.costs.hostCall);
+  out.signed(writes ? hostCall + writeCall : hostCall);
   out.byte(OP.i64Sub);
   out.byte(OP.globalSet);
   out.u32(fuelGlobal);

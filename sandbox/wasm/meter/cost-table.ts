@@ -80,6 +80,8 @@ export interface CostTable {
   readonly addressing?: number;
   /** For 4 KiB of static memory, when a large fill or copy is the first to write them. The heap pays `growPage`. */
   readonly freshPage?: number;
+  /** In addition to `hostCall`, for `fd_write`. Natively that enters the kernel, unlike reading the clock. */
+  readonly writeCall?: number;
 }
 
 /** Raise this whenever a figure below changes. */
@@ -138,36 +140,38 @@ export const C_COST_TABLE: CostTable = {
   ...COST_TABLE,
   instructions: {
     ...COST_TABLE.instructions,
-    integer: 13,
+    integer: 18,
     compare: 3,
-    multiply: 38,
-    divide32: 300,
-    divide64: 310,
-    divide32Constant: 67,
-    divide64Constant: 104,
-    select: 22,
-    float: 22,
-    floatCompare: 30,
+    multiply: 44,
+    divide32: 310,
+    divide64: 330,
+    divide32Constant: 68,
+    divide64Constant: 109,
+    select: 31,
+    float: 23,
+    floatCompare: 28,
     floatDivide: 150,
-    load: 5,
-    store: 30,
-    branch: 12,
-    loopBranch: 8,
-    switch: 56,
-    call: 45,
-    callIndirect: 146,
-    entry: 44,
-    loop: 27,
-    iteration: 7,
+    load: 7,
+    store: 27,
+    branch: 18,
+    loopBranch: 6,
+    switch: 62,
+    call: 46,
+    callIndirect: 175,
+    entry: 46,
+    loop: 25,
+    iteration: 6,
   },
-  steadyPercent: 64,
-  scattered: { beyondNear: 600, beyondFar: 4_000 },
-  chained: { beyondNear: 4_500, beyondFar: 7_000 },
+  steadyPercent: 52,
+  bulkUnits: 36,
+  scattered: { beyondNear: 750, beyondFar: 4_800 },
+  chained: { beyondNear: 6_500, beyondFar: 10_000 },
   growPage: 4_000_000,
-  misprediction: 1_050,
-  cycle: 48,
-  addressing: 6,
+  misprediction: 1_000,
+  cycle: 58,
+  addressing: 4,
   freshPage: 250_000,
+  writeCall: 70_000,
 };
 
 /** For the instructions of a function that has a fixed price. */

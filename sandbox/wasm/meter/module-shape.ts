@@ -28,6 +28,7 @@ export interface ModuleShape {
   /** Type index of every function, imported ones first. */
   readonly functionTypes: readonly number[];
   readonly importedFunctionCount: number;
+  readonly importedFunctionNames: readonly string[];
   readonly globalCount: number;
   readonly tagTypes: readonly number[];
   readonly memory: (Limits & { readonly imported: boolean }) | undefined;
@@ -145,12 +146,15 @@ export function readModuleShape(bytes: Uint8Array): ModuleShape {
     tagTypes.push(typeIndex(reader));
   };
 
+  const importedFunctionNames: string[] = [];
   vectorOf(SECTION.import, (reader) => {
     reader.name();
-    reader.name();
+    const name = reader.name();
     const kind = reader.byte();
-    if (kind === 0) functionTypes.push(typeIndex(reader));
-    else if (kind === 1) addTable(reader);
+    if (kind === 0) {
+      functionTypes.push(typeIndex(reader));
+      importedFunctionNames.push(name);
+    } else if (kind === 1) addTable(reader);
     else if (kind === 2) addMemory(reader, true);
     else if (kind === 3) {
       readValueType(reader);
@@ -183,6 +187,7 @@ export function readModuleShape(bytes: Uint8Array): ModuleShape {
     types,
     functionTypes,
     importedFunctionCount,
+    importedFunctionNames,
     globalCount: importedGlobals + definedGlobals,
     tagTypes,
     memory,

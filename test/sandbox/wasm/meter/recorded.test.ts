@@ -7,6 +7,7 @@ import assert from "node:assert/strict";
 import { createHash, hash } from "node:crypto";
 import { test } from "node:test";
 import {
+  C_COST_TABLE,
   COST_TABLE,
   INTERPRETER_COST_TABLE,
   meterModule,
@@ -52,6 +53,8 @@ const NULL_BYTES = 4096;
 const OPTIONS = {
   plain: {},
   /** As contestants' C and C++ programs are run. */
+  predicted: { costs: C_COST_TABLE, nullBytes: NULL_BYTES, fillMap: 0, safeAccesses, idleLoops: {} },
+  /** The same in contests that began with 0.10.0 or earlier. */
   judged: { nullBytes: NULL_BYTES, safeAccesses, idleLoops: {} },
   explained: {
     nullBytes: NULL_BYTES,
@@ -316,6 +319,19 @@ const STYLES = {
 
 for (const [name, [style, optionNames, digests]] of Object.entries(STYLES))
   testModule(name, () => generate(style), optionNames, digests);
+
+testModule(
+  "all instructions with the table for C and C++",
+  () => moduleWith(ALL.map(aroundInstruction)),
+  ["predicted"],
+  { predicted: "d3c2d2892b" },
+);
+testModule(
+  "branches and loops with the table for C and C++",
+  () => generate(Object.values(STYLES)[0][0]),
+  ["predicted"],
+  { predicted: "ac46139872" },
+);
 
 const recursive = (index, padding, declared = [0], calls = 1) => ({
   locals: declared,

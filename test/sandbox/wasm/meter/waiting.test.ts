@@ -1,7 +1,7 @@
-/** What the table for C and C++ charges beside instructions: results that a loop waits for, and fresh pages. */
+/** What the table for C and C++ charges beside instructions: recurrences, fresh pages and writes. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { encode, i32, local, repeat, set, when } from "../../../../sandbox/wasm/binary/code.ts";
+import { call, encode, i32, local, repeat, set, when } from "../../../../sandbox/wasm/binary/code.ts";
 import { FREE_COST_TABLE, METER_EXPORT, meterModule } from "../../../../sandbox/wasm/meter/index.ts";
 import { craft, I32 } from "../support/assembler.ts";
 
@@ -9,11 +9,17 @@ const FUEL = 10n ** 12n;
 const FREE = { ...FREE_COST_TABLE, bulkUnits: 0, growPage: 0 };
 const [LEFT, A, B, C] = [0, 1, 2, 3].map(local);
 
-function costOf(code, prices, options) {
+function costOf(code, prices, options, imports = []) {
   const functions = [{ locals: [1, 4, I32], code: [...encode(code).finish()] }];
   const costs = { ...FREE, ...prices };
-  const { bytes } = meterModule(craft({ functions, memory: [1, 0, 64] }), { costs, caches: false, ...options });
-  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(bytes));
+  const { bytes } = meterModule(craft({ imports, functions, memory: [1, 0, 64] }), {
+    costs,
+    caches: false,
+    ...options,
+  });
+  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(bytes), {
+    wasi_snapshot_preview1: { fd_write() {}, clock_time_get() {} },
+  });
   exports[METER_EXPORT.fuel].value = FUEL;
   exports[METER_EXPORT.pagesMax].value = 100;
   exports._start();
@@ -68,4 +74,11 @@ test("meter: fresh pages: static memory is charged at its first large fill, and 
     [grow, fill(4 * MIB, MIB)],
   ].map((code) => costOf(code, { freshPage: 1 }, { nullBytes: 2 * MIB, fillMap: 0 }));
   assert.deepEqual(costs, [255, 255, 0, 0]);
+});
+
+test("meter: host calls: only a write has the surcharge", () => {
+  const costs = ["fd_write", "clock_time_get"].map((name) =>
+    costOf(call(0), { hostCall: 1, writeCall: 10 }, {}, [[name, 0]]),
+  );
+  assert.deepEqual(costs, [11, 1]);
 });
