@@ -120,7 +120,7 @@ export class AccessEmitter {
 
   /** With a target, a source or a value, and a count on the stack. An empty range may be anywhere. */
   guardBulk(hasSource: boolean, offset: number): void {
-    const { nullBytes, fillMap, costs, shape } = this.#context;
+    const { nullBytes, fillMap, costs } = this.#context;
     this.#body.local(OP.localSet, this.#body.countLocal);
     this.#body.local(OP.localSet, this.#body.sourceLocal);
     this.#body.local(OP.localTee, this.#body.addressLocal);
@@ -136,9 +136,7 @@ export class AccessEmitter {
     this.#body.local(OP.localGet, this.#body.sourceLocal);
     this.#body.local(OP.localGet, this.#body.countLocal);
     if (fillMap === undefined) return;
-    const fresh = costs.freshPage
-      ? { pageCost: costs.freshPage, staticPages: shape.memory!.minimum, offset }
-      : undefined;
+    const fresh = costs.freshPage ? { pageCost: costs.freshPage, offset } : undefined;
     emitFillMark(this.#body, fillMap, fresh);
   }
 

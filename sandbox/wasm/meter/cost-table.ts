@@ -78,7 +78,7 @@ export interface CostTable {
   readonly cycle?: number;
   /** Replaces `integer` for `i32.add`, and for `i32.shl` by a constant. Most of them are part of a native address. */
   readonly addressing?: number;
-  /** For 4 KiB of static memory, when a large fill or copy is the first to write them. The heap pays `growPage`. */
+  /** For 4 KiB of memory, when a large fill or copy is the first to write them. Reserving memory stays cheap. */
   readonly freshPage?: number;
   /** In addition to `hostCall`, for `fd_write`. Natively that enters the kernel, unlike reading the clock. */
   readonly writeCall?: number;
@@ -165,12 +165,11 @@ export const C_COST_TABLE: CostTable = {
   steadyPercent: 52,
   bulkUnits: 36,
   scattered: { beyondNear: 750, beyondFar: 4_800 },
-  chained: { beyondNear: 6_500, beyondFar: 10_000 },
-  growPage: 4_000_000,
+  chained: { beyondNear: 6_500, beyondFar: 11_000 },
   misprediction: 1_000,
   cycle: 58,
   addressing: 4,
-  freshPage: 250_000,
+  freshPage: 220_000,
   writeCall: 70_000,
 };
 

@@ -15,8 +15,6 @@ const ENGINE_PAGE_SHIFT = 16 - PAGE_SHIFT;
 
 export interface FreshPages {
   readonly pageCost: number;
-  /** The size of the memory at the start, in the engine's pages. */
-  readonly staticPages: number;
   /** Where the instruction is in the original module. */
   readonly offset: number;
 }
@@ -66,14 +64,14 @@ export function emitFillMark(body: BodyWriter, mapAddress: number, fresh?: Fresh
  * Natively, the first write to a page takes a page fault. The middle page stands for all, so a range that grows with
  * each fill pays at most twice. One page is free, because it is usually shared with the range before.
  */
-function chargeFreshPages(body: BodyWriter, mapAddress: number, { pageCost, staticPages, offset }: FreshPages): void {
+function chargeFreshPages(body: BodyWriter, mapAddress: number, { pageCost, offset }: FreshPages): void {
   const [first, count] = [local(body.addressLocal), local(body.countLocal)];
-  const isStatic = i32.leU(i32.add(first, count), staticPages << ENGINE_PAGE_SHIFT);
+  const isInMemory = i32.leU(i32.add(first, count), i32.shl([OP.memorySize, 0], ENGINE_PAGE_SHIFT));
   const isFresh = i32.eqz(i32.load8(i32.add(first, i32.shrU(count, 1)), mapAddress));
   const cost = i64.mul(i64.extendU(i32.sub(count, i32.ne(count, 0))), pageCost);
   body.enterAccount(offset);
   body.getFuel();
-  encode([either(isStatic, select(isFresh, cost, i64.of(0)), i64.of(0), I64), OP.i64Sub], body.out);
+  encode([either(isInMemory, select(isFresh, cost, i64.of(0)), i64.of(0), I64), OP.i64Sub], body.out);
   body.setFuel();
   body.leaveAccount(offset);
 }

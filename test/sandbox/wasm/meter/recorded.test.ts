@@ -324,13 +324,13 @@ testModule(
   "all instructions with the table for C and C++",
   () => moduleWith(ALL.map(aroundInstruction)),
   ["predicted"],
-  { predicted: "d3c2d2892b" },
+  { predicted: "e4c879993c" },
 );
 testModule(
   "branches and loops with the table for C and C++",
   () => generate(Object.values(STYLES)[0][0]),
   ["predicted"],
-  { predicted: "ac46139872" },
+  { predicted: "f579554923" },
 );
 
 const recursive = (index, padding, declared = [0], calls = 1) => ({

@@ -63,7 +63,7 @@ test("meter: addressing: replaces the price of an addition and of a shift by a c
   assert.deepEqual(costs, [1, 1, 100, 100]);
 });
 
-test("meter: fresh pages: static memory is charged at its first large fill, and the heap never", () => {
+test("meter: fresh pages: memory is charged at its first large fill, and not when it is reserved", () => {
   const MIB = 2 ** 20;
   const fill = (at, bytes) => [i32.of(at), i32.of(0), i32.of(bytes), 0xfc, 11, 0];
   const grow = [i32.of(16), 0x40, 0, 0x1a];
@@ -71,9 +71,10 @@ test("meter: fresh pages: static memory is charged at its first large fill, and 
     fill(3 * MIB, MIB),
     [fill(3 * MIB, MIB), fill(3 * MIB, MIB)],
     fill(3 * MIB, 4000),
+    grow,
     [grow, fill(4 * MIB, MIB)],
   ].map((code) => costOf(code, { freshPage: 1 }, { nullBytes: 2 * MIB, fillMap: 0 }));
-  assert.deepEqual(costs, [255, 255, 0, 0]);
+  assert.deepEqual(costs, [255, 255, 0, 0, 255]);
 });
 
 test("meter: host calls: only a write has the surcharge", () => {
