@@ -21,6 +21,7 @@ function costOf(code, prices, options, imports = []) {
     wasi_snapshot_preview1: { fd_write() {}, clock_time_get() {} },
   });
   exports[METER_EXPORT.fuel].value = FUEL;
+  exports[METER_EXPORT.stack].value = 100_000n;
   exports[METER_EXPORT.pagesMax].value = 100;
   exports._start();
   return Number(FUEL - exports[METER_EXPORT.fuel].value);
