@@ -126,9 +126,10 @@ async function writeToolchains(
   const prices = plan.contests.map(({ publication }) => earlierPricesOf(publication.record.manifest));
   const plainPython = prices.some((each) => each.plainPython);
   const plainJavaScript = prices.some((each) => each.plainJavaScript);
+  const plainBranches = prices.some((each) => each.plainBranches);
   for (const { language, pack } of plan.toolchains) {
     onToolchain?.(language);
-    const { manifest, paths } = await toolchainFiles(language, { pack, plainPython, plainJavaScript });
+    const { manifest, paths } = await toolchainFiles(language, { pack, plainPython, plainJavaScript, plainBranches });
     for (const [name, file] of paths) await writeFile(path.join(directory, name), await readFile(file));
     await writeFile(path.join(directory, `${language}.json`), JSON.stringify(manifest));
     profiles.push(manifest.profile);

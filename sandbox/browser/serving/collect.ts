@@ -23,7 +23,7 @@ export async function collect(
   language: Language,
   pack: Pack | undefined,
   cacheDirectory: string,
-  { plainPython, plainJavaScript }: EarlierPrices = {},
+  { plainPython, plainJavaScript, plainBranches }: EarlierPrices = {},
 ): Promise<Collected> {
   if (pack !== undefined) return collectPack(pack, cacheDirectory);
   const run = startRecording();
@@ -42,6 +42,7 @@ export async function collect(
   if (toolchain === undefined) throw new SandboxError("DIKAST_SANDBOX_PACK", `there is no pack for ${language}`);
   await toolchain.warm();
   if (plainPython) engines.python().loadPlain();
+  if (plainBranches) engines.python().loadEarlier();
   if (plainJavaScript) engines.javascript().loadPlain();
   return { run, compile: new Map() };
 }

@@ -20,6 +20,8 @@ export interface ToolchainOptions {
   readonly plainPython?: boolean | undefined;
   /** The same for `plainJavaScript`. */
   readonly plainJavaScript?: boolean | undefined;
+  /** The same for Python with `plainBranches`. */
+  readonly plainBranches?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -46,6 +48,7 @@ export async function toolchainFiles(language: Language, options: ToolchainOptio
   const prices = {
     plainPython: language === "python3" && options.plainPython === true,
     plainJavaScript: (language === "javascript" || language === "typescript") && options.plainJavaScript === true,
+    plainBranches: language === "python3" && options.plainBranches === true,
   };
   const request: PrepareRequest = { language, pack, cacheDirectory, directory, prices };
   const entry = new URL(`./prepare-process${import.meta.url.endsWith(".ts") ? ".ts" : ".js"}`, import.meta.url);

@@ -139,9 +139,10 @@ export class JobRunner {
     await this.#interpreted.get(language)?.warm();
     const program = firstProgramOf(language);
     if (program === undefined) return;
-    // An older contest runs its programs in a second interpreter, and only checks their syntax in the usual one.
+    // An older contest runs its programs in a second interpreter.
     const { engines } = this.#options.warming;
     if (language === "python3" && prices.plainPython) engines.python().warmPlain();
+    else if (language === "python3" && prices.plainBranches) engines.python().warmEarlier();
     if (language !== "python3" && prices.plainJavaScript) engines.javascript().warmPlain();
     await runFreely({ ...program, ...prices }, this.#engine, COST_PER_VIRTUAL_MS);
   }

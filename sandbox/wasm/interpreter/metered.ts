@@ -9,6 +9,7 @@ import {
 } from "../meter/index.ts";
 import { DISPATCH_PRICES, RUNTIME_PRICES } from "./javascript-prices.ts";
 import type { Gauge, MeterPort } from "./meter-port.ts";
+import { PYTHON_PRICES } from "./python-prices.ts";
 import { PAGE_BYTES } from "../wasi/index.ts";
 import { createSha256 } from "../host/index.ts";
 
@@ -23,7 +24,8 @@ export const PYTHON_HINTS = { unlikelyBranchCost: 0, markedFunction: 3792 } as c
 
 /** The cache model starts empty with each instance, and QuickJS's instances are reused. */
 const METERING = {
-  python: { caches: true, copies: false, costs: PYTHON_COST_TABLE, hints: PYTHON_HINTS },
+  python: { caches: true, copies: false, costs: PYTHON_PRICES, hints: PYTHON_HINTS },
+  earlierPython: { caches: true, copies: false, costs: PYTHON_COST_TABLE, hints: PYTHON_HINTS },
   plainPython: { caches: true, copies: false, costs: PYTHON_COST_TABLE },
   javascript: { caches: false, copies: false, costs: RUNTIME_PRICES, discount: DISPATCH_PRICES },
   plainJavaScript: { caches: false, copies: false, costs: INTERPRETER_COST_TABLE },

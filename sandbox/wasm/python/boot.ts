@@ -2,6 +2,7 @@
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import type { MeterPort } from "../interpreter/meter-port.ts";
 import { LANGUAGE_RATES } from "../interpreter/options.ts";
+import { PYTHON_PRICES } from "../interpreter/python-prices.ts";
 import { exposeState } from "../interpreter/reuse.ts";
 import { slim } from "../interpreter/sections.ts";
 import { decodeSnapshot, encodeSnapshot, type Snapshot, takeSnapshot } from "../interpreter/snapshot.ts";
@@ -62,7 +63,7 @@ export function pythonParts(): Readonly<Record<string, string>> {
   const { numerator, denominator } = LANGUAGE_RATES.python;
   return {
     python: `cpython 3.14 (pyodide 314) ${sha256OfParts(...ingredients(PLAIN_BUILD))}`,
-    "python-compiler": `${COMPILER_VERSION} ${sha256OfParts(...ingredients(COMPILING_BUILD), JSON.stringify([METER_OPTIONS, PRICES]))}`,
+    "python-compiler": `${COMPILER_VERSION} ${sha256OfParts(...ingredients(COMPILING_BUILD), JSON.stringify([METER_OPTIONS, PRICES, PYTHON_PRICES]))}`,
     "python-rate": `${numerator}/${denominator}`,
   };
 }
@@ -75,7 +76,13 @@ function ingredients({ version, prelude, ownModules }: PythonBuild): readonly st
   return [version, ...files, modules, prelude, ENVIRONMENT.join("\0")];
 }
 
-export function preparePython(cache: DiskCache, meter: MeterPort, build: PythonBuild): PreparedPython {
+/** @param sharedSnapshot that of another build, whose memory is the same after its start. */
+export function preparePython(
+  cache: DiskCache,
+  meter: MeterPort,
+  build: PythonBuild,
+  sharedSnapshot?: Snapshot,
+): PreparedPython {
   const key = sha256OfParts(meter.version, ...ingredients(build));
   const own = Array.from(
     build.ownModules(),
@@ -90,15 +97,14 @@ export function preparePython(cache: DiskCache, meter: MeterPort, build: PythonB
     bootModule = metered();
     return exposeState(slim(bootModule, { keepExport: () => true, dropData: true }));
   });
-  const snapshot = cache.readOrMake(`${build.name}-snapshot-${key}`, () =>
+  const makeSnapshot = (): Uint8Array =>
     encodeSnapshot(
       boot(new WebAssembly.Module((bootModule ?? metered()) as Uint8Array<ArrayBuffer>), library, meter, build),
-    ),
-  );
+    );
   return {
     module: runModule,
     key,
-    snapshot: decodeSnapshot(snapshot),
+    snapshot: sharedSnapshot ?? decodeSnapshot(cache.readOrMake(`${build.name}-snapshot-${key}`, makeSnapshot)),
     library,
     build,
   };

@@ -1,6 +1,6 @@
 /**
- * The two builds of CPython's module. New contests have the one with the compiler. Contests of older protocol versions
- * keep the plain one, whose costs are those of release 0.3.0, so that their verdicts stay.
+ * The builds of CPython's module. A contest keeps the one that it began with, so that its verdicts stay: the plain one
+ * up to release 0.3.0, and the earlier of the two with the compiler up to 0.10.0.
  */
 import { POOL_TABLE_BYTES } from "./allocator.ts";
 import { Heap } from "./compiler/heap.ts";
@@ -15,12 +15,13 @@ import { readOwnModules } from "./own-modules.ts";
 import { PRELUDE, preludeOf } from "./prelude.ts";
 import { type PackedFile, readLibrary } from "./standard-library.ts";
 import { installTrampoline } from "./trampoline.ts";
+import { VECTORIZED } from "./vectorized.ts";
 import { widenLong, widenSizes } from "./wide-long.ts";
 import { enlargeSets, RECENT_HASHES_BYTES } from "./word-size/index.ts";
 
 export interface PythonBuild {
   /** The name of its way of metering, and of its entries in the disk cache. */
-  readonly name: "python" | "plainPython";
+  readonly name: "python" | "earlierPython" | "plainPython";
   /** Raise the number in it whenever a change affects the module or the snapshot. */
   readonly version: string;
   /** The exports that it needs besides those of every build. */
@@ -42,12 +43,12 @@ export interface PythonBuild {
 
 export const COMPILING_BUILD: PythonBuild = {
   name: "python",
-  version: `9 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
+  version: `10 ${KNOWN_SCRIPT} ${CPYTHON_FUNCTIONS.join()}`,
   exports: [...CPYTHON_FUNCTIONS, "PyFloat_FromDouble"],
   prelude: preludeOf(true),
   library: () => readLibrary(true),
   ownModules: () => readOwnModules(true),
-  patch: patchInterpreter,
+  patch: (wasm) => patchInterpreter(wasm, VECTORIZED),
   connect: (instance) => new Machine(instance),
   prepare: (interpreter, wasm) => {
     const { guest } = interpreter;
@@ -71,6 +72,16 @@ export const COMPILING_BUILD: PythonBuild = {
     interpreter.guest.setU32(STATE.fallbacks, known.fallbacks);
     return known;
   },
+};
+
+/**
+ * It starts from the snapshot of `COMPILING_BUILD`, because prices and `VECTORIZED` leave no trace in memory. A change
+ * to that snapshot would alter this build's costs too.
+ */
+export const EARLIER_BUILD: PythonBuild = {
+  ...COMPILING_BUILD,
+  name: "earlierPython",
+  patch: (wasm) => patchInterpreter(wasm),
 };
 
 const tableOf = ({ exports }: WebAssembly.Instance): WebAssembly.Table =>

@@ -2,8 +2,9 @@
  * Runs Python programs in CPython, which is compiled to WebAssembly and counts its work as *fuel*. Every program starts
  * from a *snapshot* of the interpreter's memory after startup, in a new instance or in a used one that was reset.
  *
- * There are two builds. The usual one has a `machine` that compiles hot Python code to WebAssembly, and the *plain* one
- * only interprets. The *host* is our code outside the instance, and the *guest* is the instance's memory.
+ * The usual build has a `machine` that compiles hot Python code to WebAssembly. The *earlier* one differs in its
+ * prices, and the *plain* one only interprets. The *host* is our code outside the instance, and the *guest* is the
+ * instance's memory.
  *
  * Compiled code takes shortcuts, such as not keeping every object. If a program is about to notice one, its attempt is
  * abandoned, and it starts again in the *exact* mode, which takes none.
@@ -20,10 +21,10 @@ import { RunAccount } from "../interpreter/run-account.ts";
 import { LearningModule } from "../interpreter/native-code.ts";
 import { CODE_KEPT, WARMING_RUNS, withQuickCodeOnly, withQuickStart } from "../interpreter/tiering.ts";
 import { FreshState } from "../interpreter/reuse.ts";
-import { restoreSnapshot } from "../interpreter/snapshot.ts";
+import { restoreSnapshot, type Snapshot } from "../interpreter/snapshot.ts";
 import { ENVIRONMENT, type PreparedPython, preparePython } from "./boot.ts";
 import { PAGE_BYTES } from "../wasi/index.ts";
-import { COMPILING_BUILD, PLAIN_BUILD, type PythonBuild } from "./builds.ts";
+import { COMPILING_BUILD, EARLIER_BUILD, PLAIN_BUILD, type PythonBuild } from "./builds.ts";
 import { STATE } from "./compiler/layout.ts";
 import { type Compiling, Session, START_AGAIN } from "./compiler/session.ts";
 import { FileSystem } from "./file-system.ts";
@@ -53,6 +54,9 @@ export interface PythonEngine {
   loadPlain(): void;
   /** As `warm`, for that interpreter. */
   warmPlain(): void;
+  /** The same two for `plainBranches`. */
+  loadEarlier(): void;
+  warmEarlier(): void;
   /** Compiles every source without running it. The outcome has the compiler's messages. */
   checkSyntax(program: PythonProgram, limits: RunLimits): { readonly outcome: RunOutcome; readonly valid: boolean };
 }
@@ -106,21 +110,31 @@ export function createPythonEngine(options: PythonOptions): PythonEngine {
   const current = engineOf(COMPILING_BUILD, options);
   let plain: Engine | undefined;
   const loadPlain = (): Engine => (plain ??= engineOf(PLAIN_BUILD, options));
+  let earlier: Engine | undefined;
+  const loadEarlier = (): Engine => (earlier ??= engineOf(EARLIER_BUILD, options, current.snapshot));
+
+  const checkerFor = (limits: RunLimits): Engine => (limits.plainBranches ? loadEarlier() : current);
+  const runnerFor = (limits: RunLimits): Engine => (limits.plainPython ? loadPlain() : checkerFor(limits));
   return {
-    ...current,
-    run: (program, input, limits, io) => (limits.plainPython ? loadPlain() : current).run(program, input, limits, io),
+    run: (program, input, limits, io) => runnerFor(limits).run(program, input, limits, io),
+    checkSyntax: (program, limits) => checkerFor(limits).checkSyntax(program, limits),
+    warm: current.warm,
     loadPlain,
     warmPlain: () => loadPlain().warm(),
+    loadEarlier,
+    warmEarlier: () => loadEarlier().warm(),
   };
 }
 
-type Engine = Omit<PythonEngine, "loadPlain" | "warmPlain">;
+interface Engine extends Pick<PythonEngine, "run" | "warm" | "checkSyntax"> {
+  readonly snapshot: Snapshot;
+}
 
-function engineOf(build: PythonBuild, options: PythonOptions): Engine {
+function engineOf(build: PythonBuild, options: PythonOptions, sharedSnapshot?: Snapshot): Engine {
   const settings = settingsOf(options, "python", build.name);
   const cache = new DiskCache(settings.cacheDirectory);
   // Booting happens once, so it is not worth V8's optimizing compiler.
-  const prepared = withQuickCodeOnly(() => preparePython(cache, settings.meter, build));
+  const prepared = withQuickCodeOnly(() => preparePython(cache, settings.meter, build, sharedSnapshot));
 
   // V8's machine code for the interpreter is kept on disk, so that later processes need not compile it again.
   const learning = { cache, kind: `${build.name}-code`, wireHash: prepared.key, ...CODE_KEPT };
@@ -151,6 +165,7 @@ function engineOf(build: PythonBuild, options: PythonOptions): Engine {
   };
 
   return {
+    snapshot: prepared.snapshot,
     run: (program, input, limits, io) => execute("run", program, input, limits, io),
     warm: () => code.warm(WARMING_RUNS, () => void execute("run", warmProgram(WARM_SOURCE), NO_INPUT, WARM_LIMITS)),
     checkSyntax: (program, limits) => {

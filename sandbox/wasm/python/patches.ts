@@ -50,7 +50,8 @@ const [operand, stackAtError, word] = [local(6), local(9), local(11)];
 /** The nesting depths of its dispatch loop, and of the block that is left to raise an exception. */
 const DEPTH = { dispatch: 7, error: 3 } as const;
 
-export function patchInterpreter(wasm: Uint8Array): Uint8Array {
+/** @param morePrefixes those that only some builds have. */
+export function patchInterpreter(wasm: Uint8Array, morePrefixes: Prefixes = {}): Uint8Array {
   if (sha256(wasm) !== BUILD) throw new RangeError("the patches are for another build of CPython");
   const shape = readModuleShape(wasm);
   const assembler = new Assembler(wasm);
@@ -58,7 +59,7 @@ export function patchInterpreter(wasm: Uint8Array): Uint8Array {
   const code = assembler.bodies().map(({ bytes }, position) => {
     const index = shape.importedFunctionCount + position;
     const body = redirectCalls(bytes, index, shape);
-    const [prefix, { params }] = [PREFIXES[index], shape.types[shape.functionTypes[index]!]!];
+    const [prefix, { params }] = [PREFIXES[index] ?? morePrefixes[index], shape.types[shape.functionTypes[index]!]!];
     if (index === FUNCTION.evaluate) return patchEvaluation(body, shape);
     if (prefix !== undefined) return withPrefix(body, params.length, prefix);
     return index === FUNCTION.trampoline ? trampoline() : body;

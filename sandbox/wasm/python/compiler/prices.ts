@@ -4,7 +4,7 @@ import { COST_PER_VIRTUAL_MS, COST_TABLE, type CostTable, type MeterOptions } fr
 import { IMPORT_MODULE } from "./linkage.ts";
 
 /** Raise this whenever the same program would be compiled or charged differently. */
-export const COMPILER_VERSION = 4;
+export const COMPILER_VERSION = 5;
 
 const FUEL_PER_UNIT = LANGUAGE_RATES.python.denominator / LANGUAGE_RATES.python.numerator;
 export const FUEL_PER_MS = COST_PER_VIRTUAL_MS * FUEL_PER_UNIT;

@@ -204,6 +204,7 @@ test("shared tests: no test is spare in the quick lane, after a pause, after a l
 for (const [language, prices, expected] of [
   ["python3", undefined, "python warms, python checks main.py"],
   ["python3", { plainPython: true, plainJavaScript: true }, "python warms, plain python warms, python checks main.py"],
+  ["python3", { plainBranches: true }, "python warms, earlier python warms, python checks main.py"],
   ["javascript", undefined, "javascript warms, javascript checks main.js"],
   [
     "javascript",
@@ -211,12 +212,13 @@ for (const [language, prices, expected] of [
     "javascript warms, plain javascript warms, javascript checks main.js",
   ],
 ] as const) {
-  test(`jobs: warming ${language} at ${prices ? "the older" : "today's"} prices checks a first program here, and runs it`, async () => {
+  test(`jobs: warming ${language} with ${Object.keys(prices ?? {})[0] ?? "today's prices"} checks a first program here, and runs it`, async () => {
     const events = [];
     const outcome = { status: { type: "exited", code: 0 }, stdout: Buffer.alloc(0), stderr: Buffer.alloc(0) };
     const engineOf = (name) => () => ({
       warm: () => events.push(`${name} warms`),
       warmPlain: () => events.push(`plain ${name} warms`),
+      warmEarlier: () => events.push(`earlier ${name} warms`),
       checkSyntax: ({ sources }) => events.push(`${name} checks ${sources[0].name}`) && { outcome },
     });
     const engines = { python: engineOf("python"), javascript: engineOf("javascript") };

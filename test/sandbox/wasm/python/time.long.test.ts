@@ -12,6 +12,8 @@ const CORPUS = join(import.meta.dirname, "../../../../bench/corpus/python");
 const REFERENCE = JSON.parse(readFileSync(join(CORPUS, "reference.json"), "utf8")) as {
   readonly times: Readonly<Record<string, number>>;
 };
+/** That machine is twice as fast as the one that virtual time stands for. */
+const SCALE = 2;
 
 const python = new InterpreterWorker();
 after(() => python.close());
@@ -24,7 +26,7 @@ test("python: the corpus: at least forty programs, each with a time of the refer
 });
 
 for (const name of thinned(programs, 15)) {
-  test(`python: virtual time of ${name}, interpreted: from a third to twice the reference machine's`, async () => {
+  test(`python: virtual time of ${name}, interpreted: from a third to 1.25 times CPython's`, async () => {
     const source = readFileSync(join(CORPUS, name), "utf8");
     const ran = await python.run({
       source,
@@ -33,8 +35,7 @@ for (const name of thinned(programs, 15)) {
       compiling: "never",
     });
     assert.deepEqual(ran.status, { type: "exited", code: 0 }, ran.stderr);
-    const ratio = ran.cost / COST_PER_VIRTUAL_MS / (REFERENCE.times[name] ?? Number.NaN);
-    // Programs with many objects can take less than half, because the collector does less work than CPython's.
-    assert.ok(ratio > 1 / 3 && ratio < 2, `${ratio.toFixed(2)} times as long`);
+    const ratio = ran.cost / COST_PER_VIRTUAL_MS / (SCALE * (REFERENCE.times[name] ?? Number.NaN));
+    assert.ok(ratio > 1 / 3 && ratio <= 1.25, `${ratio.toFixed(2)} times as long`);
   });
 }
