@@ -14,7 +14,7 @@ const MEMBER = "dlmalloc.c.obj/";
 /** An archive's member starts with a header of text, which has the size at a fixed place. */
 const HEADER = { bytes: 60, sizeStart: 48, sizeEnd: 58 } as const;
 const BEHIND_HEAP = ["free", "calloc", "realloc", "sbrk"];
-const BEHIND_SMALL_BLOCKS = ["malloc", "free", "calloc", "realloc", "aligned_alloc", "posix_memalign"];
+const OUTER_FUNCTIONS = ["malloc", "free", "calloc", "realloc", "aligned_alloc", "posix_memalign", "memcmp"];
 
 /**
  * The C library's allocator, as `runtime/heap.cc` calls it.
@@ -30,9 +30,9 @@ export function renamedAllocator(usr: DirectoryNode): Uint8Array {
   return renamed(archive.subarray(start, end), BEHIND_HEAP, "$");
 }
 
-/** The object of a lower layer, as `runtime/small-blocks.cc` calls it. */
-export function behindSmallBlocks(object: Uint8Array): Uint8Array {
-  return renamed(object, BEHIND_SMALL_BLOCKS, "%");
+/** The object of a lower layer, as `runtime/small-blocks.cc` and `runtime/short-bytes.cc` call it. */
+export function asInnerLayer(object: Uint8Array): Uint8Array {
+  return renamed(object, OUTER_FUNCTIONS, "%");
 }
 
 /** As in `x87.ts`, only a name's last character changes, so that the object's offsets stay valid. */

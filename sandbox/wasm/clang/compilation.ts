@@ -102,18 +102,12 @@ function compileAndLink(session: Session, language: "c" | "cpp", sources: readon
     if (content !== undefined) redirectToX87(content);
   }
   const objects = [...own, KIT.buffer];
-  const main = commonRuntime(session);
+  const main = session.isPlain ? KIT.main : [...KIT.main, ...KIT.heap];
   if (language === "c") return linked(session, { objects, runtime: main, cpp: false }, warnings);
   const input: LinkInput = needs.catches
     ? { objects: [...objects, ...KIT.throwing], start: KIT.start, runtime: [...KIT.library, ...main], cpp: true }
     : { objects, runtime: [...KIT.terminating, ...KIT.library, ...main], cpp: true };
   return linked(session, input, warnings);
-}
-
-/** The objects for both C and C++. An older contest keeps those that it began with, since they decide the cost. */
-function commonRuntime({ isPlain, hasPlainBranches }: Session): readonly string[] {
-  if (isPlain) return KIT.main;
-  return hasPlainBranches ? [...KIT.main, ...KIT.heap] : [...KIT.faster, ...KIT.main];
 }
 
 function linked(session: Session, input: LinkInput, logs: Uint8Array[]): CompileOutcome {
@@ -124,7 +118,9 @@ function linked(session: Session, input: LinkInput, logs: Uint8Array[]): Compile
       log: readableLog(Buffer.concat(logs)),
     };
   const output = `${BUILD}/program.wasm`;
-  const outcome = session.run(link(input, `/${output}`));
+  // An older contest keeps the runtime that it began with, since that decides the cost.
+  const faster = session.isPlain || session.hasPlainBranches ? [] : KIT.faster;
+  const outcome = session.run(link({ ...input, faster }, `/${output}`));
   logs.push(outcome.log);
   const log = readableLog(Buffer.concat(logs));
   if (!outcome.ok) return { type: "rejected", log };

@@ -278,16 +278,29 @@ const REPLACED = [
   ...words("i j l m x y").map((type) => `_ZNSt3__29to_stringE${type}`),
 ];
 
+/** The same for `LinkInput.faster`, whose functions leave all unusual cases to the library's. */
+const SHORTENED = [
+  ...words("vfprintf __divdc3 __divtc3"),
+  ...words("_ZNKSt3__28ios_base6getlocEv _ZNSt3__28ios_base5clearEj"),
+  ...words("_ZNSt3__26localeD1Ev _ZNKSt3__26locale9use_facetERNS0_2idE"),
+  ...words("4stoi 5stoll").map(
+    (name) => `_ZNSt3__2${name}ERKNS_12basic_stringIcNS_11char_traitsIcEENS_9allocatorIcEEEEPmi`,
+  ),
+];
+
 export interface LinkInput {
   readonly objects: readonly string[];
   /** Linked only where something needs them. */
   readonly runtime: readonly string[];
+  /** Likewise, but searched first. */
+  readonly faster?: readonly string[];
   /** Our own start, or the C library's. */
   readonly start?: string;
   readonly cpp: boolean;
 }
 
 export function link(input: LinkInput, output: string): string[] {
+  const { faster = [] } = input;
   return [
     ...words("wasm-ld -m wasm32 --strip-all --threads=1"),
     "-z",
@@ -297,10 +310,12 @@ export function link(input: LinkInput, output: string): string[] {
     input.start ?? `${LIBRARIES}/crt1-command.o`,
     ...input.objects,
     "--start-lib",
+    ...faster,
     ...input.runtime,
     "--end-lib",
     ...(input.cpp ? [...REPLACED.map((symbol) => `--wrap=${symbol}`), "-lc++", "-lc++abi"] : []),
     "--wrap=__floatscan",
+    ...(faster.length > 0 ? SHORTENED.map((symbol) => `--wrap=${symbol}`) : []),
     ...EMULATION_LIBRARIES,
     "-lsetjmp",
     "-lc-printscan-long-double",

@@ -39,10 +39,11 @@ export const KIT = {
   header: "/kit/stdc++.pch",
   throwing: ["/kit/exceptions.o", "/kit/bad-alloc-throws.o"],
   start: "/kit/start.o",
-  /** The allocator of a contest that began with 0.10.0. */
   heap: ["/kit/heap.o", "/kit/allocator.o"],
-  /** Linked unless the contest has `plainBranches`. */
-  faster: "small-blocks inner-heap inner-allocator new".split(" ").map((name) => `/kit/${name}.o`),
+  /** They come first and replace parts of the others, unless the contest has `plainBranches`. */
+  faster: "small-blocks inner-heap inner-allocator new short-bytes inner-bytes locales words printing complex"
+    .split(" ")
+    .map((name) => `/kit/${name}.o`),
   terminating: ["/kit/throw-terminates.o"],
   library: ["/kit/library-throws.o", "/kit/streams.o", "/kit/wide-streams.o", "/kit/library.o", "/kit/text.o"],
   /** Replaces parts of the C library, in C and in C++. */

@@ -2,7 +2,7 @@
 import { SandboxError } from "../../sandbox.ts";
 import type { DiskCache } from "../interpreter/disk-cache.ts";
 import type { DirectoryNode } from "../wasi/index.ts";
-import { ALLOCATOR_FILE, behindSmallBlocks, renamedAllocator } from "./allocator.ts";
+import { ALLOCATOR_FILE, asInnerLayer, renamedAllocator } from "./allocator.ts";
 import { fileAt, runTree, sharedTree } from "./trees.ts";
 import { compileCpp, CPP_STANDARD, type CppMode, EVALUATION_STEPS_MANY, precompileHeader } from "./flags.ts";
 import { SNAPSHOT_SOURCE, MAIN } from "./snapshot-source.ts";
@@ -49,6 +49,11 @@ const RUNTIME: readonly RuntimePart[] = [
   { name: "heap" },
   { name: "small-blocks" },
   { name: "new" },
+  { name: "short-bytes", vectors: true },
+  { name: "locales" },
+  { name: "words", precompiled: true },
+  { name: "printing", precompiled: true },
+  { name: "complex", precompiled: true },
 ];
 
 /** What decides the runtime's objects, apart from sources, headers and flags. */
@@ -123,8 +128,8 @@ export function lazySysroot({ runtime, usr, llvm, cache, profile, prebuilt }: Sy
     kit.addFile(name, bytesOf(name, [JSON.stringify([part, X87_FUNCTIONS]), source, ...included]));
   }
   kit.addFile(ALLOCATOR_FILE, renamedAllocator(usr));
-  for (const name of ["heap.o", ALLOCATOR_FILE])
-    kit.addFile(`inner-${name}`, behindSmallBlocks(fileAt(kit.root, name) ?? new Uint8Array(0)));
+  for (const name of ["heap.o", ALLOCATOR_FILE, "bytes.o"])
+    kit.addFile(`inner-${name}`, asInnerLayer(fileAt(kit.root, name) ?? new Uint8Array(0)));
   return { kit: kit.root, buildHeader, wasHeaderMissed: () => state === "missed" };
 }
 

@@ -156,7 +156,9 @@ function partsOf(installation: Installation): Readonly<Record<string, string>> {
   return {
     ...outputParts(installation),
     "clang.runtime": sha256([installation.runtimeHash, RUNTIME_PARTS, KIT]),
-    "clang.linking": sha256(link({ objects: ["unit.o"], runtime: ["runtime.o"], cpp: true }, "program.wasm")),
+    "clang.linking": sha256(
+      link({ objects: ["unit.o"], runtime: ["runtime.o"], faster: KIT.faster, cpp: true }, "program.wasm"),
+    ),
     "clang.crashes": `${CRASH_VERSION} ${NULL_BYTES} ${OVERDRAFT_MAX}`,
     "clang.memory": String(MEMORY_VERSION),
     "clang.plan": String(PLAN_VERSION),

@@ -8,9 +8,9 @@ import { sharedSandbox } from "../../../support/sandbox.ts";
 /** Programs as contestants write them, with what `g++` and `gcc` make them print (where those can compile them). */
 const FOLDER = join(import.meta.dirname, "contest");
 const LIMITS = { timeLimitMs: 60_000, memoryLimitMiB: 512, outputLimitMiB: 16 };
-/** Each of these once found a bug, so the small form keeps it. */
-const REGRESSIONS = `argument-order.cc engine-width.cc files.cc own-macro-names.cc read-pointer.cc sizes-in-c.c
-  two-queues.cc undeclared-size.c unsigned-abs.cc variable-arrays.cc`.split(/\s+/);
+/** The small form keeps these. Each once found a bug, or is the only test of a part of the runtime. */
+const REGRESSIONS = `argument-order.cc engine-width.cc files.cc own-macro-names.cc read-pointer.cc shortcuts.cc
+  sizes-in-c.c two-queues.cc undeclared-size.c unsigned-abs.cc variable-arrays.cc`.split(/\s+/);
 
 const streams = (end: string) =>
   `#include <iostream>\nint main() { std::cout << "wrong" << ${end}; __builtin_trap(); }\n`;
