@@ -165,7 +165,7 @@ export const C_COST_TABLE: CostTable = {
   steadyPercent: 52,
   bulkUnits: 36,
   scattered: { beyondNear: 750, beyondFar: 4_800 },
-  chained: { beyondNear: 6_500, beyondFar: 11_000 },
+  chained: { beyondNear: 5_500, beyondFar: 10_000 },
   misprediction: 1_000,
   cycle: 58,
   addressing: 4,

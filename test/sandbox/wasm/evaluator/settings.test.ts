@@ -52,6 +52,7 @@ test("judge profile: it names the versions of the meter and the system in order,
   assert.deepEqual([sandbox, Object.keys(packParts)], ["wasm", ["java", "kotlin", "go"]]);
   assert.deepEqual(Object.keys(parts), [
     "a",
+    "clang.costs",
     "judging.version",
     "meter.costs",
     "meter.stackBytes",

@@ -33,7 +33,9 @@ for (const [kind, call] of [
     );
     assert.deepEqual(many.status, { type: "exited", code: 0 });
     assert.ok(two.cost > one.cost);
-    assert.equal(many.cost - one.cost, 200_000 * (two.cost - one.cost));
+    // The first few calls that the model of branches sees are mispredicted.
+    const excess = (many.cost - one.cost) / (200_000 * (two.cost - one.cost));
+    assert.ok(excess >= 1 && excess < 1.02, String(excess));
   });
 }
 

@@ -324,13 +324,13 @@ testModule(
   "all instructions with the table for C and C++",
   () => moduleWith(ALL.map(aroundInstruction)),
   ["predicted"],
-  { predicted: "e4c879993c" },
+  { predicted: "ecf4d47dba" },
 );
 testModule(
   "branches and loops with the table for C and C++",
   () => generate(Object.values(STYLES)[0][0]),
   ["predicted"],
-  { predicted: "f579554923" },
+  { predicted: "d1250b66dd" },
 );
 
 const recursive = (index, padding, declared = [0], calls = 1) => ({
