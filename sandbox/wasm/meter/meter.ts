@@ -96,8 +96,8 @@ export interface MeterOptions {
   readonly discount?: Discount;
   readonly costs?: CostTable;
   /**
-   * Charges for cache misses with a cache model (default), and for mispredictions if the table has a price for them. The
-   * models start empty with each instance, so turn them off if instances are reused.
+   * Charges for cache misses with a cache model (default), and for mispredictions if the table has a price for them.
+   * The models start empty with each instance, so turn them off if instances are reused.
    */
   readonly caches?: boolean;
   /** Inlines small recursive functions into themselves (default). */
