@@ -59,8 +59,6 @@ export function withoutSecondMemory(
   const importedTables = imports.filter(({ value }) => value === EXTERNAL.table).length;
   const table = importedTables + assembler.add("table", [FUNCREF, limits(2)]);
   const types = { load: assembler.add("type", TYPE_OF.load), store: assembler.add("type", TYPE_OF.store) };
-  const isProbe = (body: Uint8Array): boolean =>
-    PROBE_STARTS.some((start) => start.every((byte, at) => body[at] === byte));
   assembler.set({
     import: imports.filter((each) => each !== second).map(({ bytes }) => bytes),
     memory: defined.filter((each) => each !== second).map(({ bytes }) => bytes),
@@ -70,6 +68,10 @@ export function withoutSecondMemory(
   assembler.add("export", exportEntry(ACCESS_TABLE, "table", table));
   const importedFrom = imported.length > 1 ? new Reader(second.bytes).name() : undefined;
   return { module: assembler.finish(), memory: { importedFrom, exportedAs: moved.map(({ value }) => value.name) } };
+}
+
+function isProbe(body: Uint8Array): boolean {
+  return PROBE_STARTS.some((start) => start.every((byte, at) => body[at] === byte));
 }
 
 /** No other instruction of a probe has the bytes of an access to the second memory. */

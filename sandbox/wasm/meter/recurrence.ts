@@ -89,9 +89,13 @@ function certainSteps(shape: ModuleShape, start: number, end: number): Step[] | 
 }
 
 const HAS_INDEX: ReadonlySet<number> = new Set([
-  ...[OP.localGet, OP.localSet, OP.localTee],
-  ...[OP.br, OP.brIf],
-  ...[OP.prefixNumeric, OP.prefixVector],
+  OP.localGet,
+  OP.localSet,
+  OP.localTee,
+  OP.br,
+  OP.brIf,
+  OP.prefixNumeric,
+  OP.prefixVector,
 ]);
 
 function stepOf(opcode: number, operand: number): Step {

@@ -64,9 +64,10 @@ test("meter: addressing: replaces the price of an addition and of a shift by a c
   assert.deepEqual(costs, [1, 1, 100, 100]);
 });
 
+const fill = (at, bytes) => [i32.of(at), i32.of(0), i32.of(bytes), 0xfc, 11, 0];
+
 test("meter: fresh pages: memory is charged at its first large fill, and not when it is reserved", () => {
   const MIB = 2 ** 20;
-  const fill = (at, bytes) => [i32.of(at), i32.of(0), i32.of(bytes), 0xfc, 11, 0];
   const grow = [i32.of(16), 0x40, 0, 0x1a];
   const costs = [
     fill(3 * MIB, MIB),
