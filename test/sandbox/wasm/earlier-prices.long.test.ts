@@ -69,5 +69,5 @@ for (const [language, name, source, cost, memoryBytes] of [
     const earlier = await run(language, name, source, { plainBranches: true });
     assert.deepEqual([earlier.cost, earlier.memoryBytes], [cost, memoryBytes]);
     assert.deepEqual(today.stdout, earlier.stdout);
-    if (language !== "python3") assert.notEqual(today.cost, cost);
+    assert.notEqual(today.cost, cost);
   });
