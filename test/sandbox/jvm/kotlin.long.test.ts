@@ -10,7 +10,7 @@ testPackLanguage("kotlin");
 
 describe("kotlin", () => {
   const run = useLanguage("kotlin", "main.kt");
-  testPrograms(run, ["features.kt", "constants.kt"]);
+  testPrograms(run, ["features.kt", "constants.kt", "handles.kt"]);
 
   for (const [situation, files] of [
     ["a file with any name", { "a-1.b.kt": main("print(1)") }],

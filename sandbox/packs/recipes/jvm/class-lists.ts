@@ -1,5 +1,8 @@
 /** Which parts of the JDK are translated. See `sandbox/wasm/jvm/classes/patterns.ts` for the notation. */
 
+/** The translator links a submission's accesses through a VarHandle to the first two. */
+const VAR_HANDLE_CLASSES = ["ArrayViews", "CheckedAccess", "VarHandle", "WrongMethodTypeException"];
+
 /** Calling these throws an error that names the method. They would pull in most of the JDK, and cannot work here. */
 export const CUT: readonly string[] = [
   "java/io/Console",
@@ -26,7 +29,7 @@ export const CUT: readonly string[] = [
   "java/lang/constant/*",
   "java/lang/foreign/*",
   "java/lang/invoke/*",
-  "!java/lang/invoke/VarHandle",
+  ...VAR_HANDLE_CLASSES.map((name) => `!java/lang/invoke/${name}`),
   "java/lang/module/*",
   "java/lang/reflect/Proxy*",
   "java/lang/ref/Cleaner",
@@ -144,6 +147,11 @@ export const EXPORTED: readonly string[] = [
   "!java/lang/constant/*",
   "!java/lang/foreign/*",
   "!java/lang/invoke/*",
+  ...VAR_HANDLE_CLASSES.map((name) => `java/lang/invoke/${name}`),
+  ...["access", "ofField"].map((name) => `!java/lang/invoke/VarHandle#${name}`),
+  ...["arrayElement", "byteArrayView", "byteBufferView"].map(
+    (name) => `java/lang/invoke/MethodHandles#${name}VarHandle`,
+  ),
   "!java/lang/module/*",
   "!java/lang/reflect/Members",
   "!java/lang/runtime/*",

@@ -89,10 +89,12 @@ function call(frame: Frame, { bytes, pool }: Code, at: number): Value | undefine
   const { loader, bootstraps } = frame.unit;
   const op = bytes[at]!;
   const index = bytes.readUInt16BE(at + 1);
-  if (op === JVM.invokedynamic) {
-    const target = bootstraps.target(frame.method.owner, pool, index);
+  const target =
+    op === JVM.invokedynamic
+      ? bootstraps.target(frame.method.owner, pool, index)
+      : bootstraps.accessTarget(constantAt(pool, index, "member"));
+  if (target !== undefined)
     return invoke(frame, target, frame.popAll(signatureOf(target.descriptor).parameters.length));
-  }
   const reference = constantAt(pool, index, "member");
   const named = loader.load(reference.owner);
   const method = loader.method(reference);

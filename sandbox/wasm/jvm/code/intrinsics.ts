@@ -1,13 +1,14 @@
 /** Methods whose calls become instructions: the raw memory of `dikast.vm.VM`, and arithmetic that WebAssembly has. */
 import { type Kind, KIND, kindOf, PRIMITIVES, signatureOf } from "../classes/descriptors.ts";
-import { HEAP } from "../link/loader.ts";
+import { ARRAY_ELEMENTS } from "../layout.ts";
+import { HEAP, VM } from "../link/loader.ts";
 import { findField, JavaClass, type Method } from "../link/model.ts";
-import { VM } from "../link/roots.ts";
 import { isLess, negated, widened } from "./arithmetic.ts";
 import type { Frame } from "./frame.ts";
 import {
   constant,
   fixedWord,
+  intOperation,
   load,
   LOADS,
   long,
@@ -128,6 +129,20 @@ const put: Intrinsic = (frame, [address, value], method) => {
   return undefined;
 };
 
+/** Unlike raw memory, a view of a byte array is known to change nothing else, and may wait for memory. */
+const getViewed: Intrinsic = (_, [bytes, index], method) => {
+  const { result } = signatureOf(method.descriptor);
+  const value = load(kindOf(result), LOADS[result]!, intOperation(WASM.add, bytes!, index!), ARRAY_ELEMENTS, "B");
+  if (!index!.steady) value.probe = PROBE.element;
+  return value;
+};
+
+const putViewed: Intrinsic = (frame, [bytes, index, value], method) => {
+  const op = STORES[signatureOf(method.descriptor).parameters[2]!]!;
+  frame.store(op, intOperation(WASM.add, bytes!, index!), ARRAY_ELEMENTS, value!, "B");
+  return undefined;
+};
+
 function bulk(op: number): Intrinsic {
   return (frame, args) => {
     frame.settleLoads();
@@ -152,6 +167,8 @@ export function trap({ graph }: Frame): undefined {
 
 for (const type of ["Byte", "Short", "Char", "Int", "Long", "Float", "Double", "Object"])
   define([VM], { [`get${type}`]: get, [`put${type}`]: put });
+for (const type of ["Short", "Int", "Long"])
+  define([VM], { [`${type.toLowerCase()}At`]: getViewed, [`put${type}At`]: putViewed });
 define([VM], {
   address: (frame, [object]) => {
     frame.usesAddresses = true;

@@ -5,7 +5,13 @@
 import { Assembler } from "../classes/assembler.ts";
 import { JVM } from "../classes/bytecode.ts";
 import { ACCESS, type Code, type MemberInfo } from "../classes/class-file.ts";
-import { type Constant, constantAt, type DynamicReference, type Pool } from "../classes/constant-pool.ts";
+import {
+  type Constant,
+  constantAt,
+  type DynamicReference,
+  type MemberReference,
+  type Pool,
+} from "../classes/constant-pool.ts";
 import {
   classNameOf,
   descriptorOf,
@@ -19,6 +25,7 @@ import {
 import { malformed, Unavailable } from "../errors.ts";
 import { builtInClass, type Loader, SUPPORT } from "./loader.ts";
 import { type JavaClass, Method } from "./model.ts";
+import { VarHandleSites } from "./var-handles.ts";
 
 const BUILDER = "java/lang/StringBuilder";
 const ANY = `L${OBJECT};`;
@@ -37,9 +44,16 @@ export class Bootstraps {
   readonly #loader: Loader;
   readonly #methods = new Map<DynamicReference, Method>();
   readonly #lambdaCounts = new Map<JavaClass, number>();
+  readonly #varHandles: VarHandleSites;
 
   constructor(loader: Loader) {
     this.#loader = loader;
+    this.#varHandles = new VarHandleSites(loader);
+  }
+
+  /** The static method that does the work of a call, if that is an access through a `VarHandle`. */
+  accessTarget(reference: MemberReference): Method | undefined {
+    return this.#varHandles.target(reference);
   }
 
   /** The static method that does the work of a call site in `owner`. @throws Unavailable */

@@ -11,6 +11,7 @@ import { Field, findField, findMethod, JavaClass, Method } from "./model.ts";
 
 export const SUPPORT = "dikast/vm/Support";
 export const HEAP = "dikast/vm/Heap";
+export const VM = "dikast/vm/VM";
 export const CLASS = "java/lang/Class";
 
 export interface LoaderOptions {

@@ -124,6 +124,8 @@ export class Reachability {
       case JVM.invokespecial:
       case JVM.invokestatic: {
         const reference = constantAt(pool, index, "member");
+        const access = bootstraps.accessTarget(reference);
+        if (access !== undefined) return this.reach(access);
         const callee = loader.method(reference);
         if (bytes.length <= LINKED_INLINE_BYTES_MAX) this.calledByShort.add(callee);
         if (op === JVM.invokevirtual || op === JVM.invokeinterface)

@@ -4,10 +4,10 @@ import { JVM } from "../classes/bytecode.ts";
 import { ACCESS } from "../classes/class-file.ts";
 import { classNameOf, descriptorOf, KIND, kindOf, OBJECT, signatureOf } from "../classes/descriptors.ts";
 import type { Patterns } from "../classes/patterns.ts";
+import { VM } from "./loader.ts";
 import { type JavaClass, findMethod, Method } from "./model.ts";
 import type { Reachability } from "./reachability.ts";
 
-export const VM = "dikast/vm/VM";
 const VISIBLE = ACCESS.public | ACCESS.protected;
 
 /** Makes a public class usable by submissions, with the methods that it inherits. */

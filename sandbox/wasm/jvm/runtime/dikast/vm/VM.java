@@ -41,6 +41,20 @@ public final class VM {
 
     public static native void putObject(int address, Object value);
 
+    // Several elements of a byte array as one number, in little-endian order. The index is not checked.
+
+    public static native short shortAt(byte[] bytes, int index);
+
+    public static native int intAt(byte[] bytes, int index);
+
+    public static native long longAt(byte[] bytes, int index);
+
+    public static native void putShortAt(byte[] bytes, int index, short value);
+
+    public static native void putIntAt(byte[] bytes, int index, int value);
+
+    public static native void putLongAt(byte[] bytes, int index, long value);
+
     /** The areas may overlap. */
     public static native void copy(int to, int from, int bytes);
 

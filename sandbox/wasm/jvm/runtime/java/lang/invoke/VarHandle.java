@@ -3,39 +3,62 @@ package java.lang.invoke;
 import dikast.rt.Os;
 import dikast.vm.VM;
 import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Objects;
 
 /**
- * A field or an array element. With one thread, the access modes differ only in what they compute. The pack's build
- * rewrites the library's calls of a VarHandle into calls of `access`.
+ * A field, an array element, or a number among bytes. With one thread, the access modes differ only in what they
+ * compute. The pack's build rewrites the library's calls of a VarHandle into calls of `access`, and the translator
+ * links those of a submission to `ArrayViews` and `CheckedAccess`.
  */
 public final class VarHandle {
-  // The build tool's VarHandleCalls uses the same numbers.
-  private static final int GET = 0;
-  private static final int SET = 1;
-  private static final int COMPARE_AND_SET = 2;
-  private static final int COMPARE_AND_EXCHANGE = 3;
-  private static final int GET_AND_ADD = 4;
-  private static final int GET_AND_OR = 5;
-  private static final int GET_AND_AND = 6;
+  // The build tool's VarHandleCalls and the translator's var-handles.ts use the same numbers.
+  static final int GET = 0;
+  static final int SET = 1;
+  static final int COMPARE_AND_SET = 2;
+  static final int COMPARE_AND_EXCHANGE = 3;
+  static final int GET_AND_ADD = 4;
+  static final int GET_AND_OR = 5;
+  static final int GET_AND_AND = 6;
 
   enum Place { FIELD, ELEMENT, LITTLE_ENDIAN_BYTES, BIG_ENDIAN_BYTES }
 
-  private final Place place;
-  private final int width;
+  final Place place;
+  /** The class of the object, array or buffer that has the variable. */
+  final Class<?> holder;
+  final Class<?> type;
+  /** The first character of the type's descriptor. */
+  final char kind;
+  final int width;
+  final boolean isBigEndian;
+  /** What a call site compares before it takes its fast path: the sort of holder, and the kind. */
+  final int form;
+  /** The same for a call site whose types need a conversion. It is 0 if the handle refuses conversions. */
+  final int convertingForm;
   private final int offset;
 
-  VarHandle(Place place, Class<?> type, int offset) {
+  VarHandle(Place place, Class<?> holder, Class<?> type, int offset, boolean isExact) {
     this.place = place;
+    this.holder = holder;
+    this.type = type;
     this.offset = offset;
-    if (type == long.class || type == double.class) width = 8;
-    else if (type == short.class || type == char.class) width = 2;
-    else width = type == byte.class || type == boolean.class ? 1 : 4;
+    kind = kindOf(type);
+    width = kind == 'J' || kind == 'D' ? 8 : kind == 'S' || kind == 'C' ? 2 : kind == 'B' || kind == 'Z' ? 1 : 4;
+    isBigEndian = place == Place.BIG_ENDIAN_BYTES;
+    int sort = place == Place.FIELD ? 0 : place == Place.ELEMENT ? 1 : holder == ByteBuffer.class ? 3 : 2;
+    form = sort << 8 | kind;
+    convertingForm = isExact ? 0 : form;
+  }
+
+  static char kindOf(Class<?> type) {
+    if (!type.isPrimitive()) return 'L';
+    return type == long.class ? 'J' : type == boolean.class ? 'Z' : (char) (type.getName().charAt(0) - 'a' + 'A');
   }
 
   public static VarHandle ofField(
       MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> type, long offset) {
-    return new VarHandle(Place.FIELD, type, (int) offset);
+    return new VarHandle(Place.FIELD, owner, type, (int) offset, false);
   }
 
   public static void fullFence() {}
@@ -44,7 +67,19 @@ public final class VarHandle {
   public static void loadLoadFence() {}
   public static void storeStoreFence() {}
 
-  public VarHandle withInvokeExactBehavior() { return this; }
+  public boolean hasInvokeExactBehavior() { return convertingForm == 0; }
+  public VarHandle withInvokeExactBehavior() { return withBehavior(true); }
+  public VarHandle withInvokeBehavior() { return withBehavior(false); }
+  public Class<?> varType() { return type; }
+  public String toString() { return "VarHandle[varType=" + type.getName() + ", coord=" + coordinateTypes() + "]"; }
+
+  public List<Class<?>> coordinateTypes() {
+    return place == Place.FIELD ? List.of(holder) : List.of(holder, int.class);
+  }
+
+  private VarHandle withBehavior(boolean isExact) {
+    return isExact == hasInvokeExactBehavior() ? this : new VarHandle(place, holder, type, offset, isExact);
+  }
 
   /** Values are raw bits, and references are addresses. */
   public long access(Object owner, int index, long first, long second, int operation) {
@@ -74,7 +109,7 @@ public final class VarHandle {
   }
 
   private long ordered(long bits) {
-    return place == Place.BIG_ENDIAN_BYTES ? Long.reverseBytes(bits) >> 64 - 8 * width : bits;
+    return isBigEndian ? Long.reverseBytes(bits) >> 64 - 8 * width : bits;
   }
 
   private long load(int address) {
