@@ -1,7 +1,7 @@
 /** The Kotlin pack: Kotlin's compiler and standard library, and the class library of the Java pack. */
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { buildImage, KOTLIN_COST_TABLE } from "../../wasm/jvm/index.ts";
+import { buildImage } from "../../wasm/jvm/index.ts";
 import { type ClassArchive, readArchive, writeArchive } from "../../wasm/jvm/languages/class-archive.ts";
 import { PACK_FILES } from "../../wasm/jvm/languages/pack-files.ts";
 import { createResourceHost, inFolder, Resources } from "../../wasm/jvm/languages/resources.ts";
@@ -46,7 +46,6 @@ export const KOTLIN_RECIPE: Recipe = {
     return new Map([
       ...shared.map((name) => [name, java.read(name)] as const),
       [PACK_FILES.classPath, writeArchive([...standardLibrary].filter(([name]) => !/\.|^META-INF/.test(name)))],
-      [PACK_FILES.costs, Buffer.from(JSON.stringify(KOTLIN_COST_TABLE))],
       [PACK_FILES.compiler, compiler],
       [PACK_FILES.compilerResources, writeArchive(resources)],
       ...LICENSES.map((name) => [`licenses/kotlin/${name}`, kotlinc.get(`META-INF/${name}`)!] as const),

@@ -38,23 +38,20 @@ export const DEFAULT_COST_TABLE: CostTable = {
   chained: { beyondNear: 2_600, beyondFar: 4_700 },
 };
 
-/**
- * What goes into a new pack. It is fitted to the fastest native runs of the programs in `bench/corpus/go`. Most
- * branches are predicted, except for the exit of a loop.
- */
+/** What goes into a new pack. It is fitted to the fastest native runs of the programs in `bench/corpus/go`. */
 export const GO_COST_TABLE: CostTable = {
   ...DEFAULT_COST_TABLE,
   instructions: {
     ...DEFAULT_COST_TABLE.instructions,
-    branch: 22,
-    switch: 22,
-    loopBranch: 37,
-    jump: 21,
-    loop: 490,
-    iteration: 28,
+    branch: 12,
+    switch: 12,
+    loopBranch: 30,
+    jump: 17,
+    iteration: 22,
   },
-  scattered: { beyondNear: 4_900, beyondFar: 18_000 },
-  chained: { beyondNear: 3_100, beyondFar: 5_600 },
+  scattered: { beyondNear: 2_900, beyondFar: 10_800 },
+  chained: { beyondNear: 1_900, beyondFar: 3_400 },
+  misprediction: 900,
 };
 
 /** A check of bounds, of nil or of the stack, which the processor predicts. */

@@ -1,6 +1,6 @@
 /** Translates a library or a tool, runs its boot method, and keeps the memory that results. */
 import type { RunInput } from "../../engine.ts";
-import { meterModule } from "../meter/index.ts";
+import { type CostTable, meterModule } from "../meter/index.ts";
 import { ACCESS } from "./classes/class-file.ts";
 import { OBJECT, PRIMITIVES, STRING } from "./classes/descriptors.ts";
 import { Patterns } from "./classes/patterns.ts";
@@ -8,19 +8,19 @@ import { intrinsicOf } from "./code/intrinsics.ts";
 import { ModuleWriter } from "./code/module-writer.ts";
 
 import type { Unit } from "./code/unit.ts";
-import { JVM_METER_OPTIONS, JVM_VERSION } from "./costs.ts";
+import { DEFAULT_COST_TABLE, JVM_METER_OPTIONS } from "./costs.ts";
 import { ifAvailable } from "./errors.ts";
-import { encodeImage, type Links, linksOf } from "./image.ts";
+import { encodeImage, IMAGE_VERSION, type Links, linksOf } from "./image.ts";
 import { bootImage, HOST_CLASSES, type HostFunctions } from "./instance.ts";
 import { DATA_START } from "./layout.ts";
 import { Bootstraps } from "./link/bootstraps.ts";
 import { Dispatch } from "./link/dispatch.ts";
 import { Functions } from "./link/functions.ts";
 import { type ClassSource, Library } from "./link/library.ts";
-import { CLASS, HEAP, Loader, SUPPORT } from "./link/loader.ts";
+import { CLASS, HEAP, Loader, SUPPORT, VM } from "./link/loader.ts";
 import type { Method } from "./link/model.ts";
 import { Reachability } from "./link/reachability.ts";
-import { exportClass, reflectClass, VM } from "./link/roots.ts";
+import { exportClass, reflectClass } from "./link/roots.ts";
 import { StaticData } from "./link/static-data.ts";
 
 /** The lists are patterns, as `classes/patterns.ts` describes them. */
@@ -42,6 +42,8 @@ export interface ImageRecipe {
   readonly hot?: readonly string[];
   /** The classes that the prefixes of `exported` and `reflected` are matched against. */
   readonly classNames?: readonly string[];
+  /** The prices of a library, and of the submissions that are linked to it. */
+  readonly costs?: CostTable;
   readonly host?: HostFunctions;
   readonly bootInput?: RunInput;
   /** For debugging: functions have names, and the host sees where each exception was thrown. */
@@ -140,9 +142,15 @@ export function buildImage(recipe: ImageRecipe): BuiltImage {
   const snapshot = bootImage({ ...recipe, module: writer.module(() => false, names), data: data.bytes, lists, starts });
   const words = new DataView(snapshot.data.buffer, snapshot.data.byteOffset);
   const module = writer.module((flag) => words.getInt32(flag - DATA_START, true) !== 0, names);
-  const metered = meterModule(module, { ...JVM_METER_OPTIONS, caches: unit.role === "library", copies: false });
+  const metered = meterModule(module, {
+    ...JVM_METER_OPTIONS,
+    costs: recipe.costs ?? DEFAULT_COST_TABLE,
+    caches: unit.role === "library",
+    copies: false,
+  });
   const header = {
-    version: JVM_VERSION,
+    version: IMAGE_VERSION,
+    costs: recipe.costs,
     entry: entry.tableIndex,
     tableEnd: functions.tableStart + functions.table.length,
   };

@@ -2,10 +2,11 @@
 import { COST_TABLE, type CostTable, type MeterOptions } from "../meter/index.ts";
 import { createSha256 } from "../host/index.ts";
 
-/** Part of the judge profile. It goes up whenever the same class files would be translated or run differently. */
+/** Part of the judge profile. It goes up whenever the same pack would translate or run a program differently. */
 export const JVM_VERSION = 1;
 
-export const JVM_COST_TABLE: CostTable = {
+/** The prices of an image that names none: the compilers, and the libraries of 0.10.0 and earlier. */
+export const DEFAULT_COST_TABLE: CostTable = {
   ...COST_TABLE,
   instructions: {
     ...COST_TABLE.instructions,
@@ -29,19 +30,40 @@ export const JVM_COST_TABLE: CostTable = {
 };
 
 /**
- * The prices of a Kotlin program's own code, fitted to `bench/corpus/kotlin`. They assume that `code/probes.ts` has
- * separated the accesses that wait for each other from those that overlap. They go into the pack, so that old packs
- * keep their prices.
+ * The prices of a new library and its submissions, fitted to `bench/corpus/java` and `bench/corpus/kotlin`. They assume
+ * that `code/probes.ts` has separated the accesses that wait for each other from those that overlap. They go into the
+ * image, so that old packs keep their prices.
  */
-export const KOTLIN_COST_TABLE: CostTable = {
-  ...JVM_COST_TABLE,
-  instructions: { ...JVM_COST_TABLE.instructions, branch: 95, float: 9, floatDivide: 68 },
-  scattered: { beyondNear: 900, beyondFar: 2_100 },
-  chained: { beyondNear: 7_000, beyondFar: 7_200 },
+export const JVM_COST_TABLE: CostTable = {
+  ...DEFAULT_COST_TABLE,
+  instructions: {
+    ...DEFAULT_COST_TABLE.instructions,
+    integer: 17,
+    multiply: 45,
+    divide32: 340,
+    divide64: 430,
+    divide32Constant: 96,
+    divide64Constant: 113,
+    select: 14,
+    floatDivide: 77,
+    load: 8,
+    store: 10,
+    branch: 23,
+    loopBranch: 9,
+    switch: 68,
+    call: 40,
+    entry: 40,
+    iteration: 17,
+  },
+  scattered: { beyondNear: 730, beyondFar: 1_700 },
+  chained: { beyondNear: 5_500, beyondFar: 5_800 },
+  misprediction: 1_250,
+  cycle: 48,
+  addressing: 5,
 };
 
 export const JVM_METER_OPTIONS: MeterOptions = {
-  costs: JVM_COST_TABLE,
+  costs: DEFAULT_COST_TABLE,
   managed: { unlikelyBranchCost: 4, unwindingCost: 60 },
   keepCustomSections: ["name"],
 };

@@ -1,6 +1,6 @@
 /** An image: a metered module, its memory after the boot method has run, and what a submission needs to link to it. */
+import type { CostTable } from "../meter/index.ts";
 import { decodeContainer, encodeContainer } from "./container.ts";
-import { JVM_VERSION } from "./costs.ts";
 import { DATA_START, RECORD } from "./layout.ts";
 import type { Columns } from "./link/dispatch.ts";
 import type { JavaClass } from "./link/model.ts";
@@ -20,8 +20,13 @@ export interface Links {
   readonly empty: readonly string[];
 }
 
+/** Releases up to 0.10.0 read only version 1, which names no prices. They would ignore those of a later image. */
+export const IMAGE_VERSION = 2;
+
 export interface ImageHeader {
   readonly version: number;
+  /** The prices that its code was metered with, unless they are `DEFAULT_COST_TABLE`. */
+  readonly costs?: CostTable | undefined;
   /** The table index of the method that a run starts with. */
   readonly entry: number;
   /** The first entry of the table that a submission may use. */
@@ -64,7 +69,7 @@ export class JvmImage implements ImageParts {
   constructor(bytes: Uint8Array) {
     const { header, blocks } = decodeContainer(bytes);
     this.header = header as ImageHeader;
-    if (this.header.version !== JVM_VERSION || blocks.length !== 4)
+    if (![1, IMAGE_VERSION].includes(this.header.version) || blocks.length !== 4)
       throw new Error("This Java image was built by another version of dikast. Build the language pack again.");
     [this.module, this.cells, this.data, this.#linkText] = blocks as [Uint8Array, Uint8Array, Uint8Array, Uint8Array];
   }

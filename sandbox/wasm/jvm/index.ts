@@ -5,7 +5,7 @@
  * `translateSubmission` links a program to the library, and a `JvmMachine` runs either under the meter.
  */
 export { buildImage, type BuiltImage, type ImageRecipe } from "./build-image.ts";
-export { JVM_PARTS, KOTLIN_COST_TABLE } from "./costs.ts";
+export { JVM_COST_TABLE, JVM_PARTS } from "./costs.ts";
 export { TranslationError } from "./errors.ts";
 export { type JvmImage, loadImage } from "./image.ts";
 export type { HostFunctions } from "./instance.ts";

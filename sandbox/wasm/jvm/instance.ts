@@ -3,10 +3,10 @@ import type { RunInput, RunLimits, RunStatus } from "../../engine.ts";
 import { COST_PER_VIRTUAL_MS, METER_EXPORT } from "../meter/index.ts";
 import { GuestMemory, PAGE_BYTES, RunMeter, WASI_MODULE, WasiSystem } from "../wasi/index.ts";
 import { SHARED } from "./code/module-writer.ts";
-import { JVM_COST_TABLE } from "./costs.ts";
+import { DEFAULT_COST_TABLE } from "./costs.ts";
 import type { ImageParts } from "./image.ts";
 import { aligned, CELL, CELLS_END, DATA_START, HEAP_CELLS, MEMORY_END, STACK_START } from "./layout.ts";
-import { VM } from "./link/roots.ts";
+import { VM } from "./link/loader.ts";
 import type { StackTraces } from "./stack-traces.ts";
 
 const WASI = "dikast/vm/Wasi";
@@ -128,7 +128,7 @@ export class JvmInstance {
 
   #reserve(end: number): void {
     if (end > this.word(CELL.heapLimit) || end > MEMORY_END) return this.#stop({ type: "memory-exceeded" });
-    this.#session!.meter.charge((Math.max(0, end - this.#reserved) / PAGE_BYTES) * JVM_COST_TABLE.growPage);
+    this.#session!.meter.charge((Math.max(0, end - this.#reserved) / PAGE_BYTES) * DEFAULT_COST_TABLE.growPage);
     this.#reserved = Math.max(this.#reserved, end);
     try {
       this.growTo(end);

@@ -10,7 +10,7 @@ import { IMAGE_MODULE, ModuleWriter, SUBMISSION_TABLE_MAX } from "./code/module-
 import { markOrigin, type Origin, type OriginMap, OriginTable } from "./code/origins.ts";
 import type { Unit } from "./code/unit.ts";
 import { decodeContainer, encodeContainer } from "./container.ts";
-import { JVM_COST_TABLE, JVM_METER_OPTIONS } from "./costs.ts";
+import { DEFAULT_COST_TABLE, JVM_METER_OPTIONS } from "./costs.ts";
 import { TranslationError, Unavailable } from "./errors.ts";
 import type { JvmImage } from "./image.ts";
 import { CELL } from "./layout.ts";
@@ -36,6 +36,7 @@ export interface SubmissionClasses {
   readonly names?: boolean;
   /** The number of lines of each source, by name. */
   readonly lineCounts?: ReadonlyMap<string, number>;
+  /** The prices of its own code, if they are not the image's. Both must predict branches, or neither. */
   readonly costs?: CostTable | undefined;
   /** The module counts the cost of each line. */
   readonly profiles?: boolean;
@@ -92,6 +93,7 @@ export function translateSubmission(image: JvmImage, submission: SubmissionClass
 
 function translate(image: JvmImage, submission: SubmissionClasses): Uint8Array {
   const { linkage } = image;
+  const costs = submission.costs ?? image.header.costs;
   const loader = loaderFor(image, submission);
   const bootstraps = new Bootstraps(loader);
   const reachability = new Reachability({
@@ -132,7 +134,7 @@ function translate(image: JvmImage, submission: SubmissionClasses): Uint8Array {
     mainClass,
     frameBytesMin: reachability.methods.some(catchesOverflow) ? COUNTED_FRAME_BYTES : 0,
     onThrow: undefined,
-    refinesProbes: submission.costs !== undefined,
+    refinesProbes: costs !== undefined,
     isHot: ({ name, code }) => name !== "<clinit>" || code!.bytes.length < LONG_INITIALIZER_BYTES,
   };
   const starts = [CELL.mainClass, data.recordOf(mainClass), CELL.mainFunction, functions.tableIndexOf(main)];
@@ -141,7 +143,7 @@ function translate(image: JvmImage, submission: SubmissionClasses): Uint8Array {
   const patches = [...starts, CELL.submissionUnit, data.finish(), ...data.patches];
   if (functions.table.length > SUBMISSION_TABLE_MAX) throw new TranslationError("The program has too many methods.");
   const module = writer.module(() => false, submission.names === true);
-  const { bytes, ...header } = meter(module, writer.origins, table.origins, submission);
+  const { bytes, ...header } = meter(module, writer.origins, table.origins, { ...submission, costs });
   return encodeContainer({ ...header, patches } satisfies SubmissionHeader, [bytes, data.bytes]);
 }
 
@@ -150,7 +152,7 @@ function meter(
   module: Uint8Array,
   unmetered: OriginMap,
   origins: readonly Origin[],
-  { profiles = false, costs = JVM_COST_TABLE }: SubmissionClasses,
+  { profiles = false, costs = DEFAULT_COST_TABLE }: SubmissionClasses,
 ): Omit<SubmissionHeader, "patches"> & { readonly bytes: Uint8Array } {
   const originAt = (offset: number): number => unmetered.origins[lastAtMost(unmetered.offsets, offset)] ?? 0;
   const lines = new LineAccounts();

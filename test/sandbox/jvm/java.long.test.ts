@@ -9,13 +9,17 @@ const main = (body, members = "") =>
 public class Main { ${members} public static void main(String[] args) throws Throwable { ${body} } }`;
 const printing = (name, text = name) =>
   `class ${name} { public static void main(String[] args) { System.out.print("${text}"); } }\n`;
+const timed = (statement) => `start = System.nanoTime();
+  for (int i = 0; i < 1_000_000; i++) { ${statement} }
+  System.out.println(System.nanoTime() - start);`;
+const branch = (mask) => `if (random[i & ${mask}] < 0) low[0]++; else high[0]++;`;
 
 testPackLanguage("java");
 
 describe("java", () => {
   const run = useLanguage("java", "Main.java");
   testPrograms(run, ["Semantics.java", "Loops.java", "Language.java", "Library.java", "Streams.java", "Regional.java"]);
-  testPrograms(run, ["Traces.java"]);
+  testPrograms(run, ["Traces.java", "Handles.java"]);
 
   for (const [situation, files, output] of [
     ["a public class with another name than its file", { "main.java": `public ${printing("Sum")}` }, "Sum"],
@@ -50,6 +54,29 @@ describe("java", () => {
       { timeLimitMs: 1000 },
     );
     assert.deepEqual([verdict, stdout], ["AC", "100050000"]);
+  });
+
+  /** The virtual time of each statement, which is repeated for `i` up to a million. */
+  async function timesOf(members, statements) {
+    const result = await run(main(`long start, sum = 0; ${statements.map(timed).join("")}`, members));
+    assert.equal(result.verdict, "AC", result.compileLog + result.stderr);
+    return result.stdout.trim().split("\n").map(Number);
+  }
+
+  test("a random branch costs several times as much as one that follows a pattern", async () => {
+    const members = "static int[] random = new Random(1).ints(1 << 16).toArray(), low = {0}, high = {0};";
+    const [periodic, random] = await timesOf(members, [branch(7), branch(0xffff)]);
+    assert.ok(random > 3 * periodic, `${random} and ${periodic} ns`);
+  });
+
+  test("reading eight bytes through a view costs less than reading four one by one", async () => {
+    const members = `static byte[] bytes = new byte[300]; static final java.lang.invoke.VarHandle LONGS =
+      java.lang.invoke.MethodHandles.byteArrayViewVarHandle(long[].class, java.nio.ByteOrder.LITTLE_ENDIAN);`;
+    const [viewed, plain] = await timesOf(members, [
+      "sum += (long) LONGS.get(bytes, i & 255);",
+      "int at = i & 255; sum += bytes[at] | bytes[at + 1] << 8 | bytes[at + 2] << 16 | bytes[at + 3] << 24;",
+    ]);
+    assert.ok(viewed < plain, `${viewed} and ${plain} ns`);
   });
 
   testDeterminism(

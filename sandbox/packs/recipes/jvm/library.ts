@@ -1,5 +1,5 @@
 /** The class library that Java and Kotlin programs run on. */
-import { buildImage } from "../../../wasm/jvm/index.ts";
+import { buildImage, JVM_COST_TABLE } from "../../../wasm/jvm/index.ts";
 import { type ClassArchive, writeArchive } from "../../../wasm/jvm/languages/class-archive.ts";
 import { PACK_FILES } from "../../../wasm/jvm/languages/pack-files.ts";
 import { createResourceHost, Resources } from "../../../wasm/jvm/languages/resources.ts";
@@ -22,6 +22,7 @@ export async function buildLibrary(jdk: Jdk, base: ClassArchive): Promise<readon
     empty: EMPTY,
     reflected: REFLECTED,
     exported: EXPORTED,
+    costs: JVM_COST_TABLE,
     host: createResourceHost(new Resources(new Map([[TIME_ZONES, jdk.read(TIME_ZONES)], await jdk.locales()])))
       .functions,
   });

@@ -48,6 +48,7 @@ const METER_GLOBALS = {
   [METER_EXPORT.stack]: i64,
   [METER_EXPORT.pagesMax]: i32,
   [METER_EXPORT.stop]: i32,
+  [METER_EXPORT.alarm]: i64,
 };
 
 /** The name under which the library imports what the program's module exports. */
@@ -92,7 +93,8 @@ export function encodeModule({ imports, functions, firstSlot, memoryPages, entry
 
 /**
  * Makes a metered module import its table, its memory and its globals from a program's module, so that the two share
- * them and the fuel. No index changes, because imports come first. The memory of the meter's cache model stays.
+ * them and the fuel. No index changes, because imports come first. The memory of the meter's models stays.
+ * The module must have been metered with prices that predict branches.
  */
 export function asLibrary(metered: Uint8Array): Uint8Array {
   const assembler = new Assembler(metered);

@@ -27,7 +27,7 @@ export interface Unit {
   readonly origins?: OriginTable;
   /** Its functions keep the chain of calls (`call-chain.ts`). */
   readonly linksCalls?: boolean;
-  /** Whether `probes.ts` runs. Java's prices were fitted without it, and so were those of released packs. */
+  /** Whether `probes.ts` runs. The prices of a pack that names none were fitted without it. */
   readonly refinesProbes?: boolean;
   /** Whether a method should be fast rather than small. */
   readonly isHot: (method: Method) => boolean;

@@ -6,7 +6,7 @@ export const PACK_FILES = {
   libraryClasses: "library.classes",
   /** An archive of classes that are translated with each submission that uses them: Kotlin's standard library. */
   classPath: "class-path.classes",
-  /** The prices of a submission's own code, if they are not Java's. */
+  /** In Kotlin's packs up to 0.10.0: the prices of a submission's own code. */
   costs: "costs.json",
   compiler: "compiler.image",
   /** An archive of what the compiler reads, such as the signatures of the JDK. */

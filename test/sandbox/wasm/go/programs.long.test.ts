@@ -218,6 +218,22 @@ test("go: map order, random numbers, the scheduler and the clock repeat exactly,
   assert.deepEqual(await run(source, { within: other }), first);
 });
 
+test("go: a random branch costs several times as much as one that follows a pattern", async () => {
+  const { stdout, stderr } = await run(
+    program(
+      `values := rand.Perm(1 << 16)
+    for _, mask := range []int{7, 0xffff} {
+      start := time.Now()
+      for i := range 1000000 { if values[i&mask] < 1<<15 { low++ } else { high++ } }
+      fmt.Println(time.Since(start).Nanoseconds())
+    }`,
+      "var low, high int",
+    ),
+  );
+  const [periodic, random] = stdout.split("\n").map(Number);
+  assert.ok(random > 3 * periodic, stdout + stderr);
+});
+
 const scanning = (buffer) => program(`s := bufio.NewScanner(os.Stdin)\ns.Buffer(${buffer}, 1<<30)\ns.Scan()`);
 
 test("a buffer that is hardly touched is MLE with the rule, and the advised form passes", async () => {
