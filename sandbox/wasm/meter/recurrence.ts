@@ -17,6 +17,9 @@ const LATENCIES: Partial<Record<CostClass, number>> = {
   multiply: 3,
   divide32: 11,
   divide64: 12,
+  // Between the quotient, which is a product and a shift, and the remainder, which takes another product.
+  divide32Constant: 7,
+  divide64Constant: 7,
   float: 3,
   floatCompare: 3,
   floatDivide: 13,
@@ -24,6 +27,11 @@ const LATENCIES: Partial<Record<CostClass, number>> = {
   load: 4,
   vector: 2,
   vectorDivide: 13,
+};
+
+const AFTER_CONSTANT: Partial<Record<CostClass, CostClass>> = {
+  divide32: "divide32Constant",
+  divide64: "divide64Constant",
 };
 
 /** In a longer loop, the prices of the instructions exceed nearly any recurrence. */
@@ -76,7 +84,7 @@ function certainSteps(shape: ModuleShape, start: number, end: number): Step[] | 
     if (opcode === OP.loop || (opcode >= OP.call && opcode <= OP.returnCallIndirect)) return undefined;
     const operand = HAS_INDEX.has(opcode) ? new Reader(shape.bytes, reader.offset, end).u32() : 0;
     skipInstruction(reader, opcode, shape);
-    if (skippedDepth === Infinity) steps.push(stepOf(opcode, operand));
+    if (skippedDepth === Infinity) steps.push(stepOf(opcode, operand, steps.at(-1)));
 
     if (opcode === OP.block || opcode === OP.if || opcode === OP.try || opcode === OP.tryTable) depth++;
     if (opcode === OP.if) skippedDepth = Math.min(skippedDepth, depth);
@@ -98,10 +106,12 @@ const HAS_INDEX: ReadonlySet<number> = new Set([
   OP.prefixVector,
 ]);
 
-function stepOf(opcode: number, operand: number): Step {
+function stepOf(opcode: number, operand: number, previous: Step | undefined): Step {
   const table = opcode === OP.prefixVector ? VECTOR_TABLE : opcode === OP.prefixNumeric ? NUMERIC_TABLE : PLAIN;
   const index = table === PLAIN ? opcode : operand;
-  const costClass = COST_CLASSES[table.costClass[index]!]!;
+  const plainClass = COST_CLASSES[table.costClass[index]!]!;
+  const followsConstant = previous?.opcode === OP.i32Const || previous?.opcode === OP.i64Const;
+  const costClass = followsConstant ? (AFTER_CONSTANT[plainClass] ?? plainClass) : plainClass;
   const isStatement = opcode <= OP.drop || opcode === OP.tryTable || opcode === OP.localSet || opcode === OP.globalSet;
   const hasResult = !isStatement && costClass !== "store" && costClass !== "bulk";
   const operands = Number(hasResult) - table.stack[index]!;

@@ -36,7 +36,8 @@ const step = (from) => i32.add(i32.mul(from, 5), 1);
 const RECURRENCES = {
   "only the counter": [set(A, step(LEFT)), 1],
   "a product and a sum": [set(A, step(A)), 4],
-  "the longer of two": [[set(A, step(A)), set(B, i32.remU(step(B), 7))], 15],
+  "the longer of two": [[set(A, step(A)), set(B, i32.remU(step(B), LEFT))], 15],
+  "a remainder by a constant": [set(A, i32.remU(step(A), 7)), 11],
   "one through two locals": [[set(C, step(A)), set(A, B), set(B, C)], 2],
   "a list in memory": [set(A, i32.load(A)), 4],
   "one that a branch may skip": [when(B, set(A, step(A))), 1],
