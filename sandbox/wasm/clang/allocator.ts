@@ -17,6 +17,13 @@ const BEHIND_HEAP = ["free", "calloc", "realloc", "sbrk"];
 const OUTER_FUNCTIONS = ["malloc", "free", "calloc", "realloc", "aligned_alloc", "posix_memalign", "memcmp"];
 
 /**
+ * The entries of `runtime/bytes.cc` in its symbol table: the kind, the flags, the index and the name. Textbooks have
+ * students write these functions, so they become weak and yield to a program's own.
+ */
+const REPLACEABLE = /(?<=\0)[^](?=[^].(?:memchr|strlen|strcmp))/g;
+const WEAK = 1;
+
+/**
  * The C library's allocator, as `runtime/heap.cc` calls it.
  * @throws SandboxError if the installation is damaged.
  */
@@ -32,7 +39,11 @@ export function renamedAllocator(usr: DirectoryNode): Uint8Array {
 
 /** The object of a lower layer, as `runtime/small-blocks.cc` and `runtime/short-bytes.cc` call it. */
 export function asInnerLayer(object: Uint8Array): Uint8Array {
-  return renamed(object, OUTER_FUNCTIONS, "%");
+  const text = Buffer.from(renamed(object, OUTER_FUNCTIONS, "%")).toString("latin1");
+  return Buffer.from(
+    text.replace(REPLACEABLE, (flags) => String.fromCharCode(flags.charCodeAt(0) | WEAK)),
+    "latin1",
+  );
 }
 
 /** As in `x87.ts`, only a name's last character changes, so that the object's offsets stay valid. */

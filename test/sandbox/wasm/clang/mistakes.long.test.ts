@@ -70,6 +70,15 @@ int main(void) { char* volatile p = malloc(9); free(p); return p != pool; }`;
   assert.equal((await run("c", source)).verdict, "AC");
 });
 
+test("a program's own strlen and strcmp in C: they link beside the library's", async () => {
+  const source = `int printf(const char*, ...);
+int strlen(char* text) { return *text ? 1 + strlen(text + 1) : 0; }
+int strcmp(char* a, char* b) { return *a && *a == *b ? strcmp(a + 1, b + 1) : *a - *b; }
+int main(void) { printf("%s %d %d", "own", strlen("abc"), strcmp("c", "a")); }`;
+  const ran = await run("c", source);
+  assert.equal(Buffer.from(ran.stdout).toString(), "own 3 2", ran.compileLog);
+});
+
 const FREES = `${HEAD}int deleted;
 void operator delete(void* block) noexcept { deleted++; free(block); }
 void* kept(void* block) { asm volatile("" : "+r"(block) : : "memory"); return block; }
