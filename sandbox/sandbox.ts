@@ -128,7 +128,7 @@ export interface PackReference {
 export interface JudgeOptions {
   /** The language packs that the submission and the package's programs may use. `withPacks` sets them. */
   readonly packs?: readonly PackReference[] | undefined;
-  /** For `warm`: the prices that the tasks will have. Earlier ones need other interpreters. `withPrices` sets them. */
+  /** For `warm` and `prepare`: the prices that the tasks will have. `withPrices` sets them. */
   readonly prices?: EarlierPrices | undefined;
   /** Cancels at once: the promise rejects with the signal's reason and nothing of the run is left. */
   readonly signal?: AbortSignal;

@@ -1,4 +1,5 @@
 /** What the judge needs of the sandbox it runs in. */
+import type { EarlierPrices } from "../../protocol/model/earlier-prices.ts";
 import type { Language } from "../../protocol/model/language.ts";
 import type { Checksums, SourceFile } from "../sandbox.ts";
 import type { CompileLimits, CompileOutcome, Runner } from "../engine.ts";
@@ -9,6 +10,8 @@ export interface JudgeEngine {
   readonly digestFields: DigestFields;
   /** Those of the task that is being judged. */
   readonly checksums?: Checksums | undefined;
+  /** For the problem's own programs. An interactor that seeds its choices with the clock depends on its cost. */
+  readonly packagePrices?: Pick<EarlierPrices, "plainBranches">;
   /**
    * Called for submissions, and for every submission again for the package's validator: cache by content.
    * @throws when the compiler itself fails: the judge abstains.
@@ -23,11 +26,16 @@ export interface JudgeEngine {
   costMaxFor(language: Language, timeMs: number): number;
 }
 
-export function withChecksums(engine: JudgeEngine, checksums: Checksums | undefined): JudgeEngine {
+/** Up to 0.10.0, a problem's own programs had that release's prices in every contest. So only one flag applies to them. */
+export function engineFor(
+  engine: JudgeEngine,
+  { checksums, plainBranches }: EarlierPrices & Pick<JudgeEngine, "checksums">,
+): JudgeEngine {
   return {
     runner: engine.runner,
     digestFields: engine.digestFields,
     checksums,
+    packagePrices: { ...(plainBranches && { plainBranches }) },
     compile: engine.compile.bind(engine),
     costMaxFor: engine.costMaxFor.bind(engine),
   };

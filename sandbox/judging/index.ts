@@ -9,7 +9,7 @@
 export { type Comparison, type ComparisonRules, compareOutput, parseComparisonRules } from "./default-validator.ts";
 export { readManagerReport } from "./communication.ts";
 export { type DigestFields, JUDGING_VERSION, resultDigest } from "./digest.ts";
-export { type JudgeEngine, JudgeError } from "./engine.ts";
+export { engineFor, type JudgeEngine, JudgeError } from "./engine.ts";
 export { readPackageFile } from "./files.ts";
 export { runFreely } from "./free-run.ts";
 export { FREE_RUN_COMPILE_LIMITS } from "./limits.ts";

@@ -27,7 +27,7 @@ import type { JudgeOptions, JudgeTask } from "../sandbox.ts";
 import { customGrader } from "./custom-grader.ts";
 import { resultDigest } from "./digest.ts";
 import { earnedMicros, isCertain, StoppedEarly } from "./early-stop.ts";
-import { type JudgeEngine, withChecksums } from "./engine.ts";
+import { engineFor, type JudgeEngine } from "./engine.ts";
 import { explainOutcome } from "./explanation.ts";
 import { addedGroups, firstError, type GradedNode, scoresUnaccepted } from "./grading.ts";
 import { GroupWalk } from "./group-walk.ts";
@@ -66,7 +66,7 @@ export async function judge(
 ): Promise<JudgeResult> {
   options.signal?.throwIfAborted();
   try {
-    return await judgeOrThrow(task, withChecksums(engine, task.checksums), options);
+    return await judgeOrThrow(task, engineFor(engine, task), options);
   } catch (error) {
     options.signal?.throwIfAborted();
     const reason = error instanceof Error ? error.message : String(error);

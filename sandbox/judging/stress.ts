@@ -8,7 +8,7 @@ import type { StressFault } from "../../protocol/model/explanation.ts";
 import { type TestCase, testsOf } from "../../protocol/model/problem.ts";
 import type { CompileOutcome, Program, RunLimits, RunOutcome } from "../engine.ts";
 import type { RunResult, RunTask, StressFailure, StressProgram, StressResult, StressTask } from "../sandbox.ts";
-import type { JudgeEngine } from "./engine.ts";
+import { engineFor, type JudgeEngine } from "./engine.ts";
 import { explainOutcome } from "./explanation.ts";
 import { inputsOf } from "./generator.ts";
 import { explainMissingLibrary } from "./hints.ts";
@@ -47,7 +47,7 @@ class Fault extends Error {
 export async function runStress(task: RunTask, stress: StressTask, engine: JudgeEngine): Promise<RunResult> {
   const nothing = new Uint8Array(0);
   const unmeasured = { exitCode: 0, cost: 0, virtualMs: 0, memoryBytes: 0, stdout: nothing, stderr: nothing };
-  return { ...unmeasured, verdict: "AC", compileLog: "", stress: await search(task, stress, engine) };
+  return { ...unmeasured, verdict: "AC", compileLog: "", stress: await search(task, stress, engineFor(engine, task)) };
 }
 
 async function search(task: RunTask, stress: StressTask, engine: JudgeEngine): Promise<StressResult> {

@@ -14,7 +14,7 @@ export function withPrices(sandbox: Sandbox, prices: EarlierPrices): Sandbox {
     },
     judge: (task, options) => sandbox.judge({ ...task, ...prices }, options),
     run: (task, options) => sandbox.run({ ...task, ...prices }, options),
-    prepare: (problem, directory, options) => sandbox.prepare(problem, directory, options),
+    prepare: (problem, directory, options) => sandbox.prepare(problem, directory, { ...options, prices }),
     warm: (languages, options) => sandbox.warm(languages, { ...options, prices }),
     resize: (workers) => sandbox.resize?.(workers),
     raisePriority: () => sandbox.raisePriority?.() === true,

@@ -103,7 +103,8 @@ export class BrowserSandbox implements Sandbox {
   async prepare(problem: Problem, packageDirectory: string, options: JudgeOptions = {}): Promise<void> {
     options.signal?.throwIfAborted();
     const languages = programLanguagesOf(problem);
-    if (languages.length > 0) await this.#carryOut({ type: "prepare", problem, packageDirectory }, languages, options);
+    const job = { type: "prepare", problem, packageDirectory, prices: options.prices } as const;
+    if (languages.length > 0) await this.#carryOut(job, languages, options);
   }
 
   async warm(languages: readonly Language[], options: JudgeOptions = {}): Promise<void> {

@@ -83,7 +83,7 @@ class RemoteSandbox implements Sandbox {
   }
 
   async prepare(problem: Problem, packageDirectory: string, options: JudgeOptions = {}): Promise<void> {
-    await this.#ask({ type: "prepare", problem, packageDirectory }, options);
+    await this.#ask({ type: "prepare", problem, packageDirectory, prices: options.prices }, options);
   }
 
   async warm(languages: readonly Language[], options: JudgeOptions = {}): Promise<void> {

@@ -29,7 +29,13 @@ export type HostRequest =
       readonly isTrial: boolean;
     }
   | { readonly id: number; readonly type: "run"; readonly task: RunTask; readonly isTrial: boolean }
-  | { readonly id: number; readonly type: "prepare"; readonly problem: Problem; readonly packageDirectory: string }
+  | {
+      readonly id: number;
+      readonly type: "prepare";
+      readonly problem: Problem;
+      readonly packageDirectory: string;
+      readonly prices?: EarlierPrices | undefined;
+    }
   | {
       readonly id: number;
       readonly type: "warm";
@@ -158,7 +164,10 @@ function serveClient(connection: LocalConnection, evaluator: Evaluator, profile:
         case "run":
           return await sandbox.run(request.task, { ...common, onProgress, isTestRun: request.isTrial });
         case "prepare":
-          return await sandbox.prepare(request.problem, request.packageDirectory, common);
+          return await sandbox.prepare(request.problem, request.packageDirectory, {
+            ...common,
+            prices: request.prices,
+          });
         case "warm":
           return await sandbox.warm(request.languages, { packs: request.packs, prices: request.prices });
       }

@@ -3,6 +3,7 @@ import type { EarlierPrices } from "../../../protocol/model/earlier-prices.ts";
 import type { Language } from "../../../protocol/model/language.ts";
 import type { CompileOutcome, Runner, Toolchain } from "../../engine.ts";
 import {
+  engineFor,
   FREE_RUN_COMPILE_LIMITS,
   judge,
   type JudgeEngine,
@@ -125,7 +126,7 @@ export class JobRunner {
           return { type: "run", result: await runStress(job.task, job.task.stress, engine) };
         return { type: "run", result: await runFreely(job.task, engine, COST_PER_VIRTUAL_MS) };
       case "prepare": {
-        const program = await prepare(job.problem, job.packageDirectory, engine);
+        const program = await prepare(job.problem, job.packageDirectory, engineFor(engine, job.prices ?? {}));
         if (program !== undefined) await warming.warm(program);
         return { type: "prepare" };
       }

@@ -58,7 +58,8 @@ export class LocalSandbox implements Sandbox {
 
   async prepare(problem: Problem, packageDirectory: string, options: JudgeOptions = {}): Promise<void> {
     try {
-      await this.#evaluator.carryOut(this.#client, { type: "prepare", problem, packageDirectory }, options);
+      const job = { type: "prepare", problem, packageDirectory, prices: options.prices } as const;
+      await this.#evaluator.carryOut(this.#client, job, options);
     } catch (error) {
       if (!(error instanceof JobLost)) throw error;
     }

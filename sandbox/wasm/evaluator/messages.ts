@@ -25,7 +25,12 @@ export type Job =
       readonly aloneMs?: number;
     }
   | { readonly type: "run"; readonly task: RunTask }
-  | { readonly type: "prepare"; readonly problem: Problem; readonly packageDirectory: string }
+  | {
+      readonly type: "prepare";
+      readonly problem: Problem;
+      readonly packageDirectory: string;
+      readonly prices?: EarlierPrices | undefined;
+    }
   | { readonly type: "warm"; readonly languages: readonly Language[]; readonly prices?: EarlierPrices | undefined };
 
 export type JobResult =

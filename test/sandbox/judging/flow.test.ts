@@ -228,6 +228,13 @@ test("judge: a cancelled submission runs no further test, and gives no result ev
 const withValidator = (file) =>
   problemWith([], { validator: { type: "custom", program: { language: "c", files: [file] } } });
 
+test("judge: a problem's validator has the prices of 0.10.0 in a contest of that release or an earlier one", async () => {
+  const problem = passFail(["right"], [], { validator: withValidator("check.c").validator });
+  const { compiled, runs } = await judged(problem, { plainC: true, plainBranches: true });
+  for (const { plainC, plainBranches } of [compiled[1][2], runs[1].limits])
+    assert.deepEqual([plainC, plainBranches], [undefined, true]);
+});
+
 const prepared = (file, signal) => prepare(withValidator(file), folder.directory, scriptedEngine(), signal);
 
 test("judge: preparing compiles the validator, and leaves its faults for later unless it was cancelled", async () => {

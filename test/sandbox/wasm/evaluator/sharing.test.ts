@@ -70,7 +70,7 @@ test("shared evaluator: each kind of job arrives with its options, and its progr
   hear(await first.judge(TASK, { isTestRun: true }));
   hear(await second.run(TASK, { onProgress: hear, isTrial: true }));
   hear(await second.run(TASK));
-  await second.prepare(TASK.problem, "folder", { packs });
+  await second.prepare(TASK.problem, "folder", { packs, prices });
   await second.warm(["c"], { packs, prices });
   await host.warm(["cpp"]);
   assert.deepEqual(heard, [
@@ -95,7 +95,7 @@ test("shared evaluator: each kind of job arrives with its options, and its progr
       ["client-0", { type: "judge", task: TASK, reports: false }, true, undefined],
       ["client-1", { type: "run", task: TASK }, true, undefined],
       ["client-1", { type: "run", task: TASK }, false, undefined],
-      ["client-1", { type: "prepare", problem: TASK.problem, packageDirectory: "folder" }, undefined, packs],
+      ["client-1", { type: "prepare", problem: TASK.problem, packageDirectory: "folder", prices }, undefined, packs],
       ["client-1", ["c"], undefined, packs],
       ["host", ["cpp"], undefined, undefined],
     ],
