@@ -26,7 +26,7 @@ export interface JudgeEngine {
   costMaxFor(language: Language, timeMs: number): number;
 }
 
-/** Up to 0.10.0, a problem's own programs had that release's prices in every contest. So only one flag applies to them. */
+/** In 0.10.0, a problem's own programs had the same prices in every contest, so only one flag applies to them. */
 export function engineFor(
   engine: JudgeEngine,
   { checksums, plainBranches }: EarlierPrices & Pick<JudgeEngine, "checksums">,

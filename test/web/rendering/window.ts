@@ -119,7 +119,7 @@ export async function pageModules(t, ...files) {
     clearTimeout: (timer) => clearTimeout(timer),
     exported: {},
     globalThis: window,
-    setTimeout: (work, ms) => setTimeout(work, ms),
+    setTimeout: (work, ms) => setTimeout(() => work(), ms),
   });
   await run(window);
   return window.exported;

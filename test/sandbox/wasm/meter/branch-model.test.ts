@@ -69,7 +69,7 @@ const CASES = {
 };
 
 for (const [name, [body, least, most]] of Object.entries(CASES))
-  test(`meter: branches: ${name}: ${least} to ${most} mispredictions`, () => {
+  test(`meter: branches: ${name}: ${Number(least)} to ${Number(most)} mispredictions`, () => {
     const found = mispredictionsPerIteration(body);
     assert.ok(found >= least && found <= most, String(found));
   });

@@ -46,7 +46,7 @@ const RECURRENCES = {
 };
 
 for (const [name, [body, cycles]] of Object.entries(RECURRENCES))
-  test(`meter: recurrence: ${name}: ${cycles} cycles`, () => {
+  test(`meter: recurrence: ${name}: ${Number(cycles)} cycles`, () => {
     assert.equal(costOf(countDown(body), { cycle: 10 }), 100 * 10 * cycles);
   });
 
