@@ -19,6 +19,7 @@ export const board: Translation<typeof boardTexts> = {
   nobody: "Keine Treffer.",
   first: "Zuerst gelöst",
   solved: "Gelöst",
+  upsolved: "nachgelöst",
   after: (time) => `bei ${time},`,
   tries: (count) => plural(count, { one: "# Versuch", other: "# Versuche" }),
   pending: (count) => `${count} ausstehend`,
@@ -59,12 +60,16 @@ export const board: Translation<typeof boardTexts> = {
   frozenSince: (time) =>
     `Die Rangliste wurde bei ${time} eingefroren. Spätere Ergebnisse bleiben verborgen, bis die Leitung sie freigibt.`,
   teams: {
+    division: "Division",
     category: "Kategorie",
     organization: "Einrichtung",
     all: {
+      division: "Alle Divisionen",
       category: "Alle Kategorien",
       organization: "Alle Einrichtungen",
     },
+    overall: "Gesamtplatz",
+    overallShort: "gesamt",
     noDivision: "Ohne Division",
     unofficial: "Außer Konkurrenz",
     revealed: (team, problem) => `${team}: Aufgabe ${problem} (außer Konkurrenz)`,

@@ -11,6 +11,9 @@ export const home: Translation<typeof homeTexts> = {
   noCode: "In diesem Bild wurde kein QR-Code gefunden. Versuche ein schärferes.",
   noInvite: "Diese Datei enthält keine Einladung. Eine Einladung beginnt mit dikast://",
   goodInvite: (contest) => `Gültige Einladung für Wettbewerb ${contest}.`,
+  forStandby:
+    "Sie macht diesen Computer zum Ersatzrechner des Wettbewerbs, der übernimmt, wenn der Rechner der Veranstalter ausfällt. Du erscheinst nicht in der Rangliste.",
+  standbyName: "Ersatzrechner",
   name: "Dein Name in der Rangliste",
   joinNow: "Beitreten",
   joining: "Beitritt läuft…",
@@ -86,6 +89,7 @@ export const home: Translation<typeof homeTexts> = {
   unnamed: (contest) => `Wettbewerb ${contest}`,
   as: (name) => `als ${name}`,
   makeMore: "Für eine Klasse, eine AG oder eine Meisterschaft. Dieser Rechner genügt.",
+  nextRound: "Nächste Runde",
   toMake: "Wettbewerb erstellen",
   organizes: "Veranstalter",
   nearby: "In diesem Netzwerk",

@@ -7,6 +7,9 @@ export const login: Translation<typeof loginTexts> = {
   password: "Passwort",
   signIn: "Anmelden",
   signingIn: "Anmeldung läuft…",
+  forgot: "Passwort vergessen?",
+  member: "Benutzername oder Name",
+  newcomer: "Neu hier? Nimm mit deinem Namen teil",
   without: "Ohne Zugangsdaten teilnehmen",
   reset:
     "Die Leitung hat deinen Zugang zurückgesetzt. Melde dich mit dem neuen Passwort an. Deine Einsendungen bleiben erhalten.",
@@ -26,6 +29,7 @@ export const login: Translation<typeof loginTexts> = {
     name: "Dein Name in der Rangliste",
     practiceName: "Dein Name",
     unofficial: "Außer Konkurrenz: in der Rangliste, aber ohne Platz",
+    division: "Deine Division",
     token: "Zugangscode",
     tokenMore: "Frag die Leitung danach oder scanne ihren QR-Code.",
     enter: "Teilnehmen",
@@ -56,6 +60,8 @@ export const login: Translation<typeof loginTexts> = {
   host: {
     ended: "Du nimmst nicht mehr an diesem Wettbewerb teil.",
     noHostMore: "Du kannst weiterarbeiten. Die Seite verbindet sich automatisch neu.",
+    ifItLasts:
+      "Wenn das anhält, öffne den Link des Wettbewerbs in einem neuen Tab, oder frage die Veranstalter nach der aktuellen Adresse.",
     switched: (host) => `Dein Host antwortet nicht mehr. Du bist jetzt mit ${host} verbunden.`,
     organizerAway: "Der Rechner der Veranstalter antwortet nicht.",
     atStandby: "Du bist mit dem Ersatzrechner verbunden, und es ging nichts verloren.",
@@ -107,6 +113,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `Abgabe bis ${time}`,
     finished: (time) => `Beendet: ${time}`,
   },
+  upsolved: (count) => `${count} nachgelöst`,
   remarks: { late: "Verspätet", excused: "Entschuldigt" },
   solved: (share) => `${share} gelöst`,
   wrong: "Benutzername oder Passwort ist falsch.",

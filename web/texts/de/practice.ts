@@ -22,6 +22,9 @@ export const practice: Translation<typeof practiceTexts> = {
   editorial: "Lösungsbesprechung",
   noEditorial: "Die Jury hat zu dieser Aufgabe keine Besprechung veröffentlicht.",
   noSolutions: "Die Jury hat zu dieser Aufgabe keine Lösungen veröffentlicht.",
+  unreachable:
+    "Die Besprechung und die Musterlösungen liegen auf dem Rechner der Veranstalter, der nicht erreichbar ist.",
+  omitted: (count) => `Langsamere Lösungen, die nicht aufgeführt sind: ${count}.`,
   author: "Von",
   reference: "Musterlösung",
   expected: "Erwartete Antwort",

@@ -16,6 +16,7 @@ export const thanks: Translation<typeof thanksTexts> = {
   check: "Ergebnisse prüfen",
   checkMore: "Mit dem Archiv kann jeder den Wettbewerb offline prüfen:",
   winner: "Erster Platz",
+  moreWinners: (count) => `Weitere auf dem ersten Platz: ${count}.`,
   print: "Drucken",
   back: "Zurück",
 };

@@ -17,6 +17,7 @@ export const board: Translation<typeof boardTexts> = {
   nobody: "No hay coincidencias.",
   first: "Primero en resolverlo",
   solved: "Resuelto",
+  upsolved: "tras el final",
   after: (time) => `en ${time},`,
   tries: (count) => (count === 1 ? "1 intento" : `${count} intentos`),
   pending: (count) => `${count} sin resultado`,
@@ -58,9 +59,16 @@ export const board: Translation<typeof boardTexts> = {
   frozenSince: (time) =>
     `La clasificación se congeló en ${time}. Los resultados posteriores quedan ocultos hasta que la organización los revele.`,
   teams: {
+    division: "División",
     category: "Categoría",
     organization: "Organización",
-    all: { category: "Todas las categorías", organization: "Todas las organizaciones" },
+    all: {
+      division: "Todas las divisiones",
+      category: "Todas las categorías",
+      organization: "Todas las organizaciones",
+    },
+    overall: "Puesto general",
+    overallShort: "general",
     noDivision: "Sin división",
     unofficial: "No oficial",
     revealed: (team, problem) => `${team}: problema ${problem} (no oficial)`,

@@ -11,6 +11,9 @@ export const home: Translation<typeof homeTexts> = {
   noCode: "No se encontró ningún código QR en esta imagen. Prueba con una más nítida o más cercana.",
   noInvite: "Este archivo no contiene ninguna invitación. Las invitaciones empiezan por dikast://",
   goodInvite: (contest) => `Invitación válida para el concurso ${contest}.`,
+  forStandby:
+    "Convierte este ordenador en la máquina de reserva del concurso, que toma el relevo si se detiene la de la organización. No aparecerás en la clasificación.",
+  standbyName: "Reserva",
   name: "Tu nombre en la clasificación",
   joinNow: "Entrar",
   joining: "Entrando…",
@@ -79,6 +82,7 @@ export const home: Translation<typeof homeTexts> = {
   unnamed: (contest) => `Concurso ${contest}`,
   as: (name) => `como ${name}`,
   makeMore: "Para una clase, un club o un campeonato. Basta con esta máquina para empezar.",
+  nextRound: "Siguiente ronda",
   toMake: "Crear un concurso",
   organizes: "organizador",
   nearby: "En esta red",

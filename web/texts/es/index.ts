@@ -1,6 +1,8 @@
+export { accounts } from "./accounts.ts";
 export { backup } from "./backup.ts";
 export { board } from "./board.ts";
 export { check } from "./check.ts";
+export { club } from "./club.ts";
 export { connections } from "./connections.ts";
 export { functions } from "./functions.ts";
 export { home } from "./home.ts";

@@ -7,6 +7,9 @@ export const login: Translation<typeof loginTexts> = {
   password: "Contraseña",
   signIn: "Iniciar sesión",
   signingIn: "Iniciando sesión…",
+  forgot: "¿Has olvidado tu contraseña?",
+  member: "Usuario o nombre",
+  newcomer: "¿Es tu primera vez? Únete con tu nombre",
   without: "Participar sin usuario",
   reset: "La organización ha restablecido tu acceso. Inicia sesión con la contraseña nueva. Tus envíos se conservan.",
   refused: {
@@ -28,6 +31,7 @@ export const login: Translation<typeof loginTexts> = {
     name: "Tu nombre en la clasificación",
     practiceName: "Tu nombre",
     unofficial: "Fuera de concurso: en la clasificación, pero sin puesto",
+    division: "Tu división",
     token: "Código de acceso",
     tokenMore: "Pídeselo a la organización o escanea su código QR.",
     enter: "Entrar",
@@ -54,6 +58,8 @@ export const login: Translation<typeof loginTexts> = {
   host: {
     ended: "Ya no participas en este concurso.",
     noHostMore: "Puedes seguir trabajando. La página se reconectará automáticamente.",
+    ifItLasts:
+      "Si esto continúa, abre el enlace del concurso en una pestaña nueva, o pide a la organización su dirección actual.",
     switched: (host: string) => `Tu servidor dejó de responder. Ahora usas ${host}.`,
     organizerAway: "La máquina de la organización no responde.",
     atStandby: "Ahora usas su máquina de reserva y no se ha perdido nada.",
@@ -106,6 +112,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `Entrega: ${time}`,
     finished: (time) => `Terminó: ${time}`,
   },
+  upsolved: (count) => `${count} tras el final`,
   remarks: { late: "Con retraso", excused: "Exento" },
   solved: (share) => `${share} resueltos`,
   wrong: "El usuario o la contraseña no son correctos.",

@@ -23,6 +23,9 @@ export const practice: Translation<typeof practiceTexts> = {
   editorial: "Editorial",
   noEditorial: "La organización no publicó una editorial para este problema.",
   noSolutions: "La organización no publicó soluciones de este problema.",
+  unreachable:
+    "La editorial y las soluciones de referencia están en el ordenador de la organización, que no está disponible.",
+  omitted: (count) => `Soluciones más lentas que no se muestran: ${count}.`,
   author: "Autor",
   reference: "Solución de referencia",
   expected: "Respuesta esperada",

@@ -13,6 +13,7 @@ export const thanks: Translation<typeof thanksTexts> = {
   check: "Verifica los resultados",
   checkMore: "Cualquiera que tenga el archivo puede auditar el concurso sin conexión:",
   winner: "Primer puesto",
+  moreWinners: (count) => `Otros participantes en el primer puesto: ${count}.`,
   print: "Imprimir",
   back: "Volver",
 };

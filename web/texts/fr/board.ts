@@ -19,6 +19,7 @@ export const board: Translation<typeof boardTexts> = {
   nobody: "Aucun résultat.",
   first: "Première résolution",
   solved: "Résolu",
+  upsolved: "après la fin",
   after: (time) => `à ${time},`,
   tries: (count) => plural(count, { one: "# tentative", other: "# tentatives" }),
   pending: (count) => `${count} en attente`,
@@ -59,12 +60,16 @@ export const board: Translation<typeof boardTexts> = {
   frozenSince: (time) =>
     `Le classement a été gelé à ${time}. Les résultats suivants restent masqués jusqu’à ce que les organisateurs les dévoilent.`,
   teams: {
+    division: "Division",
     category: "Catégorie",
     organization: "Établissement",
     all: {
+      division: "Toutes les divisions",
       category: "Toutes les catégories",
       organization: "Tous les établissements",
     },
+    overall: "Rang général",
+    overallShort: "général",
     noDivision: "Sans division",
     unofficial: "Hors concours",
     revealed: (team, problem) => `${team} : problème ${problem} (hors concours)`,

@@ -11,6 +11,9 @@ export const home: Translation<typeof homeTexts> = {
   noCode: "Aucun code QR dans cette image. Essayez une photo plus nette.",
   noInvite: "Ce fichier ne contient pas d’invitation. Une invitation commence par dikast://",
   goodInvite: (contest) => `Invitation valide pour le concours ${contest}.`,
+  forStandby:
+    "Elle fait de cet ordinateur la machine de secours du concours, qui prend le relais si celle des organisateurs s’arrête. Vous ne figurerez pas au classement.",
+  standbyName: "Secours",
   name: "Votre nom au classement",
   joinNow: "Rejoindre",
   joining: "Connexion…",
@@ -86,6 +89,7 @@ export const home: Translation<typeof homeTexts> = {
   unnamed: (contest) => `Concours ${contest}`,
   as: (name) => `en tant que ${name}`,
   makeMore: "Pour une classe, un club ou un championnat. Cette machine suffit.",
+  nextRound: "Manche suivante",
   toMake: "Créer un concours",
   organizes: "organisateur",
   nearby: "Sur ce réseau",

@@ -1,7 +1,9 @@
 /** French, for the contestant's views. It was translated by a machine and has not been reviewed. */
+export { accounts } from "./accounts.ts";
 export { backup } from "./backup.ts";
 export { board } from "./board.ts";
 export { check } from "./check.ts";
+export { club } from "./club.ts";
 export { connections } from "./connections.ts";
 export { delivery } from "./delivery.ts";
 export { disputes } from "./disputes.ts";

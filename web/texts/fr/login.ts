@@ -7,6 +7,9 @@ export const login: Translation<typeof loginTexts> = {
   password: "Mot de passe",
   signIn: "Se connecter",
   signingIn: "Connexion…",
+  forgot: "Mot de passe oublié ?",
+  member: "Identifiant ou nom",
+  newcomer: "Première visite ? Participez avec votre nom",
   without: "Participer sans identifiants",
   reset:
     "Les organisateurs ont réinitialisé vos identifiants. Connectez-vous avec le nouveau mot de passe. Vos soumissions sont conservées.",
@@ -26,6 +29,7 @@ export const login: Translation<typeof loginTexts> = {
     name: "Votre nom au classement",
     practiceName: "Votre nom",
     unofficial: "Hors concours : au classement, mais sans rang",
+    division: "Votre division",
     token: "Code d’accès",
     tokenMore: "Demandez-le aux organisateurs, ou scannez leur code QR.",
     enter: "Participer",
@@ -56,6 +60,8 @@ export const login: Translation<typeof loginTexts> = {
   host: {
     ended: "Vous ne participez plus à ce concours.",
     noHostMore: "Vous pouvez continuer à travailler. La page se reconnectera automatiquement.",
+    ifItLasts:
+      "Si cela dure, ouvrez le lien du concours dans un nouvel onglet, ou demandez son adresse actuelle aux organisateurs.",
     switched: (host) => `Votre hôte ne répond plus. Vous êtes passé à ${host}.`,
     organizerAway: "La machine des organisateurs ne répond pas.",
     atStandby: "Vous êtes connecté à sa machine de secours, et rien n’a été perdu.",
@@ -107,6 +113,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `À rendre : ${time}`,
     finished: (time) => `Terminé : ${time}`,
   },
+  upsolved: (count) => `${count} après la fin`,
   remarks: { late: "En retard", excused: "Dispense" },
   solved: (share) => `${share} résolus`,
   wrong: "L’identifiant ou le mot de passe est incorrect.",

@@ -22,6 +22,8 @@ export const practice: Translation<typeof practiceTexts> = {
   editorial: "Corrigé",
   noEditorial: "Aucun corrigé n’a été publié pour ce problème.",
   noSolutions: "Aucune solution n’a été publiée pour ce problème.",
+  unreachable: "Le corrigé et les solutions de référence sont sur l’ordinateur des organisateurs, qui est injoignable.",
+  omitted: (count) => `Solutions plus lentes non affichées : ${count}.`,
   author: "Auteur",
   reference: "Solution de référence",
   expected: "Réponse attendue",

@@ -16,6 +16,7 @@ export const thanks: Translation<typeof thanksTexts> = {
   check: "Vérifier les résultats",
   checkMore: "Avec l’archive, chacun peut vérifier le concours hors ligne :",
   winner: "Première place",
+  moreWinners: (count) => `Autres participants à la première place : ${count}.`,
   print: "Imprimer",
   back: "Retour",
 };

@@ -11,6 +11,9 @@ export const home: Translation<typeof homeTexts> = {
   noCode: "QR コードが見つかりません。より鮮明な画像をお試しください。",
   noInvite: "招待が含まれていません。招待は dikast:// で始まります",
   goodInvite: (contest) => `コンテスト ${contest} の有効な招待です。`,
+  forStandby:
+    "このコンピューターはコンテストの予備のマシンになり、主催者のマシンが停止したときに引き継ぎます。順位表には載りません。",
+  standbyName: "予備のマシン",
   name: "順位表に表示する名前",
   joinNow: "参加",
   joining: "参加しています…",
@@ -83,6 +86,7 @@ export const home: Translation<typeof homeTexts> = {
   unnamed: (contest) => `コンテスト ${contest}`,
   as: (name) => `${name} として`,
   makeMore: "授業、部活、大会に。このマシンだけで始められます。",
+  nextRound: "次のラウンド",
   toMake: "コンテストを作成",
   organizes: "主催者",
   nearby: "このネットワーク",

@@ -7,6 +7,9 @@ export const login: Translation<typeof loginTexts> = {
   password: "パスワード",
   signIn: "ログイン",
   signingIn: "ログイン中…",
+  forgot: "パスワードをお忘れですか？",
+  member: "ユーザー名または名前",
+  newcomer: "初めての方は名前で参加",
   without: "ログイン情報なしで参加",
   reset: "運営がログイン情報をリセットしました。新しいパスワードでログインしてください。提出は残っています。",
   refused: {
@@ -25,6 +28,7 @@ export const login: Translation<typeof loginTexts> = {
     name: "順位表に表示する名前",
     practiceName: "あなたの名前",
     unofficial: "オープン参加（順位表に表示されますが、順位は付きません）",
+    division: "ディビジョン",
     token: "参加コード",
     tokenMore: "運営に尋ねるか、QR コードを読み取ってください。",
     enter: "参加",
@@ -52,6 +56,7 @@ export const login: Translation<typeof loginTexts> = {
   host: {
     ended: "このコンテストにはもう参加していません。",
     noHostMore: "作業は続けられます。ページは自動的に再接続します。",
+    ifItLasts: "この状態が続く場合は、コンテストのリンクを新しいタブで開くか、運営に現在のアドレスを確認してください。",
     switched: (host) => `ホストが応答しなくなったため、${host} に切り替えました。`,
     organizerAway: "主催者のマシンが応答していません。",
     atStandby: "予備のマシンに接続しました。失われたものはありません。",
@@ -99,6 +104,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `期限: ${time}`,
     finished: (time) => `終了: ${time}`,
   },
+  upsolved: (count) => `終了後に ${count} 問正解`,
   remarks: { late: "遅延", excused: "免除" },
   solved: (share) => `${share} 問正解`,
   wrong: "ユーザー名かパスワードが違います。",

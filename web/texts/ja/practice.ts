@@ -22,6 +22,8 @@ export const practice: Translation<typeof practiceTexts> = {
   editorial: "解説",
   noEditorial: "この問題の解説は公開されていません。",
   noSolutions: "この問題の解答は公開されていません。",
+  unreachable: "解説と想定解は主催者のコンピューターにありますが、接続できません。",
+  omitted: (count) => `これより遅い解答 ${count} 件は表示していません。`,
   author: "提出者",
   reference: "想定解",
   expected: "正解の出力",

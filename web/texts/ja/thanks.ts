@@ -13,6 +13,7 @@ export const thanks: Translation<typeof thanksTexts> = {
   check: "結果を検証する",
   checkMore: "アーカイブがあれば、誰でもオフラインでコンテストを監査できます：",
   winner: "優勝",
+  moreWinners: (count) => `ほかに ${count} 人が同率 1 位です。`,
   print: "印刷",
   back: "戻る",
 };

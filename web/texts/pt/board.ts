@@ -19,6 +19,7 @@ export const board: Translation<typeof boardTexts> = {
   nobody: "Nenhum resultado.",
   first: "Primeira a resolver",
   solved: "Resolvido",
+  upsolved: "após o fim",
   after: (time) => `em ${time},`,
   tries: (count) => plural(count, { one: "# tentativa", other: "# tentativas" }),
   pending: (count) => plural(count, { one: "# pendente", other: "# pendentes" }),
@@ -58,12 +59,16 @@ export const board: Translation<typeof boardTexts> = {
   frozenSince: (time) =>
     `O placar foi congelado em ${time}. Os resultados seguintes ficam ocultos até a organização revelá-los.`,
   teams: {
+    division: "Divisão",
     category: "Categoria",
     organization: "Instituição",
     all: {
+      division: "Todas as divisões",
       category: "Todas as categorias",
       organization: "Todas as instituições",
     },
+    overall: "Posição geral",
+    overallShort: "geral",
     noDivision: "Sem divisão",
     unofficial: "Não oficial",
     revealed: (team, problem) => `${team}: problema ${problem} (não oficial)`,

@@ -11,6 +11,9 @@ export const home: Translation<typeof homeTexts> = {
   noCode: "Nenhum código QR foi encontrado. Tente uma foto mais nítida.",
   noInvite: "Este arquivo não contém um convite. Um convite começa com dikast://",
   goodInvite: (contest) => `Convite válido para a competição ${contest}.`,
+  forStandby:
+    "Ele torna este computador a máquina reserva da competição, que assume se a da organização parar. Você não aparecerá no placar.",
+  standbyName: "Reserva",
   name: "Seu nome no placar",
   joinNow: "Entrar",
   joining: "Entrando…",
@@ -85,6 +88,7 @@ export const home: Translation<typeof homeTexts> = {
   unnamed: (contest) => `Competição ${contest}`,
   as: (name) => `como ${name}`,
   makeMore: "Para uma turma, um clube ou um campeonato. Basta esta máquina.",
+  nextRound: "Próxima rodada",
   toMake: "Criar uma competição",
   organizes: "organizador",
   nearby: "Nesta rede",

@@ -7,6 +7,9 @@ export const login: Translation<typeof loginTexts> = {
   password: "Senha",
   signIn: "Entrar",
   signingIn: "Entrando…",
+  forgot: "Esqueceu a senha?",
+  member: "Usuário ou nome",
+  newcomer: "Primeira vez aqui? Participe com seu nome",
   without: "Participar sem usuário",
   reset: "A organização redefiniu seu acesso. Entre com a nova senha. Suas submissões foram mantidas.",
   refused: {
@@ -25,6 +28,7 @@ export const login: Translation<typeof loginTexts> = {
     name: "Seu nome no placar",
     practiceName: "Seu nome",
     unofficial: "Fora de competição: aparece no placar, mas sem colocação",
+    division: "Sua divisão",
     token: "Código de acesso",
     tokenMore: "Peça-o à organização ou leia o código QR dela.",
     enter: "Participar",
@@ -53,6 +57,7 @@ export const login: Translation<typeof loginTexts> = {
   host: {
     ended: "Você não está mais nesta competição.",
     noHostMore: "Você pode continuar trabalhando. A página se reconectará automaticamente.",
+    ifItLasts: "Se isso continuar, abra o link da competição em uma nova aba ou peça o endereço atual à organização.",
     switched: (host) => `Seu servidor parou de responder. Você passou para ${host}.`,
     organizerAway: "A máquina da organização não está respondendo.",
     atStandby: "Você está conectado à máquina reserva, e nada se perdeu.",
@@ -104,6 +109,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `Prazo: ${time}`,
     finished: (time) => `Terminou: ${time}`,
   },
+  upsolved: (count) => `${count} após o fim`,
   remarks: { late: "Com atraso", excused: "Dispensado" },
   solved: (share) => `${share} resolvidos`,
   wrong: "O usuário ou a senha está errado.",

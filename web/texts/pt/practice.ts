@@ -22,6 +22,8 @@ export const practice: Translation<typeof practiceTexts> = {
   editorial: "Editorial",
   noEditorial: "A organização não publicou um editorial para este problema.",
   noSolutions: "A organização não publicou soluções para este problema.",
+  unreachable: "O editorial e as soluções de referência estão no computador da organização, que está inacessível.",
+  omitted: (count) => `Soluções mais lentas não listadas: ${count}.`,
   author: "Autor",
   reference: "Solução de referência",
   expected: "Resposta esperada",

@@ -16,6 +16,7 @@ export const thanks: Translation<typeof thanksTexts> = {
   check: "Verificar os resultados",
   checkMore: "Com o arquivo, qualquer pessoa pode auditar a competição offline:",
   winner: "Primeiro lugar",
+  moreWinners: (count) => `Outros participantes em primeiro lugar: ${count}.`,
   print: "Imprimir",
   back: "Voltar",
 };

@@ -19,6 +19,7 @@ export const board: Translation<typeof boardTexts> = {
   nobody: "Ничего не найдено.",
   first: "Первое решение",
   solved: "Решена",
+  upsolved: "дорешана",
   after: (time) => `на ${time},`,
   tries: (count) => plural(count, { one: "# попытка", few: "# попытки", other: "# попыток" }),
   pending: (count) => `ожидают: ${count}`,
@@ -57,12 +58,16 @@ export const board: Translation<typeof boardTexts> = {
   frozenSince: (time) =>
     `Таблица заморожена на ${time}. Дальнейшие результаты скрыты, пока организаторы их не откроют.`,
   teams: {
+    division: "Дивизион",
     category: "Категория",
     organization: "Организация",
     all: {
+      division: "Все дивизионы",
       category: "Все категории",
       organization: "Все организации",
     },
+    overall: "Место в общем зачёте",
+    overallShort: "общее",
     noDivision: "Без дивизиона",
     unofficial: "Вне конкурса",
     revealed: (team, problem) => `${team}: задача ${problem} (вне конкурса)`,

@@ -11,6 +11,9 @@ export const home: Translation<typeof homeTexts> = {
   noCode: "QR-код не найден. Попробуйте более чёткий снимок.",
   noInvite: "В файле нет приглашения. Оно начинается с dikast://",
   goodInvite: (contest) => `Верное приглашение на соревнование ${contest}.`,
+  forStandby:
+    "Этот компьютер станет резервным и продолжит соревнование, если компьютер организаторов остановится. Вас не будет в таблице результатов.",
+  standbyName: "Резерв",
   name: "Ваше имя в таблице результатов",
   joinNow: "Присоединиться",
   joining: "Подключение…",
@@ -85,6 +88,7 @@ export const home: Translation<typeof homeTexts> = {
   unnamed: (contest) => `Соревнование ${contest}`,
   as: (name) => `как ${name}`,
   makeMore: "Для класса, кружка или чемпионата. Достаточно этого компьютера.",
+  nextRound: "Следующий раунд",
   toMake: "Создать соревнование",
   organizes: "организатор",
   nearby: "В этой сети",

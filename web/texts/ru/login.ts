@@ -7,6 +7,9 @@ export const login: Translation<typeof loginTexts> = {
   password: "Пароль",
   signIn: "Войти",
   signingIn: "Вход…",
+  forgot: "Забыли пароль?",
+  member: "Логин или имя",
+  newcomer: "Вы здесь впервые? Участвуйте под своим именем",
   without: "Участвовать без логина",
   reset: "Организаторы сбросили ваш пароль. Войдите с новым паролем. Ваши посылки сохранены.",
   refused: {
@@ -25,6 +28,7 @@ export const login: Translation<typeof loginTexts> = {
     name: "Ваше имя в таблице",
     practiceName: "Ваше имя",
     unofficial: "Вне конкурса: в таблице, но без места",
+    division: "Ваш дивизион",
     token: "Код доступа",
     tokenMore: "Узнайте его у организаторов или отсканируйте их QR-код.",
     enter: "Участвовать",
@@ -54,6 +58,8 @@ export const login: Translation<typeof loginTexts> = {
   host: {
     ended: "Вы больше не участвуете в этом соревновании.",
     noHostMore: "Вы можете продолжать работу. Страница переподключится автоматически.",
+    ifItLasts:
+      "Если это не пройдёт, откройте ссылку на соревнование в новой вкладке или узнайте у организатора текущий адрес.",
     switched: (host) => `Ваш сервер перестал отвечать. Выполнено переключение на ${host}.`,
     organizerAway: "Компьютер организаторов не отвечает.",
     atStandby: "Вы подключены к резервному компьютеру, ничего не потеряно.",
@@ -105,6 +111,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `Срок: ${time}`,
     finished: (time) => `Завершено: ${time}`,
   },
+  upsolved: (count) => `дорешано: ${count}`,
   remarks: { late: "С опозданием", excused: "Освобождение" },
   solved: (share) => `Решено ${share}`,
   wrong: "Неверный логин или пароль.",

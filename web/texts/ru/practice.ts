@@ -22,6 +22,8 @@ export const practice: Translation<typeof practiceTexts> = {
   editorial: "Разбор",
   noEditorial: "Организатор не опубликовал разбор этой задачи.",
   noSolutions: "Организатор не опубликовал решений этой задачи.",
+  unreachable: "Разбор и авторские решения находятся на компьютере организатора, который сейчас недоступен.",
+  omitted: (count) => `Не показано более медленных решений: ${count}.`,
   author: "Автор",
   reference: "Авторское решение",
   expected: "Правильный ответ",

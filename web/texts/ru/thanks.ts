@@ -17,6 +17,7 @@ export const thanks: Translation<typeof thanksTexts> = {
   check: "Проверить результаты",
   checkMore: "Имея архив, любой может проверить соревнование без сети:",
   winner: "Первое место",
+  moreWinners: (count) => `Первое место делят ещё: ${count}.`,
   print: "Печать",
   back: "Назад",
 };

@@ -7,6 +7,9 @@ export const login: Translation<typeof loginTexts> = {
   password: "密码",
   signIn: "登录",
   signingIn: "正在登录…",
+  forgot: "忘记密码？",
+  member: "用户名或名字",
+  newcomer: "第一次来？用名字加入",
   without: "不用账号加入",
   reset: "主办方已重置你的账号，请用新密码登录。你的提交记录仍然保留。",
   refused: {
@@ -25,6 +28,7 @@ export const login: Translation<typeof loginTexts> = {
     name: "你在排行榜上的名字",
     practiceName: "你的名字",
     unofficial: "打星参赛：显示在排行榜上，但不计名次",
+    division: "你的分组",
     token: "参赛码",
     tokenMore: "请向主办方索取，或扫描其二维码。",
     enter: "加入",
@@ -50,6 +54,7 @@ export const login: Translation<typeof loginTexts> = {
   host: {
     ended: "你已不在这场比赛中。",
     noHostMore: "你可以继续作答。页面会自动重新连接。",
+    ifItLasts: "如果一直如此，请在新标签页中打开比赛链接，或向主办方询问当前地址。",
     switched: (host) => `主机没有响应，已切换到 ${host}。`,
     organizerAway: "主办方的机器没有响应。",
     atStandby: "你已连接到备用机器，没有丢失任何内容。",
@@ -94,6 +99,7 @@ export const login: Translation<typeof loginTexts> = {
     running: (time) => `截止：${time}`,
     finished: (time) => `已结束：${time}`,
   },
+  upsolved: (count) => `补题 ${count} 道`,
   remarks: { late: "迟交", excused: "免交" },
   solved: (share) => `已解决 ${share}`,
   wrong: "用户名或密码错误。",

@@ -21,6 +21,8 @@ export const practice: Translation<typeof practiceTexts> = {
   editorial: "题解",
   noEditorial: "主办方没有发布这道题的题解。",
   noSolutions: "主办方没有发布这道题的代码。",
+  unreachable: "题解和标准程序在主办方的电脑上，目前无法连接。",
+  omitted: (count) => `另有 ${count} 份较慢的代码未列出。`,
   author: "作者",
   reference: "标准程序",
   expected: "标准答案",

@@ -13,6 +13,7 @@ export const thanks: Translation<typeof thanksTexts> = {
   check: "验证结果",
   checkMore: "任何持有归档的人都可以离线审核比赛：",
   winner: "第一名",
+  moreWinners: (count) => `另有 ${count} 位并列第一。`,
   print: "打印",
   back: "返回",
 };

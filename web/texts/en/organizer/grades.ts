@@ -8,9 +8,9 @@ export const gradeTexts = translated("organizer/grades", {
   weight: (weight: number) => `weight ${weight}`,
   changeProblems: "Change the problems",
   changeContestProblemsMore:
-    "You can change the problems, the languages and the rules. Everyone keeps their link, name and password. Standbys, judges, helpers' links and announcements have to be set up again.",
+    "You can change the problems, the languages and the rules. Everyone keeps their link, name and password. Standbys, judges, helpers' links and announcements stay too.",
   changeProblemsMore:
-    "You can change the problems, the languages and the rules. Everyone keeps their link, name and password. Standbys, judges, assistants' links, announcements, weights, excusals and the rule for late work have to be set up again.",
+    "You can change the problems, the languages and the rules. Everyone keeps their link, name and password. Weights and excusals have to be set up again.",
   withdraw: "Withdraw",
   withdrawMore: "The problem will no longer count on the scoreboard or in the grades. You can restore it.",
   restore: "Restore",

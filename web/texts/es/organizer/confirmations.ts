@@ -1,4 +1,5 @@
 import type { confirmationTexts } from "../../en/organizer/confirmations.ts";
+import { counted } from "../../plural.ts";
 import type { Translation } from "../../translated.ts";
 
 export const confirmations: Translation<typeof confirmationTexts> = {
@@ -15,6 +16,7 @@ export const confirmations: Translation<typeof confirmationTexts> = {
     log: (time) =>
       `Las máquinas de los participantes que registran los resultados no responden. Esta máquina las relevará en aproximadamente ${time}.`,
   },
+  checking: (done, total) => `Comprobando los resultados finales: ${done} de ${counted(total, "equipo")}.`,
   stuck: "Estos no se pueden confirmar por ahora:",
   skip: "Finalizar sin las confirmaciones que faltan. Un veredicto falso podría quedar como definitivo.",
   corrections: "Veredictos corregidos",

@@ -7,6 +7,10 @@ export const dashboard: Translation<typeof dashboardTexts> = {
   print: "Imprimir",
   back: "Volver",
   menu: "Más",
+  standby: {
+    role: "Este ordenador es la máquina de reserva del concurso.",
+    duty: "Deja dikast en marcha, y el ordenador encendido y conectado hasta que los resultados sean definitivos. Puedes cerrar esta página.",
+  },
   pages: {
     machines: "Máquinas",
     mail: "Correo",
@@ -15,12 +19,27 @@ export const dashboard: Translation<typeof dashboardTexts> = {
     printing: "Impresión",
     statistics: "Estadísticas",
     orders: "Registro de auditoría",
+    recovery: "Clave de recuperación",
     devices: "Dispositivos",
     helpers: "Ayudantes",
+  },
+  venue: {
+    balloons: {
+      isOff: "Los globos están desactivados. Actívalos para ver quién ha ganado uno por cada problema resuelto.",
+      turnOn: "Activar los globos",
+      turnOff: "Desactivar los globos",
+    },
+    printing: {
+      isOff:
+        "La impresión está desactivada. Si la activas, los concursantes podrán enviar programas a esta página desde Aclaraciones.",
+      turnOn: "Activar la impresión",
+      turnOff: "Desactivar la impresión",
+    },
   },
   now: {
     over: "El concurso ha terminado.",
     toResults: "Ir a los resultados",
+    toFinalize: "Revisar y finalizar",
     balloons: (count) => (count === 1 ? "globo por entregar" : "globos por entregar"),
     prints: (count) => (count === 1 ? "solicitud de impresión" : "solicitudes de impresión"),
     judged: "Evaluados",
@@ -77,6 +96,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
   questions: {
     waiting: "Sin responder",
     answered: "Respondidas",
+    search: (earlier) => `Buscar en estas y en ${earlier} más por nombre, pregunta o respuesta`,
     none: "No hay preguntas sin responder.",
     unreadable: "Esta pregunta se cifró para otros organizadores.",
     toAll: "A todos los equipos",

@@ -209,6 +209,7 @@ export const decisions: Translation<typeof openTexts> = {
   holds: (time) => `Las pruebas ocultas esperan hasta las ${time}.`,
   separately: (count) => `Decidir sus ${count} partes por separado`,
   kinds: {
+    mail: "Correo",
     outage: "Cortes",
     "claimed-times": "Horas declaradas",
     absent: "Ausencias",

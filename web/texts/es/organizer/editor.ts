@@ -1,4 +1,5 @@
 import type { editorTexts } from "../../en/organizer/editor.ts";
+import { counted } from "../../plural.ts";
 import type { Translation } from "../../translated.ts";
 
 export const editor: Translation<typeof editorTexts> = {
@@ -17,6 +18,94 @@ export const editor: Translation<typeof editorTexts> = {
     lines: "Argumentos, una línea por caso",
     add: "Generar casos",
     added: (count: number) => `Casos añadidos abajo: ${count}.`,
+    arguments: "Argumentos del generador",
+    stale: "Se genera de nuevo antes de ejecutar o guardar.",
+    renew: "Regenerar los casos",
+    renewing: (test) => `Generando el caso ${test} …`,
+    renewed: (count) => `Casos generados de nuevo: ${count}.`,
+  },
+  insertTemplate: "Empezar con una plantilla",
+  checker: {
+    choice: "Hay varias respuestas correctas",
+    judgingMore: "El corrector de abajo decide si una salida es correcta.",
+    solution: "Corrector",
+    solutionMore:
+      "Lee el caso, la respuesta modelo y la salida del concursante, que puede ser cualquier cosa. Termina con 42 para aceptar, o con 43 para rechazar.",
+    language: "Lenguaje del corrector",
+    load: "Cargar un corrector",
+    add: "Añadir un corrector",
+    statementSays: (words) =>
+      `El enunciado dice «${words}». Sin un corrector, solo se acepta la respuesta de cada caso.`,
+    disagree: (test) =>
+      `Tus soluciones aceptadas no coinciden en el caso ${test}. Si ambas salidas son correctas, el problema necesita un corrector.`,
+    isTemplate: "Esta sigue siendo la plantilla, que solo acepta la respuesta de cada caso.",
+    test: "Caso en el que probarlo",
+    output: "Salida que probar",
+    try: "Probar el corrector",
+    needsTest: "Para probar el corrector, introduce antes un caso.",
+  },
+  validator: {
+    solution: "Validador de entrada",
+    solutionMore:
+      "Opcional. Lee la entrada de un caso, y termina con 42 si respeta los límites del enunciado. Ejecuta todos los casos, abajo, para ver sus resultados.",
+    language: "Lenguaje del validador de entrada",
+    load: "Cargar un validador",
+  },
+  others: {
+    title: "Más soluciones",
+    more: "Opcional. Otras soluciones correctas comprueban tus respuestas. Las incorrectas y las lentas muestran si tus casos las detectan.",
+    add: "Añadir una solución",
+    solution: (number) => `Solución ${number}`,
+    name: "Nombre",
+    language: "Lenguaje",
+    load: "Cargar una solución",
+    expected: "Veredicto esperado",
+    remove: (number) => `Quitar la solución ${number}`,
+    results: {
+      accepted: "Debe ser aceptada",
+      wrong_answer: "Debe dar Respuesta incorrecta",
+      time_limit_exceeded: "Debe superar el límite de tiempo",
+      run_time_error: "Debe fallar al ejecutarse o agotar la memoria",
+      rejected: "Debe fallar de cualquier forma",
+    },
+  },
+  runs: {
+    title: "Soluciones en los casos",
+    more: "Ejecuta todas las soluciones y el validador en todos los casos. No se guarda nada.",
+    run: "Ejecutar todos los casos",
+    stop: "Detener",
+    outdated: "El problema ha cambiado desde esta ejecución.",
+    asExpected: "Todas las soluciones obtienen su veredicto esperado.",
+    valid: "Todas las entradas son válidas.",
+    fails: (solution, verdict, test) => `${solution} no obtiene su veredicto esperado: ${verdict} en el caso ${test}.`,
+    passes: (solution) => `${solution} supera todos los casos, aunque debería fallar. Añade un caso que lo detecte.`,
+    refused: (count) => `El validador de entrada rechaza ${counted(count, "caso")}.`,
+    suggestion: (seconds) => `Límite de tiempo sugerido: ${seconds} s, según la solución más lenta que debe terminar.`,
+    refusal: (reason) => `Entrada rechazada: ${reason}`,
+    ranWith: (seconds) => `Esta ejecución tuvo un límite de ${seconds} s.`,
+    useLimit: "Usar este límite",
+    result: "Resultado",
+    expected: "Como se esperaba",
+    unexpected: "No es lo esperado",
+    message: "Mensaje",
+    output: "Salida",
+  },
+  editorial: "Editorial",
+  editorialMore: "Opcional. En Markdown, como el enunciado. Los concursantes no la reciben durante el concurso.",
+  correction: {
+    useOutput: "Usar esta salida como respuesta",
+    edit: "Editar este caso",
+    remove: "Quitar este caso",
+    title: (action, test) => `${action}: ${test}`,
+    oldAnswer: "Respuesta actual",
+    newAnswer: "Respuesta nueva",
+    replaceFile: (name, size) =>
+      `${name}: ${size}, demasiado grande para editarlo aquí. Elige un archivo que lo sustituya.`,
+    copies: (count, names) => `Casos con la misma entrada y respuesta, que también cambiarán (${count}): ${names}`,
+    changed: "Este caso ha cambiado desde que se evaluó el envío. Se muestra como es ahora.",
+    unchanged: "No se ha cambiado nada.",
+    more: "Los nuevos envíos se evalúan con el cambio de inmediato. Verás su efecto en los anteriores antes de que cambien sus veredictos.",
+    save: "Guardar el caso",
   },
   function: {
     kind: "Qué escriben los concursantes",
@@ -52,7 +141,8 @@ export const editor: Translation<typeof editorTexts> = {
   runningMore:
     "Los concursantes reciben el cambio al momento, con un anuncio. Verás quién gana o pierde un problema antes de que cambien los veredictos anteriores.",
   beforeStart: "Podrás volver a editar los problemas cuando empiece el concurso.",
-  basicsMore: "Este paquete tiene partes que solo caben en sus archivos. Para cambiar sus casos, reemplázalos.",
+  basicsMore:
+    "Este paquete tiene partes que solo caben en sus archivos. Para cambiar sus casos, reemplázalos, o abre un envío y edita allí un caso.",
   saved: "El problema está guardado. No afecta a ningún veredicto.",
   corrected: "El problema está guardado.",
   review: "Los veredictos anteriores cuentan hasta que apliques los nuevos.",

@@ -15,6 +15,16 @@ export const end: Translation<typeof endTexts> = {
     more: "Firmarás la clasificación final. Después nada podrá cambiarla. No se puede deshacer.",
     done: "Los resultados son definitivos.",
   },
+  solutions: {
+    choice: "Publicar las soluciones: editoriales, soluciones del jurado y programas aceptados",
+    withResults: "Cada problema tendrá Soluciones cuando se muestren los resultados finales.",
+    publish: "Publicar las soluciones",
+    more: "Todos podrán leer las editoriales, las soluciones del jurado y los programas aceptados. No se puede deshacer.",
+    waiting: "Las soluciones se abren al descongelar la clasificación.",
+    open: "Las soluciones están publicadas. Todos las encuentran en la lista de problemas.",
+    lacksFolder:
+      "Esta máquina no tiene la carpeta del concurso. Las editoriales y las soluciones del jurado aparecerán cuando se conecte una que la tenga.",
+  },
   reveal: {
     moreHidden: "La ceremonia revela los resultados concursante a concursante, del último puesto al primero.",
     hidden: "La clasificación sigue oculta.",
@@ -26,6 +36,12 @@ export const end: Translation<typeof endTexts> = {
   files: {
     more: "Conserva al menos el archivo del concurso: lo contiene todo.",
     menu: "Elegir una descarga",
+    steps: {
+      log: "Verificando el registro",
+      sources: "Reuniendo el código fuente",
+      writing: "Escribiendo",
+    },
+    progress: (step, done, total) => (total === null ? `${step}: ${done}` : `${step}: ${done} de ${total}`),
     noBackup:
       "Hasta que muestres la clasificación, los veredictos del archivo están cifrados y solo este ordenador puede leer sus notas. Para guardarlas en otro sitio, descarga las notas o una copia de seguridad desde la página de inicio.",
     kinds: {

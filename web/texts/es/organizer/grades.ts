@@ -7,8 +7,10 @@ export const grades: Translation<typeof gradeTexts> = {
   wholeWeight: "Toda la tarea, en el libro de notas",
   weight: (weight: number) => `peso ${weight}`,
   changeProblems: "Cambiar los problemas",
+  changeContestProblemsMore:
+    "Puedes cambiar los problemas, los lenguajes y las reglas. Todos conservan su enlace, su nombre y su contraseña. También se conservan las máquinas de reserva, los jueces, los enlaces de ayudantes y los anuncios.",
   changeProblemsMore:
-    "Puedes cambiar los problemas, los lenguajes y las reglas. Todos conservan su enlace, su nombre y su contraseña. Los equipos de reserva, los jueces, los enlaces de ayudantes, los anuncios, los pesos, las exenciones y la regla de entregas tardías se deben configurar de nuevo.",
+    "Puedes cambiar los problemas, los lenguajes y las reglas. Todos conservan su enlace, su nombre y su contraseña. Los pesos y las exenciones se deben configurar de nuevo.",
   withdraw: "Retirar",
   withdrawMore: "El problema dejará de contar en la clasificación y en las notas. Puedes restablecerlo.",
   restore: "Restablecer",

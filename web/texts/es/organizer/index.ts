@@ -3,6 +3,8 @@ export { editor } from "./editor.ts";
 export { end } from "./end.ts";
 export { jury } from "./jury.ts";
 export { library } from "./library.ts";
+export { mail } from "./mail.ts";
+export { members } from "./members.ts";
 export { next } from "./next.ts";
 export { rejudging } from "./rejudging.ts";
 export { roster } from "./roster.ts";

@@ -5,12 +5,26 @@ export const link: Translation<typeof linkTexts> = {
   where: "¿Dónde están los participantes?",
   here: "En esta red",
   elsewhere: "En otras redes",
+  inherited: (address) =>
+    `Este concurso tiene la dirección del anterior, ${address}, así que es accesible desde internet. Para que se quede aquí, elige «En esta red».`,
   link: "Enlace",
   forNodes: "El mismo enlace sirve en un navegador y con dikast join.",
   testing: "Probando el enlace…",
   anyway: "Mostrar el enlace de todos modos",
   change: "Usar un túnel o un segundo equipo",
   status: {
+    sharedAudiences: {
+      members:
+        "En internet, solo quien tenga su enlace, su código de acceso o un usuario puede leer los problemas, nombres y resultados de este concurso. También se abre cualquier otro concurso que use la misma opción o ajuste, incluso una lección, salvo que elijas «En esta red» para él.",
+      anyone:
+        "En internet, cualquiera que encuentre la dirección puede unirse a este concurso y leer sus problemas, nombres y resultados. También se abre cualquier otro concurso que use la misma opción o ajuste, incluso una lección, salvo que elijas «En esta red» para él.",
+    },
+    audiences: {
+      members:
+        "En internet, solo quien tenga su enlace, su código de acceso o un usuario puede leer los problemas, nombres y resultados de este concurso, y no se abre ningún otro concurso con él.",
+      anyone:
+        "En internet, cualquiera que encuentre la dirección puede unirse a este concurso y leer sus problemas, nombres y resultados, y no se abre ningún otro concurso con él.",
+    },
     tunnels: {
       cloudflare:
         "No necesita cuenta. Cloudflare puede leer los problemas, los nombres y los resultados, y modificar la página.",

@@ -10,6 +10,8 @@ export const next: Translation<typeof nextTexts> = {
   warning: (text) => `Comprueba esto antes de usar las cifras: ${text}.`,
   next: "El próximo concurso",
   nextMore: "La copia tiene los mismos ajustes y la misma lista, así que las tarjetas de acceso siguen sirviendo.",
+  roundMore: "Todos conservan su nombre y su contraseña, y los resultados se suman. Tú eliges los problemas y la hora.",
+  keepPeople: "Conservar a todos los participantes y sumar los resultados",
   copy: "Copiar",
   copyThis: "Copiar este concurso",
   copyTitle: (name) => `Copiar ${name}`,

@@ -67,6 +67,7 @@ export const setup: Translation<typeof setupTexts> = {
   },
   findings: {
     fix: "Corregir",
+    dismiss: "Descartar",
     fixAll: (count) => `Corregir automáticamente (${count})`,
     fixAllMore: "Corrige finales de línea, límites de tiempo que faltan, colores repetidos y problemas similares.",
     choose: "Elegir…",
@@ -82,6 +83,7 @@ export const setup: Translation<typeof setupTexts> = {
     admission: {
       token: "Se entra con el enlace",
       open: "Puede entrar cualquiera",
+      email: "Dirección de correo confirmada",
       "allow-list": "Solo las máquinas de la lista",
       "class-list": "Solo la lista de la clase",
     },

@@ -4,6 +4,10 @@ import type { Translation } from "../../translated.ts";
 export const standbys: Translation<typeof standbyTexts> = {
   title: "Si falla una máquina",
   ifStopped: {
+    stunLearns:
+      "El servidor conoce la dirección IP de cada navegador y máquina, y cuándo se conectan. No ve nombres, problemas ni programas.",
+    stunOffer:
+      "Los navegadores y las máquinas de casas distintas necesitan un servidor STUN para encontrarse, y este concurso no tiene ninguno. Cloudflare ofrece uno gratuito (stun.cloudflare.com:3478).",
     sentence: (outcome, exception) => `Si esta máquina se detuviera ahora, ${outcome}${exception}.`,
     outcomes: {
       "taken-over": (standby) => `${standby} tomaría el relevo`,
@@ -26,6 +30,18 @@ export const standbys: Translation<typeof standbyTexts> = {
     },
   },
   secondPaths: {
+    reasons: {
+      "no-webrtc":
+        "su navegador no tiene WebRTC. Ayudaría otro navegador, o un segundo ordenador con un enlace que puedan abrir.",
+      refused: "las otras máquinas están llenas o no responden. Ayudaría otro ordenador.",
+      routers:
+        "los routers que hay hasta las otras máquinas no dejan pasar ninguna conexión. Ayudaría un segundo ordenador con un enlace que puedan abrir.",
+      "no-udp":
+        "ningún servidor STUN les responde. Puede que su red bloquee UDP, o que el puerto UDP del servidor esté cerrado. Ayudaría abrir UDP, o un segundo ordenador con un enlace público.",
+      "no-stun": "el concurso no tiene un servidor STUN para su red. Ayudaría elegir uno.",
+      "no-machine": "ninguna otra máquina admite navegadores. Ayudaría un segundo ordenador.",
+    },
+    without: (count, reason) => `${count} no ${count === 1 ? "puede" : "pueden"}, porque ${reason}`,
     count: (withSecondPath, guests) =>
       `Personas que pueden seguir enviando a través de otra máquina: ${withSecondPath} de ${guests}.`,
   },
@@ -47,6 +63,7 @@ export const standbys: Translation<typeof standbyTexts> = {
       `desde otras redes no se llega a ninguna otra, así que da también una dirección pública a ${other}`,
     "guests-address": (other) =>
       `los navegadores de otras redes no llegan a ninguna otra, así que da a ${other} una dirección pública para invitados`,
+    "guests-path": (other) => `comprueba que el cortafuegos de ${other} deja a los invitados abrir su enlace`,
   },
   states: { ready: "Lista", syncing: "Poniéndose al día", offline: "Sin conexión" },
   add: "Añadir una máquina de reserva",
@@ -55,10 +72,17 @@ export const standbys: Translation<typeof standbyTexts> = {
   addMore:
     "Abre dikast en otra máquina y pega esta invitación en su página de inicio antes de una hora. Mantenla en secreto: esa máquina obtiene todos tus permisos.",
   invite: "Invitación para la máquina de reserva",
+  useStun: "Usar el servidor STUN de Cloudflare",
+  usesStun: (servers) => `Este concurso usa el servidor STUN ${servers}.`,
+  stopStun: "Dejar de usarlo",
   remove: "Quitar",
   removeQuestion: (name) =>
     `${name} dejará de gestionar este concurso. Conserva las pruebas y las claves que ya tiene.`,
   key: "Clave de recuperación",
+  showKey: "Mostrar la clave de recuperación",
+  keyPurpose:
+    "Con esta clave, otro ordenador puede continuar el concurso si pierdes el tuyo. Sustitúyela para dejar fuera a un ladrón.",
+  lacksKey: "Esta máquina no tiene ninguna clave de recuperación del concurso.",
   keyOf: (name) => `Clave de recuperación de ${name}`,
   keyMore: "Guárdala lejos de esta máquina y en secreto: abre todas las pruebas, los accesos y los resultados ocultos.",
   keyHow:
@@ -74,7 +98,7 @@ export const standbys: Translation<typeof standbyTexts> = {
   takeOver: "Tomar el relevo",
   takeOverAnyway: "Tomar el control de todos modos",
   sageAlive: "La clave funciona, pero la máquina de la organización sigue en marcha. Perdería el control del concurso.",
-  replace: "Sustituir la clave",
+  replace: "Sustituir la clave de recuperación",
   replaceMore:
     "Hazlo si la clave de recuperación o una de tus máquinas puede estar en malas manos. La clave anterior, tus máquinas de reserva, tus jueces de confianza y tus copias anteriores dejarán de servir para este concurso. Un ladrón aún conoce las pruebas. Puedes restablecer las contraseñas en el paso siguiente.",
   knowsLogins: (count) =>

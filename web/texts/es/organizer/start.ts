@@ -11,6 +11,7 @@ export const start: Translation<typeof startTexts> = {
   },
   nobody: "Podrás empezar en cuanto se inscriba un participante.",
   needsMachine: "Este concurso necesita otras máquinas para evaluar, porque organizer_fallback está desactivado.",
+  withStandby: "Tus ordenadores evalúan los envíos.",
   alone: "Esta máquina evalúa los envíos. Una máquina de reserva puede compartir ese trabajo.",
   tooFew: (count) => `Los envíos esperarán hasta que haya ${count} máquinas conectadas para evaluarlos.`,
   staysOpen: "La inscripción sigue abierta para quienes lleguen tarde.",
