@@ -3,11 +3,17 @@
  *
  * A *topic* is the word by which a page is asked for, such as `networking`.
  */
-import process from "node:process";
 import type { Command } from "commander";
 import { loadManual, type Manual, type Page, replaceLinks, sectionText, targetOf } from "../../src/manual/index.ts";
+import { forTerminal, isTerminal, print } from "../support/output.ts";
 
 const SUGGESTIONS_MAX = 3;
+
+const CODE_BLOCK = /(^ *```[\s\S]*?^ *```)/m;
+/** A line break inside a paragraph or a list item. The next line is not a heading, a table's row or another item. */
+const SOFT_BREAK = /(?<=^[^#|\n].*)\n *(?![\s#|]|- |\d+\. )(?=\S)/gm;
+/** What begins a list item or a table's row. The lines that continue it are indented by as much. */
+const MARKER = /^ *(?:[-|] |\d+\. )?/;
 
 /** `isTaken` is true for a word that `dikast help` already understands, such as a command. */
 export function registerManualHelp(program: Command, isTaken: (word: string) => boolean): void {
@@ -18,25 +24,33 @@ export function registerManualHelp(program: Command, isTaken: (word: string) => 
     const query = words.join(" ");
 
     if (search === true) {
-      const matches = reader.search(query);
-      return write(
-        matches.length === 0 ? "Nothing was found. `dikast help manual` lists the guides." : matches.join("\n\n"),
-      );
+      const matches = reader.search(query, "stdout");
+      const nothing = "Nothing was found. `dikast help manual` lists the guides.";
+      return print(matches.length === 0 ? forTerminal(nothing) : matches.join("\n\n"));
     }
     const text = query === "manual" ? reader.contents() : reader.read(words);
-    if (text !== undefined) return write(text);
+    if (text !== undefined) return print(text);
 
-    const suggestions = reader.search(query).slice(0, SUGGESTIONS_MAX);
+    const suggestions = reader.search(query, "stderr").slice(0, SUGGESTIONS_MAX);
     const advice = suggestions.length === 0 ? [] : ["The manual mentions it here:", ...suggestions];
     const lists = "`dikast help --all` lists the commands, and `dikast help manual` the guides.";
-    command.error(
-      [`error: there is no command or guide called ${JSON.stringify(query)}`, ...advice, lists].join("\n\n"),
-    );
+    const error = `error: there is no command or guide called ${JSON.stringify(query)}`;
+    command.error([error, ...advice, forTerminal(lists, undefined, "stderr")].join("\n\n"));
   });
 }
 
-function write(text: string): void {
-  process.stdout.write(`${text.trim()}\n`);
+/** The sources have line breaks of their own, so paragraphs are joined first. Code stays as it is, for copying. */
+function reflowed(markdown: string): string {
+  if (!isTerminal()) return markdown;
+  const parts = markdown.split(CODE_BLOCK).map((part, index) => {
+    const isCode = index % 2 === 1;
+    return isCode ? part : part.replaceAll(SOFT_BREAK, " ").replaceAll(/.+/g, wrapped);
+  });
+  return parts.join("");
+}
+
+function wrapped(line: string): string {
+  return forTerminal(line, MARKER.exec(line)?.[0].length);
 }
 
 /** Turns the manual's contents, pages and search results into text for the terminal. */
@@ -65,7 +79,7 @@ class Reader {
     });
     const usage = `Read a page with \`dikast help networking\`, or search with \`dikast help --search WORDS\`.
 For the manual with its pictures, run \`dikast web\` and press Help.`;
-    return [...chapters, usage].join("\n\n");
+    return [...chapters, forTerminal(usage)].join("\n\n");
   }
 
   /** The first word names a page, and any others one of its sections. */
@@ -76,18 +90,20 @@ For the manual with its pictures, run \`dikast web\` and press Help.`;
     if (markdown === undefined) return undefined;
 
     // A terminal cannot follow links, so a link to another page becomes the command that shows it.
-    return replaceLinks(markdown, (text, href, isPicture) => {
+    const withCommands = replaceLinks(markdown, (text, href, isPicture) => {
       if (isPicture) return `(Picture: ${text})`;
       const target = targetOf(page.file, href);
       if (target === undefined) return `${text} (${href})`;
       return this.#topics.has(target.file) ? `${text} (${this.#commandFor(target.file, target.anchor)})` : text;
     });
+    return reflowed(withCommands.trim());
   }
 
-  search(query: string): readonly string[] {
+  search(query: string, stream: "stdout" | "stderr"): readonly string[] {
     return this.#manual.search(query).map(({ page, section, excerpt }) => {
       const command = this.#commandFor(page.file, section.level === 1 ? undefined : section.anchor);
-      return `${section.heading}\n  ${excerpt}\n  ${command}`;
+      const match = forTerminal(`${section.heading}\n  ${excerpt}`, undefined, stream);
+      return `${match}\n  ${command}`;
     });
   }
 

@@ -29,7 +29,8 @@ export const HELP_TOPICS: ReadonlyMap<string, string> = new Map(
   -p, --problem    a problem, by letter or short name
   -l, --language   a language
 
-\`create\` is another name for \`new\`. --data-dir and --json can also come before a command that has them.
+\`create\` is another name for \`new\`. --data-dir and --json can also come before
+a command that has them.
 `,
     "exit-codes": `Exit codes:
   0    success; for \`submit --watch\`, the solution was accepted
@@ -39,10 +40,12 @@ export const HELP_TOPICS: ReadonlyMap<string, string> = new Map(
        AC, an invalid archive, or an unexpected verdict in \`demo --once\`
   130  interrupted
 
-With --json, every line of standard output is a JSON object with a "type" field. Errors have the type "error" and a "code".
+With --json, every line of standard output is a JSON object with a "type" field.
+Errors have the type "error" and a "code".
 `,
-    settings: `Settings come from the command line first, then from the environment (DIKAST_…), then from dikast.yaml in the data
-directory or the working directory. The data directory is ~/.dikast unless you set --data-dir or DIKAST_DATA_DIR.
+    settings: `Settings come from the command line first, then from the environment (DIKAST_…),
+then from dikast.yaml in the data directory or the working directory. The data
+directory is ~/.dikast unless you set --data-dir or DIKAST_DATA_DIR.
 `,
   }),
 );

@@ -67,7 +67,7 @@ export function wrapText(text: string, columns: number, options: WrapOptions = {
 
 const WORD = / +|[^ ]+/g;
 /** A suggested command that is broken across lines cannot be copied. */
-const COMMAND_OR_WORD = /`dikast [^`]{1,100}`[^ ]*|(?<=: )dikast [^,;]{1,100}$| +|[^ ]+/g;
+const COMMAND_OR_WORD = /`dikast [^`]{1,100}`[^ ]*|\(dikast [^)]{1,100}\)[^ ]*|(?<=: )dikast [^,;]{1,100}$| +|[^ ]+/g;
 
 function wrapLine(line: string, columns: number, { indent, splitsWords }: WrapOptions): string[] {
   const margin = Math.min(indent ?? line.search(/[^ ]|$/), Math.floor(columns / 2));
