@@ -3,6 +3,7 @@
  * of a long table is often the whole answer. A section appears once, with its best passage.
  */
 import { type Page, plainText, type Section } from "./page.ts";
+import { type Meaning, meaningOf, termsOf } from "./terms.ts";
 
 export interface Match {
   readonly page: Page;
@@ -23,6 +24,12 @@ interface Entry {
   readonly context: ReadonlyMap<string, number>;
 }
 
+/** A word of the question. */
+interface Word {
+  readonly meaning: Meaning;
+  readonly rarity: number;
+}
+
 /** Anyone may search the guests' address, so a query's cost is bounded. */
 const QUERY_LENGTH_MAX = 300;
 const TERMS_MAX = 16;
@@ -31,15 +38,12 @@ const EXCERPT_LENGTH_MAX = 260;
 
 /** What a term is worth outside the passage, where one occurrence is worth 1. */
 const WEIGHTS = { heading: 3, title: 0.7, section: 0.3 } as const;
+/** What two words add if they stand together in the passage as in the question, as a share of the commoner one. */
+const PHRASE_BONUS = 0.5;
 /** BM25's k1: the lower it is, the less a repeated term adds. */
 const SATURATION = 1.2;
 /** In a passage with more terms than this, each counts for less. */
 const USUAL_PASSAGE_TERMS = 20;
-
-const STOP_WORDS: ReadonlySet<string> = new Set(
-  `a an and are as at be but by can do does for from how i if in is it its me my of on or our s so that the their there
-   they this to we what when where which why will with you your`.split(/\s+/),
-);
 
 export class SearchIndex {
   readonly #entries: Entry[] = [];
@@ -57,12 +61,12 @@ export class SearchIndex {
 
   search(query: string): readonly Match[] {
     const terms = [...new Set(termsOf(query.slice(0, QUERY_LENGTH_MAX)))].slice(0, TERMS_MAX);
-    const rarities = new Map(terms.map((term) => [term, this.#rarityOf(term)]));
+    const words = terms.map(meaningOf).map((meaning) => ({ meaning, rarity: this.#rarityOf(meaning) }));
 
     const scored = this.#entries
-      .filter(({ context }) => terms.some((term) => context.has(term)))
+      .filter((entry) => words.some(({ meaning }) => mentions(entry, meaning)))
       .map((entry) => {
-        const scores = entry.passages.map((passage) => scoreOf(passage, entry, rarities));
+        const scores = entry.passages.map((passage) => scoreOf(passage, entry, words));
         const best = Math.max(0, ...scores);
         return { entry, text: entry.passages[scores.indexOf(best)]?.text ?? "", score: best * weightOf(entry.page) };
       });
@@ -75,21 +79,39 @@ export class SearchIndex {
   }
 
   /** BM25's inverse document frequency, with sections as the documents. */
-  #rarityOf(term: string): number {
-    const count = this.#entries.filter(({ context }) => context.has(term)).length;
+  #rarityOf(meaning: Meaning): number {
+    const count = this.#entries.filter((entry) => mentions(entry, meaning)).length;
     return Math.log(1 + (this.#entries.length - count + 0.5) / (count + 0.5));
   }
 }
 
-function scoreOf({ terms }: Passage, { context }: Entry, rarities: ReadonlyMap<string, number>): number {
+function mentions({ context }: Entry, meaning: Meaning): boolean {
+  return [...meaning.keys()].some((term) => context.has(term));
+}
+
+function scoreOf({ terms }: Passage, { context }: Entry, words: readonly Word[]): number {
   // A passage of three words is no better an answer than one of twenty.
   const dilution = 0.5 + 0.5 * Math.max(1, terms.length / USUAL_PASSAGE_TERMS);
+  const scoreOfTerm = (term: string): number => {
+    if (!context.has(term)) return 0;
+    const frequency = terms.filter((other) => other === term).length / dilution + (context.get(term) ?? 0);
+    return frequency / (frequency + SATURATION);
+  };
+
   let score = 0;
-  for (const [queryTerm, rarity] of rarities) {
-    const frequency = terms.filter((term) => term === queryTerm).length / dilution + (context.get(queryTerm) ?? 0);
-    score += (rarity * frequency) / (frequency + SATURATION);
+  for (const { meaning, rarity } of words)
+    score += rarity * Math.max(...Array.from(meaning, ([term, weight]) => weight * scoreOfTerm(term)));
+
+  for (const [index, second] of words.entries()) {
+    const first = words[index - 1];
+    if (first !== undefined && hasPhrase(terms, first, second))
+      score += PHRASE_BONUS * Math.min(first.rarity, second.rarity);
   }
   return score;
+}
+
+function hasPhrase(terms: readonly string[], first: Word, second: Word): boolean {
+  return terms.some((term, index) => first.meaning.has(term) && second.meaning.has(terms[index + 1] ?? ""));
 }
 
 /** Most readers want the guide, although the internals and the history repeat a term more often. */
@@ -105,24 +127,6 @@ function passagesOf(markdown: string): readonly string[] {
     .split(/\n\n|\n(?=\| |- |\d+\. )/)
     .map((block) => plainText(block.trim().replaceAll(/^[|-] | \|$/g, "")).replaceAll(" | ", " — "))
     .filter((text) => text !== "");
-}
-
-/** "Wi-Fi" is found as "wifi" too, and "C++" is not "C". */
-function termsOf(text: string): readonly string[] {
-  const words = text.toLowerCase().match(/[\p{L}\p{N}]+(?:-[\p{L}\p{N}]+)*(?:\+\+)?/gu) ?? [];
-  return words
-    .flatMap((word) => (word.includes("-") ? [...word.split("-"), word.replaceAll("-", "")] : word))
-    .filter((word) => !STOP_WORDS.has(word))
-    .map(stemOf);
-}
-
-/** Removes the regular English endings, so that "submitting" finds "submits". */
-function stemOf(word: string): string {
-  return word
-    .replace(/(?<=..)ie[sd]$/, "y")
-    .replace(/(?<=..[^su])s$/, "")
-    .replace(/(?<=...)(?:ing|ed|e)$/, "")
-    .replace(/(?<=..)([b-df-hj-np-tv-z])\1$/, "$1");
 }
 
 function shortened(text: string): string {

@@ -2,6 +2,9 @@ import assert from "node:assert/strict";
 import path from "node:path/posix";
 import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
+import { HELP_TOPICS } from "../../../bin/commands/help-topics.ts";
+import { columns, otherTerminal } from "../../../bin/support/output.ts";
+import { runCommand } from "../../../bin/program.ts";
 import { htmlPathOf, loadManual, pageHtml, partFor } from "../../../src/manual/index.ts";
 import { SCREENS } from "../../../src/manual/screens.ts";
 import { newAccess, servePage, StartingBackend } from "../../../src/servers/page/index.ts";
@@ -40,6 +43,10 @@ for (const [query, expected] of Object.entries({
   "lost passwords": "troubleshooting.md#i-forgot-my-password-or-it-does-not-work",
   wifi: "troubleshooting.md#pupils-cannot-open-the-link",
   "Which ports do I open in the firewall?": "networking.md#ports-and-firewalls",
+  "let tutors see what students made": "jury.md#links-for-jury-members-and-assistants",
+  "submit assignments by GitHub": "terminal.md#submit-by-committing",
+  "get testcases using the API": "tools.md#rest-api",
+  "signing up": "organizers.md#registration",
 }))
   test(`manual: a search for "${query}": the answer is among the first five`, () => {
     const matches = manuals.everyone.search(query).slice(0, 5);
@@ -91,6 +98,30 @@ test("help: a guide's name prints it, and a command of the same name keeps its o
   assert.match((await run("help", "mail")).stdout, /^Usage: dikast mail/);
   assert.match((await run("help", "manual")).stdout, /^ {2}guides\/mail +Sending mail$/m);
   assert.match((await run("help", "--search", "submit", "plagiarism")).stdout, /dikast help troubleshooting how-do-i/);
+});
+
+async function shown(...words) {
+  let output = "";
+  const terminal = { isTerminal: true, write: (_, text) => (output += text) };
+  await otherTerminal.run(terminal, runCommand, ["help", ...words]);
+  return output;
+}
+
+function tooLong(text, width) {
+  return text.split("\n").filter((line) => line.length > width && !line.includes("dikast "));
+}
+
+test("help: in a terminal: text is wrapped to its width, and code and commands stay whole", async () => {
+  const guide = await shown("running");
+  const markdown = manuals.everyone.pages.get("docs/guides/running.md").markdown;
+  assert.ok(guide.includes(/^```[^]*?^```/m.exec(markdown)[0]));
+  assert.doesNotMatch(guide, /\(dikast[^)]*\n/);
+  for (const text of [guide, await shown("manual"), await shown("--search", "plagiarism")])
+    assert.deepEqual(tooLong(text, columns()), []);
+  assert.deepEqual(tooLong([...HELP_TOPICS.values()].join(""), 80), []);
+
+  const steps = await shown("troubleshooting", "pupils-cannot-open-the-link");
+  assert.match(steps, /^### Pupils cannot open the link\n\n1\. .+\n(?: {3}\S.*\n)*2\. /);
 });
 
 test("help: an unknown topic: it says so, with exit code 2", async () => {
