@@ -15,7 +15,7 @@ const ROOT = path.resolve(import.meta.dirname, "../../..");
 /** From this path, `npm test -- FILE` learns that these tests load the page's files. */
 const ENTRY = "../../../web/main.tsx";
 /** Node's fetch needs Node's own classes. */
-const FROM_NODE = { AbortController, AbortSignal, Blob, BroadcastChannel: undefined, Headers, Response, URL };
+const FROM_NODE = { AbortController, AbortSignal, Blob, Headers, Response, URL };
 
 /** It is larger than the rest of the page, and needs a canvas. */
 const WITHOUT_PDF_VIEWER = {
@@ -116,6 +116,7 @@ export async function pageModules(t, ...files) {
   const window = new GlobalWindow({ url: "http://127.0.0.1/" });
   t.after(async () => await window.happyDOM.close());
   Object.assign(window, FROM_NODE, {
+    BroadcastChannel: SilentChannel,
     clearTimeout: (timer) => clearTimeout(timer),
     exported: {},
     globalThis: window,
