@@ -8,6 +8,7 @@ import { errorsIn } from "./errors.ts";
 import { fileAt } from "./trees.ts";
 import { compileC, compileCpp, CPP_STANDARD, type CppMode, link, type LinkInput, withoutObject } from "./flags.ts";
 import { withUsualWords } from "./lp64.ts";
+import { hideStringFunctions } from "./own-functions.ts";
 import { BUILD, inputPath, KIT, objectPath, type Prepared, Session, Stopped } from "./session.ts";
 import { latin1, needsOf, refusal, translationUnits } from "./sources.ts";
 import { MODULE_WITHOUT_ROOM, STATIC_BYTES_MANY, staticBytes } from "./static-data.ts";
@@ -97,10 +98,9 @@ function compileAndLink(session: Session, language: "c" | "cpp", sources: readon
   }
   const warnings = [Buffer.from(differencesIn(sources)), Buffer.from(withTaggedWarnings(latin1(log)), "latin1")];
   const own = units.map(({ name }) => objectPath(name));
-  for (const object of needs.quadruples ? [] : own) {
-    const content = fileAt(session.files.root, object);
-    if (content !== undefined) redirectToX87(content);
-  }
+  const contents = own.flatMap((object) => fileAt(session.files.root, object) ?? []);
+  for (const content of needs.quadruples ? [] : contents) redirectToX87(content);
+  if (!session.hasPlainBranches) hideStringFunctions(contents);
   const objects = [...own, KIT.buffer];
   const main = session.isPlain ? KIT.main : [...KIT.main, ...KIT.heap];
   if (language === "c") return linked(session, { objects, runtime: main, cpp: false }, warnings);

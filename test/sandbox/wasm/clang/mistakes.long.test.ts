@@ -74,9 +74,34 @@ test("a program's own strlen and strcmp in C: they link beside the library's", a
   const source = `int printf(const char*, ...);
 int strlen(char* text) { return *text ? 1 + strlen(text + 1) : 0; }
 int strcmp(char* a, char* b) { return *a && *a == *b ? strcmp(a + 1, b + 1) : *a - *b; }
-int main(void) { printf("%s %d %d", "own", strlen("abc"), strcmp("c", "a")); }`;
+// Compilers compute calls on string literals themselves.
+char first[] = "cab", second[] = "a";
+int main(void) { printf("%s %d %d", "own", strlen(first), strcmp(first, second)); }`;
   const ran = await run("c", source);
   assert.equal(Buffer.from(ran.stdout).toString(), "own 3 2", ran.compileLog);
+});
+
+test("a program's own string functions in C: the library does not call them, as with glibc", async () => {
+  const source = `#include <stdio.h>
+long strlen(char* line) { return *line && *line != '\\n' ? 1 + strlen(line + 1) : 0; }
+int strchr(char* text, char letter) { return *text == letter ? 0 : 1 + strchr(text + 1, letter); }
+int main(void) {
+  char line[9];
+  fgets(line, sizeof line, stdin);
+  fputs(line, stdout);
+  printf("%s%ld %d", line, strlen(line), strchr(line, 'c'));
+}`;
+  const ran = await run("c", source, { stdin: Buffer.from("abc\n") });
+  assert.equal(Buffer.from(ran.stdout).toString(), "abc\nabc\n3 2", ran.compileLog);
+});
+
+test("a program's own string functions in C: its other files still call them", async () => {
+  const sources = Object.entries({
+    "main.c": "int strcmp(char*, char*); char a[9], b[9]; int main(void) { return strcmp(a, b) != 7; }",
+    "text.c": "int strcmp(char* a, char* b) { return 7; }",
+  }).map(([name, text]) => ({ name, bytes: Buffer.from(text) }));
+  const ran = await run("c", "", { sources });
+  assert.equal(ran.verdict, "AC", ran.compileLog);
 });
 
 const FREES = `${HEAD}int deleted;
