@@ -64,6 +64,8 @@ const EXTENSIONS: readonly Extension[] = [
       "(?:bitmap|malloc|new)_allocator|__gcd' in namespace 'std::__detail|is_(?:heap|sorted)' in namespace '__gnu_cxx",
     ),
   },
+  // GCC's standard headers declare this namespace too.
+  { name: "internals.h", error: /^expected namespace name|undeclared identifier '__gnu_cxx'/, source: /\b__gnu_cxx\b/ },
   {
     name: "namespaces.h",
     error: /^expected namespace name|^.*(?:'(?:__cxx11|__gnu_debug|__gnu_parallel)|\btr1)'/,

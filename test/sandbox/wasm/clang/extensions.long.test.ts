@@ -46,6 +46,15 @@ int main() { __int128 x = -3; cout << __bit_width(1) << int(own::abs(x)) << int(
   assert.equal(ran.stdout, "783", ran.compileLog);
 });
 
+for (const [use, source] of [
+  ["a directive", "using namespace __gnu_cxx;\nint main() { cout << 31; }"],
+  ["a qualified name", "int main() { cout << __gnu_cxx::__int_traits<int>::__digits; }"],
+])
+  test(`extensions: __gnu_cxx in ${use}: needs no header besides <bits/stdc++.h>`, async () => {
+    const ran = await run("a.cc", HEAD + source);
+    assert.equal(ran.stdout, "31", ran.compileLog);
+  });
+
 test("extensions: a contest of 0.10.0: has none", async () => {
   const verdicts = [];
   for (const name of ["a.c", "a.cc"])
