@@ -31,6 +31,7 @@ import type { LockedBundle } from "../../../protocol/model/messages/manifest.ts"
 import { withKeptGraders } from "./kept-graders.ts";
 import { readSealedProblem } from "./sealed-problem.ts";
 import { loadOrganized, type OrganizedContest } from "./organizer.ts";
+import { type EarlierPrices, earlierPricesOf } from "../../../protocol/model/earlier-prices.ts";
 import { revisedKeyOf, statementKeyOf } from "../../../protocol/model/secrecy.ts";
 import type { Manifest, ProblemEntry } from "../../../protocol/model/messages/manifest.ts";
 import { PLAIN_JAVASCRIPT_TIME_FACTOR, type Problem } from "../../../protocol/model/problem.ts";
@@ -85,7 +86,7 @@ export async function replacementOf(
   /** True before the start, when the command must not give the problem away. */
   isBeforeStart = false,
   /** Measures the time limit of a different problem whose package states none. */
-  measure?: (contest: Contest, isDeterministic: boolean) => Promise<Contest>,
+  measure?: (contest: Contest, isDeterministic: boolean, prices: EarlierPrices) => Promise<Contest>,
   /** Checks the package, and may bring its generated tests up to date. */
   check: (folder: string, isDeterministic: boolean) => Promise<CheckedContest> = async (folder) =>
     await checkContest(folder),
@@ -127,6 +128,7 @@ export async function replacementOf(
     ? await measure?.(
         { ...folder, problems: [{ ...incoming, id: incoming.package.problem.id }] },
         running?.deterministic !== false,
+        running === undefined ? {} : earlierPricesOf(running),
       )
     : undefined;
   const limitMs =

@@ -9,6 +9,7 @@ import { hosted } from "../../support/hosted.ts";
 import { run } from "../../support/in-process.ts";
 import { eventually } from "../../support/eventually.ts";
 import { RELEASED_COMMITS, RELEASES, releasedSample } from "../../support/released.ts";
+import { writeTree } from "../../support/trees.ts";
 
 // 0.6.0 judged three programs: a short loop in JavaScript and in TypeScript, and a loop that only its prices make TLE.
 test("audit: JavaScript that 0.6.0 judged: it keeps the prices of that release", async () => {
@@ -62,3 +63,25 @@ for (const release of sized(RELEASED_COMMITS.slice(0, 1), RELEASED_COMMITS)) {
     ).catch((error) => assert.fail(`${error.message}\n${lastOutput}${sage.output.stdout}${sage.output.stderr}`));
   });
 }
+
+test("upgrade: a problem is swapped into a contest of 0.10.0: its time limit is measured with that contest's prices", async () => {
+  using sample = releasedSample("cb5d160");
+  const at = ["--data-dir", path.join(sample.directory, "sage")];
+  await using sage = await hosted("sage", at[1], { sandbox: "wasm", evaluator: SHARED_EVALUATOR.DIKAST_EVALUATOR });
+  // These predictable branches take 328 ms there, and a fraction of that in a new contest.
+  const solution = `volatile int flags[4];
+int main(void) { for (int i = 0; i < 40000000; i++) if (flags[0] || flags[1] || flags[2] || flags[3]) flags[0] = 0; }`;
+  const folder = await writeTree(path.join(sample.directory, "idle"), {
+    "problem.yaml": "name: Idle\n",
+    "problem_statement/problem.en.md": "Print nothing.\n",
+    "data/secret/1.in": "1\n",
+    "data/secret/1.ans": "",
+    "submissions/accepted/idle.c": solution,
+  });
+  const replaced = await run("contest", "replace", "A", folder, ...at);
+  assert.equal(replaced.code, 0, replaced.stderr);
+  const [node] = sage.parts;
+  const statement = async () => await node.statement("A").catch(() => undefined);
+  await eventually("the problem is replaced", async () => (await statement())?.name === "Idle");
+  assert.equal((await statement()).limits.timeMs, 2000);
+});
