@@ -40,7 +40,7 @@ export async function sandboxCheck(
       return result(
         "warn",
         `release ${release} started this contest, and this node has a newer sandbox (${name})`,
-        "upgrade the other machines too, the organizer's last; `dikast status` shows what this node judges until then",
+        "upgrade the other machines too, in the order that `dikast help upgrading` gives; `dikast status` shows what this node judges until then",
       );
     }
     if (profile !== null && sandbox.profile.hash !== profile) {

@@ -9,6 +9,7 @@ import {
   readinessOf,
   registrationCheck,
   runtimeCheck,
+  sandboxCheck,
 } from "../../../../src/node/readiness/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 
@@ -100,4 +101,11 @@ test("reach: the organizer's view: a relay counts, a sage is always reachable, a
   assert.equal(reachOf({ ...unknown, direct: true }, false), "direct");
   assert.equal(reachOf({ ...unknown, direct: false }, false), "none");
   assert.equal(reachOf({ ...unknown, direct: false, relayed: ["/x"] }, false), "relayed");
+});
+
+test("sandbox check: an upgraded node in a contest of 0.10.0: leaves the order of upgrades to the manual", async () => {
+  const profile = "856ca05758ec33ddcfee4a76869afd7857fb744bda3c545ac481a09d0ebf7ae1";
+  const sandbox = { profile: { sandbox: "wasm", hash: "newer" } };
+  const { fix } = await sandboxCheck(async () => sandbox, { profile, languages: [], slots: 1 });
+  assert.match(fix, /in the order that `dikast help upgrading` gives/);
 });
