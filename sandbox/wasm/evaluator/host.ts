@@ -13,6 +13,7 @@ import {
   type TestReport,
 } from "../../sandbox.ts";
 import { withPrices } from "../../judging/index.ts";
+import { programLanguagesOf } from "../../with-packs.ts";
 import { createEvaluator } from "./create.ts";
 import type { Evaluator } from "./evaluator.ts";
 import { receiveFrames, sendFrame } from "./framing.ts";
@@ -58,6 +59,12 @@ export interface KnownPrices {
 
 /** An older client never asks for `plainBranches`, so it may only use the languages that this does not affect. */
 const LANGUAGES_OF_OLDER_CLIENTS: readonly Language[] = ["javascript", "typescript", "text"];
+
+function servesOlderClients(request: HostRequest): boolean {
+  if (!("task" in request)) return true;
+  const ofProblem = request.type === "judge" ? programLanguagesOf(request.task.problem) : [];
+  return [request.task.language, ...ofProblem].every((language) => LANGUAGES_OF_OLDER_CLIENTS.includes(language));
+}
 
 export type HostReply =
   /** The first message of every connection. */
@@ -147,11 +154,7 @@ function serveClient(connection: LocalConnection, evaluator: Evaluator, profile:
     const onTest = (report: TestReport): void => reply({ type: "test", id: request.id, report });
     try {
       // It would sign this evaluator's profile for other results than upgraded nodes have, and be taken for a liar.
-      if (
-        "task" in request &&
-        !request.knowsPlainBranches &&
-        !LANGUAGES_OF_OLDER_CLIENTS.includes(request.task.language)
-      )
+      if (!request.knowsPlainBranches && !servesOlderClients(request))
         throw new SandboxError("DIKAST_SANDBOX_FAILED", "this node is older than the shared evaluator; upgrade it");
       switch (request.type) {
         case "judge":

@@ -110,7 +110,10 @@ test("shared evaluator: a client of 0.6.0 is charged the plain price of JavaScri
   sendFrame(socket, { type: "run", id: 0, task: TASK });
   // Nor can a client of 0.10.0 say which prices its contest has.
   sendFrame(socket, { type: "run", id: 1, task: { language: "python3" }, hasNodePrices: true, knowsPlainC: true });
-  sendFrame(socket, { type: "run", id: 2, task: { language: "javascript" } });
+  // They apply to a problem's own programs too.
+  const problem = { validator: { program: { language: "cpp" } } };
+  sendFrame(socket, { type: "judge", id: 2, task: { language: "javascript", problem }, hasNodePrices: true });
+  sendFrame(socket, { type: "run", id: 3, task: { language: "javascript" } });
   await eventually("the job has arrived", () => jobs.length > 0);
   socket.destroy();
   assert.deepEqual(jobs[0][1].task, { language: "javascript", plainJavaScript: true });
