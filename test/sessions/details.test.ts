@@ -1,7 +1,7 @@
 /** What an evaluator sends a submitter besides the verdict: test results and compiler output (protocol.md §6). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { submissionsOf } from "../../sessions/index.ts";
+import { submissionsOf, testsOf } from "../../sessions/index.ts";
 import { beginDetail, heardDetail, settleDetail } from "../../sessions/submissions/details.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";
 import type { EvaluatorReport } from "../../sessions/submissions/state.ts";
@@ -76,6 +76,18 @@ test("details: before any verdict is known: what is kept of all submissions toge
   settleDetail(state, others[0] ?? assert.fail(), null);
   assert.equal(heardDetail(state, id, null, "evaluator" as NodeId, told(0)), true);
   assert.equal(own.early.size, 1);
+});
+
+test("details: the report on a new verdict is lost: the old verdict's tests are not shown beside it", () => {
+  const contest = judged(3);
+  const state = contest.world.hosts.map((host) => contest.stateOf(host)).find((each) => each?.details.size > 0);
+  const [{ submission: id, tests }] = submissionsOf(state, state.self, 1);
+  assert.equal(tests.length, 1);
+
+  const logged = state.live.ledger.submissions.get(id);
+  const { statement } = logged.verdict;
+  logged.verdict = { ...logged.verdict, statement: { ...statement, attempt: statement.attempt + 1 } };
+  assert.deepEqual([submissionsOf(state, state.self, 1)[0].tests, testsOf(state, id)], [null, null]);
 });
 
 const verdictOf = (voters) => ({ voters, statement: { attempt: 1 } });
