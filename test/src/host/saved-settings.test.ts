@@ -7,6 +7,8 @@ import { keptSettings, optionsFor, saveSettings } from "../../../src/host/saved-
 import { loadSettings } from "../../../src/node/config/index.ts";
 import { loadGuests, NOTHING_SAVED, saveGuests } from "../../../src/servers/guests/saved.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
+import { hosted } from "../../support/hosted.ts";
+import { PACKAGE, writeTree } from "../../support/trees.ts";
 
 test("a restart keeps the options of the last run, except those that it replaces or turns off", async (t) => {
   const dataDirectory = await temporaryDirectory(t);
@@ -38,6 +40,22 @@ test("a restart keeps the options of the last run, except those that it replaces
 
   await saveGuests(dataDirectory, { ...NOTHING_SAVED, isRefused: true });
   assert.equal(await kept({ guests: "on" }), "", "guests were switched off in the page");
+});
+
+test("a restart names the options that it has kept, and --reset-options forgets them", async (t) => {
+  const root = await temporaryDirectory(t);
+  const problem = Object.entries(PACKAGE).map(([name, text]) => [`sum/${name}`, text]);
+  const files = { "contest.yaml": "name: Cup\n", ...Object.fromEntries(problem) };
+  const contest = await writeTree(path.join(root, "contest"), files);
+  async function startWith(options) {
+    await using sage = await hosted("sage", path.join(root, "sage"), { contest, sandbox: "fake", ...options });
+    const [node] = sage.parts;
+    return [node.settings.region, /resuming with (.*), as before/.exec(sage.output.stderr)?.[1]];
+  }
+
+  assert.deepEqual(await startWith({ region: "north" }), ["north", undefined]);
+  assert.deepEqual(await startWith({}), ["north", "--region north"]);
+  assert.deepEqual(await startWith({ resetOptions: true }), ["", undefined]);
 });
 
 test("only --guests off turns off the switch that the page or a standby's invite has turned on", async (t) => {
