@@ -122,6 +122,13 @@ test("module cache: it keeps the 32 modules that were used last, by content and 
   assert.notEqual(cache.get(numbered(1)), second);
 });
 
+test("module cache: contests with different prices do not share a metered module", () => {
+  const cache = new ModuleCache();
+  const today = cache.get(numbered(0));
+  assert.notEqual(cache.get(numbered(0), true, { plainBranches: true }), today);
+  assert.equal(cache.get(numbered(0)), today);
+});
+
 test("tiers: a short run counts if it exits below its fuel, or traps where the cost does not matter", () => {
   const prepared = new ModuleCache().get(numbered(0));
   const counts = (type, cost, costMax, mayTrap) =>
