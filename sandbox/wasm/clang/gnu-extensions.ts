@@ -56,11 +56,13 @@ const EXTENSIONS: readonly Extension[] = [
     error: missing("__u?int(?:8|16|32|64|max)_t|_Float64x|__bswap_(?:16|32|64)|__always_inline|__glibc_(?:un)?likely"),
     servesC: true,
   },
+  { name: "memalign.h", error: missing("memalign"), servesC: true },
   {
     name: "internals.h",
     error: missing(
       "_Bit_reference|_(?:Bit|List|Rb_tree)(?:_const)?_iterator|_Hash_impl|__(?:and|or|not)_|__addressof",
       "__is_constant_evaluated|__normal_iterator|__(?:int|numeric)_traits|__(?:pool|mt)_alloc",
+      "_RequireInputIter|select(?:1st|2nd)",
       "(?:bitmap|malloc|new)_allocator|__gcd' in namespace 'std::__detail|is_(?:heap|sorted)' in namespace '__gnu_cxx",
     ),
   },

@@ -2,6 +2,7 @@
 #pragma clang system_header
 #include <algorithm>
 #include <functional>
+#include <iterator>
 #include <limits>
 #include <list>
 #include <map>
@@ -27,6 +28,9 @@ template <class Value> using _Rb_tree_const_iterator = typename __tree_of<Value>
 template <class... Conditions> using __and_ = conjunction<Conditions...>;
 template <class... Conditions> using __or_ = disjunction<Conditions...>;
 template <class Condition> using __not_ = negation<Condition>;
+template <class Iterator>
+using _RequireInputIter =
+    enable_if_t<is_convertible_v<typename iterator_traits<Iterator>::iterator_category, input_iterator_tag>>;
 
 template <class T> constexpr T* __addressof(T& object) noexcept { return std::addressof(object); }
 constexpr bool __is_constant_evaluated() noexcept { return __builtin_is_constant_evaluated(); }
@@ -56,6 +60,15 @@ struct __int_traits {
   static constexpr int __digits = std::numeric_limits<T>::digits;
 };
 template <class T> using __numeric_traits = __int_traits<T>;
+
+template <class Pair>
+struct select1st {
+  const typename Pair::first_type& operator()(const Pair& pair) const { return pair.first; }
+};
+template <class Pair>
+struct select2nd {
+  const typename Pair::second_type& operator()(const Pair& pair) const { return pair.second; }
+};
 
 // They differ only in speed.
 template <class T> using __pool_alloc = std::allocator<T>;

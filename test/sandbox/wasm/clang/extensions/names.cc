@@ -1,5 +1,6 @@
 // GCC's builtins and the internal names of its library.
 #include <bits/extc++.h>
+#include <malloc.h>
 using namespace std;
 
 template <class... T>
@@ -13,6 +14,10 @@ void bits(T x) {
   show(__bit_width(x), __bit_floor(x), __bit_ceil(x), __has_single_bit(x), __countl_zero(x), __countr_zero(x), __popcount(x));
   if constexpr (is_unsigned_v<T>) show(__countl_one(T(~x)), __countr_one(x), __rotl(x, -3), __rotr(x, 67));
 }
+
+template <class Iterator, class = _RequireInputIter<Iterator>>
+bool isIterator(Iterator) { return true; }
+bool isIterator(...) { return false; }
 
 __attribute__((target_clones("avx2", "default"))) int twice(int x) { return 2 * x; }
 
@@ -46,6 +51,7 @@ int main() {
   vector<int, __gnu_cxx::__pool_alloc<int>> pooled = {7};
   const __uint64_t wide = __gnu_cxx::__int_traits<unsigned>::__max;
   show(marks._Unchecked_test(69), marks.count(), flags[1], first->second, pooled[0], wide + 1, _Hash_impl::hash("abc", 3));
+  show(isIterator(first), isIterator(1), __gnu_cxx::select2nd<pair<int, int>>()({3, 4}), (uintptr_t)memalign(64, 100) % 64);
   show(std::__cxx11::to_string(123).size(), tr1::hash<int>()(5));
 
   mt19937 dice(1);
