@@ -14,6 +14,7 @@ const COMPOUNDS: readonly (readonly [pattern: RegExp, word: string])[] = [
   [/\b(?:log(?:ged|ging)?|sign(?:s|ed|ing)?)[ -]in\b/g, "login"],
   [/\bscore board\b/g, "scoreboard"],
   [/\btime ?zones?\b/g, "timezone"],
+  [/\bwhite[ -]?spaces?\b/g, "whitespace"],
 ];
 
 /** Questions are full of these, as in "Is it possible to support …?". They are rare in the manual, yet say little. */
@@ -35,6 +36,7 @@ const SYNONYMS: readonly (readonly string[])[] = [
   "checker validator comparator spj",
   "scoreboard leaderboard ranklist ranking standings board",
   "points score",
+  "due deadline",
   "register registration",
   "login account username",
   "picture image figure",

@@ -47,6 +47,8 @@ for (const [query, expected] of Object.entries({
   "submit assignments by GitHub": "terminal.md#submit-by-committing",
   "get testcases using the API": "tools.md#rest-api",
   "signing up": "organizers.md#registration",
+  "white space": "troubleshooting.md#do-trailing-spaces-or-a-missing-newline-cause-a-wrong-answer",
+  "per-problem due date": "troubleshooting.md#can-each-problem-have-a-different-deadline",
 }))
   test(`manual: a search for "${query}": the answer is among the first five`, () => {
     const matches = manuals.everyone.search(query).slice(0, 5);
