@@ -102,6 +102,8 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
 /** Commander's own width if there is no terminal. */
 const HELP_COLUMNS = 80;
 
+const SEARCH_HINT = "\nTo search the manual for all your words, put --search before them.";
+
 export function createProgram(): Command {
   return new Command("dikast")
     .description("Programming contests without a server: the contestants' own machines judge and keep the score.")
@@ -148,7 +150,7 @@ function commandTerm(command: Command): string {
 
 /** Loads the command that `args` name. If they name none, empty commands stand in for the help and for suggestions. */
 export async function loadCommands(program: Command, args: readonly string[]): Promise<void> {
-  const [first, second] = args.filter((arg) => !arg.startsWith("-"));
+  const [first, second, ...rest] = args.filter((arg) => !arg.startsWith("-"));
   const typedName = first === "help" ? second : first;
   const commandName = typedName === "host" ? "sage" : typedName;
   const topic = first === "help" ? HELP_TOPICS.get(second ?? "") : undefined;
@@ -164,6 +166,8 @@ export async function loadCommands(program: Command, args: readonly string[]): P
     program.command("help <topic>").action(() => void process.stdout.write(fitParagraphs(topic, helpColumns())));
   } else if (isCommand) {
     await addCommands(program, (name) => (name === commandName ? "load" : "skip"));
+    // A question such as "limit the number of submissions" can begin with a command's name.
+    if (first === "help" && rest.length > 1) program.addHelpText("afterAll", SEARCH_HINT);
   } else if (commandName === undefined && !args.includes("--all")) {
     await addCommands(program, (name) => (Object.hasOwn(GROUPS["Common commands"] ?? {}, name) ? "list" : "skip"));
   } else {
