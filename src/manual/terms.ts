@@ -47,6 +47,7 @@ const SYNONYMS: readonly (readonly string[])[] = [
   "edit modify change",
   "max maximum",
   "multiple several",
+  "endless infinite",
   "mail email",
   "git github gitlab",
   "c++ cpp",

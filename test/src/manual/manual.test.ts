@@ -48,6 +48,7 @@ for (const [query, expected] of Object.entries({
   "get testcases using the API": "tools.md#rest-api",
   "signing up": "organizers.md#registration",
   "white space": "troubleshooting.md#do-trailing-spaces-or-a-missing-newline-cause-a-wrong-answer",
+  "checker stuck in an infinite loop": "writing-problems.md#the-checker",
   "per-problem due date": "troubleshooting.md#can-each-problem-have-a-different-deadline",
 }))
   test(`manual: a search for "${query}": the answer is among the first five`, () => {
