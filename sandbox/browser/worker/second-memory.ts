@@ -26,9 +26,9 @@ const SLOT = { load: 0, store: 1 } as const;
 const TYPE_OF = { load: functionType([I32, I32], [I32]), store: functionType([I32, I32, I32], []) } as const;
 /** The alignment of a word, and the index of the second memory. */
 const SECOND_MEMORY_WORD = [0x42, 1] as const;
-/** How the two kinds of probes begin, up to and including their first load from the second memory. */
+/** How the kinds of probes begin, up to and including their first load from the second memory. */
 const PROBE_STARTS = [
-  probeFunction({ beyondNear: 0, beyondFar: 0 }).subarray(0, 17),
+  ...([1, 2] as const).map((ways) => probeFunction({ beyondNear: 0, beyondFar: 0 }, ways).subarray(0, 17)),
   checkpointFunction(0, 0).subarray(0, 8),
 ];
 

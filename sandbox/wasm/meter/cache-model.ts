@@ -6,7 +6,7 @@
  * that is missing is charged for 64. The tables are in a memory of their own, which the program cannot name; what is
  * charged follows from the program's addresses alone, so it is the same on every machine.
  */
-import type { CacheCosts } from "./cost-table.ts";
+import type { CacheCosts, CostTable } from "./cost-table.ts";
 import { OP } from "./opcodes.ts";
 import { EMPTY_BLOCK, TYPE } from "./snippets.ts";
 import { Writer } from "../binary/writer.ts";
@@ -77,9 +77,9 @@ export function emitCacheProbe({ out, scratch, byAddressBits, probeFunction, get
 }
 
 /** Looks a line of the sample up; type (hash: i32, fuel: i64) → fuel. */
-export function probeFunction({ beyondNear, beyondFar }: CacheCosts): Uint8Array {
+export function probeFunction({ beyondNear, beyondFar }: CacheCosts, ways: CostTable["cacheWays"] = 1): Uint8Array {
   const out = new Writer(128);
-  const [hash, fuel, slot] = [0, 1, 2];
+  const [hash, fuel, slot, evicted] = [0, 1, 2, 3];
   const local = (opcode: number, index: number): void => {
     out.byte(opcode);
     out.u32(index);
@@ -88,23 +88,37 @@ export function probeFunction({ beyondNear, beyondFar }: CacheCosts): Uint8Array
     out.ops(opcode, ...MODEL_WORD);
     out.u32(offset);
   };
-  const lookUp = ({ bits, offset }: typeof NEAR | typeof FAR, cost: number): void => {
-    local(OP.localGet, hash);
-    out.ops(OP.i32Const, HASH_BITS - bits, OP.i32ShrU, OP.i32Const, 2, OP.i32Shl);
-    local(OP.localTee, slot);
-    word(OP.i32Load, offset);
+  const returnIfFound = (cost: number): void => {
     local(OP.localGet, hash);
     out.ops(OP.i32Eq, OP.if, EMPTY_BLOCK);
     local(OP.localGet, fuel);
     out.byte(OP.i64Const);
     out.signed(cost * 2 ** SAMPLE_SHIFT);
     out.ops(OP.i64Sub, OP.return, OP.end);
+  };
+  const lookUp = ({ bits, offset }: typeof NEAR | typeof FAR, cost: number): void => {
+    const waysShift = Math.log2(ways);
+    local(OP.localGet, hash);
+    out.ops(OP.i32Const, HASH_BITS - bits + waysShift, OP.i32ShrU, OP.i32Const, 2 + waysShift, OP.i32Shl);
+    local(OP.localTee, slot);
+    word(OP.i32Load, offset);
+    if (ways === 2) local(OP.localTee, evicted);
+    returnIfFound(cost);
     local(OP.localGet, slot);
     local(OP.localGet, hash);
     word(OP.i32Store, offset);
+    if (ways === 1) return;
+
+    // The second word of a set has the line that was used before the first one's.
+    local(OP.localGet, slot);
+    word(OP.i32Load, offset + 4);
+    local(OP.localGet, slot);
+    local(OP.localGet, evicted);
+    word(OP.i32Store, offset + 4);
+    returnIfFound(cost);
   };
   out.u32(1);
-  out.ops(1, TYPE.i32);
+  out.ops(ways, TYPE.i32);
   lookUp(NEAR, 0);
   lookUp(FAR, beyondNear);
   local(OP.localGet, fuel);

@@ -130,7 +130,7 @@ export function writeCode(
   if (shape.memory !== undefined) added.push({ typeIndex: types.grow(), body: growFunction(context) });
   if (context.plans.looks)
     for (const costs of probeCosts(context.costs, context.marksLoads))
-      added.push({ typeIndex: types.look(), body: probeFunction(costs) });
+      added.push({ typeIndex: types.look(), body: probeFunction(costs, context.costs.cacheWays) });
   if (context.predicts) {
     const body = checkpointFunction(context.costs.misprediction!, context.indices.alarmGlobal);
     added.push({ typeIndex: types.look(), body });

@@ -66,6 +66,11 @@ export interface CostTable {
   /** Accesses that can overlap, and accesses that depend on each other. */
   readonly scattered: CacheCosts;
   readonly chained: CacheCosts;
+  /**
+   * How many lines share a set in the model of caches. With 1, the default, two busy lines can evict each other at
+   * every access, so a program that fits a real cache may be charged for millions of misses.
+   */
+  readonly cacheWays?: 1 | 2;
   readonly growPage: number;
   /** Every call of a host function, before what the function charges by size. */
   readonly hostCall: number;
@@ -166,6 +171,7 @@ export const C_COST_TABLE: CostTable = {
   bulkUnits: 36,
   scattered: { beyondNear: 750, beyondFar: 4_800 },
   chained: { beyondNear: 5_500, beyondFar: 10_000 },
+  cacheWays: 2,
   misprediction: 1_000,
   cycle: 58,
   addressing: 4,

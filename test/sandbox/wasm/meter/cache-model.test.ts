@@ -1,7 +1,8 @@
 /** What waiting for memory costs: the metered module against the twin's caches, on memory larger than these. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { METER_EXPORT, meterModule } from "../../../../sandbox/wasm/meter/index.ts";
+import { attachSecondMemory, withoutSecondMemory } from "../../../../sandbox/browser/worker/second-memory.ts";
+import { FREE_COST_TABLE, METER_EXPORT, meterModule } from "../../../../sandbox/wasm/meter/index.ts";
 import { craft, I32, signed, text, unsigned } from "../support/assembler.ts";
 import { CacheTwin } from "./twin.ts";
 
@@ -107,4 +108,33 @@ test("meter: memory read in order: costs no more than the instructions", () => {
 
 test("meter: the same module twice: each instance starts with empty caches", () => {
   assert.equal(cost("scattered", SEED, true), cost("scattered", SEED, true));
+});
+
+/** The first lines of the sample, which all have the same place in the near cache. */
+const RIVALS = Array.from({ length: LINES }, (_, line) => line)
+  .filter((line) => line > 0 && Math.imul(line, 0x9e37_79b1) >>> 18 === 0)
+  .slice(0, 3);
+
+/** The misses of the near cache on a circular walk through these lines. */
+function nearMisses(lines: readonly number[], cacheWays: 1 | 2, hasOneMemory = false): number {
+  const costs = { ...FREE_COST_TABLE, chained: { beyondNear: 1, beyondFar: 1 }, cacheWays };
+  const { bytes } = meterModule(ORIGINAL, { costs });
+  const split = hasOneMemory ? withoutSecondMemory(bytes) : undefined;
+  const instance = new WebAssembly.Instance(new WebAssembly.Module(split?.module ?? bytes));
+  if (split !== undefined) attachSecondMemory(instance, split.memory, undefined);
+  const { exports } = instance;
+  const words = new Int32Array(exports["memory"].buffer);
+  for (const [i, line] of lines.entries()) words[line * 16] = lines[(i + 1) % lines.length] * 64;
+  exports[METER_EXPORT.fuel].value = FUEL;
+  exports["chained"](ROUNDS, lines[0] * 64);
+  return Number(FUEL - exports[METER_EXPORT.fuel].value) / 64;
+}
+
+test("meter: two busy lines in one set: evict each other only in a cache with one way", () => {
+  const pair = RIVALS.slice(0, 2);
+  assert.deepEqual([nearMisses(pair, 1), nearMisses(pair, 2), nearMisses(RIVALS, 2)], [ROUNDS, 2, ROUNDS]);
+});
+
+test("meter: a cache with two ways: costs the same in an engine with one memory for each module", () => {
+  assert.deepEqual([nearMisses(RIVALS.slice(0, 2), 2, true), nearMisses(RIVALS, 2, true)], [2, ROUNDS]);
 });
