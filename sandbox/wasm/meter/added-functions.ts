@@ -1,5 +1,7 @@
 /** Functions that the meter adds to a module: wrappers of imports, and `memory.grow` with its price and limit. */
+import { encode, local as localOf } from "../binary/code.ts";
 import type { EmissionContext } from "./emission-context.ts";
+import { chargeSmallGrowth } from "./fill-map.ts";
 import type { FunctionType } from "./module-shape.ts";
 import { OP } from "./opcodes.ts";
 import type { CanonicalHelper } from "./plan.ts";
@@ -69,9 +71,10 @@ export function canonicalFunction({ single, stores, others }: CanonicalHelper): 
 export function growFunction(context: EmissionContext): Uint8Array {
   const out = new Writer(96);
   const { fuelGlobal, pagesMaxGlobal, stopGlobal } = context.indices;
-  const delta = 0;
-  const wanted = 1;
-  const old = 2;
+  const { fillMap } = context;
+  const { freshPage } = context.costs;
+  const chargesPages = context.nullBytes > 0 && fillMap !== undefined && freshPage !== undefined;
+  const [delta, wanted, old, scratch] = [0, 1, 2, 3];
   const get = (local: number): void => {
     out.byte(OP.localGet);
     out.u32(local);
@@ -82,7 +85,7 @@ export function growFunction(context: EmissionContext): Uint8Array {
     out.byte(OP.unreachable);
   };
   out.u32(2);
-  out.ops(1, TYPE.i64, 1, TYPE.i32);
+  out.ops(1, TYPE.i64, chargesPages ? 2 : 1, TYPE.i32);
   // wanted = memory.size + delta
   out.ops(OP.memorySize, 0, OP.i64ExtendI32U);
   get(delta);
@@ -113,6 +116,8 @@ export function growFunction(context: EmissionContext): Uint8Array {
   out.ops(OP.i64LtS, OP.if, EMPTY_BLOCK, OP.else);
   stop(STOP.hostMemory);
   out.ops(OP.end, OP.end);
+  if (chargesPages)
+    encode(chargeSmallGrowth([localOf(delta), localOf(old), localOf(scratch)], fillMap, freshPage, fuelGlobal), out);
   get(old);
   out.byte(OP.end);
   return out.finish();

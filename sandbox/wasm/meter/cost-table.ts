@@ -83,7 +83,10 @@ export interface CostTable {
   readonly cycle?: number;
   /** Replaces `integer` for `i32.add`, and for `i32.shl` by a constant. Most of them are part of a native address. */
   readonly addressing?: number;
-  /** For 4 KiB of memory, when a large fill or copy is the first to write them. Reserving memory stays cheap. */
+  /**
+   * For 4 KiB of memory, when a large fill or copy is the first to write them, or when the heap gains them for small
+   * blocks. Reserving a large block stays cheap.
+   */
   readonly freshPage?: number;
   /** In addition to `hostCall`, for `fd_write`. Natively that enters the kernel, unlike reading the clock. */
   readonly writeCall?: number;
@@ -145,37 +148,37 @@ export const C_COST_TABLE: CostTable = {
   ...COST_TABLE,
   instructions: {
     ...COST_TABLE.instructions,
-    integer: 18,
+    integer: 11,
     compare: 3,
-    multiply: 44,
-    divide32: 310,
-    divide64: 330,
-    divide32Constant: 68,
-    divide64Constant: 109,
-    select: 31,
+    multiply: 30,
+    divide32: 260,
+    divide64: 320,
+    divide32Constant: 70,
+    divide64Constant: 135,
+    select: 32,
     float: 23,
     floatCompare: 28,
     floatDivide: 150,
-    load: 7,
-    store: 27,
-    branch: 18,
+    load: 5,
+    store: 28,
+    branch: 12,
     loopBranch: 6,
     switch: 62,
-    call: 46,
+    call: 52,
     callIndirect: 175,
-    entry: 46,
-    loop: 25,
+    entry: 52,
+    loop: 28,
     iteration: 6,
   },
-  steadyPercent: 52,
+  steadyPercent: 70,
   bulkUnits: 36,
-  scattered: { beyondNear: 750, beyondFar: 4_800 },
-  chained: { beyondNear: 5_500, beyondFar: 10_000 },
+  scattered: { beyondNear: 480, beyondFar: 4_300 },
+  chained: { beyondNear: 2_100, beyondFar: 12_000 },
   cacheWays: 2,
-  misprediction: 1_000,
-  cycle: 58,
-  addressing: 4,
-  freshPage: 220_000,
+  misprediction: 1_150,
+  cycle: 56,
+  addressing: 3,
+  freshPage: 260_000,
   writeCall: 70_000,
 };
 

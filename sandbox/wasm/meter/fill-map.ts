@@ -2,7 +2,21 @@
  * Notes which pages a large `memory.fill` or `memory.copy` has written, because a page of zeros would look untouched.
  * The map has a byte for each page and is in the module's own memory. Keeping it is not charged.
  */
-import { either, encode, I64, i32, i64, local, select } from "../binary/code.ts";
+import {
+  type Code,
+  either,
+  encode,
+  I64,
+  i32,
+  i64,
+  type Local,
+  local,
+  repeat,
+  select,
+  set,
+  when,
+} from "../binary/code.ts";
+import { leb } from "../binary/module.ts";
 import type { BodyWriter } from "./body-writer.ts";
 import { NUMERIC, OP } from "./opcodes.ts";
 import { EMPTY_BLOCK } from "./snippets.ts";
@@ -12,6 +26,10 @@ export const FILLED_PAGE_BYTES = 2 ** PAGE_SHIFT;
 export const FILL_MAP_BYTES = 2 ** (32 - PAGE_SHIFT);
 /** From the engine's pages of 64 KiB to those of the map. */
 const ENGINE_PAGE_SHIFT = 16 - PAGE_SHIFT;
+/** In the map, a page that has been paid for but that no fill has written. A written page has 1. */
+const PAID = 2;
+/** The allocator grows the heap by at most this many of the engine's pages for a block that glibc would not map. */
+const SMALL_GROWTH_PAGES = 2;
 
 export interface FreshPages {
   readonly pageCost: number;
@@ -74,4 +92,32 @@ function chargeFreshPages(body: BodyWriter, mapAddress: number, { pageCost, offs
   encode([either(isInMemory, select(isFresh, cost, i64.of(0)), i64.of(0), I64), OP.i64Sub], body.out);
   body.setFuel();
   body.leaveAccount(offset);
+}
+
+/**
+ * A heap that grows in small steps is being filled with small blocks. No large fill shows their page faults, so the new
+ * pages are charged at once, unless the step before looks untouched. Its middle page stands for all of it.
+ *
+ * The code follows a `memory.grow` by `delta` that returned `before`. The local `scratch` must be 0.
+ */
+export function chargeSmallGrowth(
+  [delta, before, scratch]: readonly [Local, Local, Local],
+  mapAddress: number,
+  pageCost: number,
+  fuelGlobal: number,
+): Code {
+  const pages = i32.shl(delta, ENGINE_PAGE_SHIFT);
+  const firstPage = i32.shl(before, ENGINE_PAGE_SHIFT);
+  const middle = i32.shl(i32.sub(firstPage, 2 ** ENGINE_PAGE_SHIFT / 2), PAGE_SHIFT);
+  const isInPage = i32.ltU(scratch, FILLED_PAGE_BYTES);
+  return when(
+    i32.and(i32.ltU(i32.sub(delta, 1), SMALL_GROWTH_PAGES), i32.ne(before, -1)),
+    repeat(i32.and(isInPage, i64.eqz(i64.load(i32.add(middle, scratch)))), set(scratch, i32.add(scratch, 8))),
+    when(
+      isInPage,
+      [i32.add(firstPage, mapAddress), i32.of(PAID), pages, OP.prefixNumeric, NUMERIC.memoryFill, 0],
+      i64.sub([OP.globalGet, leb(fuelGlobal)], i64.mul(i64.extendU(pages), pageCost)),
+      [OP.globalSet, leb(fuelGlobal)],
+    ),
+  );
 }

@@ -324,13 +324,13 @@ testModule(
   "all instructions with the table for C and C++",
   () => moduleWith(ALL.map(aroundInstruction)),
   ["predicted"],
-  { predicted: "ecf4d47dba" },
+  { predicted: "902f3afb1a" },
 );
 testModule(
   "branches and loops with the table for C and C++",
   () => generate(Object.values(STYLES)[0][0]),
   ["predicted"],
-  { predicted: "d1250b66dd" },
+  { predicted: "a464f7c7aa" },
 );
 
 const recursive = (index, padding, declared = [0], calls = 1) => ({

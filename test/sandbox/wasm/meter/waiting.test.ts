@@ -66,18 +66,30 @@ test("meter: addressing: replaces the price of an addition and of a shift by a c
 });
 
 const fill = (at, bytes) => [i32.of(at), i32.of(0), i32.of(bytes), 0xfc, 11, 0];
+const grow = (pages) => [i32.of(pages), 0x40, 0, 0x1a];
 
 test("meter: fresh pages: memory is charged at its first large fill, and not when it is reserved", () => {
   const MIB = 2 ** 20;
-  const grow = [i32.of(16), 0x40, 0, 0x1a];
   const costs = [
     fill(3 * MIB, MIB),
     [fill(3 * MIB, MIB), fill(3 * MIB, MIB)],
     fill(3 * MIB, 4000),
-    grow,
-    [grow, fill(4 * MIB, MIB)],
+    grow(16),
+    [grow(16), fill(4 * MIB, MIB)],
   ].map((code) => costOf(code, { freshPage: 1 }, { nullBytes: 2 * MIB, fillMap: 0 }));
   assert.deepEqual(costs, [255, 255, 0, 0, 255]);
+});
+
+test("meter: fresh pages: a small step of the heap is charged at once, and not again when it is filled", () => {
+  const MIB = 2 ** 20;
+  const touch = i32.store8(i32.of(4 * MIB - 32_768 + 4095), 0, i32.of(1));
+  const charge = (code) => costOf(code, { freshPage: 1 }, { nullBytes: 2 * MIB, fillMap: 0 });
+  const steps = [grow(0), grow(1), grow(2), grow(3), [grow(2), fill(4 * MIB, MIB / 8)]];
+  assert.deepEqual(
+    steps.map((code) => charge([touch, code])),
+    [0, 16, 32, 0, 32],
+  );
+  assert.equal(charge(grow(1)), 0, "a heap that is only reserved");
 });
 
 test("meter: host calls: only a write has the surcharge", () => {
