@@ -40,13 +40,13 @@ function* definedFunctions(object: Uint8Array): Generator<{ readonly name: strin
 
     table.skipLeb();
     if (kind === KIND.section || (!isDefined && (flags & FLAG.explicitName) === 0)) continue;
-    const name = Buffer.from(table.take(table.u32())).toString("latin1");
+    const name = nameIn(table);
     if (kind === KIND.function && isDefined) yield { name, flagsOffset };
   }
 }
 
 function symbolTableOf(object: Uint8Array): Reader | undefined {
-  const linking = sectionsOf(object).find(({ id, reader }) => id === SECTION.custom && reader.name() === "linking");
+  const linking = sectionsOf(object).find(({ id, reader }) => id === SECTION.custom && nameIn(reader) === "linking");
   if (linking === undefined) return undefined;
   const { reader } = linking;
   // The format's version.
@@ -57,4 +57,9 @@ function symbolTableOf(object: Uint8Array): Reader | undefined {
     return reader;
   }
   return undefined;
+}
+
+/** An object may lie in a resizable buffer, which a browser's `TextDecoder` refuses. */
+function nameIn(reader: Reader): string {
+  return Buffer.from(reader.take(reader.u32())).toString("latin1");
 }
