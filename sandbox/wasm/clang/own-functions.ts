@@ -59,7 +59,7 @@ function symbolTableOf(object: Uint8Array): Reader | undefined {
   return undefined;
 }
 
-/** An object may lie in a resizable buffer, which a browser's `TextDecoder` refuses. */
+/** An object may be stored in a resizable buffer, which a browser's `TextDecoder` refuses. */
 function nameIn(reader: Reader): string {
   return Buffer.from(reader.take(reader.u32())).toString("latin1");
 }
