@@ -13,6 +13,7 @@ import { sweepWithin } from "../submissions/rush.ts";
 import type { DeliveryRule, FactStatus } from "./rule.ts";
 import { UNLOGGED_TIMER, unloggedOf } from "./set.ts";
 import type { DroppedBranch, UnloggedFact } from "./state.ts";
+import { sendTransfers } from "../log/catch-up.ts";
 import { isMissing, lackedFacts } from "../log/exchange.ts";
 
 /** Blocks can also prove a lie or a freeze, so they are shown this many times even if no fact is missing. */
@@ -77,7 +78,11 @@ export const isKeptOut = rule((live: Live): boolean => {
 function offer(m: Machine, live: Live, { message, branch, attempts }: UnloggedFact): void {
   const { ledger, leader } = live;
   // A seat may have been transferred on the dropped branch, even to this node.
-  const sages = [...ledger.administration.seats.holders(), ...(m.joining.seats?.holders() ?? [])];
+  const { seats } = ledger.administration;
+  const sages = [...seats.holders(), ...(m.joining.seats?.holders() ?? [])];
+  // Suppose that the sage handed over to Ann across the split, and then died. Only the dropped branch's nodes know of
+  // that, and her machine ignores the branch until it knows too.
+  for (const sage of sages) if (sage !== m.self && !seats.isHolder(sage)) sendTransfers(m, sage);
   const members: NodeId[] = [];
   // While no sage is online, the council attests the receipts' times.
   const isForCouncil = branch?.isBystander !== true && message.kind !== "dropped-log";

@@ -47,3 +47,23 @@ test("heirs: protocol 5: the seat was passed on the losing branch: the heir beli
   assert.ok(s.notices.some(({ type, switched, seenBy }) => type === "fork" && switched && seenBy === submitter));
   assert.equal(s.describe(solution, heir), "AC at 200 s");
 });
+
+for (const protocol of [6, 7])
+  test(`heirs: protocol ${protocol}: the sage hands over across a split and dies: its side tells the heir`, () => {
+    const s = begin({ protocol, seed: 3, participants: 8, councilSize: 3, timing: TIMING });
+    const [, submitter, sage, heir] = s.near;
+    handOver(s, 0, sage);
+    s.until(25);
+    s.world.crash(0);
+
+    s.cutUntil(300, [...s.far, heir]);
+    s.until(200);
+    s.order({ type: "notice", problem: null, text: "The network is down." }, sage);
+    for (const node of [submitter, s.far[0], s.far[2]]) s.submit(node);
+    s.until(210);
+    handOver(s, sage, heir);
+    s.until(215);
+    s.world.crash(sage);
+    s.until(420);
+    assert.deepEqual(s.ledger(heir).administration.seats.holders(), [s.id(heir)]);
+  });
