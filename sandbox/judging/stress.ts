@@ -179,5 +179,6 @@ function helperLimits({ language }: StressProgram, engine: JudgeEngine): RunLimi
     memoryBytesMax: HELPER.memoryBytes,
     stdoutBytesMax: HELPER.outputBytes,
     stderrBytesMax: HELPER.outputBytes,
+    ...engine.packagePrices,
   };
 }
