@@ -14,7 +14,8 @@ export interface CompileError extends Message {
 
 const DIAGNOSTIC = /^(\S[^\n]*?):(\d+):\d+: (fatal error|error|warning|note): ([^\n]*)$/gm;
 
-const UNKNOWN_NAME = /: warning: (?=use of unknown builtin|call to undeclared function '_)/g;
+const UNKNOWN_NAME =
+  /: warning: (?=use of unknown builtin|call to undeclared (?:function '_|library function 'memalign'))/g;
 
 /** In C, a call of a missing builtin is only a warning, and fails when the program is linked. */
 export const errorsInC = (log: string): CompileError[] => errorsIn(log.replace(UNKNOWN_NAME, ": error: "));

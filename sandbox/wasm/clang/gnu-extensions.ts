@@ -56,7 +56,8 @@ const EXTENSIONS: readonly Extension[] = [
     error: missing("__u?int(?:8|16|32|64|max)_t|_Float64x|__bswap_(?:16|32|64)|__always_inline|__glibc_(?:un)?likely"),
     servesC: true,
   },
-  { name: "memalign.h", error: missing("memalign"), servesC: true },
+  { name: "memalign.h", error: missing("memalign") },
+  { name: "memalign.h", error: /^call to undeclared library function 'memalign'/, servesC: true },
   {
     name: "internals.h",
     error: missing(

@@ -1,5 +1,6 @@
 // GCC's builtins in C, where a missing one is only a warning.
 #include <bits/types.h>
+#include <malloc.h>
 #include <stdio.h>
 
 typedef unsigned char Bytes __attribute__((vector_size(16)));
@@ -10,4 +11,5 @@ int main(void) {
   printf("%c%c%c %d %d\n", picked[0], picked[1], picked[2], __builtin_add_overflow_p(100, 100, (char)0), __builtin_ia32_bsrdi(9));
   __builtin_putchar('0' + (__builtin_ia32_rdtsc() > start));
   __builtin_puts("");
+  printf("%d\n", (int)((size_t)memalign(4096, 10) % 4096));
 }
