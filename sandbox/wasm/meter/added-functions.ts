@@ -105,6 +105,12 @@ export function growFunction(context: EmissionContext): Uint8Array {
   out.ops(OP.i64Mul, OP.i64Sub, OP.globalSet);
   out.u32(fuelGlobal);
   writeStopIfOut(out, fuelGlobal);
+  // Growing by no pages is almost free, yet the engine would replace the memory's buffer, which takes a thousand times
+  // as long. Only C and C++ let a program ask for that. Older contests keep their metered modules byte for byte.
+  if (chargesPages) {
+    get(delta);
+    out.ops(OP.i32Eqz, OP.if, EMPTY_BLOCK, OP.memorySize, 0, OP.return, OP.end);
+  }
   get(delta);
   out.ops(OP.memoryGrow, 0, OP.localTee);
   out.u32(old);

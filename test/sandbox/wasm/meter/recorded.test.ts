@@ -324,13 +324,13 @@ testModule(
   "all instructions with the table for C and C++",
   () => moduleWith(ALL.map(aroundInstruction)),
   ["predicted"],
-  { predicted: "902f3afb1a" },
+  { predicted: "f874132a1f" },
 );
 testModule(
   "branches and loops with the table for C and C++",
   () => generate(Object.values(STYLES)[0][0]),
   ["predicted"],
-  { predicted: "a464f7c7aa" },
+  { predicted: "ef7e628196" },
 );
 
 const recursive = (index, padding, declared = [0], calls = 1) => ({

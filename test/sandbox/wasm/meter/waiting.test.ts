@@ -92,6 +92,21 @@ test("meter: fresh pages: a small step of the heap is charged at once, and not a
   assert.equal(charge(grow(1)), 0, "a heap that is only reserved");
 });
 
+test("meter: growing by no pages: returns the size without asking the engine, which would replace the buffer", () => {
+  const AT = 8192;
+  const code = [...encode(i32.store(i32.of(AT), 0, [i32.of(0), 0x40, 0])).finish()];
+  const options = { costs: { ...FREE, freshPage: 1 }, nullBytes: 4096, fillMap: 0 };
+  const { bytes } = meterModule(craft({ functions: [{ code }], memory: [1, 0, 64] }), options);
+  const { exports } = new WebAssembly.Instance(new WebAssembly.Module(bytes));
+  exports[METER_EXPORT.fuel].value = FUEL;
+  exports[METER_EXPORT.stack].value = 100_000n;
+  exports[METER_EXPORT.pagesMax].value = 100;
+  const { buffer } = exports[METER_EXPORT.memory];
+  exports._start();
+  assert.equal(buffer.detached, false);
+  assert.equal(new DataView(buffer).getInt32(AT, true), 64);
+});
+
 test("meter: host calls: only a write has the surcharge", () => {
   const costs = ["fd_write", "clock_time_get"].map((name) =>
     costOf(call(0), { hostCall: 1, writeCall: 10 }, {}, [[name, 0]]),
