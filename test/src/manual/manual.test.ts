@@ -49,13 +49,28 @@ for (const [query, expected] of Object.entries({
   "signing up": "organizers.md#registration",
   "white space": "troubleshooting.md#do-trailing-spaces-or-a-missing-newline-cause-a-wrong-answer",
   "checker stuck in an infinite loop": "writing-problems.md#the-checker",
-  "per-problem due date": "troubleshooting.md#can-each-problem-have-a-different-deadline",
+  "per-problem due date": "troubleshooting.md#can-each-problem-or-group-have-a-different-deadline",
+  "start any time within period, 3 hours per user": "homework.md#2-individual-windows",
+  "marathon problem": "problem-kinds.md#optimization-problems",
+  "clone a competition": "cli.md#dikast-contest-copy",
+  "elo ratings": "troubleshooting.md#are-there-hacks-ratings-dynamic-scoring-or-feedback-tokens",
+  "print to stderr": "troubleshooting.md#how-does-my-program-read-the-input-and-print-the-output",
 }))
   test(`manual: a search for "${query}": the answer is among the first five`, () => {
     const matches = manuals.everyone.search(query).slice(0, 5);
     const found = matches.map(({ page, section }) => `${path.basename(page.file)}#${section.anchor}`);
     assert.ok(found.includes(expected), found.join(" "));
   });
+
+test("manual: a search: the excerpt of a long row has its label and the sentence that answers", () => {
+  const [{ excerpt }] = manuals.everyone.search("STUN excusals weights carried over");
+  assert.match(excerpt, /^You change the problems before the start … Weights, excusals/);
+});
+
+test("manual: a search: a long table does not win by having the words in different rows", () => {
+  const files = manuals.everyone.search("print source code").map(({ page }) => path.basename(page.file));
+  assert.ok(!files.slice(0, 3).includes("errors.md"), files.join(" "));
+});
 
 test("manual: a guest gets only the contestant's part, whichever contest or role she names", async (t) => {
   const send = overHttp(unboundServer(t, { limits: NO_RATE_LIMITS }), WAYS.room);
