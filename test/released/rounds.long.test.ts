@@ -1,21 +1,23 @@
-/** The forum that 0.7.0 stored, with a finalized round and an announced one that was postponed by ten minutes. */
+/** The forum that each release from 0.7.0 on stored, with a finalized round and a postponed one. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { lineOf, start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
+import { sized } from "../support/forms.ts";
 import { freePort } from "../support/ports.ts";
-import { releasedSample } from "../support/released.ts";
+import { RELEASED_COMMITS, releasedSample } from "../support/released.ts";
 
 const LOCAL = ["--web", "off", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
 const FORUM = new URL(`http://127.0.0.1:${await freePort()}`);
-/** The stored rounds post to port 25033, which another process may hold. */
+/** The stored rounds post to these ports, which another process may hold. */
+const STORED_PORTS = { 2971946: 25033, "23a96d0": 21697, bfc7d91: 27211, cb5d160: 28343 };
 const FORWARD = `import { Socket } from "node:net";
 const { connect } = Socket.prototype;
 Socket.prototype.connect = function (...given) {
   const [options] = given.flat();
-  if (Number(options.port) === 25033) options.port = ${FORUM.port};
+  if ([${Object.values(STORED_PORTS).join()}].includes(Number(options.port))) options.port = ${FORUM.port};
   return connect.apply(this, given);
 };`;
 /** Every process runs on the day before the announced round, whatever today's date is. */
@@ -25,46 +27,52 @@ const ENVIRONMENT = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURICo
 
 const served = async (name: string) => await (await fetch(new URL(name, FORUM))).text();
 
-test("released 2971946: a forum and its rounds: the results stay, and the announced round continues", async () => {
-  using sample = releasedSample("2971946");
-  const file = (name: string) => path.join(sample.directory, "rounds", name);
-  const read = (name: string) => readFileSync(file(name), "utf8").trim();
-  const started = [];
-  const launch = (...args: string[]) => {
-    started.push(start([...args, "--json"], ENVIRONMENT, 300_000));
-    return started.at(-1);
-  };
-  const succeed = async (...args: string[]) => {
-    const ran = await launch(...args).ended;
-    assert.equal(ran.code, 0, ran.stdout + ran.stderr);
-    return ran;
-  };
-  const [sage, ada] = ["sage", "ada"].map((name) => ["--data-dir", file(name)]);
-  try {
-    await lineOf(launch("forum", "serve", file("forum"), "--address", FORUM.hostname, "--port", FORUM.port), "ready");
-    // This command fails unless every entry's signature is valid.
-    const listed = await succeed("directory", "list", FORUM.href);
-    for (const name of ["past.invite", "next.invite"]) assert.ok(listed.stdout.includes(read(name)), name);
-    const page = await served("/");
-    for (const text of ["Sample rounds", "Sample club"]) assert.ok(page.includes(text), text);
-    const calendar = await served("contests.ics");
-    assert.match(calendar, /^DTSTART:20271201T181000Z/m);
+const COMMITS = RELEASED_COMMITS.slice(RELEASED_COMMITS.indexOf("2971946"));
 
-    const board = await succeed("board", "--contest", "past", ...sage);
-    assert.partialDeepStrictEqual(board.lines.at(-1), JSON.parse(read("board.json")));
+for (const release of sized(COMMITS.slice(0, 1), COMMITS))
+  test(`released ${release}: a forum and its rounds: the results stay, and the announced round continues`, async () => {
+    assert.ok(release in STORED_PORTS, "add the port of this sample's forum");
+    using sample = releasedSample(release);
+    const file = (name: string) => path.join(sample.directory, "rounds", name);
+    const read = (name: string) => readFileSync(file(name), "utf8").trim();
+    const started = [];
+    const launch = (...args: string[]) => {
+      started.push(start([...args, "--json"], ENVIRONMENT, 300_000));
+      return started.at(-1);
+    };
+    const succeed = async (...args: string[]) => {
+      const ran = await launch(...args).ended;
+      assert.equal(ran.code, 0, ran.stdout + ran.stderr);
+      return ran;
+    };
+    const [sage, ada] = ["sage", "ada"].map((name) => ["--data-dir", file(name)]);
+    try {
+      await lineOf(launch("forum", "serve", file("forum"), "--address", FORUM.hostname, "--port", FORUM.port), "ready");
+      // This command fails unless every entry's signature is valid.
+      const listed = await succeed("directory", "list", FORUM.href);
+      for (const name of ["past.invite", "next.invite"]) assert.ok(listed.stdout.includes(read(name)), name);
+      const page = await served("/");
+      for (const text of ["Sample rounds", "Sample club"]) assert.ok(page.includes(text), text);
+      const calendar = await served("contests.ics");
+      assert.match(calendar, /^DTSTART:20271201T181000Z/m);
 
-    await lineOf(launch("sage", "--contest", file("next"), ...sage, ...LOCAL), "ready");
-    await succeed("contest", "postpone", "5m", ...sage);
-    const isPostponed = async () => /^DTSTART:20271201T181500Z/m.test(await served("contests.ics"));
-    await eventually("the forum has both postponements", isPostponed, 60_000);
-    assert.deepEqual((await served("contests.ics")).match(/^UID:.*/gm), calendar.match(/^UID:.*/gm));
+      const board = await succeed("board", "--contest", "past", ...sage);
+      assert.partialDeepStrictEqual(board.lines.at(-1), JSON.parse(read("board.json")));
+      await succeed("audit", file("past.dikast-archive"));
 
-    await lineOf(launch("join", FORUM.href, "--contest", "next", "--name", "Ada", ...ada, ...LOCAL), "ready");
-    const hasAnnouncement = async () =>
-      (await succeed("clarify", "list", "--contest", "next", ...ada)).stdout.includes("A sample announcement.");
-    await eventually("a newcomer gets the stored announcement", hasAnnouncement, 60_000);
-  } finally {
-    for (const each of started) each.process.kill();
-    await Promise.all(started.map(({ ended }) => ended));
-  }
-});
+      await lineOf(launch("sage", "--contest", file("next"), ...sage, ...LOCAL), "ready");
+      await succeed("contest", "postpone", "5m", ...sage);
+      const isPostponed = async () => /^DTSTART:20271201T181500Z/m.test(await served("contests.ics"));
+      await eventually("the forum has both postponements", isPostponed, 60_000);
+      assert.deepEqual((await served("contests.ics")).match(/^UID:.*/gm), calendar.match(/^UID:.*/gm));
+
+      await lineOf(launch("join", FORUM.href, "--contest", "next", "--name", "Ada", ...ada, ...LOCAL), "ready");
+      // This fails until her node has learned the round's name.
+      const hasAnnouncement = async () =>
+        (await launch("clarify", "list", "--contest", "next", ...ada).ended).stdout.includes("A sample announcement.");
+      await eventually("a newcomer gets the stored announcement", hasAnnouncement, 60_000);
+    } finally {
+      for (const each of started) each.process.kill();
+      await Promise.all(started.map(({ ended }) => ended));
+    }
+  });

@@ -1,11 +1,12 @@
 /** What each released version stored opens with today's commands, and means what it meant then. */
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { parse } from "csv-parse/sync";
 import { parseInvite } from "../../src/node/config/index.ts";
 import { lineOf, SHARED_EVALUATOR, start } from "../support/command.ts";
+import { sized } from "../support/forms.ts";
 import { hosted } from "../support/hosted.ts";
 import { run } from "../support/in-process.ts";
 import { eventually } from "../support/eventually.ts";
@@ -182,6 +183,36 @@ for (const release of oldestAndNewest(RELEASED_COMMITS.slice(4))) {
       empty.process.kill();
       await empty.ended;
     }
+  });
+}
+
+for (const release of sized(RELEASED_COMMITS.slice(-1), RELEASED_COMMITS.slice(5))) {
+  test(`released ${release}: a paused contest and its stick: both generations open, and the contest resumes`, async () => {
+    using sample = releasedSample(release);
+    const file = (name) => path.join(sample.directory, "running", name);
+    const succeed = async (directory, ...args) => {
+      const ran = await run(...args, "--json", "--data-dir", file(directory));
+      assert.equal(ran.code, 0, ran.stdout + ran.stderr);
+      return ran.lines.at(-1);
+    };
+    const board = JSON.parse(readFileSync(file("board.json"), "utf8"));
+    const [earlier, latest] = ["earlier", "latest"].map((name) => globSync(file(`stick/*/${name}.dikast-backup`))[0]);
+    await succeed("earlier", "restore", earlier);
+    assert.equal((await succeed("earlier", "board")).board.rows.length, 3);
+    await succeed("latest", "restore", latest);
+    assert.partialDeepStrictEqual(await succeed("latest", "board"), board);
+
+    await using nodes = new AsyncDisposableStack();
+    const { invite } = nodes.use(await hosted("sage", file("sage"), REAL));
+    for (const name of ["ada", "bob", "cleo"]) nodes.use(await hosted("join", file(name), { ...REAL, invite }));
+    assert.partialDeepStrictEqual(await succeed("cleo", "board"), board);
+    const isPaused = async () => (await succeed("cleo", "status")).status.paused;
+    assert.equal(await isPaused(), true);
+    await succeed("sage", "contest", "resume");
+    await eventually("the pause is over", async () => !(await isPaused()), 120_000);
+    writeFileSync(file("wrong.js"), "console.log(-1);\n");
+    const submitted = await run("submit", file("wrong.js"), "--problem", "A", "--watch", "--data-dir", file("cleo"));
+    assert.match(submitted.stdout, /^WA /m, submitted.stderr);
   });
 }
 
