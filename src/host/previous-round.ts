@@ -8,7 +8,7 @@ import { classNamed, readRegistry } from "../classroom/store/index.ts";
 import { contestsIn, isFinished, type KnownContest, scheduleIn, type Settings } from "../node/config/index.ts";
 import { loadOrganized, nextRoundSecret, type OrganizeOptions } from "../node/organizer/index.ts";
 import { wasPublic } from "./own-reach.ts";
-import { chosenSettings, savedSettings } from "./saved-settings.ts";
+import { besideOthers, chosenSettings, savedSettings } from "./saved-settings.ts";
 
 const LISTENER_SETTINGS = ["guests", "tlsCert", "tlsKey"] as const;
 const PROXY_SETTINGS = ["guestsUrl", "trustedProxies"] as const;
@@ -41,8 +41,8 @@ function startOf({ directory }: KnownContest): number {
 }
 
 /**
- * The options with which a club's last round served browsers, for a draft in the page. The process may have been
- * started without them this week. Undefined unless the draft is a club's next round.
+ * The options with which a club's last round served browsers and nodes, for a draft in the page. The process may have
+ * been started without them this week. Undefined unless the draft is a club's next round.
  */
 export async function lastRoundAddress(
   root: string,
@@ -63,5 +63,8 @@ export async function lastRoundAddress(
   const keys = [...LISTENER_SETTINGS, ...(isPublic ? PROXY_SETTINGS : [])].filter(
     (key) => key in saved && !chosenKeys.has(key),
   );
-  return { settings: Object.fromEntries(keys.map((key) => [key, saved[key]])), isPublic };
+  const settings = Object.fromEntries(keys.map((key) => [key, saved[key]]));
+  if (saved.listen === undefined || chosenKeys.has("listen")) return { settings, isPublic };
+  // Only a round on the same interfaces shares the last one's port, where the standby asks for it.
+  return { settings: { ...settings, listen: besideOthers({ ...current, ...saved }).listen }, isPublic };
 }

@@ -103,7 +103,7 @@ async function commandFor(
   const settings = {
     ...given,
     ...lastRound?.settings,
-    listen: (port === 0 ? undefined : SETTINGS.listen.read(String(port))) ?? given.listen,
+    listen: (port === 0 ? undefined : SETTINGS.listen.read(String(port))) ?? lastRound?.settings.listen ?? given.listen,
     announce: (announce.length === 0 ? undefined : SETTINGS.announce.read(announce.join(","))) ?? given.announce,
   };
   const startsInRoom = opener.isOpenedForOneContest && lastRound?.isPublic !== true;

@@ -1,0 +1,35 @@
+/** What a club's next round takes over, if the process was started without the last round's options. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import path from "node:path";
+import { test } from "node:test";
+import { createClass } from "../../../src/classroom/store/editing/index.ts";
+import { editRegistry } from "../../../src/classroom/store/index.ts";
+import { lastRoundAddress } from "../../../src/host/previous-round.ts";
+import { saveSettings } from "../../../src/host/saved-settings.ts";
+import { loadSettings, saveMembership, SCHEDULE_FILE, SETTINGS } from "../../../src/node/config/index.ts";
+import { newFolder } from "../../../src/setup/folders.ts";
+import { temporaryDirectory } from "../../support/directories.ts";
+
+const CONTEST = "ab".repeat(32);
+
+// The port is left open, because `commonPort` takes the last round's unless another program has it.
+for (const [situation, last, given, expected] of [
+  ["the last one listened on one address", "/ip4/10.8.0.1/tcp/9000", undefined, ["/ip4/10.8.0.1/tcp/0"]],
+  ["the last one had only a port", "9000", undefined, SETTINGS.listen.fallback],
+  ["this process has an address of its own", "/ip4/10.8.0.1/tcp/9000", "/ip4/10.9.0.1/tcp/0", undefined],
+])
+  test(`club: the next round: ${String(situation)}: its node listens there`, async (t) => {
+    const root = await temporaryDirectory(t);
+    const settingsWith = async (listen) =>
+      await loadSettings({ flags: { dataDirectory: root, listen }, environment: {}, workingDirectory: root });
+    await saveMembership(root, { role: "sage", contest: CONTEST, sages: [], token: null, name: "Round 1" });
+    await SCHEDULE_FILE.write(root, { startsAt: 1, endsAt: 2, isFinal: true });
+    await saveSettings(await settingsWith(last));
+    await editRegistry(root, (registry) => registry.contests.set(CONTEST, createClass(registry, "Tuesday", "club").id));
+    const draft = await newFolder(root, "Round 2");
+    await writeFile(path.join(draft, "contest.yaml"), "name: Round 2\nclass: Tuesday\n");
+
+    const { settings } = await lastRoundAddress(root, draft, await settingsWith(given));
+    assert.deepEqual(settings.listen, expected);
+  });
