@@ -106,6 +106,12 @@ export interface OutageFacts {
 /** Work from the last seconds before the end may still be on its way when the host fails. */
 export const DELIVERY_MS = 5_000;
 
+/**
+ * A machine notices that it was away a moment after it is back. Suppose that the laptop wakes at 10:05:00, logs the
+ * submission that Ann's page has held since 10:01, and ends its outage at 10:05:01. That receipt proves no other path.
+ */
+const WAKING_MS = 5_000;
+
 /** Null if no outage is left to decide about. */
 export function outageReport(facts: OutageFacts): OutageReport | null {
   const used = new Set(facts.attendees.flatMap(({ visits }) => visits.flatMap(hostsOf)));
@@ -114,7 +120,7 @@ export function outageReport(facts: OutageFacts): OutageReport | null {
   const relevant = new Set<Outage>();
   const unharmed = new Set<NodeId>();
   const lastBlocks = new Map(
-    open.map((outage) => [outage, facts.blockTimes?.findLast((at) => at < outage.until) ?? 0]),
+    open.map((outage) => [outage, facts.blockTimes?.findLast((at) => at < outage.until - WAKING_MS) ?? 0]),
   );
   const teams = facts.attendees.flatMap((attendee): readonly AffectedTeam[] => {
     const gaps: Period[] = [];
@@ -217,7 +223,7 @@ function throughNodes(outage: Outage, { visits, loggedAt = [] }: Attendee, lastB
   if (hasMoved || reported.some(({ until }) => until > outage.from)) return reported;
 
   // Ann's page is closed before the laptop is back, and reports nothing. Her last receipt shows that she had a path.
-  const lastAt = loggedAt.findLast((at) => outage.from + DELIVERY_MS < at && at < outage.until);
+  const lastAt = loggedAt.findLast((at) => outage.from + DELIVERY_MS < at && at < outage.until - WAKING_MS);
   return lastAt === undefined ? [] : [{ from: outage.from, until: lastAt }];
 }
 

@@ -79,6 +79,8 @@ for (const [situation, attendee, blockAt, lostMinutes] of [
   ["was carried by nodes that had no council", pupil("ada", carried(20.5, 30.2)), 20, 10],
   ["was carried in an earlier outage", pupil("ada", carried(12, 15)), 25, 10],
   ["got a receipt, and closed her page", { ...pupil("ada", visit(10)), loggedAt: [27 * MINUTE, 35 * MINUTE] }, 27, 3],
+  ["got a receipt as the laptop woke", { ...pupil("ada", visit(31)), loggedAt: [29.99 * MINUTE] }, 29.99, 10],
+  ["was carried, with no block until the laptop woke", pupil("ada", carried(20.5, 30.2)), 29.99, 10],
 ] as const)
   test(`outages: a guest ${situation}: she loses only the time in which she could not submit`, () => {
     const [affected] = withNodes(off(20, 30), [attendee], blockAt)?.teams ?? [];
