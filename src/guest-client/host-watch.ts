@@ -44,6 +44,8 @@ export function watchHost(
   let crowdMs = 0;
   let knownTransfers = connection.invitation.authorities.length;
   let heardAt: number = connection.invitation.at;
+  /** Whether every answered poll had undelivered work. A host dates a page's arrival by the first one that has none. */
+  let isDelivering: boolean | undefined;
   const poll = async (): Promise<void> => {
     const askedAt = currentTime();
     const request = {
@@ -54,6 +56,7 @@ export function watchHost(
       ...hosts.carriedPeriods.report(),
     };
     const reply = await connection.ask("hosts", request);
+    if (isDelivering !== false) isDelivering = request.hasUndelivered === true && !isCarrier(connection);
     const { transfers = 0, carriers = 0 } = reply;
     hosts.spares?.onOffered(carriers);
     if (!isCarrier(connection)) learn(askedAt, reply);
@@ -79,8 +82,12 @@ export function watchHost(
     // The jitter keeps a class from polling all at once.
     timer = setTimeout(() => void poll().then(then, next), inMs * (0.5 + Math.random()));
   };
+  // Ann reaches the standby with a submission under way. If her next poll came after half a minute, the organizer would
+  // be told that she has lost that time too.
   const next = (): void =>
-    again(hosts.status.peek().others.length === 0 ? Math.max(ALONE_WATCH_MS, crowdMs) : WATCH_MS);
+    again(
+      hosts.status.peek().others.length === 0 || isDelivering === true ? Math.max(ALONE_WATCH_MS, crowdMs) : WATCH_MS,
+    );
   again(FIRST_WATCH_MS);
   // The organizer should see soon whether this guest has a second path.
   function reportPaths(): void {

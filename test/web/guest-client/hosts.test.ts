@@ -152,18 +152,13 @@ test("hosts: a second host is any other with an address, and a full host is left
   assert.deepEqual([await reconnect(), announced], ["b", ["home", "b"]]);
 });
 
-async function watching(t, reply) {
+async function watching(t, reply, work = () => ({ hasUndelivered: false })) {
   const browser = browserOf(t);
   const { hosts, home, listed, wait } = browser;
   const connection = await hosts.connect();
   const closed = [];
   home.answer = (operation) => ({ host: listed[0], others: [], closed: null, at: 7.5, ...reply(operation) });
-  const watch = watchHost(
-    browser,
-    connection,
-    (reason) => closed.push(reason),
-    () => ({ hasUndelivered: false }),
-  );
+  const watch = watchHost(browser, connection, (reason) => closed.push(reason), work);
   /** Asserts that the next poll comes after exactly this time. */
   async function pollAfter(ms) {
     await wait(ms - 1);
@@ -186,6 +181,23 @@ test("watching a host: each poll reports the clock and the last reply's time, an
   assert.deepEqual(await pollAfter(30_000), [
     ["hosts", { clock: 1_032_000, hasUndelivered: false, heardAt: 7, ...NO_WEBRTC }],
   ]);
+});
+
+test("watching a host: a page that arrives with undelivered work says soon that it has delivered it", async (t) => {
+  let hasUndelivered = true;
+  const others = [{ node: "new", addresses: ["new"] }];
+  const { pollAfter } = await watching(
+    t,
+    () => ({ others }),
+    () => ({ hasUndelivered }),
+  );
+  await pollAfter(2000);
+  await pollAfter(4000);
+  hasUndelivered = false;
+  await pollAfter(4000);
+  hasUndelivered = true;
+  await pollAfter(30_000);
+  await pollAfter(30_000);
 });
 
 test("watching a host: a report between two polls does not take back the page's second path", async (t) => {
