@@ -50,7 +50,7 @@ export function printShortcuts(address: string, notes: readonly string[]): void 
     print(`Or they open ${typed} and type the entry code ${styled("bold", entryCodeOf(decodeURIComponent(token)))}`);
   for (const note of notes) print(note);
   if (address.startsWith("https:"))
-    print("A page that came over HTTPS can move only to an HTTPS address, so give any other host HTTPS too.");
+    print("If you give out a standby's own link too, it needs HTTPS, or open pages cannot move to that address.");
   const isTerminal = writesToTerminal();
   const { lines, width } = qrCode(address, isTerminal && process.env["NO_COLOR"] === undefined);
   if (isTerminal && process.stdout.columns < width) return;

@@ -18,7 +18,8 @@ import { PrintCards } from "../roster/cards.tsx";
 import { GuestAccess } from "./guest-access.tsx";
 import { AddressWarning, guests, useGuests } from "./guest-address.tsx";
 import { handOut, link } from "./handed-out.ts";
-import { SpareAddress } from "./standby-step.tsx";
+import { needsHttpsEverywhere } from "./mixed-hosts.ts";
+import { knownSecondPaths, SpareAddress } from "./standby-step.tsx";
 import { REFUSES_GUESTS, WANTS_GUESTS } from "./state.ts";
 import { Where } from "./where.tsx";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
@@ -98,7 +99,7 @@ export function GuestLink({ onPrint }: { readonly onPrint: (address: string) => 
             {LOOPBACK.test(address) && <p class="message tone-slow">{text.onlyHere}</p>}
             {isHomework() && !isForOutside() && <p class="message tone-slow">{teachingTexts().onlyAtSchool}</p>}
             {reply.warning !== null && <p class="message tone-slow">{text.certificate}</p>}
-            {reply.others.some(({ addresses }) => isSecure(addresses[0]) !== isSecure(address)) && (
+            {needsHttpsEverywhere(address, reply.others, knownSecondPaths()) && (
               <p class="message tone-slow">{text.mixed}</p>
             )}
           </>
@@ -128,10 +129,6 @@ export function GuestLink({ onPrint }: { readonly onPrint: (address: string) => 
       {isFullScreen.value && address !== undefined && <FullScreenLink address={address} />}
     </section>
   );
-}
-
-function isSecure(url = ""): boolean {
-  return url.startsWith("https:");
 }
 
 /** Homework is done at home, so its public address is not among the rare options. */

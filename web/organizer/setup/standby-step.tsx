@@ -20,6 +20,11 @@ export function useStandbys(): ReplyOf<"standbys"> | null {
   return status.value?.final === true ? null : reply;
 }
 
+/** It is kept current while a view calls {@link useStandbys}. */
+export function knownSecondPaths(): ReplyOf<"standbys">["secondPaths"] {
+  return standbys.value?.secondPaths;
+}
+
 export function IfStopped({ reply }: { readonly reply: ReplyOf<"standbys"> }) {
   const words = standbyTexts();
   const { ifStopped, secondPaths, needsStun = false } = reply;
