@@ -18,8 +18,16 @@ import { keepsBackup } from "../../support/survival.ts";
 /** On a screen, more problems than this share their lines. */
 const PROBLEM_LINES_MAX = 4;
 
-/** For a new contest, the check has just printed the problems and the rules. Scripts still get the list here. */
-export function printGreeting(node: RunningNode, { page, api, guests, link }: Served, isNew: boolean): void {
+/**
+ * For a new contest, the check has just printed the problems and the rules. Scripts still get the list here.
+ * @param isFromPage guests are about to be let in, and the page opens a contest to the internet without a restart
+ */
+export function printGreeting(
+  node: RunningNode,
+  { page, api, guests, link }: Served,
+  isNew: boolean,
+  isFromPage = false,
+): void {
   const manifest = node.organized && openManifest(fastVerifier, node.contest, node.organized.manifest);
   print(styled("bold", printable(manifest?.name ?? "contest")));
   if (manifest !== undefined) {
@@ -33,8 +41,8 @@ export function printGreeting(node: RunningNode, { page, api, guests, link }: Se
     print(`Participants join with:\n\n  ${commandLine(["dikast", "join", invite])}\n`);
     if (guests.length === 0) print(guestsHint(page));
     const { state, text, fix } = node.reachability();
-    // The link has its own report, and other remedies.
-    if (guests.length === 0 || link?.().isElsewhere !== true)
+    // The link has its own report, and other remedies. `dikast web --internet` would open the lessons too.
+    if (!isFromPage && (guests.length === 0 || link?.().isElsewhere !== true))
       print(styled(state === "fail" ? "red" : "dim", printable(`Note: ${text}${fix === "" ? "" : `; ${fix}`}.`)));
   }
   printGuests(guests, node.addresses(), link?.());
@@ -42,7 +50,8 @@ export function printGreeting(node: RunningNode, { page, api, guests, link }: Se
   if (api !== null) print(`HTTP API: ${api}`);
   const warning = node.diskWarning();
   if (warning !== null) print(styled("red", printable(warning)));
-  for (const step of nextSteps(node, guests.length > 0)) print(hinted(step, labelOf(node.settings.dataDirectory)));
+  for (const step of nextSteps(node, guests.length > 0 || isFromPage))
+    print(hinted(step, labelOf(node.settings.dataDirectory)));
 }
 
 export function problemsText(problems: readonly Pick<Manifest["problems"][number], "label" | "name" | "id">[]): string {

@@ -22,6 +22,8 @@ export interface SageOptions extends DaemonOptions {
   readonly isNewStandby?: boolean;
   /** A new contest stays on this network, whatever the options of the process say. */
   readonly startsInRoom?: boolean;
+  /** The setup page has opened the contest, and invites people next. */
+  readonly isFromPage?: boolean;
   readonly forum?: string;
   readonly verbose?: true;
   readonly stopWithInput?: true;

@@ -194,7 +194,7 @@ async function joinSages(
 /** Prints the invite, and from then on the node's events. */
 function startPrinting(
   node: RunningNode,
-  { json, verbose }: SageOptions,
+  { json, verbose, isFromPage }: SageOptions,
   isNew: boolean,
   served: Served,
   follow: Follow,
@@ -220,7 +220,7 @@ function startPrinting(
     return;
   }
 
-  printGreeting(node, served, isNew);
+  printGreeting(node, served, isNew, isFromPage);
   const names = new NodeNames(node);
   const output = new NodeConsole({
     node,

@@ -107,6 +107,6 @@ async function commandFor(
     announce: (announce.length === 0 ? undefined : SETTINGS.announce.read(announce.join(","))) ?? given.announce,
   };
   const startsInRoom = opener.isOpenedForOneContest && lastRound?.isPublic !== true;
-  const options = { ...output, contest: folder, startsInRoom };
+  const options = { ...output, contest: folder, startsInRoom, isFromPage: true };
   return { name: "sage", options: { ...options, ...(isNew ? { new: true } : {}) }, settings };
 }
