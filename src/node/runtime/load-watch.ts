@@ -23,6 +23,8 @@ const WARNINGS = {
 export interface LoadChanged {
   readonly type: "load-changed";
   readonly warnings: readonly string[];
+  /** Whether the upload or the judges were behind until now. Other warnings are about people who were kept out. */
+  readonly wasBehind: boolean;
 }
 
 interface WatchedNode {
@@ -61,8 +63,9 @@ export class LoadWatch {
       if (isOrganizer && state.line.isSlow) warnings.push(WARNINGS.peers);
       if (judgingDelayMs(state) >= delayMs || (isOrganizer && hasQueue(state, delayMs))) warnings.push(WARNINGS.judges);
       if (warnings.join() === this.warnings.join()) return;
+      const wasBehind = Object.values(WARNINGS).some((warning) => this.warnings.includes(warning));
       this.warnings = warnings;
-      onChanged({ type: "load-changed", warnings });
+      onChanged({ type: "load-changed", warnings, wasBehind });
     };
     this.#timer = setInterval(look, POLL_INTERVAL_MS).unref();
   }

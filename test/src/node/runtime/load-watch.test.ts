@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { noticeLine, plainNames } from "../../../../bin/support/notices.ts";
 import { memoryNode } from "../../../support/memory-node.ts";
 
 test("load: the line, and then the judges fall behind: the organizer is told what would help", async (t) => {
@@ -20,4 +21,15 @@ test("load: the line, and then the judges fall behind: the organizer is told wha
   assert.deepEqual((await host.call("machines")).loadWarnings, await warnings());
   await host.pass(150_000);
   assert.equal(await warnings(), undefined);
+});
+
+test("load: a warning ends: the console says that the machine keeps up only if it was behind", async (t) => {
+  const host = await memoryNode(t, "name: Round\n");
+  const lines = [];
+  host.node.subscribe((notice) => notice.type === "load-changed" && lines.push(noticeLine(notice, plainNames)));
+  host.node.load.noteTurnedAway("Someone was turned away.");
+  await host.pass(70_000);
+  host.guests.noteSlowLine();
+  await host.pass(70_000);
+  assert.match(lines.filter(Boolean).join("\n"), /^Someone was turned away\.\nPages .*\n.* keeping up again$/);
 });
