@@ -7,7 +7,7 @@ import { awaitsNextRound } from "./takeover/next-round.ts";
 
 const CHECKS_PER_WAIT = 10;
 
-type HostProcess = OpeningHost & { readonly opener: Opener; readonly isEnding: boolean };
+type HostProcess = OpeningHost & { readonly opener: Opener };
 
 /** Returns a function that stops it. A contest that a command in a terminal waits for stays open. */
 export function closeIdleContests(host: HostProcess, isOfCommand: (run: ContestRun) => boolean): () => void {

@@ -1,6 +1,6 @@
 /** Opens a data directory's stored contests when the process starts, or when a page or a guest asks for one. */
 import { currentTime } from "../../system/clock/index.ts";
-import { FILE_ERRORS, handledElsewhere, logFailure, logRoutine } from "../../system/errors/index.ts";
+import { AbortError, FILE_ERRORS, handledElsewhere, logFailure, logRoutine } from "../../system/errors/index.ts";
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import { isRoomPreset, presetIn, presetOfFolder } from "../api/service/index.ts";
 import {
@@ -25,6 +25,7 @@ import type { RunningNode } from "../node/runtime/index.ts";
 
 /** What the opener needs of the process. */
 export interface OpeningHost {
+  readonly isEnding: boolean;
   readonly options: {
     readonly root: string;
     readonly settings: Settings;
@@ -230,6 +231,8 @@ export class Opener {
     running?.activity.touch();
     if (running?.isEnding === false) return await running.ready.then(() => running);
     await running?.ended.catch(handledElsewhere);
+    // After Ctrl-C, a pupil's page that is still open asks for its lesson again, and would hold up the exit.
+    if (this.#host.isEnding) throw new AbortError("dikast is stopping");
     const { isKept, resume } = this.#host.options;
     const hasRivals = this.contests().some(
       (other) => other.contest !== known.contest && isStillOn(other, currentTime()),

@@ -21,7 +21,7 @@ async function startSage(t) {
   const options = { dataDir: path.join(directory, "data"), json: true, open: false, contest, lead: 0 };
   const settings = { ...(await settingsOf(options)), web: "off", nearby: "off", keepAwake: "off" };
   host = await openHost(settings, options, true);
-  return await host.runForCommand(await planOf({ name: "sage", options, settings }, () => {}));
+  return { host, run: await host.runForCommand(await planOf({ name: "sage", options, settings }, () => {})) };
 }
 
 /** `process` belongs to the host, which still runs. The last line of the log may be on its way to the open file. */
@@ -36,7 +36,7 @@ function filesIn(cwd) {
 
 for (const file of ["roster.csv", "api.sock", "membership.json"])
   test(`stopped when ${file} appears: the contest is kept whole or not at all`, async (t) => {
-    const run = await startSage(t);
+    const { run } = await startSage(t);
     const has = (name) => existsSync(path.join(run.directory, name));
     while (!has(file) && !run.isEnding) await setImmediate();
     run.end("tested");
@@ -51,7 +51,7 @@ for (const file of ["roster.csv", "api.sock", "membership.json"])
   });
 
 test("stopped while drafts wait for the disk: they are all saved first, and a later one is refused", async (t) => {
-  const run = await startSage(t);
+  const { run } = await startSage(t);
   await run.ready;
   const store = async (key) => await storeEntry(run.directory, { key: `dikast/draft/${key}`, text: "x", at: 1 });
   const stored = Promise.all(Array.from({ length: 100 }, async (_, index) => await store(index)));
@@ -62,4 +62,13 @@ test("stopped while drafts wait for the disk: they are all saved first, and a la
   await assert.rejects(store("late"), /the contest has stopped/);
   assert.deepEqual(filesIn(run.directory), atEnd);
   assert.equal((await storedEntries(run.directory)).length, 100);
+});
+
+test("the process is stopping, and an open page asks for its contest: the contest is not started again", async (t) => {
+  const { host, run } = await startSage(t);
+  await run.ready;
+  const started = t.mock.method(host, "run");
+  host.end("tested");
+  await assert.rejects(host.opener.open(host.opener.contests()[0], true), { name: "AbortError" });
+  assert.equal(started.mock.callCount(), 0);
 });
