@@ -59,11 +59,19 @@ export function entryChangesOf(context: Context, decisions: readonly Decision[])
       // An outdated entry must not make the next one look like no change.
       if (before === undefined || entry.revision > before.revision) latest.set(entry.id, entry);
       if (before === undefined && block <= setupBlock) continue;
-      for (const type of entryChanges(before ?? listed.get(entry.id), entry)) found.push({ type, team: entry.id });
+      // A late joiner's first entry does not add her. `compareTeam` says whether it renames her.
+      const admitted = admittedNameOf(context, entry.id) === undefined ? undefined : { displayName: entry.displayName };
+      for (const type of entryChanges(before ?? listed.get(entry.id) ?? admitted, entry))
+        found.push({ type, team: entry.id });
     }
     changes.set(id, found);
   }
   return changes;
+}
+
+/** A team's name before its first entry. Undefined if it has no entry, or if that entry added it. */
+function admittedNameOf({ ledger }: Context, team: NodeId): string | undefined {
+  return ledger.facts.shownEntries.get(team)?.[0]?.nameBefore;
 }
 
 function entryChanges(before: Partial<TeamEntry> | undefined, entry: TeamEntry): readonly Difference["type"][] {
@@ -129,7 +137,8 @@ export function compareTeam(
   }
 
   if (last !== undefined && hasSubmitted) {
-    const isRenamed = last.entry.displayName !== (first ?? listed.get(id))?.displayName;
+    const firstName = (first ?? listed.get(id))?.displayName ?? admittedNameOf(context, id);
+    const isRenamed = last.entry.displayName !== firstName;
     const isMoved = official.unofficial !== team.unofficial || official.division !== team.division;
     if (official.hidden === true) differences.push({ type: "team-omitted", ...decidedBy(last.decision) });
     else if (isRenamed || isMoved) differences.push({ type: "team-changed", ...decidedBy(last.decision) });

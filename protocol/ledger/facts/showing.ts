@@ -20,6 +20,7 @@ import { setDisqualified } from "../administration/disqualification.ts";
 import { applyOverride } from "../administration/overrides.ts";
 import { revive, stopJudging } from "../administration/rejudging.ts";
 import { describedTeamsOf, fitsParticipant, setTeamEntries, showTeam } from "../administration/teams.ts";
+import { displayNameOf } from "../clusters/history.ts";
 import { CLAIM_MIN_MS } from "../attestation.ts";
 import { countReceipt, giveBack } from "../scheduling/limits.ts";
 import { sealLater } from "../secrecy/freeze.ts";
@@ -114,11 +115,13 @@ function showEntries(
   entries: ReadonlyMap<NodeId, TeamEntry>,
   withdrawn: readonly NodeId[],
 ): void {
+  const block = ledger.history.times.length - 1;
+  for (const id of [...entries.keys(), ...withdrawn]) {
+    const shown = { block, entry: entries.get(id), nameBefore: displayNameOf(ledger.maps, id) };
+    shownEntries.set(id, [...(shownEntries.get(id) ?? []), shown]);
+  }
   if (entries.size > 0) setTeamEntries(ledger, entries);
   for (const id of withdrawn) ledger.administration.teams.delete(id);
-  const block = ledger.history.times.length - 1;
-  for (const id of [...entries.keys(), ...withdrawn])
-    shownEntries.set(id, [...(shownEntries.get(id) ?? []), { block, entry: entries.get(id) }]);
 }
 
 /** Logins and names follow the latest decisions even after a finalization, but the scoreboard does not. */

@@ -5,6 +5,13 @@ import type { FinalSet } from "../../result/finalization.ts";
 import { copyOfResult, type Result, resultOf } from "../../result/result.ts";
 import type { LoggedAdminCommand } from "../administration/commands.ts";
 
+interface ShownEntry {
+  readonly block: number;
+  readonly entry: TeamEntry | undefined;
+  /** The team's name until then. An entry overwrites the one under which a late joiner was admitted. */
+  readonly nameBefore: string | undefined;
+}
+
 export interface FactBook {
   /** The result of all facts. After a finalization, the ledger shows `final` instead. */
   readonly result: Result;
@@ -21,7 +28,7 @@ export interface FactBook {
   /** For each of the organizer's machines, until when it has followed this log and has named what it had missed. */
   readonly inTouch: Map<NodeId, { readonly until: number; readonly stamp: ChainLink }>;
   /** Each team's entries as they came into force or lost it. Only the comparison of the results reads this. */
-  readonly shownEntries: Map<NodeId, readonly { readonly block: number; readonly entry: TeamEntry | undefined }[]>;
+  readonly shownEntries: Map<NodeId, readonly ShownEntry[]>;
   /** How many stamps and decisions had no authority when they were logged. */
   ignored: number;
 }

@@ -96,6 +96,20 @@ test("comparison: an entry precedes a late joiner's admission: everyone sees it 
   assert.deepEqual(finalized(log), []);
 });
 
+for (const role of ["participant", "guest"])
+  for (const [displayName, expected] of [
+    ["Latecomer", []],
+    ["Another", ["team-changed decision"]],
+  ])
+    test(`comparison: a late ${role}'s first entry calls her ${String(displayName)}: only a new name is listed`, () => {
+      const log = contest();
+      const latecomer = written.STRANGER;
+      log.at(5).carry(log.admission(latecomer, { role }));
+      log.at(10).judged(latecomer, "AC");
+      log.at(20).order(aboutAnn(1, { id: latecomer.id, displayName, ...(role === "guest" && { enrolled: true }) }));
+      assert.deepEqual(finalized(log), expected);
+    });
+
 test("comparison: the results drop a team's entry that is numbered after them: that is unexplained", () => {
   const log = contest();
   const decision = { counter: written.minute(99), previous: null, replaces: [] };
