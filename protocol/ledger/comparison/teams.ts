@@ -59,8 +59,10 @@ export function entryChangesOf(context: Context, decisions: readonly Decision[])
       // An outdated entry must not make the next one look like no change.
       if (before === undefined || entry.revision > before.revision) latest.set(entry.id, entry);
       if (before === undefined && block <= setupBlock) continue;
-      // A late joiner's first entry does not add her. `compareTeam` says whether it renames her.
-      const admitted = admittedNameOf(context, entry.id) === undefined ? undefined : { displayName: entry.displayName };
+      // A late joiner's first entry does not add her, but it can rename her. Suppose that a standby swaps the names of
+      // Ann and Bob, and is then removed. Its entries lose their force, yet the names stay.
+      const displayName = admittedNameOf(context, entry.id);
+      const admitted = displayName === undefined ? undefined : { displayName };
       for (const type of entryChanges(before ?? listed.get(entry.id) ?? admitted, entry))
         found.push({ type, team: entry.id });
     }

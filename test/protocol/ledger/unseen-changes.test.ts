@@ -110,6 +110,19 @@ for (const role of ["participant", "guest"])
       assert.deepEqual(finalized(log), expected);
     });
 
+for (const role of ["participant", "guest"])
+  test(`comparison: a standby renames a late ${role}, and is then removed: the name stays, and that is listed`, () => {
+    const log = contest();
+    const latecomer = written.STRANGER;
+    log.addStandby();
+    log.at(5).carry(log.admission(latecomer, { role }));
+    log.at(10).judged(latecomer, "AC");
+    const entry = { id: latecomer.id, displayName: "Another", ...(role === "guest" && { enrolled: true }) };
+    log.at(20).order(aboutAnn(1, entry), STANDBY);
+    log.removeStandby();
+    assert.deepEqual([finalized(log), log.row(latecomer).displayName], [["team-changed decision"], "Another"]);
+  });
+
 test("comparison: the results drop a team's entry that is numbered after them: that is unexplained", () => {
   const log = contest();
   const decision = { counter: written.minute(99), previous: null, replaces: [] };

@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { validateAdminCommand } from "../../../protocol/ledger/administration/orders.ts";
 import { requeue } from "../../../protocol/ledger/administration/rejudging.ts";
+import { compareResults } from "../../../protocol/ledger/comparison/compare.ts";
 import { EPOCH_MS } from "../../../sim/index.ts";
+import { begin } from "../forks/script.ts";
 import { agendaOf, contest, everyone, plotOf } from "./attacks.ts";
 import { runPassing } from "./passing.ts";
 
@@ -77,4 +79,22 @@ test("protocol 7: a rejudging can be applied once the submission that it waits f
   assert.equal(objection(), "still-judging");
   submission.override = { verdict: "WA" };
   assert.equal(objection(), undefined);
+});
+
+test("protocol 7: of the first entries about two late joiners, only the one with a new name is listed", () => {
+  const [kept, renamed] = [4, 5];
+  const s = begin({ participants: 5, councilSize: 3, lateJoiners: { [kept]: 30_000, [renamed]: 30_000 } });
+  s.until(90);
+  s.submit(kept);
+  s.until(95);
+  const { displayName } = s.ledger().maps.members.get(s.id(kept));
+  const teams = [
+    { id: s.id(kept), revision: 1, displayName },
+    { id: s.id(renamed), revision: 1, displayName: "Another" },
+  ];
+  s.order({ type: "teams", teams });
+  assert.deepEqual(
+    compareResults(s.ledger()).differences.map(({ type, team }) => [type, team]),
+    [["team-changed", s.id(renamed)]],
+  );
 });
