@@ -81,6 +81,7 @@ for (const [situation, attendee, blockAt, lostMinutes] of [
   ["got a receipt, and closed her page", { ...pupil("ada", visit(10)), loggedAt: [27 * MINUTE, 35 * MINUTE] }, 27, 3],
   ["got a receipt as the laptop woke", { ...pupil("ada", visit(31)), loggedAt: [29.99 * MINUTE] }, 29.99, 10],
   ["was carried, with no block until the laptop woke", pupil("ada", carried(20.5, 30.2)), 29.99, 10],
+  ["was carried from just before the laptop woke", pupil("ada", carried(29.5, 30.2)), 29.75, 9.5],
 ] as const)
   test(`outages: a guest ${situation}: she loses only the time in which she could not submit`, () => {
     const [affected] = withNodes(off(20, 30), [attendee], blockAt)?.teams ?? [];
