@@ -277,3 +277,21 @@ test("console: with secret tests, a judge's time is a bound, and one measured on
   assert.match(timeText({ ...view, verdict: "TLE" }, info, status), /^> 3/);
   assert.equal(timeText({ ...view, local: true }, info, status), "3.2 ms");
 });
+
+test("console: the browsers' clocks look slow after a sleep: the organizer is warned only if that lasts", (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout", "setInterval"] });
+  const output = new NodeConsole({
+    node: { ...node, status: () => ({ ...RUNNING, clock: { offsetMs: 0 } }) },
+    line: ({ warning }) => warning?.cause ?? "clear",
+  });
+  const lines = [];
+  output.say = (text) => void lines.push(text);
+  const linesOf = (cause, seconds) => {
+    output.onNotice({ type: "clock-changed", warning: cause && { cause, aheadMs: 2 * MINUTE } });
+    t.mock.timers.tick(seconds * 1000);
+    return lines.splice(0).join();
+  };
+  assert.deepEqual([linesOf("guests", 45), linesOf(null, 60)], ["", ""]);
+  assert.deepEqual([linesOf("guests", 60), linesOf(null, 0)], ["guests", "clear"]);
+  assert.deepEqual([linesOf("machines", 0), linesOf("guests", 5), linesOf(null, 0)], ["machines", "", "clear"]);
+});

@@ -3,6 +3,7 @@ import { stripVTControlCharacters } from "node:util";
 import Mutex from "p-mutex";
 import { currentTime, poll, setTimeout, trackWork } from "../../../system/clock/index.ts";
 import { formatDuration } from "../../../protocol/model/format.ts";
+import type { Notice } from "../../../sessions/index.ts";
 import type { ForumChanged, NetworkChanged, NodeNotice } from "../../../src/node/runtime/index.ts";
 import { forumText } from "../forum-text.ts";
 import { concealmentOf } from "../hidden-board.ts";
@@ -25,8 +26,16 @@ const POLL_INTERVAL_MS = 1_000;
 /** A machine that wakes from sleep takes a few seconds to reconnect, which is no reason for advice. */
 const TROUBLE_DELAY_MS = 6_000;
 
+/**
+ * A page's report of its clock can wait in a socket while this machine sleeps, and then makes that clock look slow.
+ * Every page sends another within this time.
+ */
+const GUEST_CLOCK_DELAY_MS = 50_000;
+
 /** The consoles that print to this process's own terminal. If there are several, each line names its contest. */
 const inOwnTerminal = new Set<NodeConsole>();
+
+type ClockChanged = Extract<Notice, { readonly type: "clock-changed" }>;
 
 export interface NodeConsoleOptions {
   readonly node: ConsoleNode;
@@ -46,6 +55,8 @@ export class NodeConsole {
   readonly #team: TeamConsole | undefined;
   #network: NetworkChanged | undefined;
   #troubleTimer: NodeJS.Timeout | undefined;
+  #clockTimer: NodeJS.Timeout | undefined;
+  #hasClockWarning = false;
   readonly #offline = new Set<unknown>();
   #isRegistered = false;
   #last: ClockReading | undefined;
@@ -71,6 +82,7 @@ export class NodeConsole {
       stopPolling();
       untrack();
       clearTimeout(this.#troubleTimer);
+      clearTimeout(this.#clockTimer);
       this.progress.clear();
     });
   }
@@ -104,13 +116,19 @@ export class NodeConsole {
   }
 
   #show(notice: NodeNotice): void {
-    const { node, verbose, line, isSilent } = this.#options;
+    const { isSilent } = this.#options;
     this.#names.onNotice(notice);
     if (isSilent?.(notice) === true) return;
     if (notice.type === "network-changed") return this.#onNetworkChanged(notice as NetworkChanged);
     if (notice.type === "forum-changed") return this.say(forumText(notice as ForumChanged));
+    if (notice.type === "clock-changed") return this.#onClockChanged(notice as ClockChanged);
     if (this.#isFalseAlarm(notice) || this.#isRepeatedWelcome(notice)) return;
     if (this.#team?.isSignedIn === true && notice.type.startsWith("question-")) return;
+    this.#print(notice);
+  }
+
+  #print(notice: NodeNotice): void {
+    const { node, verbose, line } = this.#options;
     const own = line?.(notice);
     if (own !== undefined) return this.say(own);
     void this.#printLock.withLock(async () => {
@@ -119,6 +137,20 @@ export class NodeConsole {
         personal ?? (verbose ? noticeLine(notice as Parameters<typeof noticeLine>[0], this.#names) : undefined);
       if (text !== undefined) this.say(text);
     });
+  }
+
+  #onClockChanged(notice: ClockChanged): void {
+    const { warning } = notice;
+    const isUnannounced = this.#clockTimer !== undefined && !this.#hasClockWarning;
+    clearTimeout(this.#clockTimer);
+    this.#clockTimer = undefined;
+    const announce = (): void => {
+      this.#hasClockWarning = warning !== null;
+      this.#print(notice);
+    };
+    if (warning?.cause === "guests" && warning.aheadMs > 0)
+      this.#clockTimer = setTimeout(announce, GUEST_CLOCK_DELAY_MS).unref();
+    else if (warning !== null || !isUnannounced) announce();
   }
 
   #onNetworkChanged(now: NetworkChanged): void {

@@ -9,6 +9,8 @@ const STAYS_SLOW_MS = 60_000;
 const DELAY_MS = { behind: 60_000, caughtUp: 15_000 };
 /** A few submissions that wait for other machines may be slow programs. So many are a queue. */
 const QUEUE_LENGTH_MIN = 10;
+/** A longer gap between two looks means that the machine was asleep. */
+const ASLEEP_MS = 30_000;
 
 const WARNINGS = {
   // The line is measured by round trips to pages, and a busy processor delays those as a full line does.
@@ -52,16 +54,24 @@ export class LoadWatch {
   #timer: NodeJS.Timeout | undefined;
 
   start(node: WatchedNode, onChanged: (notice: LoadChanged) => void): void {
+    let lookedAt = Number.POSITIVE_INFINITY;
+    let wokeAt = Number.NEGATIVE_INFINITY;
     const look = (): void => {
       const state = node.stateNow();
+      if (state.now - lookedAt > ASLEEP_MS) wokeAt = state.now;
+      lookedAt = state.now;
       const { isOrganizer, accounts } = node.organizing;
-      const delayMs = this.warnings.includes(WARNINGS.judges) ? DELAY_MS.caughtUp : DELAY_MS.behind;
+      const wereJudgesBehind = this.warnings.includes(WARNINGS.judges);
+      const delayMs = wereJudgesBehind ? DELAY_MS.caughtUp : DELAY_MS.behind;
+      // A submission that waited while this machine slept says nothing about the judges' speed.
+      const canTell = wereJudgesBehind || state.now - wokeAt >= delayMs;
       const warnings: string[] = [];
       if (monotonicTime() - this.#slowPagesMs < STAYS_SLOW_MS) warnings.push(WARNINGS.pages);
       if (monotonicTime() - this.#turnedAway.atMs < STAYS_SLOW_MS) warnings.push(this.#turnedAway.warning);
       if (isOrganizer && accounts?.warning !== undefined) warnings.push(accounts.warning);
       if (isOrganizer && state.line.isSlow) warnings.push(WARNINGS.peers);
-      if (judgingDelayMs(state) >= delayMs || (isOrganizer && hasQueue(state, delayMs))) warnings.push(WARNINGS.judges);
+      if (canTell && (judgingDelayMs(state) >= delayMs || (isOrganizer && hasQueue(state, delayMs))))
+        warnings.push(WARNINGS.judges);
       if (warnings.join() === this.warnings.join()) return;
       const wasBehind = Object.values(WARNINGS).some((warning) => this.warnings.includes(warning));
       this.warnings = warnings;

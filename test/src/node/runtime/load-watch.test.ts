@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { noticeLine, plainNames } from "../../../../bin/support/notices.ts";
+import { LoadWatch } from "../../../../src/node/runtime/load-watch.ts";
 import { memoryNode } from "../../../support/memory-node.ts";
 
 test("load: the line, and then the judges fall behind: the organizer is told what would help", async (t) => {
@@ -32,4 +33,21 @@ test("load: a warning ends: the console says that the machine keeps up only if i
   host.guests.noteSlowLine();
   await host.pass(70_000);
   assert.match(lines.filter(Boolean).join("\n"), /^Someone was turned away\.\nPages .*\n.* keeping up again$/);
+});
+
+test("load: submissions have waited while the machine slept: the judges get a minute to catch up", (t) => {
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  const submissions = new Map(Array.from({ length: 10 }, (_, id) => [id, { at: 0 }]));
+  const ledger = { submissions, pending: submissions, administration: { waiting: new Set(), inWork: new Set() } };
+  const state = { now: 0, line: {}, live: { ledger, evaluator: { running: new Set() } } };
+  const watch = new LoadWatch();
+  watch.start({ organizing: { isOrganizer: true }, stateNow: () => state }, () => {});
+  const isWarnedAfter = (ms) => {
+    state.now += ms;
+    t.mock.timers.tick(5000);
+    return watch.warnings.length > 0;
+  };
+  // It sleeps twice. The second time, the judges are behind already.
+  const steps = [5000, 120_000, 25_000, 25_000, 10_000, 120_000];
+  assert.deepEqual(steps.map(isWarnedAfter), [false, false, false, false, true, true]);
 });
