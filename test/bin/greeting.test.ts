@@ -18,3 +18,18 @@ test("greeting: a contest from the page, whose guests come a moment later: no ad
   assert.match(greeting(true), /dikast backup --keep/);
   assert.doesNotMatch(greeting(true), /--internet|recovery-key/);
 });
+
+test("greeting: a standby with private addresses: it says that the organizer's tunnel is not its own", async (t) => {
+  const { node } = await memoryNode(t, "name: Round\n");
+  const greeting = (state) => {
+    let printed = "";
+    t.mock.method(node, "reachability", () => ({ state, text: "private", fix: "" }));
+    const terminal = { isTerminal: false, write: (_stream, text) => (printed += text) };
+    otherTerminal.run(terminal, () => printGreeting(node, { page: null, api: null, guests: [] }, false));
+    return printed;
+  };
+  assert.doesNotMatch(greeting("warn"), /tunnel/);
+  t.mock.method(node.state.joining.seats, "standbys", () => [node.id]);
+  assert.match(greeting("warn"), /is a standby.*does not lead here.*send that machine's link/s);
+  assert.doesNotMatch(greeting("ok"), /tunnel/);
+});

@@ -18,6 +18,10 @@ import { keepsBackup } from "../../support/survival.ts";
 /** On a screen, more problems than this share their lines. */
 const PROBLEM_LINES_MAX = 4;
 
+/** A standby's invite has only the addresses that the other sages have signed, and a tunnel can be started later. */
+const TUNNEL_NOTE =
+  "A tunnel to the organizer's machine does not lead here, and this invite may lack its address. If you use one, send that machine's link. People elsewhere need to reach this machine only if that one fails.";
+
 /**
  * For a new contest, the check has just printed the problems and the rules. Scripts still get the list here.
  * @param isFromPage guests are about to be let in, and the page opens a contest to the internet without a restart
@@ -34,8 +38,8 @@ export function printGreeting(
     if (!isNew || !isTerminal()) print(printable(problemsText(node.named(manifest.problems))));
     if (!isNew || isSecretLevel(manifest)) print(describeLevel(manifest.evaluators, manifest.clusterSize));
   }
-  if (node.state.joining.seats?.standbys().includes(node.id) === true)
-    print("This machine is a standby. It judges, and takes over automatically if the others fail.");
+  const isStandby = node.state.joining.seats?.standbys().includes(node.id) === true;
+  if (isStandby) print("This machine is a standby. It judges, and takes over automatically if the others fail.");
   const invite = inviteOf(node);
   if (invite !== null) {
     print(`Participants join with:\n\n  ${commandLine(["dikast", "join", invite])}\n`);
@@ -44,6 +48,7 @@ export function printGreeting(
     // The link has its own report, and other remedies. `dikast web --internet` would open the lessons too.
     if (!isFromPage && (guests.length === 0 || link?.().isElsewhere !== true))
       print(styled(state === "fail" ? "red" : "dim", printable(`Note: ${text}${fix === "" ? "" : `; ${fix}`}.`)));
+    if (isStandby && state !== "ok") print(styled("dim", TUNNEL_NOTE));
   }
   printGuests(guests, node.addresses(), link?.());
   if (page !== null) print(`Open the contest in your browser: ${styled("bold", page)}`);
