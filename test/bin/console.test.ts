@@ -295,3 +295,25 @@ test("console: the browsers' clocks look slow after a sleep: the organizer is wa
   assert.deepEqual([linesOf("guests", 60), linesOf(null, 0)], ["guests", "clear"]);
   assert.deepEqual([linesOf("machines", 0), linesOf("guests", 5), linesOf(null, 0)], ["machines", "", "clear"]);
 });
+
+test("console: two contests run in one terminal: one line has the time left in both", (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout", "setInterval", "Date"], now: START });
+  const shown = t.mock.method(Progress.prototype, "show", () => {});
+  t.mock.method(NodeConsole.prototype, "say", () => {});
+  const lastLines = () => {
+    shown.mock.resetCalls();
+    t.mock.timers.tick(1000);
+    return [...new Set(shown.mock.calls.map((call) => call.arguments[0]))];
+  };
+  const teamLogin = { team: null, subscribe: () => {} };
+  const [round, lesson] = ["Round", "Lesson"].map((name) => {
+    const stop = new AbortController();
+    const status = () => ({ ...RUNNING, name, clock: { offsetMs: 0 } });
+    void new NodeConsole({ node: { ...node, status }, served: { teamLogin, stopped: stop.signal } });
+    return stop;
+  });
+  assert.deepEqual(lastLines(), ["[Round] 2 h left  [Lesson] 2 h left"]);
+  lesson.abort();
+  assert.deepEqual(lastLines(), ["2 h left"]);
+  round.abort();
+});

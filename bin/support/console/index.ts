@@ -8,7 +8,7 @@ import type { ForumChanged, NetworkChanged, NodeNotice } from "../../../src/node
 import { forumText } from "../forum-text.ts";
 import { concealmentOf } from "../hidden-board.ts";
 import { noticeLine } from "../notices.ts";
-import { forTerminal, otherTerminal, print, printable, Progress, styled } from "../output.ts";
+import { columns, fitted, forTerminal, otherTerminal, print, printable, Progress, styled } from "../output.ts";
 import { checkLine } from "../result-check.ts";
 import { type ClockReading, milestones } from "./milestones.ts";
 import { NodeNames, type ConsoleNode } from "./names.ts";
@@ -59,6 +59,7 @@ export class NodeConsole {
   #hasClockWarning = false;
   readonly #offline = new Set<unknown>();
   #isRegistered = false;
+  #countdown: string | undefined;
   #last: ClockReading | undefined;
   /** The state of the log at the last check of the final results, and the line that was printed. */
   #checked = { version: "", line: "", isPartial: false };
@@ -212,9 +213,17 @@ export class NodeConsole {
     this.#last = reading;
     if (status.final) void this.#checkResults();
     const { phase, endsAt, startsAt, paused } = status;
-    if (phase === "running" && endsAt !== null && !paused)
-      this.progress.show(this.#named(`${formatDuration(endsAt - now)} left`));
+    this.#countdown = undefined;
+    if (phase === "running" && endsAt !== null && !paused) this.#countdown = `${formatDuration(endsAt - now)} left`;
     else if (phase === "waiting" && startsAt !== null && startsAt > now)
-      this.progress.show(this.#named(`starts in ${formatDuration(startsAt - now)}`));
+      this.#countdown = `starts in ${formatDuration(startsAt - now)}`;
+    if (this.#countdown !== undefined) this.#showCountdowns();
+  }
+
+  /** The contests in one terminal share its last line, which cannot be rewritten if it wraps. */
+  #showCountdowns(): void {
+    const sharing = inOwnTerminal.has(this) ? [...inOwnTerminal] : [this];
+    const parts = sharing.flatMap((other) => (other.#countdown === undefined ? [] : other.#named(other.#countdown)));
+    this.progress.show(fitted(parts.join("  "), (columns() || 80) - 1));
   }
 }
