@@ -104,6 +104,15 @@ const HELP_COLUMNS = 80;
 
 const SEARCH_HINT = "\nTo search the manual for all your words, put --search before them.";
 
+/** The pages of the manual that have a command's name. They are listed, because loading the manual takes time. */
+const NAMESAKE_PAGES: ReadonlyMap<string, string> = new Map([
+  ["demo", "guides/demo"],
+  ["grades", "guides/grades"],
+  ["jury", "guides/jury"],
+  ["languages", "reference/languages"],
+  ["mail", "guides/mail"],
+]);
+
 export function createProgram(): Command {
   return new Command("dikast")
     .description("Programming contests without a server: the contestants' own machines judge and keep the score.")
@@ -166,6 +175,8 @@ export async function loadCommands(program: Command, args: readonly string[]): P
     program.command("help <topic>").action(() => void process.stdout.write(fitParagraphs(topic, helpColumns())));
   } else if (isCommand) {
     await addCommands(program, (name) => (name === commandName ? "load" : "skip"));
+    const page = first === "help" ? NAMESAKE_PAGES.get(second ?? "") : undefined;
+    if (page !== undefined) program.addHelpText("afterAll", `\nThe manual has a page too: dikast help ${page}`);
     // A question such as "limit the number of submissions" can begin with a command's name.
     if (first === "help" && rest.length > 1) program.addHelpText("afterAll", SEARCH_HINT);
   } else if (commandName === undefined && !args.includes("--all")) {

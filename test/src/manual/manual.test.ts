@@ -119,6 +119,16 @@ test("help: a guide's name prints it, and a command of the same name keeps its o
   assert.match((await run("help", "--search", "submit", "plagiarism")).stdout, /dikast help troubleshooting how-do-i/);
 });
 
+test("help: a command has the name of a page: its help points to that page", async () => {
+  const [commands, contents] = [await run("help", "--all"), await run("help", "manual")];
+  const namesakes = [...contents.stdout.matchAll(/^ {2}(\w+\/([\w-]+))/gm)].filter(([, , name]) =>
+    commands.stdout.includes(`\n  ${name} `),
+  );
+  assert.ok(namesakes.length >= 5);
+  for (const [, page, name] of namesakes)
+    assert.ok((await run("help", name)).stdout.endsWith(`dikast help ${page}\n`), name);
+});
+
 async function shown(...words) {
   let output = "";
   const terminal = { isTerminal: true, write: (_, text) => (output += text) };
