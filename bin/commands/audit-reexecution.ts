@@ -1,5 +1,6 @@
 /** `dikast audit --reexecute`: judges submissions again, and compares the verdicts. */
 import process from "node:process";
+import { languageProfilesOf } from "../../protocol/model/judge-profile.ts";
 import { type Language, LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
 import type { JudgeProfile, Sandbox } from "../../sandbox/index.ts";
 import { withPacks } from "../../sandbox/packs/using/index.ts";
@@ -53,16 +54,32 @@ export async function executeAgain(audited: AuditedArchive, options: Reexecution
   }
 }
 
+/** Whether the contest was upgraded midway, and has results from this sandbox in one of these languages. */
+function hasOwnResults(own: JudgeProfile, { kept }: AuditedArchive, languages: readonly Language[]): boolean {
+  const profiles = new Map(languageProfilesOf(own).map(({ language, profile }) => [language, profile]));
+  return kept.some(
+    ({ submission: { language, statement } }) =>
+      languages.includes(language) && statement?.profile !== undefined && statement.profile === profiles.get(language),
+  );
+}
+
 function printOtherProfile(own: JudgeProfile, audited: AuditedArchive, languages: readonly Language[]): void {
   const { judge, manifest } = audited;
   const build = buildOf(audited) ?? "in the version that the organizer used";
-  print("The contest used another judge profile, so verdicts and scores are compared instead of bits.");
+  const isUpgraded = hasOwnResults(own, audited, languages);
+  print(
+    isUpgraded
+      ? "The contest was upgraded midway. Where a result needs the earlier judge profile, verdicts and scores are compared instead of bits."
+      : "The contest used another judge profile, so verdicts and scores are compared instead of bits.",
+  );
   print(`  this affects ${languages.map((language) => LANGUAGE_NAMES[language]).join(", ")}`);
   for (const { language, version, hash } of manifest.packs ?? [])
     if (languages.includes(language) && !own.packs?.some((pack) => pack.hash === hash))
       print(`  install the contest's pack with \`dikast languages add\`: ${printable(version)}, hash ${hash}`);
   const sandbox = manifest.deterministic ? "" : ", --sandbox docker and the contest's image";
-  print(`For a bit-for-bit comparison, run this audit with dikast ${build}${sandbox}.`);
+  print(
+    `For a bit-for-bit comparison${isUpgraded ? " of those results" : ""}, run this audit with dikast ${build}${sandbox}.`,
+  );
   if (judge?.sandbox !== own.sandbox) return;
   const changed = judge.parts.filter(({ name, value }) => own.parts[name] !== value).map(({ name }) => name);
   if (changed.length > 0) print(`  changed since then: ${printable(changed.join(", "))}`);
@@ -78,10 +95,12 @@ async function compare(sandbox: Sandbox, audited: AuditedArchive, { json }: Reex
   const progress = new Progress();
   const counts = { equal: 0, "near-limit": 0, different: 0, "not-judged": 0 };
   let executed = 0;
+  let byBits = 0;
   for await (const each of reexecute(sandbox, audited.kept, undefined, comparisonOf)) {
     const { kept, certified, found, holds, outcome } = each;
     executed += 1;
     if (each.comparison === "verdicts") comparison = "verdicts";
+    else byBits += 1;
     counts[outcome] += 1;
     progress.clear();
     if (json === true)
@@ -102,6 +121,8 @@ async function compare(sandbox: Sandbox, audited: AuditedArchive, { json }: Reex
     .map(([what, times]) => `${times} ${what}`);
   const all = comparison === "bits" ? "all equal, bit for bit" : "all equal";
   print(`${counted(executed, "verdict")} re-executed: ${equal === executed ? all : tally.join(", ")}`);
+  if (byBits > 0 && hasOwnResults(sandbox.profile, audited, changed))
+    print(`  ${byBits} compared bit for bit, ${executed - byBits} by verdict and score`);
 }
 
 function describeDifference({ kept, certified, found, outcome, comparison }: Reexecuted): string {

@@ -3,6 +3,9 @@ import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
+import { executeAgain } from "../../../bin/commands/audit-reexecution.ts";
+import { otherTerminal } from "../../../bin/support/output.ts";
+import { languageProfilesOf } from "../../../protocol/model/judge-profile.ts";
 import { FakeSandbox } from "../../../sandbox/fake/index.ts";
 import { type StoredSubmission, reexecute } from "../../../src/archive/index.ts";
 import { rerun } from "../../../src/archive/rerun/index.ts";
@@ -82,4 +85,30 @@ test("re-execution: the scoreboard ranks by time or memory: that figure must be 
   assert.deepEqual([byTime.outcome, byTime.found], ["equal", `AC 1000000 ${truth.digest}`]);
   const byMemory = await rerun(sandbox, { task, statement, measure: "memory" }, () => "bits");
   assert.deepEqual([byMemory.outcome, byMemory.found], ["different", `${byTime.found} memory ${memoryBytes}`]);
+});
+
+test("audit: a contest that was upgraded midway: it says which results are compared bit for bit", async (context) => {
+  const directory = path.join(await temporaryDirectory(context), "sum");
+  const source = "# @FAKE@ sum\n";
+  await writeTree(directory, PACKAGE);
+  const { problem } = await readPackage(directory);
+  await writeTree(directory, { [PROBLEM_FILE]: JSON.stringify(problem), "a.py": source });
+  const [sandbox, language] = [new FakeSandbox(), "python3"];
+  const sources = [{ name: "a.py", bytes: new TextEncoder().encode(source) }];
+  const truth = await sandbox.judge({ language, sources, problem, packageDirectory: directory, tests: "all" });
+  const { profile } = languageProfilesOf(sandbox.profile).find((each) => each.language === language);
+  const reportOn = async (...statements) => {
+    const files = [{ name: "a.py", file: path.join(directory, "a.py") }];
+    const kept = statements.map((statement) => ({ submission: { language, statement }, directory, files }));
+    const audited = { kept, opened: 1, packs: [], judge: null, manifest: { judgeProfile: "earlier" } };
+    let printed = "";
+    const terminal = { isTerminal: false, write: (_stream, text) => (printed += text) };
+    await otherTerminal.run(terminal, executeAgain, audited, { sandbox: "fake" });
+    return printed;
+  };
+  assert.match(await reportOn(truth), /^The contest used another judge profile.*all equal\n$/s);
+  assert.match(
+    await reportOn(truth, truth, { ...truth, profile }),
+    /^The contest was upgraded midway.*all equal\n {2}1 compared bit for bit, 2 by verdict and score\n$/s,
+  );
 });
