@@ -2,7 +2,7 @@ import type { loginTexts } from "../en/login.ts";
 import type { Translation } from "../translated.ts";
 
 export const login: Translation<typeof loginTexts> = {
-  lead: "Melde dich mit den Zugangsdaten auf deiner Karte an.",
+  lead: "Melde dich mit den Zugangsdaten an, die du erhalten hast.",
   username: "Benutzername",
   password: "Passwort",
   signIn: "Anmelden",

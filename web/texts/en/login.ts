@@ -2,7 +2,7 @@
 import { translated } from "../translated.ts";
 
 export const loginTexts = translated("login", {
-  lead: "Sign in with the login on your card.",
+  lead: "Sign in with the login you were given.",
   username: "Username",
   password: "Password",
   signIn: "Sign in",

@@ -2,7 +2,7 @@ import type { loginTexts } from "../en/login.ts";
 import type { Translation } from "../translated.ts";
 
 export const login: Translation<typeof loginTexts> = {
-  lead: "Inicia sesión con los datos de tu tarjeta.",
+  lead: "Inicia sesión con los datos que has recibido.",
   username: "Usuario",
   password: "Contraseña",
   signIn: "Iniciar sesión",

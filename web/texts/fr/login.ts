@@ -2,7 +2,7 @@ import type { loginTexts } from "../en/login.ts";
 import type { Translation } from "../translated.ts";
 
 export const login: Translation<typeof loginTexts> = {
-  lead: "Connectez-vous avec les identifiants de votre carte.",
+  lead: "Connectez-vous avec les identifiants que vous avez reçus.",
   username: "Identifiant",
   password: "Mot de passe",
   signIn: "Se connecter",

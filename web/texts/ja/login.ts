@@ -2,7 +2,7 @@ import type { loginTexts } from "../en/login.ts";
 import type { Translation } from "../translated.ts";
 
 export const login: Translation<typeof loginTexts> = {
-  lead: "カードのログイン情報でログインしてください。",
+  lead: "受け取ったログイン情報でログインしてください。",
   username: "ユーザー名",
   password: "パスワード",
   signIn: "ログイン",

@@ -2,7 +2,7 @@ import type { loginTexts } from "../en/login.ts";
 import type { Translation } from "../translated.ts";
 
 export const login: Translation<typeof loginTexts> = {
-  lead: "Entre com os dados do seu cartão.",
+  lead: "Entre com os dados que você recebeu.",
   username: "Usuário",
   password: "Senha",
   signIn: "Entrar",

@@ -2,7 +2,7 @@ import type { loginTexts } from "../en/login.ts";
 import type { Translation } from "../translated.ts";
 
 export const login: Translation<typeof loginTexts> = {
-  lead: "Войдите с логином со своей карточки.",
+  lead: "Войдите с логином, который вы получили.",
   username: "Логин",
   password: "Пароль",
   signIn: "Войти",

@@ -2,7 +2,7 @@ import type { loginTexts } from "../en/login.ts";
 import type { Translation } from "../translated.ts";
 
 export const login: Translation<typeof loginTexts> = {
-  lead: "请使用卡片上的账号登录。",
+  lead: "请使用你收到的账号登录。",
   username: "用户名",
   password: "密码",
   signIn: "登录",
