@@ -11,6 +11,7 @@ import { timeText } from "../../bin/support/submissions.ts";
 import type { Notice, SubmissionView } from "../../sessions/index.ts";
 import { hashOf, type Instant, type NodeId } from "../../protocol/model/index.ts";
 import { formatTime } from "../../system/platform/index.ts";
+import { guestNamed, memoryNode } from "../support/memory-node.ts";
 
 const START = 1_800_000_000_000;
 const MINUTE = 60_000;
@@ -316,4 +317,12 @@ test("console: two contests run in one terminal: one line has the time left in b
   lesson.abort();
   assert.deepEqual(lastLines(), ["2 h left"]);
   round.abort();
+});
+
+test("console: the sage restarts: it still calls a guest by name", async (t) => {
+  const ada = guestNamed("Ada");
+  const host = await memoryNode(t, "name: Round\n");
+  await host.start({ Ada: ada });
+  const restarted = await host.restart();
+  assert.equal(new NodeNames(restarted.node).node(ada.id), "Ada");
 });

@@ -1,12 +1,12 @@
 /** Display names of nodes and problems. */
-import type { PeerView } from "../../../sessions/index.ts";
+import { guestNameOf, type PeerView } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { NodeNotice, RunningNode } from "../../../src/node/runtime/index.ts";
 import { type NoticeNames, plainNames } from "../notices.ts";
 import { titleAmong } from "../problem-names.ts";
 
 export type ConsoleNode = Pick<RunningNode, "id" | "command" | "manifest" | "problems" | "status"> &
-  Partial<Pick<RunningNode, "settings" | "organizing">>;
+  Partial<Pick<RunningNode, "settings" | "organizing" | "state">>;
 
 /** Sends one request to the node's state machine. Undefined if the node is overloaded. */
 export async function askNode<T>(node: ConsoleNode, body: { readonly type: string }): Promise<T | undefined> {
@@ -42,7 +42,13 @@ export class NodeNames implements NoticeNames {
 
   node(id: NodeId): string {
     if (id === this.#node.id) return "you";
-    return this.#node.organizing?.nameOf(id) ?? this.#names.get(id) ?? plainNames.node(id);
+    return this.#node.organizing?.nameOf(id) ?? this.#guestName(id) ?? this.#names.get(id) ?? plainNames.node(id);
+  }
+
+  /** Guests are not peers, and no notice repeats their names after a restart. */
+  #guestName(id: NodeId): string | undefined {
+    const { organizing, state } = this.#node;
+    return organizing?.isOrganizer === true && state !== undefined ? guestNameOf(state, id) : undefined;
   }
 
   problem(id: string): string {
