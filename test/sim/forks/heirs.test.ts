@@ -1,6 +1,7 @@
 /** A sage's branch loses a fork, and the sage hands its seat to a node that was on the other side. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PROTOCOL } from "../../../protocol/model/index.ts";
 import { begin } from "./script.ts";
 
 const TIMING = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 7500, recoveryMs: 16_000 };
@@ -48,7 +49,7 @@ test("heirs: protocol 5: the seat was passed on the losing branch: the heir beli
   assert.equal(s.describe(solution, heir), "AC at 200 s");
 });
 
-for (const protocol of [6, 7])
+for (const protocol of [6, PROTOCOL])
   test(`heirs: protocol ${protocol}: the sage hands over across a split and dies: its side tells the heir`, () => {
     const s = begin({ protocol, seed: 3, participants: 8, councilSize: 3, timing: TIMING });
     const [, submitter, sage, heir] = s.near;
