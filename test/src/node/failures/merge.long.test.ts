@@ -41,9 +41,9 @@ test("real processes: the link between two rooms fails: a pause, an override and
   }
   assert.ok(NODES.some((name) => network.lines(name).some(({ type }) => type === "fork")));
   assert.ok((await contest.submissions("sage")).every(({ receivedAt }) => receivedAt < acceptedAt));
-  const times = (await order("contest", "times")).stdout;
-  assert.match(times, /vouches for these times:\n.* Far /);
-  assert.match(times, / Near .*\n.*because the network was split/);
+  // The stamps for the other room's work follow on a timer of the state machine, which `settled` does not wait for.
+  for (const line of [/vouches for these times:\n.* Far /, / Near .*\n.*because the network was split/])
+    await until(`the times match ${line}`, async () => line.test((await order("contest", "times")).stdout));
 
   await near.sees("Accepted");
   await near.submit(RIGHT);
