@@ -4,9 +4,12 @@
  * A club is a lasting list of people, and its contests are its rounds. The registry in `root`, the data directory,
  * stores it as a kind of class. A standby is a second machine of the organizer's, which can take over.
  */
+import { ApiError } from "../api/client/index.ts";
 import { classNamed, readRegistry } from "../classroom/store/index.ts";
 import { contestsIn, isFinished, type KnownContest, scheduleIn, type Settings } from "../node/config/index.ts";
+import { endpointOf } from "../node/network/index.ts";
 import { loadOrganized, nextRoundSecret, type OrganizeOptions } from "../node/organizer/index.ts";
+import { canListen } from "./common-port.ts";
 import { wasPublic } from "./own-reach.ts";
 import { besideOthers, chosenSettings, savedSettings } from "./saved-settings.ts";
 
@@ -43,6 +46,8 @@ function startOf({ directory }: KnownContest): number {
 /**
  * The options with which a club's last round served browsers and nodes, for a draft in the page. The process may have
  * been started without them this week. Undefined unless the draft is a club's next round.
+ *
+ * @throws ApiError if this machine has lost the last round's address
  */
 export async function lastRoundAddress(
   root: string,
@@ -66,5 +71,18 @@ export async function lastRoundAddress(
   const settings = Object.fromEntries(keys.map((key) => [key, saved[key]]));
   if (saved.listen === undefined || chosenKeys.has("listen")) return { settings, isPublic };
   // Only a round on the same interfaces shares the last one's port, where the standby asks for it.
-  return { settings: { ...settings, listen: besideOthers({ ...current, ...saved }).listen }, isPublic };
+  const { listen } = besideOthers({ ...current, ...saved });
+  for (const address of listen) await requireOwn(address);
+  return { settings: { ...settings, listen }, isPublic };
+}
+
+/** Falling back to every interface would open the round to networks that the organizer has kept it from. */
+async function requireOwn(address: string): Promise<void> {
+  if (await canListen(address)) return;
+  const { host = address } = endpointOf(address) ?? {};
+  throw new ApiError(
+    "DIKAST_LISTEN_FAILED",
+    `the last round listened on ${host}, which is no longer this machine's address; ` +
+      "connect to that network again, or restart dikast with another --listen",
+  );
 }

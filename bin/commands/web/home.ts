@@ -99,13 +99,13 @@ async function commandFor(
   if (choice.type === "join")
     return { name: "join", invite: choice.text.trim(), options: output, settings: { ...given, name: choice.name } };
   const { folder, port, announce, isNew } = choice;
-  const lastRound = await lastRoundAddress(root, folder, given);
-  const settings = {
+  const entered = {
     ...given,
-    ...lastRound?.settings,
-    listen: (port === 0 ? undefined : SETTINGS.listen.read(String(port))) ?? lastRound?.settings.listen ?? given.listen,
+    listen: (port === 0 ? undefined : SETTINGS.listen.read(String(port))) ?? given.listen,
     announce: (announce.length === 0 ? undefined : SETTINGS.announce.read(announce.join(","))) ?? given.announce,
   };
+  const lastRound = await lastRoundAddress(root, folder, entered);
+  const settings = { ...entered, ...lastRound?.settings };
   const startsInRoom = opener.isOpenedForOneContest && lastRound?.isPublic !== true;
   const options = { ...output, contest: folder, startsInRoom, isFromPage: true };
   return { name: "sage", options: { ...options, ...(isNew ? { new: true } : {}) }, settings };

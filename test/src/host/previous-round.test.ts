@@ -13,23 +13,34 @@ import { temporaryDirectory } from "../../support/directories.ts";
 
 const CONTEST = "ab".repeat(32);
 
+/** No machine has an address of this range, which is reserved for documentation. */
+const LOST = "/ip4/203.0.113.7/tcp/9000";
+
+async function nextRoundAfter(t, last, given) {
+  const root = await temporaryDirectory(t);
+  const settingsWith = async (listen) =>
+    await loadSettings({ flags: { dataDirectory: root, listen }, environment: {}, workingDirectory: root });
+  await saveMembership(root, { role: "sage", contest: CONTEST, sages: [], token: null, name: "Round 1" });
+  await SCHEDULE_FILE.write(root, { startsAt: 1, endsAt: 2, isFinal: true });
+  await saveSettings(await settingsWith(last));
+  await editRegistry(root, (registry) => registry.contests.set(CONTEST, createClass(registry, "Tuesday", "club").id));
+  const draft = await newFolder(root, "Round 2");
+  await writeFile(path.join(draft, "contest.yaml"), "name: Round 2\nclass: Tuesday\n");
+  return await lastRoundAddress(root, draft, await settingsWith(given));
+}
+
 // The port is left open, because `commonPort` takes the last round's unless another program has it.
 for (const [situation, last, given, expected] of [
-  ["the last one listened on one address", "/ip4/10.8.0.1/tcp/9000", undefined, ["/ip4/10.8.0.1/tcp/0"]],
+  ["the last one listened on one address", "/ip4/127.0.0.1/tcp/9000", undefined, ["/ip4/127.0.0.1/tcp/0"]],
   ["the last one had only a port", "9000", undefined, SETTINGS.listen.fallback],
-  ["this process has an address of its own", "/ip4/10.8.0.1/tcp/9000", "/ip4/10.9.0.1/tcp/0", undefined],
+  ["this process has an address of its own", LOST, "/ip4/10.9.0.1/tcp/0", undefined],
+  ["the organizer has entered a port", LOST, "9001", undefined],
 ])
   test(`club: the next round: ${String(situation)}: its node listens there`, async (t) => {
-    const root = await temporaryDirectory(t);
-    const settingsWith = async (listen) =>
-      await loadSettings({ flags: { dataDirectory: root, listen }, environment: {}, workingDirectory: root });
-    await saveMembership(root, { role: "sage", contest: CONTEST, sages: [], token: null, name: "Round 1" });
-    await SCHEDULE_FILE.write(root, { startsAt: 1, endsAt: 2, isFinal: true });
-    await saveSettings(await settingsWith(last));
-    await editRegistry(root, (registry) => registry.contests.set(CONTEST, createClass(registry, "Tuesday", "club").id));
-    const draft = await newFolder(root, "Round 2");
-    await writeFile(path.join(draft, "contest.yaml"), "name: Round 2\nclass: Tuesday\n");
-
-    const { settings } = await lastRoundAddress(root, draft, await settingsWith(given));
+    const { settings } = await nextRoundAfter(t, last, given);
     assert.deepEqual(settings.listen, expected);
   });
+
+test("club: the next round: the machine has lost the last one's address: the error says what to do", async (t) => {
+  await assert.rejects(nextRoundAfter(t, LOST), /last round listened on 203\.0\.113\.7.*--listen/);
+});
