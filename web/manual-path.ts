@@ -1,10 +1,15 @@
 /** Where Help leads. The server chooses the part of the manual (`src/manual/screens.ts`). */
 import { route } from "./router.ts";
 import { isClass } from "./state/classroom.ts";
-import { hello } from "./state/contest.ts";
+import { hello, home, status } from "./state/contest.ts";
 
 /** The role is the organizer's, or else the kind of page that the node's first event (`hello`) has named. */
 export function manualPath(): string {
-  const role = hello.value?.organizes === true ? (isClass.value ? "teacher" : "organizer") : hello.value?.state;
-  return `/manual/?role=${role}&screen=${route.value[0] ?? ""}`;
+  const role = hello.value?.organizes === true ? organizerRole() : hello.value?.state;
+  return `/manual/?role=${role}&screen=${route.value[0] ?? home.value}`;
+}
+
+function organizerRole(): string {
+  if (status.value?.isExam === true) return "examiner";
+  return isClass.value ? "teacher" : "organizer";
 }

@@ -32,11 +32,20 @@ const ORGANIZER = {
   season: "clubs.md#the-seasons-standings",
 };
 
+const TEACHER = {
+  ...ORGANIZER,
+  usual: "classroom.md",
+  make: "classroom.md",
+  people: "classes.md",
+  results: "grades.md",
+};
+
 /** The parts by role, relative to `docs/guides/`. With the last two roles, the page has no contest of its own. */
 export const SCREENS: Readonly<Record<string, Parts>> = {
   contestant: CONTESTANT,
   organizer: ORGANIZER,
-  teacher: { ...ORGANIZER, usual: "classroom.md", make: "classroom.md", people: "classes.md", results: "grades.md" },
+  teacher: TEACHER,
+  examiner: { ...TEACHER, usual: "exams.md" },
   helper: { usual: "jury.md" },
   "first-page": { usual: "../../README.md#documentation", make: "organizers.md", classes: "classes.md" },
 };

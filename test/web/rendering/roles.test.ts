@@ -1,4 +1,5 @@
 /** Each role's main views show the contest. Layout and everything else that needs a browser is in the long tests. */
+import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
@@ -31,6 +32,12 @@ test("the page of a contest", async (t) => {
   await t.test("before the start: a guest waits, and the organizer can start", async () => {
     await guest.find("main", "Locked until the start");
     await organizer.find("main button", "Start the contest");
+  });
+
+  await t.test("Help: it names the role, and the screen that the first address shows", async () => {
+    const helpOf = async (page) => (await page.find('header a[href*="/manual/"]', "")).getAttribute("href");
+    assert.match(await helpOf(organizer), /\?role=organizer&screen=dashboard$/);
+    assert.match(await helpOf(guest), /\?role=contest&screen=problems$/);
   });
 
   await contest.command("sage", "contest", "start");
