@@ -28,7 +28,9 @@ test("internet: many homes: connect directly, and carry on for two sessions afte
   t.diagnostic(`90 % direct ${tookMs} ms after the last node started`);
   await contest.open(sage, nodes);
   await nodes[0]!.getsAccepted();
-  assert.deepEqual(await nodes[0]!.pathsTo([nodes[1]!]), [{ type: "relayed", relay: sage.id }]);
+  // A node names a neighbour as a relay beside the sage, and its caller picks one at random.
+  const [path] = await nodes[0]!.pathsTo([nodes[1]!]);
+  assert.equal(path?.type, "relayed");
 
   await sage.kill();
   internet.filter(homes[0]!);
