@@ -12,8 +12,8 @@ const VALUE_CHARACTERS_MAX = 2_000;
 const ITEMS_MAX = 1_000;
 const MINUTE_MS = 60_000;
 const FREEZE_PART = 5;
-/** Numbers and booleans are written without quotes. */
-const PLAIN = /^(?:true|false|-?\d{1,9}(?:\.\d{1,6})?)$/;
+/** Numbers and booleans are written without quotes. "007" stays text, which keeps its zeros. */
+const PLAIN = /^(?:true|false|-?(?:0|[1-9]\d{0,8})(?:\.\d{1,6})?)$/;
 const NAMES: ReadonlySet<string> = new Set([CONTEST_KEYS.id[0], CONTEST_KEYS.name[0], CONTEST_KEYS.formalName[0]]);
 
 type Keys = readonly [string, ...string[]];

@@ -9,6 +9,7 @@ import { eventually } from "../../support/eventually.ts";
 import { packageFiles } from "../../support/folders.ts";
 import { writeTree } from "../../support/trees.ts";
 import type { ProblemChange } from "../../../src/api/operations/index.ts";
+import { settingsIn } from "../../../src/setup/settings.ts";
 import { setupRig, type Rig } from "./rig.ts";
 
 const BY_HAND = `# Ours
@@ -39,6 +40,13 @@ test("setup: settings: one line changes, every comment stays", async (t) => {
   assert.equal(text, `${expected}max_submissions: 20\n`);
 });
 
+test("setup: settings: a number with a leading zero is accepted", async (t) => {
+  const rig = await setupRig(t);
+  const file = await byHand(rig);
+  await rig.ask("set-setting", { key: "penalty_time", value: "05" });
+  assert.equal(settingsIn(await readFile(file, "utf8"))?.penaltyMs, 300_000);
+});
+
 test("setup: problems: moved, renamed, limited: each entry keeps its other keys", async (t) => {
   const rig = await setupRig(t);
   const file = await byHand(rig);
@@ -58,6 +66,7 @@ test("setup: problems: moved, renamed, limited: each entry keeps its other keys"
 const REFUSED: readonly (readonly [key: string, value: string, says: RegExp])[] = [
   ["duration", "0:00:00", /"duration" must be between/],
   ["start_time", "tomorrow", /must be a time with its zone/],
+  ["exam", "007", /"exam" must be/],
   ["problems", "x", /not a setting that the page can change/],
   ["__proto__", "x", /not a setting that the page can change/],
 ];
