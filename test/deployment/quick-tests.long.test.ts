@@ -5,6 +5,7 @@ import path from "node:path";
 import { test } from "node:test";
 import { readLock } from "../../bin/launch/install/packages.cjs";
 import { readRecord, selectPackages, writeRecord } from "../../bin/launch/install/record.cjs";
+import { sized } from "../support/forms.ts";
 import { PUBLIC_DATA } from "../support/public-data.ts";
 import { nodeFolder } from "../../scripts/release/node.ts";
 import { lockedPackage } from "../../scripts/release/system-folder.ts";
@@ -89,7 +90,8 @@ test("Windows: the quick tests", { skip: lacking(), concurrency: 3 }, async (t) 
   const chosen = new Set(parts.flatMap((part) => files.filter((each) => each.includes(part))));
   const runs = Map.groupBy(chosen, (file, index) => (isLong(file) ? file : Math.floor(index / FILES_PER_RUN)));
   const check = async (t, group) => {
-    const command = ["Z:\\node\\node.exe", "scripts/test.ts", "--jobs=1", ...group];
+    // The files inherit the full forms in any case, but only the option gives them the time for those.
+    const command = ["Z:\\node\\node.exe", "scripts/test.ts", "--jobs=1", ...sized([], ["--full"]), ...group];
     const { code, stdout, stderr } = await windows.start(command, environment, RUN_MS_MAX).ended;
     const summary = /^(\d+) passed, (\d+) failed, (\d+) skipped$/m.exec(stdout);
     assert.ok(summary, `exit code ${code}: ${stdout.slice(-500)}${stderr}`);
