@@ -8,9 +8,9 @@ import {
   assertNotDelayed,
   enterCopyOfExample,
   finalize,
-  judgedBy,
   shell,
   untilJudges,
+  untilJudgeWorks,
 } from "./organizer.ts";
 
 const compose = (command) => shell(`docker compose ${command}`);
@@ -37,8 +37,8 @@ try {
     "starting the sage": () => up(1),
   });
   await untilJudges(dikast, 1);
+  await untilJudgeWorks((command) => compose(`exec -T judge ${command}`));
   await guests.finish();
-  assert.ok((await judgedBy((command) => compose(`exec -T judge ${command}`))) > 0);
   assert.equal((await shell("docker volume ls --quiet")).split("\n").length, 4, "judges leave no volumes");
 
   await finalize(dikast);

@@ -12,10 +12,10 @@ import {
   assertNotDelayed,
   enterCopyOfExample,
   finalize,
-  judgedBy,
   shell,
   until,
   untilJudges,
+  untilJudgeWorks,
 } from "./organizer.ts";
 
 /** Seven pods must fit on a node with two cores. */
@@ -72,8 +72,8 @@ try {
     "deleting the sage's pod": () => deletePod("sage-0"),
     "deleting the standby's pod": () => deletePod("standby-0"),
   });
+  await untilJudgeWorks((command) => kubectl(`exec deployment/judge -- ${command}`));
   await guests.finish();
-  assert.ok((await judgedBy((command) => kubectl(`exec deployment/judge -- ${command}`))) > 0);
   for (const { metadata, status } of await pods("app.kubernetes.io/name"))
     assert.equal(status.containerStatuses[0].restartCount, 0, `${metadata.name} has crashed or failed a probe`);
   assert.equal(await kubectl("get pdb organizers -o jsonpath='{.status.disruptionsAllowed}'"), "1");

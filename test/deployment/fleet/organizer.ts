@@ -60,9 +60,11 @@ export function assertNotDelayed({ quiet, ...steps }) {
 }
 
 /** `exec` runs a program in a judge's container, where the metrics need a token. */
-export async function judgedBy(exec) {
+export async function untilJudgeWorks(exec) {
   const { token } = JSON.parse(await exec("dikast token new test --scope metrics --json"));
   const request = `fetch("http://127.0.0.1:9080/metrics", { headers: { authorization: "Bearer ${token}" } })`;
-  const metrics = await exec(`node -e '${request}.then((response) => response.text()).then(console.log)'`);
-  return Number(/^dikast_evaluations_total\{outcome="judged"\} (\d+)/m.exec(metrics)[1]);
+  await until("the judge has judged a submission", async () => {
+    const metrics = await exec(`node -e '${request}.then((response) => response.text()).then(console.log)'`);
+    return /^dikast_evaluations_total\{outcome="judged"\} [1-9]/m.test(metrics);
+  });
 }
