@@ -22,6 +22,10 @@ async function openTab(page, name) {
   await page.find("header nav a[aria-current]", name);
 }
 
+async function helpOf(page) {
+  return (await page.find('header a[href*="/manual/"]', "")).getAttribute("href");
+}
+
 test("the page of a contest", async (t) => {
   await using contest = await stageContest(SETTINGS);
   const node = await contest.join("Ada");
@@ -35,7 +39,6 @@ test("the page of a contest", async (t) => {
   });
 
   await t.test("Help: it names the role, and the screen that the first address shows", async () => {
-    const helpOf = async (page) => (await page.find('header a[href*="/manual/"]', "")).getAttribute("href");
     assert.match(await helpOf(organizer), /\?role=organizer&screen=dashboard$/);
     assert.match(await helpOf(guest), /\?role=contest&screen=problems$/);
   });
