@@ -102,9 +102,16 @@ export const base64 = v.pipe(
 
 export const ofSubmission = v.object({ submission: v.pipe(hash, v.description("The submission's id.")) });
 
+/** No file system has longer names, and where one reports such a name as missing, a recursive `mkdir` never returns. */
+const NAME_LENGTH_MAX = 255;
+
 /** Only a node validates this field. Browsers load the file too, so it cannot import `node:path`. */
 export const absolutePath = v.pipe(
   text(4096),
   v.excludes("\0", "must not contain a NUL character"),
   v.check((value) => process.getBuiltinModule("node:path").isAbsolute(value), "must be an absolute path"),
+  v.check(
+    (value) => value.split(/[/\\]/).every((name) => name.length <= NAME_LENGTH_MAX),
+    `must not contain a name of more than ${NAME_LENGTH_MAX} characters`,
+  ),
 );
