@@ -101,12 +101,17 @@ const CONDA_FORGE = [
 
 // The cases mostly wait, so they run at once.
 describe("an old Node: conda-forge", { skip, concurrency: true }, () => {
+  const machines = [];
   for (const [situation, file, send, reason] of CONDA_FORGE)
     test(`${situation}: ${reason === undefined ? "its build" : "the makers' download"} is used`, async (t) => {
-      const { at, launch } = await oldMachine(t, {
+      const machine = oldMachine(t, {
         hasConda: true,
         answer: ({ url }, response, bytes) => url !== file || void send(response, bytes),
       });
+      machines.push(machine);
+      const { at, launch } = await machine;
+      // Setting up another machine blocks this process, whose servers must answer within the launcher's limit.
+      await Promise.all(machines);
       const { result, said } = await launch();
       const fallback = reason === undefined ? "" : `.*conda-forge: ${reason}\n.*installing Node 24 from nodejs.org.*\n`;
       assert.match(said, new RegExp(`^.*installing Node 24 from conda-forge.*\n${fallback}$`));
