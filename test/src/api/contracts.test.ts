@@ -8,6 +8,7 @@ import { runInNewContext } from "node:vm";
 import { build } from "esbuild";
 import * as v from "valibot";
 import { implement, route } from "../../../src/api/operations/router.ts";
+import { absolutePath } from "../../../src/api/operations/schemas.ts";
 import { OPERATIONS } from "../../../src/api/operations/table.ts";
 
 const FOLDER = path.resolve(import.meta.dirname, "../../../src/api/operations");
@@ -64,4 +65,10 @@ test("router: a request: its handler runs only if the caller may call it and the
   await assert.rejects(call(["organizer"], "add", { count: "3" }), { message: "`count` must be a number" });
   assert.deepEqual(await call(["organizer"], "add", { count: 4 }), { type: "done" });
   assert.deepEqual(added, [4]);
+});
+
+test("contracts: a path: a name in it has up to 255 characters", () => {
+  const withName = (length) => path.resolve("a".repeat(length), "b".repeat(length));
+  assert.ok(v.is(absolutePath, withName(255)));
+  assert.throws(() => v.parse(absolutePath, withName(256)), /a name of more than 255 characters/);
 });

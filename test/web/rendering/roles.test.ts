@@ -113,3 +113,9 @@ test("the page of a lesson: a pupil's problem, and the teacher's class and grade
   await openTab(teacher, "Grades");
   await teacher.find("main tr", "Grace");
 });
+
+test("the page of an exam: Help opens the guide to exams", async () => {
+  await using exam = await stageContest(`${SETTINGS}exam: true\n`);
+  await using teacher = await openWindow(exam.sage.page);
+  await teacher.find('header a[href*="/manual/?role=examiner&"]', "");
+});
