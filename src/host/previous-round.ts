@@ -83,6 +83,6 @@ async function requireOwn(address: string): Promise<void> {
   throw new ApiError(
     "DIKAST_LISTEN_FAILED",
     `the last round listened on ${host}, which is no longer this machine's address; ` +
-      "connect to that network again, or restart dikast with another --listen",
+      "connect to that network again, or restart dikast with --listen /ip4/ADDRESS/tcp/0 and its present address",
   );
 }

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { createClass } from "../../../src/classroom/store/editing/index.ts";
 import { editRegistry } from "../../../src/classroom/store/index.ts";
 import { lastRoundAddress } from "../../../src/host/previous-round.ts";
-import { saveSettings } from "../../../src/host/saved-settings.ts";
+import { besideOthers, saveSettings } from "../../../src/host/saved-settings.ts";
 import { loadSettings, saveMembership, SCHEDULE_FILE, SETTINGS } from "../../../src/node/config/index.ts";
 import { newFolder } from "../../../src/setup/folders.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
@@ -16,7 +16,7 @@ const CONTEST = "ab".repeat(32);
 /** No machine has an address of this range, which is reserved for documentation. */
 const LOST = "/ip4/203.0.113.7/tcp/9000";
 
-async function nextRoundAfter(t, last, given) {
+async function nextRoundAfter(t, last, given, adapt = (settings) => settings) {
   const root = await temporaryDirectory(t);
   const settingsWith = async (listen) =>
     await loadSettings({ flags: { dataDirectory: root, listen }, environment: {}, workingDirectory: root });
@@ -26,7 +26,7 @@ async function nextRoundAfter(t, last, given) {
   await editRegistry(root, (registry) => registry.contests.set(CONTEST, createClass(registry, "Tuesday", "club").id));
   const draft = await newFolder(root, "Round 2");
   await writeFile(path.join(draft, "contest.yaml"), "name: Round 2\nclass: Tuesday\n");
-  return await lastRoundAddress(root, draft, await settingsWith(given));
+  return await lastRoundAddress(root, draft, adapt(await settingsWith(given)));
 }
 
 // The port is left open, because `commonPort` takes the last round's unless another program has it.
@@ -42,5 +42,11 @@ for (const [situation, last, given, expected] of [
   });
 
 test("club: the next round: the machine has lost the last one's address: the error says what to do", async (t) => {
-  await assert.rejects(nextRoundAfter(t, LOST), /last round listened on 203\.0\.113\.7.*--listen/);
+  const { message } = await nextRoundAfter(t, LOST).catch((error) => error);
+  assert.match(message, /last round listened on 203\.0\.113\.7/);
+
+  // The advice must also work while the last round is still open in the process.
+  const advised = /--listen (\S+)/.exec(message)[1].replace("ADDRESS", "127.0.0.1");
+  const { settings } = await nextRoundAfter(t, LOST, advised, besideOthers);
+  assert.equal(settings.listen, undefined);
 });
