@@ -114,7 +114,7 @@ test("the page of a lesson: a pupil's problem, and the teacher's class and grade
   await teacher.find("main tr", "Grace");
 });
 
-test("the page of an exam: Help opens the guide to exams", async () => {
+test("the page of an exam: Help names the examiner's role", async () => {
   await using exam = await stageContest(`${SETTINGS}exam: true\n`);
   await using teacher = await openWindow(exam.sage.page);
   await teacher.find('header a[href*="/manual/?role=examiner&"]', "");
