@@ -29,7 +29,7 @@ export interface Capacity extends Turnout {
   readonly downloadMinutes: number;
 }
 
-/** A thousand browsers take 8 to 9 Mbit/s while they arrive, and a hundred relayed nodes 13 Mbit/s at the start. */
+/** A thousand browsers take 8 to 9 Mbit/s while they arrive, and a hundred relayed nodes 14 Mbit/s at the start. */
 const KBIT = { base: 1700, contestant: 8.3, relayed: 100 };
 /** The page with its editor and its font for formulas. */
 const PAGE_BYTES = 800_000;
