@@ -67,8 +67,9 @@ test("router: a request: its handler runs only if the caller may call it and the
   assert.deepEqual(added, [4]);
 });
 
+const withName = (length) => path.resolve("a".repeat(length), "b".repeat(length));
+
 test("contracts: a path: a name in it has up to 255 characters", () => {
-  const withName = (length) => path.resolve("a".repeat(length), "b".repeat(length));
   assert.ok(v.is(absolutePath, withName(255)));
   assert.throws(() => v.parse(absolutePath, withName(256)), /a name of more than 255 characters/);
 });
