@@ -195,7 +195,7 @@ export class HostProcess {
     run.ready
       .then(async () => await this.#inheritChoices(run), handledElsewhere)
       .catch((error: unknown) => {
-        if (!run.isEnding) logFailure("take over the last round's balloons, printing and mail")(error);
+        if (!run.isEnding) logFailure("take over the last round's balloons, printing, mail and STUN server")(error);
       });
     return run;
   }

@@ -1,5 +1,6 @@
 /**
- * What the organizer has switched on in a club's round stays on in its next one: balloons, printing and mail.
+ * What the organizer has switched on in a club's round stays on in its next one: balloons, printing, mail and the
+ * STUN server.
  *
  * A club is a lasting list of people, and its contests are its rounds. The desk is the private store that the
  * organizer's machines share beside the log. It notes under `INHERITED_KEY` that the switches were copied, so that
@@ -7,6 +8,7 @@
  */
 import type { ClassHost } from "../classroom/operations/contests.ts";
 import { contestsIn } from "../node/config/index.ts";
+import { STUN_KEY } from "../node/desk/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 import { INHERITED_KEY } from "./inheritance.ts";
 
@@ -17,15 +19,20 @@ export async function inheritChoices({ options, opener }: ClassHost, node: Runni
   const lastRound = contestsIn(options.root).find(({ contest }) => contest === node.organized?.previousRound);
   if (lastRound === undefined) return;
 
-  const { services, server } = await opener.withNode(
+  const { services, server, stun } = await opener.withNode(
     lastRound,
     async ({ organizing }) =>
-      await Promise.resolve({ services: organizing.venue.choices(), server: organizing.mail.settings }),
+      await Promise.resolve({
+        services: organizing.venue.choices(),
+        server: organizing.mail.settings,
+        stun: organizing.desk.get(STUN_KEY)?.value,
+      }),
   );
 
   // What the organizer has already chosen in the new round wins.
   const ownChoices = venue.choices();
   for (const [service, isOn] of services) if (!ownChoices.has(service)) await venue.set(service, isOn, "");
   if (server !== undefined && !mail.isOn) await mail.configure(server);
+  if (stun !== undefined && desk.get(STUN_KEY) === undefined) await desk.write(STUN_KEY, stun, "");
   await desk.write(INHERITED_KEY, lastRound.contest, "");
 }

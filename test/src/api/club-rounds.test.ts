@@ -20,6 +20,7 @@ import { newKey, secretBytes } from "../../../src/guest-client/key.ts";
 import { depositKey, unlockKey } from "../../../src/guest-client/login.ts";
 import { inheritChoices } from "../../../src/host/round-choices.ts";
 import { placeOfContest, saveMembership, SCHEDULE_FILE } from "../../../src/node/config/index.ts";
+import { STUN_KEY } from "../../../src/node/desk/index.ts";
 import { defaultDetails } from "../../../src/node/roster/index.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
@@ -219,6 +220,23 @@ test("club: the next round: it takes over balloons, printing and mail once", asy
   await start();
   assert.equal(organizing.mail.isOn, false);
 });
+
+for (const [situation, own, expected] of [
+  ["it has no STUN server yet: it takes over the last round's", undefined, "stun.example.org:3478"],
+  ["the organizer has already declined a STUN server: it gets none", "", ""],
+])
+  test(`club: the next round: ${String(situation)}`, async (t) => {
+    const [last, next] = [await memoryNode(t, YAML), await memoryNode(t, `${YAML}balloons: false\n`)];
+    const root = last.dataDirectory;
+    await last.settle(saveMembership(root, { role: "sage", contest: last.node.contest, sages: [], token: null }));
+    await last.settle(last.node.organizing.desk.write(STUN_KEY, "stun.example.org:3478", ""));
+    const { organizing } = next.node;
+    if (own !== undefined) await next.settle(organizing.desk.write(STUN_KEY, own, ""));
+
+    const host = { options: { root }, opener: { withNode: async (_round, use) => await use(last.node) } };
+    await next.settle(inheritChoices(host, { organizing, organized: { previousRound: last.node.contest } }));
+    assert.equal(organizing.desk.get(STUN_KEY)?.value, expected);
+  });
 
 test("club: a member's node registers for another club's round: it stays, and then joins that club too", async (t) => {
   const room = await roundOf(t);
