@@ -46,6 +46,7 @@ export const SCREENS: Readonly<Record<string, Parts>> = {
   organizer: ORGANIZER,
   teacher: TEACHER,
   examiner: { ...TEACHER, usual: "exams.md" },
+  homework: { ...TEACHER, usual: "homework.md" },
   helper: { usual: "jury.md" },
   "first-page": { usual: "../../README.md#documentation", make: "organizers.md", classes: "classes.md" },
 };

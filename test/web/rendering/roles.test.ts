@@ -114,8 +114,12 @@ test("the page of a lesson: a pupil's problem, and the teacher's class and grade
   await teacher.find("main tr", "Grace");
 });
 
-test("the page of an exam: Help names the examiner's role", async () => {
-  await using exam = await stageContest(`${SETTINGS}exam: true\n`);
-  await using teacher = await openWindow(exam.sage.page);
-  await teacher.find('header a[href*="/manual/?role=examiner&"]', "");
-});
+for (const [kind, settings, role] of [
+  ["an exam", "exam: true\n", "examiner"],
+  ["homework", "points_per_test: true\nhide_scoreboard: true\nduration: 7d\n", "homework"],
+])
+  test(`the page of ${kind}: Help opens its own guide`, async () => {
+    await using contest = await stageContest(SETTINGS + settings);
+    await using teacher = await openWindow(contest.sage.page);
+    await teacher.find(`header a[href*="/manual/?role=${role}&"]`, "");
+  });
