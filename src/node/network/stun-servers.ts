@@ -7,6 +7,7 @@
  * A guest is a contestant in a browser, whose page opens a WebRTC channel to a node.
  */
 import { isIP } from "node:net";
+import { isDeepStrictEqual } from "node:util";
 import { monotonicTime } from "../../../system/clock/index.ts";
 import { codec, type NodeId } from "../../../protocol/model/index.ts";
 import type { AddressBook } from "./address-book.ts";
@@ -24,10 +25,21 @@ const SERVERS_MAX = 2;
 const PUBLIC_HOST_VALID_MS = 60_000;
 
 const serverShape = codec.struct({ host: codec.text(253, /^[\w.:-]+$/), port: codec.integer(1, 65_535) });
-const PROTOCOL: RequestProtocol<readonly StunServer[]> = {
+const listShape = codec.list(serverShape, SERVERS_MAX);
+
+/** What a sage names to its peers. */
+interface Named {
+  /** The organizer's choice for the contest, of which each of her machines has a copy. */
+  readonly forContest: readonly StunServer[];
+  /** That sage's `--stun`. */
+  readonly configured: readonly StunServer[];
+}
+
+const NOTHING_NAMED: Named = { forContest: [], configured: [] };
+const PROTOCOL: RequestProtocol<Named> = {
   name: "/dikast/stun/1",
-  request: codec.list(serverShape, SERVERS_MAX),
-  requestBytesMax: 1_024,
+  request: codec.struct({ forContest: listShape, configured: listShape }),
+  requestBytesMax: 2_048,
   timeoutMs: 20_000,
 };
 const ACKNOWLEDGEMENT = { shape: codec.boolean, bytesMax: 8 };
@@ -49,11 +61,11 @@ export interface StunServersOptions {
 export class StunServers {
   readonly #options: StunServersOptions;
   /** A list is kept while its sage is away, because that is when channels have to be replaced. */
-  readonly #namedBySages = new Map<NodeId, readonly StunServer[]>();
-  #contestChoice: () => readonly StunServer[] = () => [];
+  readonly #namedBySages = new Map<NodeId, Named>();
+  #contestChoice: () => readonly StunServer[] | undefined = () => undefined;
   #isSage = false;
   /** What this sage has last named to its peers. */
-  #announced: readonly StunServer[] = [];
+  #announced = NOTHING_NAMED;
   #publicHost: { readonly atMs: number; readonly host: Promise<string | undefined> } | undefined;
 
   constructor(options: StunServersOptions) {
@@ -61,36 +73,46 @@ export class StunServers {
   }
 
   async serve(): Promise<void> {
-    const { host, book, onChanged } = this.#options;
-    await serveRequests(host, PROTOCOL, (servers, peer) => {
+    const { host, book } = this.#options;
+    await serveRequests(host, PROTOCOL, (named, peer) => {
       if (book.get(peer)?.keep !== true) return undefined;
-      const isNew = textOf(servers) !== textOf(this.#namedBySages.get(peer) ?? []);
-      this.#namedBySages.set(peer, servers);
-      if (isNew) onChanged();
+      this.onNamed(peer, named);
       return codec.encode(ACKNOWLEDGEMENT.shape, true);
     });
+  }
+
+  onNamed(sage: NodeId, named: Named): void {
+    const { connected, onChanged } = this.#options;
+    const before = this.chosen();
+    // A lost sage cannot withdraw the contest's choice, which would otherwise come back when this one is lost too.
+    for (const [other, { configured }] of this.#namedBySages)
+      if (!connected().includes(other)) this.#namedBySages.set(other, { forContest: [], configured });
+    this.#namedBySages.set(sage, named);
+    if (!isDeepStrictEqual(this.chosen(), before)) onChanged();
   }
 
   serveAsSage(): void {
     this.#isSage = true;
   }
 
-  /** `choice` gives the servers that the organizer has chosen while the contest runs. */
-  follow(choice: () => readonly StunServer[]): void {
+  /** `choice` gives the servers that the organizer has chosen for the contest, if this machine has a copy of that. */
+  follow(choice: () => readonly StunServer[] | undefined): void {
     this.#contestChoice = choice;
   }
 
   /** A sage tells its peers whenever its choice of servers has changed. */
   onTick(): void {
-    const servers = this.#isSage ? this.#ownChoice() : [];
-    if (textOf(servers) === textOf(this.#announced)) return;
-    this.#announced = servers;
+    const named = this.#isSage ? this.#own() : NOTHING_NAMED;
+    if (isDeepStrictEqual(named, this.#announced)) return;
+    this.#announced = named;
     for (const peer of this.#options.connected()) void this.#announceTo(peer);
     this.#options.onChanged();
   }
 
   onIdentified(peer: NodeId): void {
-    if (this.#announced.length > 0) void this.#announceTo(peer);
+    // The peer may have been away when the organizer withdrew her choice.
+    const hasChosen = this.#isSage && this.#contestChoice() !== undefined;
+    if (hasChosen || !isDeepStrictEqual(this.#announced, NOTHING_NAMED)) void this.#announceTo(peer);
   }
 
   /** The servers outside the contest that this node's owner or the organizer has chosen. */
@@ -100,7 +122,17 @@ export class StunServers {
     // A lost sage cannot withdraw its servers, so those of connected sages take precedence.
     const present = sages.filter((id) => connected().includes(id));
     const named = (present.length > 0 ? present : sages).flatMap((id) => this.#namedBySages.get(id) ?? []);
-    return distinct([...this.#ownChoice(), ...named]).slice(0, SERVERS_MAX);
+
+    // Suppose that the organizer stops using a server while her standby is off. Its last copy must not bring that back.
+    const own = this.#own();
+    const copies = this.#contestChoice() === undefined ? named.flatMap(({ forContest }) => forContest) : [];
+    const configured = named.flatMap((sage) => sage.configured);
+    return distinct([...own.forContest, ...own.configured, ...copies, ...configured]).slice(0, SERVERS_MAX);
+  }
+
+  /** Those of {@link chosen} that the organizer can stop using without a restart. */
+  chosenForContest(): readonly StunServer[] {
+    return this.#own().forContest;
   }
 
   /** The servers that this node asks for its own address. */
@@ -162,11 +194,8 @@ export class StunServers {
     return await this.#publicHost.host;
   }
 
-  #ownChoice(): readonly StunServer[] {
-    const servers = distinct([...this.#contestChoice(), ...this.#options.configured]);
-    return servers
-      .filter((server) => serverShape.accepts(server) && scopeOf(server.host) !== "local")
-      .slice(0, SERVERS_MAX);
+  #own(): Named {
+    return { forContest: usable(this.#contestChoice() ?? []), configured: usable(this.#options.configured) };
   }
 
   async #announceTo(peer: NodeId): Promise<void> {
@@ -196,6 +225,8 @@ function distinct(servers: readonly StunServer[]): readonly StunServer[] {
   return [...new Map(servers.map(({ host, port }) => [hostAndPort({ host, port }), { host, port }])).values()];
 }
 
-function textOf(servers: readonly StunServer[]): string {
-  return servers.map(hostAndPort).join();
+function usable(servers: readonly StunServer[]): readonly StunServer[] {
+  return distinct(servers)
+    .filter((server) => serverShape.accepts(server) && scopeOf(server.host) !== "local")
+    .slice(0, SERVERS_MAX);
 }

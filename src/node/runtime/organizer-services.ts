@@ -62,7 +62,10 @@ export function organizerServices(
     onNotesChanged: () => emit({ type: "desk-changed" }),
     onError: (error) => logger.warn({ err: error }, "the roster could not be published"),
   });
-  network.guestChannels.stun.follow(() => SETTINGS.stun.read(organizing.desk.get(STUN_KEY)?.value ?? "") ?? []);
+  network.guestChannels.stun.follow(() => {
+    const choice = organizing.desk.get(STUN_KEY)?.value;
+    return choice === undefined ? undefined : (SETTINGS.stun.read(choice) ?? []);
+  });
   const tracing = new Tracing({ contest, machine, network, isOrganizer: (node) => speaksForContest(machine, node) });
   const authority = new Authority(
     {

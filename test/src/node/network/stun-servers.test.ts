@@ -36,3 +36,39 @@ for (const [situation, options, page, expected] of [
   test(`STUN servers: ${situation}: a page gets those that can answer it`, async () => {
     assert.deepEqual(await laptop(options).forPage(page), expected);
   });
+
+const OTHER = { host: "stun.example.net", port: 3478 };
+
+/** A machine with two sages among its peers. `choice` is its own copy of the contest's choice, if it has one. */
+function machineWith(choice) {
+  const connected = new Set(["laptop", "standby"]);
+  const book = { get: () => ({ keep: true }) };
+  const servers = new StunServers({ book, configured: [], connected: () => [...connected], onChanged: () => {} });
+  servers.follow(() => choice);
+  return { servers, connected };
+}
+
+test("STUN servers: the organizer stops using one: her standby's copy does not count, but its own --stun does", () => {
+  const { servers, connected } = machineWith([]);
+  servers.onNamed("standby", { forContest: [OWN], configured: [OTHER] });
+  assert.deepEqual(servers.chosen(), [OTHER]);
+  connected.clear();
+  assert.deepEqual(servers.chosen(), [OTHER]);
+});
+
+test("STUN servers: a contestant's node loses every sage: it keeps the latest choice that one has named", () => {
+  const { servers, connected } = machineWith();
+  for (const sage of connected) servers.onNamed(sage, { forContest: [OWN], configured: [] });
+  connected.delete("standby");
+  servers.onNamed("laptop", { forContest: [OTHER], configured: [] });
+  connected.clear();
+  assert.deepEqual(servers.chosen(), [OTHER]);
+});
+
+test("STUN servers: the standby is lost: a connected sage's --stun takes the place of its own", () => {
+  const { servers, connected } = machineWith();
+  servers.onNamed("standby", { forContest: [], configured: [OWN] });
+  servers.onNamed("laptop", { forContest: [], configured: [OTHER] });
+  connected.delete("standby");
+  assert.deepEqual(servers.chosen(), [OTHER]);
+});
