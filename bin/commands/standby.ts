@@ -42,6 +42,7 @@ async function list(options: SharedOptions): Promise<void> {
   ]);
   print(table([header, ...rows]));
   print(hinted(survivalText(reply)));
+  if (reply.stun !== undefined && reply.stun.chosen.length > 0) print(chosenStunText(reply.stun));
 }
 
 async function invite(options: SharedOptions & { readonly stun?: string }): Promise<void> {

@@ -19,7 +19,8 @@ export async function stunViewAt(node: ServiceNode): Promise<StunView> {
   const { hostAndPort, isPublicUrl } = await import("../../node/network/index.ts");
   const { stun } = node.guestChannels;
   const isMissing = node.state.guests.pages.some(isPublicUrl) && stun.forInternet().length === 0;
-  return { chosen: stun.chosen().map(hostAndPort), isMissing };
+  const canStop = stun.chosenForContest().length > 0;
+  return { chosen: stun.chosen().map(hostAndPort), isMissing, ...(canStop && { canStop }) };
 }
 
 /** The choice is on the desk, so it outlasts a restart and this machine. @throws ApiError */

@@ -25,6 +25,8 @@ export interface SpareAddresses {
 export interface StunView {
   /** The servers that the organizer has chosen, as `HOST:PORT`. */
   readonly chosen: readonly string[];
+  /** Whether one of them was chosen in the page or with `dikast invite`, and so can be dropped without a restart. */
+  readonly canStop?: true;
   /** Whether the link is public, and no STUN server can answer the browsers that open it. */
   readonly isMissing: boolean;
 }

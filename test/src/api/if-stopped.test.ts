@@ -111,7 +111,7 @@ test("STUN: the link is a tunnel: a public server is offered, and is used only w
 
   await room.call("choose-stun", { server: " STUN:stun.example.org:3478" });
   const chosen = ["stun.example.org:3478"];
-  assert.deepEqual([await offer(), await serversOfPage()], [{ chosen, isMissing: false }, chosen]);
+  assert.deepEqual([await offer(), await serversOfPage()], [{ chosen, isMissing: false, canStop: true }, chosen]);
   for (const server of ["", "stun.example.org", "a.test:1,b.test:1,c.test:1", "127.0.0.1:3478"])
     await assert.rejects(room.call("choose-stun", { server }), /such as stun.example.org:3478/);
   await room.call("choose-stun", { server: "none" });

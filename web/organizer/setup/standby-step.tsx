@@ -1,6 +1,6 @@
 /** The step of inviting people that adds a second machine. The dashboard shows the same sentence and button. */
 import { useSignal } from "@preact/signals";
-import { ifStoppedText, PUBLIC_STUN } from "../../../protocol/model/if-stopped.ts";
+import { ifStoppedText } from "../../../protocol/model/if-stopped.ts";
 import { secondPathLines } from "../../../protocol/model/second-paths.ts";
 import { call, type ReplyOf } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
@@ -56,11 +56,11 @@ export function StandbyStep() {
   );
 }
 
-/** Offers a public STUN server if the contest has none, and lets the organizer take that back. */
+/** Offers a public STUN server if the contest has none, and lets the organizer take her choice back. */
 function StunChoice() {
   const words = standbyTexts();
-  const { chosen = [], isMissing = false } = standbys.value?.stun ?? {};
-  if (!isMissing && !chosen.includes(PUBLIC_STUN)) return null;
+  const { chosen = [], isMissing = false, canStop = false } = standbys.value?.stun ?? {};
+  if (!isMissing && !canStop) return null;
   return (
     <div class={`message tone-${isMissing ? "slow" : "quiet"}`}>
       <p>
