@@ -241,10 +241,10 @@ export class HostProcess {
     if (this.runIn(next.settings.dataDirectory) === undefined) await this.opener.start(next);
   }
 
-  async #inheritChoices({ node }: ContestRun): Promise<void> {
+  async #inheritChoices({ node, directory }: ContestRun): Promise<void> {
     const isOwnRound = node?.organized?.previousRound !== undefined && node.organized.nodeKeys === undefined;
     if (!isOwnRound || node.isReadOnly || node.state.live !== null) return;
-    await (await import("./round-choices.ts")).inheritChoices(this, node);
+    await (await import("./round-choices.ts")).inheritChoices(this, node, directory);
   }
 
   async #move(

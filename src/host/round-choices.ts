@@ -6,6 +6,7 @@
  * organizer's machines share beside the log. It notes under `INHERITED_KEY` that the switches were copied, so that
  * happens only once. `venue` has the switches for balloons and printing.
  */
+import { presetIn } from "../api/service/index.ts";
 import type { ClassHost } from "../classroom/operations/contests.ts";
 import { contestsIn } from "../node/config/index.ts";
 import { STUN_KEY } from "../node/desk/index.ts";
@@ -13,7 +14,11 @@ import type { RunningNode } from "../node/runtime/index.ts";
 import { INHERITED_KEY } from "./inheritance.ts";
 
 /** This may have to open the last round, which takes a while, so the new round's start does not wait for it. */
-export async function inheritChoices({ options, opener }: ClassHost, node: RunningNode): Promise<void> {
+export async function inheritChoices(
+  { options, opener }: ClassHost,
+  node: RunningNode,
+  directory: string,
+): Promise<void> {
   const { desk, venue, mail } = node.organizing;
   if (desk.get(INHERITED_KEY) !== undefined) return;
   const lastRound = contestsIn(options.root).find(({ contest }) => contest === node.organized?.previousRound);
@@ -33,6 +38,8 @@ export async function inheritChoices({ options, opener }: ClassHost, node: Runni
   const ownChoices = venue.choices();
   for (const [service, isOn] of services) if (!ownChoices.has(service)) await venue.set(service, isOn, "");
   if (server !== undefined && !mail.isOn) await mail.configure(server);
-  if (stun !== undefined && desk.get(STUN_KEY) === undefined) await desk.write(STUN_KEY, stun, "");
+  // Like the public address, it does not pass to a lesson, homework or an exam: it would learn the pupils' addresses.
+  const isRound = (await presetIn(directory)) === undefined;
+  if (isRound && stun !== undefined && desk.get(STUN_KEY) === undefined) await desk.write(STUN_KEY, stun, "");
   await desk.write(INHERITED_KEY, lastRound.contest, "");
 }

@@ -1,6 +1,7 @@
 /** Those who take part in a club's round become its members, and see its standings. */
 import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
+import path from "node:path";
 import { test } from "node:test";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { sealPayload } from "../../../protocol/model/index.ts";
@@ -212,7 +213,9 @@ test("club: the next round: it takes over balloons, printing and mail once", asy
   const host = { options: { root }, opener: { withNode: async (_round, use) => await use(last.node) } };
   const { organizing } = next.node;
   const start = async () =>
-    await next.settle(inheritChoices(host, { organizing, organized: { previousRound: last.node.contest } }));
+    await next.settle(
+      inheritChoices(host, { organizing, organized: { previousRound: last.node.contest } }, next.dataDirectory),
+    );
   await start();
   assert.deepEqual(await organizing.venue.services(), { balloons: true, printing: false });
   assert.deepEqual(organizing.mail.settings, server);
@@ -221,20 +224,28 @@ test("club: the next round: it takes over balloons, printing and mail once", asy
   assert.equal(organizing.mail.isOn, false);
 });
 
-for (const [situation, own, expected] of [
-  ["it has no STUN server yet: it takes over the last round's", undefined, "stun.example.org:3478"],
-  ["the organizer has already declined a STUN server: it gets none", "", ""],
+for (const [situation, settings, own, expected] of [
+  ["it has no STUN server yet: it takes over the last round's", "balloons: false", undefined, "stun.example.org:3478"],
+  ["the organizer has already declined a STUN server: it gets none", "balloons: false", "", ""],
+  ["it is a lesson: it gets no STUN server", "points_per_test: true", undefined, undefined],
 ])
   test(`club: the next round: ${String(situation)}`, async (t) => {
-    const [last, next] = [await memoryNode(t, YAML), await memoryNode(t, `${YAML}balloons: false\n`)];
+    const [last, next] = [await memoryNode(t, YAML), await memoryNode(t, `${YAML}${settings}\n`)];
+    for (const { settle, dataDirectory, node } of [last, next]) {
+      const source = path.join(dataDirectory, "source");
+      await settle(
+        saveMembership(dataDirectory, { role: "sage", contest: node.contest, sages: [], token: null, source }),
+      );
+    }
     const root = last.dataDirectory;
-    await last.settle(saveMembership(root, { role: "sage", contest: last.node.contest, sages: [], token: null }));
     await last.settle(last.node.organizing.desk.write(STUN_KEY, "stun.example.org:3478", ""));
     const { organizing } = next.node;
     if (own !== undefined) await next.settle(organizing.desk.write(STUN_KEY, own, ""));
 
     const host = { options: { root }, opener: { withNode: async (_round, use) => await use(last.node) } };
-    await next.settle(inheritChoices(host, { organizing, organized: { previousRound: last.node.contest } }));
+    await next.settle(
+      inheritChoices(host, { organizing, organized: { previousRound: last.node.contest } }, next.dataDirectory),
+    );
     assert.equal(organizing.desk.get(STUN_KEY)?.value, expected);
   });
 
