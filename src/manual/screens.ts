@@ -32,21 +32,18 @@ const ORGANIZER = {
   season: "clubs.md#the-seasons-standings",
 };
 
-const TEACHER = {
-  ...ORGANIZER,
-  usual: "classroom.md",
-  make: "classroom.md",
-  people: "classes.md",
-  results: "grades.md",
-};
+/** The guide to a lesson, homework or an exam also covers setting it up. */
+function teacherWith(guide: string): Parts {
+  return { ...ORGANIZER, usual: guide, make: guide, people: "classes.md", results: "grades.md" };
+}
 
 /** The parts by role, relative to `docs/guides/`. With the last two roles, the page has no contest of its own. */
 export const SCREENS: Readonly<Record<string, Parts>> = {
   contestant: CONTESTANT,
   organizer: ORGANIZER,
-  teacher: TEACHER,
-  examiner: { ...TEACHER, usual: "exams.md" },
-  homework: { ...TEACHER, usual: "homework.md" },
+  teacher: teacherWith("classroom.md"),
+  examiner: teacherWith("exams.md"),
+  homework: teacherWith("homework.md"),
   helper: { usual: "jury.md" },
   "first-page": { usual: "../../README.md#documentation", make: "organizers.md", classes: "classes.md" },
 };

@@ -101,7 +101,8 @@ test("manual: the owner's page has all of it, and Help opens the part for the ro
   for (const [query, title] of [
     ["role=teacher&screen=results", "Marks and the grade book"],
     ["role=examiner&screen=class", "Exams"],
-    ["role=homework&screen=class", "Homework"],
+    ["role=homework&screen=make", "Homework"],
+    ["role=examiner", "Exams"],
     ["role=organizer&screen=results", "Finalizing and exporting"],
     ["role=constructor&screen=constructor", "Taking part"],
   ]) {

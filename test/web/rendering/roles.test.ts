@@ -108,6 +108,7 @@ test("the page of a lesson: a pupil's problem, and the teacher's class and grade
   await lesson.command("sage", "contest", "start");
 
   await pupil.find("main", "Two Numbers");
+  await teacher.find('header a[href*="/manual/?role=teacher&"]', "");
   await openTab(teacher, "Class");
   await teacher.find("main tr", "Grace");
   await openTab(teacher, "Grades");

@@ -1,6 +1,7 @@
 /** Sets up a contest, lesson, homework or exam on one screen: its name, its time, its rules and its problems. */
 import { useEffect, useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
+import { draftPreset } from "../../manual-path.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { homeTexts } from "../../texts/en/home.ts";
 import { editorTexts } from "../../texts/en/organizer/editor.ts";
@@ -27,6 +28,10 @@ export function Draft({ setup }: { readonly setup: Setup }) {
   // A date is empty for a moment while it is retyped, and its field must stay.
   const [fields] = useState(() => mainFields(setup));
   const kind = preset.value;
+  useEffect(() => {
+    draftPreset.value = kind;
+    return () => (draftPreset.value = undefined);
+  }, [kind]);
   const isNewPreset = kind !== undefined && setup.served === null && !setup.replaces;
   return (
     <div class="sheet setup draft">

@@ -61,6 +61,7 @@ test("a first lesson with shipped exercises", { skip: NO_BROWSER }, async (t) =>
     assert.equal(await page.getByRole("textbox", { name: "Name" }).inputValue(), "9b Homework 1");
   }
   await fitsLaptop(page, "new-homework");
+  await page.locator('header a[href$="/manual/?role=homework"]').waitFor();
 
   t.diagnostic("a half-written problem survives a reload, and stays with its own draft");
   await teacher.press("Write a problem");
