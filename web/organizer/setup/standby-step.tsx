@@ -33,7 +33,8 @@ export function IfStopped({ reply }: { readonly reply: ReplyOf<"standbys"> }) {
     <div class="if-stopped">
       <p>{ifStoppedText(ifStopped, words.ifStopped)}</p>
       {secondPaths !== undefined && <p>{secondPathLines(secondPaths, words.secondPaths).join(" ")}</p>}
-      {(needsStun || reply.stun?.isMissing === false) && <StunChoice />}
+      <ChosenStun />
+      {needsStun && <StunOffer />}
     </div>
   );
 }
@@ -56,18 +57,36 @@ export function StandbyStep() {
   );
 }
 
-/** Offers a public STUN server if the contest has none, and lets the organizer take her choice back. */
-function StunChoice() {
+/** A server that a machine was started with has no button, because only a restart drops it. */
+function ChosenStun() {
   const words = standbyTexts();
-  const { chosen = [], isMissing = false, canStop = false } = standbys.value?.stun ?? {};
-  if (!isMissing && !canStop) return null;
+  const { chosen = [], canStop = false } = standbys.value?.stun ?? {};
+  if (chosen.length === 0) return null;
   return (
-    <div class={`message tone-${isMissing ? "slow" : "quiet"}`}>
+    <div class="message tone-quiet">
       <p>
-        {isMissing ? words.ifStopped.stunOffer : words.usesStun(chosen.join(", "))} {words.ifStopped.stunLearns}
+        {words.usesStun(chosen.join(", "))} {words.ifStopped.stunLearns}
       </p>
-      <ActionButton onAction={async () => await call("choose-stun", { server: isMissing ? "public" : "none" })}>
-        {isMissing ? words.useStun : words.stopStun}
+      {canStop && (
+        <ActionButton onAction={async () => await call("choose-stun", { server: "none" })}>
+          {words.stopStun}
+        </ActionButton>
+      )}
+    </div>
+  );
+}
+
+/** Offers a public STUN server if the contest has none that guests can reach from the internet. */
+function StunOffer() {
+  const words = standbyTexts();
+  if (standbys.value?.stun?.isMissing !== true) return null;
+  return (
+    <div class="message tone-slow">
+      <p>
+        {words.ifStopped.stunOffer} {words.ifStopped.stunLearns}
+      </p>
+      <ActionButton onAction={async () => await call("choose-stun", { server: "public" })}>
+        {words.useStun}
       </ActionButton>
     </div>
   );
@@ -86,7 +105,8 @@ export function AddStandby({ label = standbyTexts().add }: { readonly label?: st
           <p>{words.stepMore}</p>
           <p>{words.addMore}</p>
           <CopyField text={invite.value} label={words.invite} />
-          <StunChoice />
+          <ChosenStun />
+          <StunOffer />
         </Dialog>
       )}
     </>
