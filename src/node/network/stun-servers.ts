@@ -118,15 +118,15 @@ export class StunServers {
   /** The servers outside the contest that this node's owner or the organizer has chosen. */
   chosen(): readonly StunServer[] {
     const { book, connected } = this.#options;
-    const sages = [...this.#namedBySages.keys()].filter((id) => book.get(id)?.keep === true);
+    const sages = [...this.#namedBySages].filter(([id]) => book.get(id)?.keep === true);
     // A lost sage cannot withdraw its servers, so those of connected sages take precedence.
-    const present = sages.filter((id) => connected().includes(id));
-    const named = (present.length > 0 ? present : sages).flatMap((id) => this.#namedBySages.get(id) ?? []);
+    const present = sages.filter(([id]) => connected().includes(id));
+    const current = present.length > 0 ? present : sages;
 
     // Suppose that the organizer stops using a server while her standby is off. Its last copy must not bring that back.
     const own = this.#own();
-    const copies = this.#contestChoice() === undefined ? named.flatMap(({ forContest }) => forContest) : [];
-    const configured = named.flatMap((sage) => sage.configured);
+    const copies = this.#contestChoice() === undefined ? current.flatMap(([, named]) => named.forContest) : [];
+    const configured = [...present, ...sages].flatMap(([, named]) => named.configured);
     return distinct([...own.forContest, ...own.configured, ...copies, ...configured]).slice(0, SERVERS_MAX);
   }
 

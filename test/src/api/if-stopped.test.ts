@@ -116,6 +116,10 @@ test("STUN: the link is a tunnel: a public server is offered, and is used only w
     await assert.rejects(room.call("choose-stun", { server }), /such as stun.example.org:3478/);
   await room.call("choose-stun", { server: "none" });
   assert.deepEqual(await serversOfPage(), []);
+
+  // A server from a machine's `--stun` is shown, but cannot be dropped.
+  t.mock.method(room.node.guestChannels.stun, "chosen", () => [{ host: "stun.example.org", port: 3478 }]);
+  assert.deepEqual(await offer(), { chosen, isMissing: false });
 });
 
 const PRIVATE = "http://192.168.1.9:8080";

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { StunServers } from "../../../../src/node/network/stun-servers.ts";
+import { PeerError } from "../../../../system/errors/index.ts";
+import { guestNamed } from "../../../support/memory-node.ts";
 
 const TUNNEL = "/dns/round.example.org/tcp/443/tls/ws";
 const [ROOM, OPEN_PORT] = ["/ip4/192.168.1.7/tcp/9000", "/ip4/203.0.113.7/tcp/9000"];
@@ -65,10 +67,23 @@ test("STUN servers: a contestant's node loses every sage: it keeps the latest ch
   assert.deepEqual(servers.chosen(), [OTHER]);
 });
 
-test("STUN servers: the standby is lost: a connected sage's --stun takes the place of its own", () => {
+test("STUN servers: the standby is lost: its --stun stays, after that of a connected sage", () => {
   const { servers, connected } = machineWith();
   servers.onNamed("standby", { forContest: [], configured: [OWN] });
   servers.onNamed("laptop", { forContest: [], configured: [OTHER] });
   connected.delete("standby");
-  assert.deepEqual(servers.chosen(), [OTHER]);
+  assert.deepEqual(servers.chosen(), [OTHER, OWN]);
 });
+
+for (const [situation, choice, expected] of [
+  ["has never chosen one: a node that connects is told nothing", undefined, 0],
+  ["has withdrawn her choice: a node that was away is told so", [], 1],
+])
+  test(`STUN servers: the organizer ${String(situation)}`, (t) => {
+    const dialProtocol = t.mock.fn(async () => await Promise.reject(new PeerError("gone")));
+    const servers = new StunServers({ host: { dialProtocol }, configured: [] });
+    servers.serveAsSage();
+    servers.follow(() => choice);
+    servers.onIdentified(guestNamed("Ada").id);
+    assert.equal(dialProtocol.mock.callCount(), expected);
+  });
