@@ -67,6 +67,14 @@ test("STUN servers: a contestant's node loses every sage: it keeps the latest ch
   assert.deepEqual(servers.chosen(), [OTHER]);
 });
 
+test("STUN servers: the standby is lost before it withdraws its copy: a node follows the connected sage", () => {
+  const { servers, connected } = machineWith();
+  servers.onNamed("standby", { forContest: [OWN], configured: [] });
+  servers.onNamed("laptop", { forContest: [], configured: [] });
+  connected.delete("standby");
+  assert.deepEqual(servers.chosen(), []);
+});
+
 test("STUN servers: the standby is lost: its --stun stays, after that of a connected sage", () => {
   const { servers, connected } = machineWith();
   servers.onNamed("standby", { forContest: [], configured: [OWN] });
