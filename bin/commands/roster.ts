@@ -7,7 +7,7 @@ import { type Command, Option } from "commander";
 import { resetText } from "./roster/reset-all.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { RosterTeam } from "../../src/api/operations/index.ts";
-import { guestAddressOf, type OfficialDetails, ROSTER_FILE } from "../../src/classroom/rules/roster/index.ts";
+import { FIELD_NAMES, FIELDS, guestAddressOf, ROSTER_FILE } from "../../src/classroom/rules/roster/index.ts";
 import { writeAtomic } from "../../system/files/index.ts";
 import { withApi } from "../support/api.ts";
 import { oneNamed } from "../support/nodes.ts";
@@ -20,17 +20,10 @@ import { cellsOf, printTable } from "./roster/table.ts";
 export { type ImportOptions, uploadOf } from "./roster/import.ts";
 export { printTable, withListOptions };
 
-interface TeamOptions extends SharedOptions, OfficialDetails {
+interface TeamOptions extends SharedOptions {
   readonly rename?: string;
   readonly username?: string;
   readonly password?: string;
-  readonly members?: string;
-  readonly category?: string;
-  readonly organization?: string;
-  readonly country?: string;
-  readonly unofficial?: boolean;
-  readonly email?: string;
-  readonly mailLanguage?: string;
 }
 
 type OutOptions = SharedOptions & { readonly out: string };
@@ -115,63 +108,21 @@ export function addRosterCommands(parent: Command): void {
 
 /** Adds the options for a team's details, which `add` and `edit` share. */
 function withDetails(command: Command): Command {
-  return command
-    .option("--username <name>", "the team's username")
-    .option("--members <names>", "the team's members, separated by semicolons")
-    .option("--category <name>", "the team's category, such as a class or a region")
-    .option("--organization <name>", "the team's school, university or company")
-    .option("--country <code>", "the team's country in three letters, such as DEU")
-    .option("--unofficial", "show the team on the scoreboard without a rank")
-    .option("--hidden", "keep the team off the scoreboard, such as the jury's test account")
-    .option("--division <name>", "the team's division, which has its own ranks, medals and first solves")
-    .option("--icpc-id <id>", "the team's ICPC id, which is public")
-    .option("--external-id <id>", "an id that only organizers see; give --icpc-id too to keep both")
-    .option("--label <text>", "the team's number")
-    .option("--room <name>", "the team's room")
-    .option("--seat <text>", "the team's seat")
-    .option("--email <addresses>", "the team's email addresses, separated by commas; only organizers see them")
-    .option("--mail-language <code>", "the language of its mail, such as de");
+  command.option("--username <name>", "the team's username");
+  for (const { option } of Object.values(FIELDS)) if (option !== undefined) command.option(...option);
+  return command;
 }
 
 /** The fields that the options change, under the API's names. */
-function changeOf({
-  rename: name,
-  username,
-  members,
-  category,
-  organization,
-  country,
-  unofficial,
-  hidden,
-  division,
-  icpcId,
-  externalId,
-  label,
-  room,
-  seat,
-  email,
-  mailLanguage: language,
-}: TeamOptions): object {
-  const memberNames = members?.split(";").flatMap((member) => member.trim() || []);
-  const fields = {
-    name,
-    username,
-    members: memberNames,
-    category,
-    organization,
-    country,
-    unofficial,
-    hidden,
-    division,
-    icpcId,
-    externalId,
-    label,
-    room,
-    seat,
-    email,
-    language,
-  };
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+function changeOf(options: TeamOptions): object {
+  const change: Record<string, unknown> = { name: options.rename, username: options.username };
+  for (const name of FIELD_NAMES) {
+    const { kind, option } = FIELDS[name];
+    const value: unknown = option && Reflect.get(options, new Option(option[0]).attributeName());
+    const isList = kind === "names" && typeof value === "string";
+    change[name] = isList ? value.split(";").flatMap((member) => member.trim() || []) : value;
+  }
+  return Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined));
 }
 
 /** Calls `use` with the named teams, or with all teams if none is named. */

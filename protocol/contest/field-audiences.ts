@@ -12,40 +12,7 @@ const AUDIENCES = [
 export type FieldAudience = (typeof AUDIENCES)[number];
 
 export const FIELD_AUDIENCES = {
-  /** A team as the organizers' roster has it. A pseudonym replaces the name, the members and the ICPC id. */
-  roster: {
-    id: "public",
-    name: "public",
-    pseudonym: "public",
-    members: "public",
-    category: "public",
-    organization: "public",
-    country: "public",
-    unofficial: "anonymized",
-    hidden: "public",
-    division: "anonymized",
-    icpcId: "public",
-    label: "public",
-    room: "public",
-    seat: "public",
-    isErased: "public",
-    externalId: "organizers",
-    username: "organizers",
-    password: "organizers",
-    login: "organizers",
-    email: "organizers",
-    language: "organizers",
-    unsubscribed: "organizers",
-    /** Every column of the imported list, such as a student number or an email address. */
-    listed: "organizers",
-    person: "organizers",
-    firstTeam: "organizers",
-    hasNode: "organizers",
-    secret: "organizers",
-    resets: "organizers",
-    places: "organizers",
-  },
-  /** A team as the log has it. */
+  /** A team as the log has it. The roster's `fields.ts` says what goes there. */
   team: {
     id: "public",
     revision: "public",

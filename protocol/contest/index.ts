@@ -132,5 +132,5 @@ export {
 export * from "./check-text.ts";
 export * from "./differences.ts";
 export * from "./own-work.ts";
-export { FIELD_AUDIENCES, maySee, visibleTo } from "./field-audiences.ts";
+export { FIELD_AUDIENCES, type FieldAudience, maySee, visibleTo } from "./field-audiences.ts";
 export { capacitiesFor, type ContestLoad, describeCapacity, type RoundKind } from "./capacity.ts";

@@ -1,11 +1,5 @@
 /** Reads uploaded rosters, and describes teams. */
-import {
-  contactOf,
-  disclosedBy,
-  disclosureOf,
-  officialOf,
-  type RosterRow,
-} from "../../classroom/rules/roster/index.ts";
+import { detailsOf, disclosedBy, disclosureOf, type RosterRow } from "../../classroom/rules/roster/index.ts";
 import type { ReadRoster, RosterFile, RosterOptions } from "../../classroom/lists/index.ts";
 import {
   type ImportPlan,
@@ -57,7 +51,6 @@ export function previewOf(read: ReadRoster, plan: ImportPlan = planImport([], re
     updated,
     rows: plan.rows.slice(0, PREVIEW_ROWS).map(({ row }) => ({
       ...row,
-      ...officialOf(row),
       ...(isVerifier(row.password) && { password: "••••••" }),
       listed: undefined,
     })),
@@ -73,18 +66,12 @@ export function previewOf(read: ReadRoster, plan: ImportPlan = planImport([], re
 export function teamViews(teams: readonly TeamRecord[]): readonly RosterTeam[] {
   const alike = lookAlikesAmong(teams.map(({ name }) => name));
   const present = teams.filter(({ login, isErased }) => login?.issue !== RETIRED && isErased !== true);
-  return present.map(({ id, name, login, members, category, organization, country, unofficial, listed, ...rest }) => ({
+  return present.map(({ id, name, login, listed, ...rest }) => ({
     id,
     name,
     username: login?.username ?? null,
     password: login && readablePassword(login.password),
-    members,
-    category,
-    organization,
-    country,
-    unofficial,
-    ...officialOf(rest),
-    ...contactOf(rest),
+    ...detailsOf(rest),
     lookAlike: alike.get(name) ?? null,
     listed: listed ?? null,
   }));

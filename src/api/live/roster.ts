@@ -1,5 +1,6 @@
 /** Handlers for the roster of teams. */
 import { mandateStatus } from "../../../sessions/index.ts";
+import { detailsOf } from "../../classroom/rules/roster/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import {
   editorOf,
@@ -42,11 +43,8 @@ export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
       throw new ApiError("DIKAST_NOT_FOUND", "this contest belongs to a class; use `dikast class undo`");
     return { type: "roster-undone", staying: await rosterOf(node).undoImport() };
   },
-  "roster-add": async (
-    { node },
-    { members = [], category = "", organization = "", country = "", unofficial, ...login },
-  ) => {
-    const row = { ...login, members, category, organization, country, unofficial: unofficial ?? null };
+  "roster-add": async ({ node }, { name, username, password, ...details }) => {
+    const row = { name, username, password, ...detailsOf(details), unofficial: details.unofficial ?? null };
     return { type: "team", team: await teamView(node, await (await editorOf(node)).add(row)) };
   },
   "roster-edit": async ({ node }, { teams, reason = "", ...change }) => {

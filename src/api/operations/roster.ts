@@ -2,7 +2,12 @@
 import * as v from "valibot";
 import type { MandateStatus } from "../../../sessions/index.ts";
 import {
+  byField,
+  CODE,
   EMAIL_CHARACTERS_MAX,
+  type FieldKind,
+  fieldsWhere,
+  type FieldWith,
   MAIL_LANGUAGES,
   PASSWORD_CHARACTERS_MAX,
   readAddress,
@@ -50,24 +55,19 @@ const email = v.pipe(
   ),
   v.check((list) => list === "" || list.split(", ").every(readAddress), "must be email addresses, separated by commas"),
 );
-const details = {
-  members: v.optional(v.pipe(v.array(name), v.maxLength(TEAM_MEMBERS_MAX))),
-  category: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
-  organization: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
-  country: v.optional(
-    v.pipe(v.string(), v.toUpperCase(), v.regex(/^(?:[A-Z]{3})?$/, "must be three letters, such as DEU")),
-  ),
-  unofficial: v.optional(v.boolean()),
-  hidden: v.optional(v.boolean()),
-  division: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
-  icpcId: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
-  externalId: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
-  label: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
-  room: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
-  seat: v.optional(line(TEAM_LABEL_CHARACTERS_MAX)),
-  email: v.optional(email),
-  language: v.optional(v.picklist(["", ...MAIL_LANGUAGES])),
-};
+const KINDS = {
+  text: line(TEAM_LABEL_CHARACTERS_MAX),
+  code: v.pipe(v.string(), v.toUpperCase(), v.regex(CODE, "must be three letters, such as DEU")),
+  names: v.pipe(v.array(name), v.maxLength(TEAM_MEMBERS_MAX)),
+  flag: v.boolean(),
+  addresses: email,
+  language: v.picklist(["", ...MAIL_LANGUAGES]),
+} satisfies Record<Exclude<FieldKind, "mailboxes">, unknown>;
+type Kinds = typeof KINDS;
+const details = byField(
+  fieldsWhere(({ kind }) => kind in KINDS),
+  ({ kind }): unknown => v.optional(KINDS[kind as keyof Kinds]),
+) as { [Kind in keyof Kinds as FieldWith<{ kind: Kind }>]: v.OptionalSchema<Kinds[Kind], undefined> };
 
 export const teamChange = v.object({
   name: v.optional(name),

@@ -1,16 +1,15 @@
 /** The organizer's roster. */
 import type {
-  ContactDetails,
+  Details,
   Disclosed,
   ImportQuestion,
   ListedRows,
-  OfficialDetails,
   RosterColumn,
   RosterRow,
 } from "../../classroom/rules/roster/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 
-export interface RosterTeam extends OfficialDetails, ContactDetails {
+export interface RosterTeam extends Details {
   readonly id: NodeId;
   readonly name: string;
   /** Null for a team that registered itself. */
@@ -19,12 +18,6 @@ export interface RosterTeam extends OfficialDetails, ContactDetails {
   readonly password: string | null;
   /** A team that joined by name in a browser signs in with its name and this password. */
   readonly guestPassword?: string;
-  readonly members: readonly string[];
-  /** Empty strings mean "none". */
-  readonly category: string;
-  readonly organization: string;
-  readonly country: string;
-  readonly unofficial: boolean;
   /** Another team's name that looks the same. */
   readonly lookAlike: string | null;
   /** Its place and its own rows in the list that it was imported from. */

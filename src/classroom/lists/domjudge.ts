@@ -4,7 +4,7 @@
  */
 import { parse as parseYaml } from "yaml";
 import { yamlExcess } from "../../../system/yaml/index.ts";
-import { officialOf, type RosterRow } from "../rules/roster/index.ts";
+import { participationFieldsOf, type RosterRow } from "../rules/roster/index.ts";
 import { counted } from "../../../protocol/model/index.ts";
 import { type Account, addAccounts } from "./accounts.ts";
 import { delimitedLines } from "./delimited.ts";
@@ -218,7 +218,7 @@ export function domjudgeRows(files: readonly DomjudgeFile[], notes: string[]): r
       country: textIn(organization, "country") || textIn(team, "country", "nationality"),
       // A class, or a contest of an earlier release, can only leave a hidden team unranked.
       unofficial: hidden ? true : null,
-      ...officialOf({
+      ...participationFieldsOf({
         hidden,
         division: groupIds.map((each) => divisions.get(each)).find(Boolean),
         icpcId: textIn(team, "icpc_id"),

@@ -20,8 +20,8 @@ const CONTESTANT_NOUNS = `student students pupil pupils participant contestant c
 const CONTESTANT_OWNERS =
   "schulers teilnehmers estudante ученика учащегося участника студента 学生 學生 选手 生徒 参加者";
 
-/** Spaces, digits, punctuation, accents and letter case do not count. */
-export const HEADING_WORDS: Readonly<Record<Heading, string>> = {
+/** Spaces, digits, punctuation, accents and letter case do not count. A field's own heading need not be listed. */
+export const HEADING_WORDS = {
   team: `team teams teamname displayname equipo equipe equipa mannschaft mannschaftsname squadra druzyna zespol takım
     csapat echipa joukkue tym tênđội команда названиекоманды 队名 队伍 队伍名称 隊名 チーム チーム名 팀 팀명 팀이름`,
   name: "name names nom nombre nombres nome naam namn navn nimi nev nama имя імя име 名字 اسم الاسم نام שם όνομα ชื่อ",
@@ -46,7 +46,6 @@ export const HEADING_WORDS: Readonly<Record<Heading, string>> = {
     adresseelectronique courrierelectronique correioeletronico correioelectronico enderecoeletronico eposta почта почты
     электронныйадрес эладрес емейл имейл 邮箱 邮件 郵箱 郵件 电邮 電郵 メール`,
   language: "language lang locale sprache idioma langue язык 语言 言語",
-  unsubscribed: "unsubscribed",
   password: `password pass pwd pin passwort kennwort contrasena clave motdepasse senha wachtwoord haslo heslo sifre
     parola mậtkhẩu пароль 密码 密碼 パスワード 비밀번호`,
   category: `category class classroom homeroom group groups section form year klasse gruppe gruppen kategorie
@@ -59,9 +58,6 @@ export const HEADING_WORDS: Readonly<Record<Heading, string>> = {
     学校 學校 학교`,
   country: "country countrycode land pais pays paese kraj ulke страна 国家",
   unofficial: "unofficial outofcompetition inoffiziell außerkonkurrenz nooficial fueradeconcurso horsconcours",
-  hidden: "hidden",
-  division: "division",
-  "external-id": "externalid",
   "icpc-id": "icpcid icpcteamid",
   label: "label teamlabel",
   room: "room roomnumber roomno raum sala salle",
@@ -71,7 +67,7 @@ export const HEADING_WORDS: Readonly<Record<Heading, string>> = {
     gender sex geschlecht notes note comment comments remarks bemerkung phone mobile address city town ort size
     shirt status grade score points nickname coach teacher lehrer lehrkraft profesor professor tutor mentor
     advisor instructor supervisor parent guardian mother father contact ngàysinh giớitính номер 学号 序号`,
-};
+} satisfies Partial<Record<Heading, string>>;
 
 /** Without their accents, these would be common names. */
 export const WORDS_WITH_ACCENTS: ReadonlySet<string> = new Set(["họ", "tên", "trường", "adı", "lớp"]);

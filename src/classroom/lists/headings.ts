@@ -1,5 +1,12 @@
 /** Recognizes the column headings of class lists. */
-import { isAssignment, kindOfColumn, type RosterColumn } from "../rules/roster/index.ts";
+import {
+  columnOfField,
+  FIELD_NAMES,
+  FIELDS,
+  isAssignment,
+  kindOfColumn,
+  type RosterColumn,
+} from "../rules/roster/index.ts";
 import {
   ADDRESS_WORDS,
   ADULT_WORDS,
@@ -11,7 +18,7 @@ import {
 } from "./heading-words.ts";
 
 export const HEADING_CHARACTERS_MAX = 100;
-/** In a heading of several words, the first of these decides: "Team member's email" is an address. */
+/** In a heading of several words, a field that is not listed here decides, or else the first of these. */
 const BY_PRIORITY: readonly Heading[] = [
   "other",
   "language",
@@ -39,11 +46,12 @@ const BY_PRIORITY: readonly Heading[] = [
   "name",
 ];
 
-const BY_TEXT: ReadonlyMap<string, Heading> = new Map(
-  Object.entries(HEADING_WORDS).flatMap(([heading, texts]) =>
+const BY_TEXT: ReadonlyMap<string, Heading> = new Map([
+  ...Object.entries(HEADING_WORDS).flatMap(([heading, texts]) =>
     texts.split(/\s+/).map((text) => [keyOf(text), heading as Heading] as const),
   ),
-);
+  ...FIELD_NAMES.map((name) => [keyOf(FIELDS[name].heading), columnOfField(name)] as const),
+]);
 const FILLERS = keysOf(FILLER_WORDS);
 const ADDRESS_FILLERS = keysOf(ADDRESS_WORDS);
 const ADULTS = keysOf(ADULT_WORDS);
@@ -156,7 +164,7 @@ function headingOfWords(words: readonly string[]): Heading | undefined {
     else if (!isOrdinal && !FILLERS.has(word)) return undefined;
     if (pair !== undefined) at += 1;
   }
-  const heading = BY_PRIORITY.find((each) => found.has(each));
+  const heading = [...found].sort((a, b) => BY_PRIORITY.indexOf(a) - BY_PRIORITY.indexOf(b))[0];
   const parts = (["first-name", "preferred-name", "last-name", "name"] as const).filter((part) => found.has(part));
   // "Name, Vorname" is one column with both.
   return parts.length > 1 && parts.some((part) => part === heading) ? "person" : heading;

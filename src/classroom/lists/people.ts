@@ -1,11 +1,21 @@
 /** Reads one row of a class list: its people, their team and its details. */
-import { officialOf, type RosterColumn, type RosterRow } from "../rules/roster/index.ts";
+import {
+  byField,
+  columnOfField,
+  type FieldName,
+  fieldsWhere,
+  filledFieldsOf,
+  type RosterColumn,
+  type RosterRow,
+} from "../rules/roster/index.ts";
 import { contactIn } from "./contacts.ts";
 import { RosterError } from "./errors.ts";
 import { FAMILY_NAME_FIRST } from "./heading-words.ts";
 import { headingOf } from "./headings.ts";
-import { cleaned, membersIn, quoted } from "./rows.ts";
+import { cleaned, EMPTY_ROW, membersIn, quoted } from "./rows.ts";
 
+const TEXT_FIELDS = fieldsWhere(({ kind }) => kind === "text" || kind === "code");
+const FLAG_FIELDS = fieldsWhere(({ kind }) => kind === "flag");
 const YES = /^(?:yes|y|true|1|x|ja|wahr|s[ií]|verdadero|oui|vrai|да|是|✓|\*)$/i;
 const NO = /^(?:no|n|false|0|nein|falsch|falso|non|faux|нет|否|-)?$/i;
 /** What people type into a form's field that does not apply. */
@@ -33,6 +43,8 @@ export function rowReaderOf(
   const addressColumns = columns.flatMap((column, index) =>
     column === "email" || (column === "username" && headingOf(headings[index] ?? "") === "email") ? [index] : [],
   );
+  const isListed = (name: FieldName): boolean => columns.includes(columnOfField(name));
+  const [texts, flags] = [TEXT_FIELDS.filter(isListed), FLAG_FIELDS.filter(isListed)];
   return (cells, place, doubts = []) => {
     const raw = (column: RosterColumn): string => cells[columns.indexOf(column)] ?? "";
     const all = (column: RosterColumn): string[] =>
@@ -51,7 +63,7 @@ export function rowReaderOf(
     // The only name in a row is never a placeholder.
     const people = names.filter((name) => name !== "" && (names.length === 1 || !isPlaceholder(name)));
     const team = given(raw("team"), columns.some((each) => each === "person") || isSplit ? /^(?:[-–—]+|n\/a)$/i : /^$/);
-    const flag = (column: "unofficial" | "hidden"): boolean => {
+    const flag = (column: RosterColumn): boolean => {
       const cell = cleaned(raw(column));
       if (YES.test(cell) || NO.test(cell)) return YES.test(cell);
       throw new RosterError(`${place}: ${quoted(cell)} in the column for ${column} teams must be yes or no`);
@@ -63,23 +75,14 @@ export function rowReaderOf(
       unsubscribed: YES.test(declining) || declining,
     };
     const row = {
+      ...EMPTY_ROW,
       name: team === "" ? people.join(", ") : team,
       username: raw("username"),
       password: raw("password"),
       members: [...(team === "" && people.length < 2 ? [] : people), ...all("members").flatMap(membersIn)],
-      category: given(raw(columns.includes("category") ? "category" : "division")),
-      organization: given(raw("organization")),
-      country: given(raw("country")),
-      unofficial: columns.includes("unofficial") ? flag("unofficial") : null,
-      ...(columns.includes("hidden") && { hidden: flag("hidden") }),
-      ...officialOf({
-        division: given(raw("division")),
-        icpcId: given(raw("icpc-id")),
-        externalId: given(raw("external-id")),
-        label: given(raw("label")),
-        room: given(raw("room")),
-        seat: given(raw("seat")),
-      }),
+      ...filledFieldsOf(byField(texts, (_, name) => given(raw(columnOfField(name)))) as object),
+      ...(byField(flags, (_, name) => flag(columnOfField(name))) as object),
+      ...(!columns.includes("category") && { category: given(raw("division")) }),
       ...contactIn(contactCells, (doubt) => doubts.push(doubt)),
     };
     return {

@@ -1,30 +1,18 @@
 /** Turns what a file says into rows that the log accepts. Every change that matters gets a note. */
 import {
-  contactOf,
-  OFFICIAL_TEXTS,
-  officialOf,
+  charactersMaxOf,
+  CODE,
+  detailsOf,
+  FIELD_NAMES,
+  FIELDS,
   PASSWORD_CHARACTERS_MAX,
   type RosterRow,
   USERNAME_CHARACTERS_MAX,
 } from "../rules/roster/index.ts";
-import {
-  DISPLAY_NAME_CHARACTERS_MAX,
-  TEAM_LABEL_CHARACTERS_MAX,
-  TEAM_MEMBERS_MAX,
-  withoutJoiners,
-} from "../../../protocol/model/index.ts";
+import { DISPLAY_NAME_CHARACTERS_MAX, TEAM_MEMBERS_MAX, withoutJoiners } from "../../../protocol/model/index.ts";
 import { RosterError } from "./errors.ts";
 
-export const EMPTY_ROW: RosterRow = {
-  name: "",
-  username: "",
-  password: "",
-  members: [],
-  category: "",
-  organization: "",
-  country: "",
-  unofficial: null,
-};
+export const EMPTY_ROW: RosterRow = { name: "", username: "", password: "", ...detailsOf({}), unofficial: null };
 
 /** Joiners are part of the spelling in Persian, in Indic scripts and in emoji, but not after a Latin letter. */
 const INVISIBLE = /(?!\p{Join_Control})\p{Cf}|(?<=^|[\p{ASCII}\p{sc=Latin}\p{C}\p{Z}])\p{Join_Control}/gu;
@@ -86,25 +74,22 @@ export function checkedRow(row: RosterRow, place: string, notes: string[]): Rost
     throw new RosterError(`${place}: the password must be one line of at most ${PASSWORD_CHARACTERS_MAX} characters`);
   if (row.members.length > TEAM_MEMBERS_MAX)
     notes.push(`${place}: only the first ${TEAM_MEMBERS_MAX} of ${row.members.length} members are kept.`);
-  const country = cleaned(row.country).normalize("NFKC").toUpperCase();
-  const isCountry = /^(?:[A-Z]{3})?$/.test(country);
-  if (!isCountry)
-    notes.push(`${place}: the country "${country.slice(0, 40)}" is left out; use three letters, such as DEU.`);
-  return {
+  const checked: Record<string, unknown> = {
+    ...row,
     name: shortened(row.name, DISPLAY_NAME_CHARACTERS_MAX),
     username,
     password,
     members: row.members.slice(0, TEAM_MEMBERS_MAX).map((member) => shortened(member, DISPLAY_NAME_CHARACTERS_MAX)),
-    category: shortened(row.category, TEAM_LABEL_CHARACTERS_MAX),
-    organization: shortened(row.organization, TEAM_LABEL_CHARACTERS_MAX),
-    country: isCountry ? country : "",
-    unofficial: row.unofficial,
-    ...contactOf(row),
-    ...(row.hidden !== undefined && { hidden: row.hidden }),
-    ...officialOf(
-      Object.fromEntries(
-        OFFICIAL_TEXTS.map((field) => [field, shortened(row[field] ?? "", TEAM_LABEL_CHARACTERS_MAX)]),
-      ),
-    ),
   };
+  for (const name of FIELD_NAMES) {
+    const [field, value] = [FIELDS[name], row[name]];
+    if (typeof value !== "string" || value === "") continue;
+    if (field.kind === "text") checked[name] = shortened(value, charactersMaxOf(field));
+    if (field.kind !== "code") continue;
+    const code = cleaned(value).normalize("NFKC").toUpperCase();
+    checked[name] = CODE.test(code) ? code : "";
+    if (!CODE.test(code))
+      notes.push(`${place}: the ${name} ${quoted(code)} is left out; use three letters, such as DEU.`);
+  }
+  return checked as unknown as RosterRow;
 }

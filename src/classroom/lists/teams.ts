@@ -1,5 +1,5 @@
 /** Makes teams of the rows of a class list. A list of people names their team once for each member. */
-import { addressesOf, contactOf, officialOf, type RosterRow } from "../rules/roster/index.ts";
+import { addressesOf, contactOf, filledFieldsOf, type RosterRow } from "../rules/roster/index.ts";
 import { nameKey } from "../../../protocol/model/index.ts";
 import { emailOf } from "./contacts.ts";
 import type { Line } from "./delimited.ts";
@@ -92,18 +92,16 @@ function join(team: ListedTeam, entry: Entry, notes: string[]): void {
   (known.members as string[]).push(...entry.people);
   team.entries.push(entry);
   team.row = {
-    ...officialOf(row),
     ...known,
+    ...filledFieldsOf(row),
+    ...filledFieldsOf(known),
+    members: known.members,
     ...contactOf({
       email: emailOf([known, row].flatMap(addressesOf), (text) => notes.push(`${place}: ${text}.`)),
-      language: known.language ?? row.language,
       unsubscribed: [known, row].flatMap(({ unsubscribed = [] }) => unsubscribed),
     }),
     username: login.username,
     password: login.password,
-    category: known.category || row.category,
-    organization: known.organization || row.organization,
-    country: known.country || row.country,
     unofficial: known.unofficial === true ? true : row.unofficial,
   };
 }

@@ -1,5 +1,5 @@
 /** The handlers for classes. The home page and the process's socket offer them, and commands run them directly. */
-import { withoutOfficial } from "../rules/roster/index.ts";
+import { withoutParticipation } from "../rules/roster/index.ts";
 import { combinedAge } from "../../../protocol/model/results-age.ts";
 import { CLASS_OPERATIONS } from "../../api/operations/classes.ts";
 import { implement, route, type Routes } from "../../api/operations/router.ts";
@@ -110,7 +110,7 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     };
     const { people, changes, notes, questions, target } = await edit(host, work, isPreview);
     const planned = rows.map((row, index) => ({
-      row: { ...withoutOfficial(row), username: people[index]?.username ?? "" },
+      row: { ...withoutParticipation(row), username: people[index]?.username ?? "" },
       known: undefined,
     }));
     const added = changes.filter(({ type }) => type === "added").length;

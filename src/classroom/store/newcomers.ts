@@ -7,7 +7,7 @@
  */
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
 import { type Login, newSecretKey, passwordFields, RETIRED, type TeamRecord } from "../../node/roster/index.ts";
-import { contactOf } from "../rules/roster/index.ts";
+import { personFieldsOf } from "../rules/roster/index.ts";
 import {
   CLASS_PEOPLE_MAX,
   isMember,
@@ -74,7 +74,7 @@ function loginKey({ username, password }: Pick<Login, "username" | "password">):
 }
 
 function personOf(id: string, { team, login, isNode }: Entrant, places: Person["places"]): Person {
-  const { name, members, category, organization, country, unofficial, listed } = team;
+  const { name, listed } = team;
   const { password, isGenerated } = login ?? passwordFields("");
   const person: Person = {
     id,
@@ -84,12 +84,7 @@ function personOf(id: string, { team, login, isNode }: Entrant, places: Person["
     password,
     isGenerated,
     secret: newSecretKey(),
-    members,
-    category,
-    organization,
-    country,
-    unofficial,
-    ...contactOf(team),
+    ...personFieldsOf(team),
     places,
     firstTeam: team.id,
     ...(isNode && { hasNode: true }),

@@ -20,7 +20,7 @@ import {
   type Registry,
   type Tombstone,
 } from "./records.ts";
-import { contactOf, officialOf } from "../rules/roster/index.ts";
+import { participationFieldsOf, personFieldsOf } from "../rules/roster/index.ts";
 import { pseudonymOf } from "./pseudonyms.ts";
 
 export interface Situation {
@@ -72,19 +72,14 @@ export function teamsFor(
     const needsLogin = main !== undefined || isExpected;
     const further = own.filter((team) => team !== main && (hasStarted || team.login === null)).map(retired);
     for (const team of [...(needsLogin ? [withLoginOf(person, main, situation)] : []), ...further]) {
-      const { members, category, organization, country, unofficial, listed, places } = person;
+      const { listed, places } = person;
       const ownName = team.login === null ? derived(team.id, "pseudonym") : person.id;
       records.push({
         id: team.id,
         name: distinctName(names, person.name),
-        members,
-        category,
-        organization,
-        country,
-        unofficial,
-        ...contactOf(person),
+        ...personFieldsOf(person),
         // These belong to the contest, and not to the person.
-        ...officialOf(own.find(({ id }) => id === team.id) ?? main ?? {}),
+        ...participationFieldsOf(own.find(({ id }) => id === team.id) ?? main ?? {}),
         login: team.login,
         listed: { headings: [], rows: [], ...listed, position: places[classId]?.position ?? 0 },
         person: person.id,
@@ -152,6 +147,6 @@ function withoutLogin(team: TeamRecord, { canSignOut }: Situation): TeamRecord {
 /** What decides the ranking stays, so that an erasure moves no one else on the scoreboard. */
 function erased({ id, login, pseudonym, unofficial, division, hidden }: TeamRecord, person: string): TeamRecord {
   const name = `Erased ${id.slice(-6)}`;
-  const details = { ...defaultDetails(name, null), unofficial, ...officialOf({ division, hidden }) };
+  const details = { ...defaultDetails(name, null), unofficial, ...participationFieldsOf({ division, hidden }) };
   return { id, name, ...details, login, person, pseudonym, isErased: true };
 }

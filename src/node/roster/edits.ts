@@ -6,7 +6,7 @@
  * `appearance` has what contest.yaml says about teams, and supplies a new team's defaults.
  */
 import type { Appearance } from "../../../protocol/contest/index.ts";
-import { addressesOf, addressKey, contactOf, officialOf } from "../../classroom/rules/roster/index.ts";
+import { addressesOf, addressKey, filledFieldsOf } from "../../classroom/rules/roster/index.ts";
 import { lookAlikeKeys, type NodeId } from "../../../protocol/model/index.ts";
 import { usernameKey } from "../../../protocol/model/login.ts";
 import { divisionSpeller, type ImportPlan } from "./plan.ts";
@@ -50,13 +50,8 @@ export function importedRecord(
     ...team,
     ...(position === undefined ? {} : { listed: { headings: [], rows: [], ...team.listed, ...row.listed, position } }),
     name,
-    members: row.members.length > 0 ? row.members : team.members,
-    category: row.category || team.category,
-    organization: row.organization || team.organization,
-    country: row.country || team.country,
+    ...filledFieldsOf(row),
     unofficial: row.unofficial ?? team.unofficial,
-    ...officialOf(row),
-    ...contactOf(row),
     ...(row.hidden === false && team.hidden === true && { hidden: false }),
     login: { ...loginOf(team), username },
   };

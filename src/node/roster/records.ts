@@ -1,11 +1,12 @@
 /** What organizers' machines store about a team, and what of it goes into the log. */
 import { pbkdf2Sync, randomBytes } from "node:crypto";
-import { type Appearance, isAmongTeams, visibleTo } from "../../../protocol/contest/index.ts";
+import { type Appearance, isAmongTeams } from "../../../protocol/contest/index.ts";
 import {
-  type ContactDetails,
+  type Details,
+  detailsOf,
+  filledFieldsOf,
   type ListedRows,
-  type OfficialDetails,
-  officialOf,
+  PUBLIC_FIELDS,
 } from "../../classroom/rules/roster/index.ts";
 import {
   type ContestId,
@@ -45,13 +46,7 @@ export interface Login {
 /** The login of someone who was merged or erased. No password opens it. */
 export const RETIRED = "retired";
 
-export interface Details extends OfficialDetails, ContactDetails {
-  readonly members: readonly string[];
-  readonly category: string;
-  readonly organization: string;
-  readonly country: string;
-  readonly unofficial: boolean;
-}
+export type { Details };
 
 export interface TeamRecord extends Details {
   readonly id: NodeId;
@@ -96,13 +91,11 @@ export function passwordFields(password: string): Pick<Login, "password" | "isGe
 export function defaultDetails(name: string, appearance: Appearance | null): Details {
   const organization = appearance?.organizations.find((each) => isAmongTeams(name, each));
   const category = appearance?.groups.find((each) => isAmongTeams(name, each));
-  return {
-    members: [],
+  return detailsOf({
     category: labelOf(category?.name),
     organization: labelOf(organization?.name),
-    country: organization?.country ?? "",
-    unofficial: false,
-  };
+    country: organization?.country,
+  });
 }
 
 /** A label that the log would refuse is left out. */
@@ -120,18 +113,14 @@ export function withLoggedId(record: TeamRecord, logged: string | undefined): Te
 
 /** The public part of a record, without its vault. */
 export function entryOf(record: TeamRecord, revision: number): TeamEntry {
-  const { id, name, members, category, organization, country, unofficial, login, pseudonym } = record;
-  const { icpcId, ...official } = visibleTo("public", "roster", officialOf(record));
+  const { id, name, login, pseudonym } = record;
+  const { members, icpcId, ...details } = filledFieldsOf(record, PUBLIC_FIELDS);
   return {
     id,
     revision,
     displayName: pseudonym ?? name,
-    ...(members.length === 0 || pseudonym !== undefined ? {} : { members }),
-    ...(category === "" ? {} : { category }),
-    ...(organization === "" ? {} : { organization }),
-    ...(country === "" ? {} : { country }),
-    ...(unofficial ? { unofficial } : {}),
-    ...official,
+    ...(members !== undefined && pseudonym === undefined && { members }),
+    ...(details as Partial<TeamEntry>),
     // An id from another system would give away who is behind a pseudonym.
     ...(icpcId !== undefined && pseudonym === undefined && { externalId: icpcId }),
     ...(login === null ? {} : { enrolled: true }),

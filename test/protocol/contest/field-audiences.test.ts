@@ -10,10 +10,6 @@ import { affiliationOf, ceremonyAffiliationOf } from "../../../web/board/affilia
 
 /** Each subject with the declarations of its fields. */
 for (const [subject, file, ...names] of [
-  ["roster", "src/node/roster/records.ts", "Details", "TeamRecord"],
-  ["roster", "src/classroom/rules/roster/index.ts", "RosterRow"],
-  ["roster", "src/classroom/rules/roster/official.ts", "OFFICIAL_HEADINGS"],
-  ["roster", "src/classroom/store/records.ts", "Person"],
   ["team", "protocol/model/messages/teams.ts", "teamEntry"],
   ["team", "protocol/contest/team-details.ts", "TeamDetails"],
   ["adjustment", "protocol/contest/rules.ts", "Adjustment"],

@@ -8,6 +8,8 @@ import {
   ROSTER_ENCODINGS,
   ROSTER_FILE_BYTES_MAX,
   type RosterColumn,
+  SHOWN_FIELDS,
+  shownCellOf,
 } from "../../../src/classroom/rules/roster/index.ts";
 import type { RequestOf } from "../../node.ts";
 import { toast } from "../../parts/announce.tsx";
@@ -257,34 +259,12 @@ function Option<Value extends string>({ label, value, values, onChoose }: Option
   );
 }
 
-const OPTIONAL_FIELDS = [
-  "members",
-  "category",
-  "organization",
-  "country",
-  "unofficial",
-  "hidden",
-  "division",
-  "icpcId",
-  "externalId",
-  "label",
-  "room",
-  "seat",
-] as const;
-
 function Result({ preview }: { readonly preview: RosterPreview }) {
   const { rows, notes, added, updated } = preview;
   const text = rosterTexts();
   if (rows.length === 0) return <p class="message tone-slow">{text.noNames}</p>;
   if (isOfClass(preview)) return <Differences preview={preview} />;
-  const cellsOf = (row: (typeof rows)[number]) => ({
-    ...row,
-    externalId: row.externalId === row.icpcId ? "" : row.externalId,
-    members: row.members.join(", "),
-    unofficial: row.unofficial === true ? "✓" : "",
-    hidden: row.hidden === true ? "✓" : "",
-  });
-  const fields = OPTIONAL_FIELDS.filter((field) => rows.some((row) => Boolean(cellsOf(row)[field])));
+  const fields = SHOWN_FIELDS.filter((field) => rows.some((row) => shownCellOf(row, field) !== ""));
   return (
     <section class="roster-result">
       <Notes notes={notes} />
@@ -296,13 +276,13 @@ function Result({ preview }: { readonly preview: RosterPreview }) {
         caption={text.result}
         columns={(["name", "username", "password", ...fields] as const).map((field) => ({ label: text[field] }))}
       >
-        {rows.map(cellsOf).map((row) => (
+        {rows.map((row) => (
           <tr key={row.name}>
             <td>{row.name}</td>
             <td>{row.username}</td>
             <td>{row.password || <span class="muted">{updated === 0 ? text.generated : text.unchanged}</span>}</td>
             {fields.map((field) => (
-              <td key={field}>{row[field]}</td>
+              <td key={field}>{row[field] === true ? "✓" : shownCellOf(row, field)}</td>
             ))}
           </tr>
         ))}

@@ -1,7 +1,6 @@
 /** Forms that add a team, edit one, or change several at once. */
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useId } from "preact/hooks";
 import type { RosterTeam } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
@@ -9,92 +8,14 @@ import { life } from "../../state/contest.ts";
 import { t } from "../../texts/index.ts";
 import { ActionButton } from "../action-button.tsx";
 import { PrintCards } from "./cards.tsx";
-import { labelsOf, reloadPeople } from "./state.ts";
+import { changesIn, DetailFields, TextField } from "./fields.tsx";
+import { reloadPeople } from "./state.ts";
 import { listTexts } from "./texts.ts";
 import { messageOf } from "../../error-text.ts";
 import { ErrorMessage } from "../parts.tsx";
 
-const LENGTHS_MAX = {
-  name: 60,
-  username: 100,
-  password: 100,
-  category: 120,
-  organization: 120,
-  country: 3,
-  division: 120,
-  icpcId: 120,
-  externalId: 120,
-  label: 120,
-  room: 120,
-  seat: 120,
-  email: 300,
-};
 /** As in the operation `roster-edit`. */
 const REASON_CHARACTERS_MAX = 300;
-
-interface FieldProps {
-  readonly name: keyof typeof LENGTHS_MAX;
-  /** Undefined if the teams differ in this field. */
-  readonly value: string | undefined;
-  readonly hint?: string | undefined;
-}
-
-function Field({ name, value, hint }: FieldProps) {
-  const id = useId();
-  const known = name === "category" || name === "organization" ? labelsOf(name) : [];
-  return (
-    <div class="field">
-      <label for={id}>{listTexts()[name]}</label>
-      <input
-        id={id}
-        class="input"
-        name={name}
-        required={name === "name"}
-        autocomplete="off"
-        maxLength={LENGTHS_MAX[name]}
-        list={`${id}-known`}
-        defaultValue={value ?? ""}
-        placeholder={value === undefined ? listTexts().keep : ""}
-      />
-      <datalist id={`${id}-known`}>
-        {known.map(({ name: label }) => (
-          <option key={label} value={label} />
-        ))}
-      </datalist>
-      {hint !== undefined && <small>{hint}</small>}
-    </div>
-  );
-}
-
-/** The fields that several teams can share. */
-function SharedFields({ of }: { readonly of: readonly RosterTeam[] }) {
-  const text = listTexts();
-  const unofficial = commonOf(of, "unofficial");
-  const hasOneId = of[0]?.externalId === of[0]?.icpcId;
-  const official = (name: "division" | "room"): string | undefined =>
-    of.every((team) => !team[name]) ? "" : commonOf(of, name);
-  return (
-    <>
-      <Field name="category" value={of.length === 0 ? "" : commonOf(of, "category")} />
-      <Field name="organization" value={of.length === 0 ? "" : commonOf(of, "organization")} />
-      <Field name="country" value={of.length === 0 ? "" : commonOf(of, "country")} hint={text.countryMore} />
-      <Field name="division" value={official("division")} hint={text.divisionMore} />
-      <Field name="room" value={official("room")} />
-      {of.length <= 1 &&
-        (["email", "seat", "label", "icpcId", "externalId"] as const).map((name) => (
-          <Field key={name} name={name} value={name === "externalId" && hasOneId ? "" : (of[0]?.[name] ?? "")} />
-        ))}
-      <label class="setup-choice">
-        <input type="checkbox" name="unofficial" defaultChecked={unofficial === true} />
-        {text.unofficialMore}
-      </label>
-      <label class="setup-choice">
-        <input type="checkbox" name="hidden" defaultChecked={commonOf(of, "hidden") === true} />
-        {text.hiddenMore}
-      </label>
-    </>
-  );
-}
 
 /** The reason is sent as a private message, which needs a contest that has started. */
 function ReasonField() {
@@ -106,24 +27,6 @@ function ReasonField() {
       <small>{listTexts().reasonMore}</small>
     </label>
   );
-}
-
-function commonOf<Key extends keyof RosterTeam>(of: readonly RosterTeam[], key: Key): RosterTeam[Key] | undefined {
-  return of.every((team) => team[key] === of[0]?.[key]) ? of[0]?.[key] : undefined;
-}
-
-/** Only the fields that the user changed, so that teams keep the values in which they differ. */
-function changesIn(form: HTMLFormElement): Record<string, string | boolean | readonly string[]> {
-  const changes: Record<string, string | boolean | readonly string[]> = {};
-  for (const input of form.querySelectorAll<HTMLInputElement>("[name]")) {
-    const { name, type, value, defaultValue, checked, defaultChecked } = input;
-    if (type === "checkbox" ? checked === defaultChecked : value === defaultValue) continue;
-    const lines = value.split("\n").flatMap((line) => line.trim() || []);
-    changes[name] = type === "checkbox" ? checked : name === "members" ? lines : value;
-  }
-  // On its own, an external id would replace the ICPC id.
-  if ("externalId" in changes) changes["icpcId"] = new FormData(form).get("icpcId") as string;
-  return changes;
 }
 
 interface FormProps {
@@ -186,22 +89,12 @@ export function TeamDialog({ team: opened, onClose }: TeamDialogProps) {
     <Dialog title={team?.name ?? text.add} onClose={onClose}>
       {team !== null && <Login team={team} onReset={(reset) => (current.value = reset)} onClose={onClose} />}
       <Form onSave={save} onClose={onClose}>
-        <Field name="name" value={team?.name ?? ""} />
+        <TextField name="name" value={team?.name ?? ""} />
         {team?.username !== null && (
-          <Field name="username" value={team?.username ?? ""} hint={team === null ? text.optional : undefined} />
+          <TextField name="username" value={team?.username ?? ""} hint={team === null ? text.optional : undefined} />
         )}
-        {team === null && <Field name="password" value="" hint={text.optional} />}
-        <label class="field">
-          {text.members}
-          <textarea
-            class="input"
-            name="members"
-            rows={3}
-            placeholder={text.membersMore}
-            defaultValue={team?.members.join("\n") ?? ""}
-          />
-        </label>
-        <SharedFields of={team === null ? [] : [team]} />
+        {team === null && <TextField name="password" value="" hint={text.optional} />}
+        <DetailFields of={team === null ? [] : [team]} />
         {team !== null && <ReasonField />}
       </Form>
     </Dialog>
@@ -256,10 +149,10 @@ export function TeamsDialog({ title, teams, onClose }: TeamsDialogProps) {
   return (
     <Dialog title={title} onClose={onClose}>
       <p class="muted">
-        {listTexts().teams(teams.length)}. {listTexts().labelMore}
+        {listTexts().teams(teams.length)}. {listTexts().onlyChanged}
       </p>
       <Form onSave={async (changes) => await call("roster-edit", { teams: ids, ...changes })} onClose={onClose}>
-        <SharedFields of={teams} />
+        <DetailFields of={teams} isGroup />
         <ReasonField />
       </Form>
     </Dialog>

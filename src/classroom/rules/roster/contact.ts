@@ -1,19 +1,11 @@
 /** How the organizers reach a person by mail. It never goes into the log. Absent or empty means "none". */
+import { filledFieldsOf, type SomeDetails } from "./fields.ts";
 
-export interface ContactDetails {
-  /** One address, or one for each member of a team, separated by ", ". */
-  readonly email?: string | undefined;
-  /** The language of her messages, such as `de`. */
-  readonly language?: string | undefined;
-  /** Those of the addresses that get no announcements, as {@link addressKey} writes them. */
-  readonly unsubscribed?: readonly string[] | undefined;
-}
+export type ContactDetails = Pick<SomeDetails, "email" | "language" | "unsubscribed">;
 
 /** RFC 5321 (4.5.3.1) allows 64 bytes before the @, and 256 for the address with its angle brackets. */
 const LOCAL_CHARACTERS_MAX = 64;
 export const ADDRESS_CHARACTERS_MAX = 254;
-/** A team's whole record must fit into one entry of the organizers' shared map. */
-export const EMAIL_CHARACTERS_MAX = 300;
 /** One part of the name before the @, without ! and %, which some servers read as a route to another mailbox. */
 const ATOM = "[\\w#$&'*+/=?^`{|}~-]+";
 /** One part of a domain name, of up to 63 characters. */
@@ -41,16 +33,9 @@ export function addressesOf({ email }: ContactDetails): readonly string[] {
 }
 
 /** Only the fields that have a value. */
-export function contactOf({ email, language, unsubscribed = [] }: ContactDetails): ContactDetails {
-  return { ...(email && { email }), ...(language && { language }), ...(unsubscribed.length > 0 && { unsubscribed }) };
+export function contactOf(contact: ContactDetails): ContactDetails {
+  return filledFieldsOf(contact, ["email", "language", "unsubscribed"]);
 }
-
-/** As in roster.csv. */
-export const CONTACT_HEADINGS: Readonly<Record<keyof ContactDetails, string>> = {
-  email: "Email",
-  language: "Language",
-  unsubscribed: "Unsubscribed",
-};
 
 /** The languages of messages, each with its own name and then others that lists use. */
 const LANGUAGE_NAMES = {

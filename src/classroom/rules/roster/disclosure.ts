@@ -1,25 +1,12 @@
 /** Says what importing a list makes public, and what it ranks separately. */
-import { maySee } from "../../../../protocol/contest/index.ts";
 import { nameKey } from "../../../../protocol/model/index.ts";
-import type { OfficialDetails } from "./official.ts";
+import { byField, type FieldName, FIELDS, fieldsIn, fieldsWhere, type SomeDetails } from "./fields.ts";
 
-const FIELD_NAMES = {
-  name: "names",
-  members: "members",
-  category: "categories",
-  organization: "organizations",
-  country: "countries",
-  division: "divisions",
-  icpcId: "ICPC IDs",
-  externalId: "external IDs",
-  label: "labels",
-  room: "rooms",
-  seat: "seats",
-} as const;
+const NAMED_FIELDS = fieldsWhere(({ plural }) => plural);
 const DIVISIONS_NAMED_MAX = 10;
 
-type Field = keyof typeof FIELD_NAMES;
-type Row = OfficialDetails & { readonly [Name in Field]?: string | readonly string[] | undefined };
+type Field = "name" | FieldName;
+type Row = Omit<SomeDetails, "unofficial">;
 
 export interface Disclosed {
   readonly shown: readonly Field[];
@@ -30,7 +17,7 @@ export interface Disclosed {
 
 /** The page has translations of these. */
 export const DISCLOSURE_WORDS = {
-  fields: FIELD_NAMES as Readonly<Record<Field, string>>,
+  fields: { name: "names", ...byField(NAMED_FIELDS, ({ plural = "" }) => plural) },
   logins: "logins",
   shown: (fields: string): string => `Public in the contest: ${fields}.`,
   kept: (fields: string): string => `Only organizers see ${fields} and any other columns.`,
@@ -41,11 +28,11 @@ export const DISCLOSURE_WORDS = {
 /** Undefined for an empty list. */
 export function disclosedBy(rows: readonly Row[]): Disclosed | undefined {
   if (rows.length === 0) return undefined;
-  const given = (Object.keys(FIELD_NAMES) as Field[]).filter((field) => rows.some((row) => row[field]?.length));
+  const given = fieldsIn(rows, NAMED_FIELDS);
   const divisions = new Map(rows.map(({ division = "" }) => [nameKey(division), division]));
   return {
-    shown: given.filter((field) => maySee("public", "roster", field)),
-    kept: given.filter((field) => !maySee("public", "roster", field)),
+    shown: ["name", ...given.filter((name) => FIELDS[name].audience !== "organizers")],
+    kept: given.filter((name) => FIELDS[name].audience === "organizers"),
     divisions: given.includes("division") ? [...divisions.values()] : [],
   };
 }

@@ -1,8 +1,7 @@
 /** One team of an organizer's roster, as files, the API and the page share it. An empty string means "none". */
 import { csvFile } from "../../../../protocol/contest/export/index.ts";
-import { CONTACT_HEADINGS, type ContactDetails, contactOf } from "./contact.ts";
-import { listColumnsOf, type ListedRows, ROSTER_HEADINGS } from "./listed.ts";
-import { OFFICIAL_HEADINGS, type OfficialDetails, officialFieldsIn } from "./official.ts";
+import { cellOf, columnOfField, type Details, FIELD_NAMES, FIELDS, fieldsIn } from "./fields.ts";
+import { listColumnsOf, type ListedRows, LOGIN_HEADINGS } from "./listed.ts";
 
 export {
   cellsOfKind,
@@ -20,7 +19,6 @@ export {
   addressKey,
   type ContactDetails,
   contactOf,
-  EMAIL_CHARACTERS_MAX,
   MAIL_LANGUAGES,
   type MailLanguage,
   readAddress,
@@ -47,27 +45,14 @@ export {
 } from "./identity.ts";
 export { type Disclosed, disclosedBy, DISCLOSURE_WORDS, disclosureOf, disclosureSentences } from "./disclosure.ts";
 export { boundedLists, type ListedRows, ownListOf } from "./listed.ts";
+export * from "./fields.ts";
 
-export {
-  droppedOfficialNotes,
-  OFFICIAL_HEADINGS,
-  OFFICIAL_TEXTS,
-  type OfficialDetails,
-  officialFieldsIn,
-  officialOf,
-  withoutOfficial,
-} from "./official.ts";
-
-export interface RosterRow extends OfficialDetails, ContactDetails {
+export interface RosterRow extends Omit<Details, "unofficial"> {
   readonly name: string;
   /** Generated from the name if it is empty. */
   readonly username: string;
   /** Generated if it is empty. */
   readonly password: string;
-  readonly members: readonly string[];
-  readonly category: string;
-  readonly organization: string;
-  readonly country: string;
   /** Null if a list does not say. */
   readonly unofficial: boolean | null;
   /** Set for a row of a class list. */
@@ -81,23 +66,9 @@ export const ROSTER_COLUMNS = [
   "person",
   "first-name",
   "last-name",
-  "members",
   "username",
   "password",
-  "category",
-  "organization",
-  "country",
-  "unofficial",
-  "hidden",
-  "division",
-  "external-id",
-  "label",
-  "room",
-  "seat",
-  "icpc-id",
-  "email",
-  "language",
-  "unsubscribed",
+  ...FIELD_NAMES.map(columnOfField),
 ] as const;
 export type RosterColumn = (typeof ROSTER_COLUMNS)[number];
 
@@ -128,26 +99,12 @@ export const PASSWORD_CHARACTERS_MAX = 100;
 
 /** A file that imports as the same rows. */
 export function rosterCsv(rows: readonly RosterRow[]): string {
-  const official = officialFieldsIn(rows);
-  const contact = (Object.keys(CONTACT_HEADINGS) as (keyof ContactDetails)[]).filter((field) =>
-    rows.some((row) => field in contactOf(row)),
-  );
-  const lines = rows.map((row) => {
-    const { name, username, password, members, category, organization, country, unofficial } = row;
-    const more = official.map((field) => (row[field] === true ? "yes" : row[field] || ""));
-    more.push(...contact.map((field) => [row[field] ?? []].flat().join(", ")));
-    // Without a semicolon, a comma would separate two members.
-    const list = members.join("; ") + (members.length === 1 && members[0]?.includes(",") === true ? ";" : "");
-    return [name, username, password, list, category, organization, country, unofficial === true ? "yes" : "", ...more];
-  });
+  const given = fieldsIn(rows);
+  const fields = FIELD_NAMES.filter((name) => FIELDS[name].isAlways === true || given.includes(name));
+  const headings = [...LOGIN_HEADINGS, ...fields.map((name) => FIELDS[name].heading)];
+  const lines = rows.map((row) => [row.name, row.username, row.password, ...fields.map((name) => cellOf(row, name))]);
   const further = listColumnsOf(rows);
-  const headings = [
-    ...official.map((field) => OFFICIAL_HEADINGS[field]),
-    ...contact.map((field) => CONTACT_HEADINGS[field]),
-  ];
-  return csvFile(
-    [[...ROSTER_HEADINGS, ...headings], ...lines].map((cells, index) => [...cells, ...(further[index] ?? [])]),
-  );
+  return csvFile([headings, ...lines].map((cells, index) => [...cells, ...(further[index] ?? [])]));
 }
 
 /** DOMjudge gives the account `team007` to team 7. */

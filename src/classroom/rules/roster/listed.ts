@@ -1,6 +1,5 @@
 /** A team's own rows of its class list. They are kept so that grades can be returned in the teacher's columns. */
-import { CONTACT_HEADINGS } from "./contact.ts";
-import { OFFICIAL_HEADINGS } from "./official.ts";
+import { FIELD_NAMES, FIELDS, fieldsWhere } from "./fields.ts";
 
 export interface ListedRows {
   /** Without passwords. Empty where a column has no heading. */
@@ -10,19 +9,14 @@ export interface ListedRows {
 }
 
 interface Row {
-  readonly members: readonly string[];
   readonly listed?: ListedRows | undefined;
 }
 
-export const ROSTER_HEADINGS: readonly string[] = [
-  "Team",
-  "Username",
-  "Password",
-  "Members",
-  "Category",
-  "Organization",
-  "Country",
-  "Unofficial",
+export const LOGIN_HEADINGS: readonly string[] = ["Team", "Username", "Password"];
+/** Every roster.csv begins with these. */
+const ROSTER_HEADINGS = [
+  ...LOGIN_HEADINGS,
+  ...fieldsWhere(({ isAlways }) => isAlways).map((name) => FIELDS[name].heading),
 ];
 
 /** A team's whole record must fit into one entry of the organizers' shared map, and all of them into one roster.csv. */
@@ -74,9 +68,9 @@ export function listColumnsOf(teams: readonly Row[]): readonly (readonly string[
 export function ownListOf(
   headings: readonly string[],
 ): ((cells: readonly string[]) => Pick<Row, "listed">) | undefined {
-  const official = new Set(Object.values({ ...OFFICIAL_HEADINGS, ...CONTACT_HEADINGS }));
+  const optional = new Set(FIELD_NAMES.flatMap((name) => (FIELDS[name].isAlways ? [] : FIELDS[name].heading)));
   let ownCount = ROSTER_HEADINGS.length;
-  while (official.has(headings[ownCount] ?? "")) ownCount += 1;
+  while (optional.has(headings[ownCount] ?? "")) ownCount += 1;
   const further = headings.slice(ownCount);
   const isOwn = ROSTER_HEADINGS.every((heading, index) => headings[index] === heading);
   if (!isOwn || !further.every((heading) => heading.startsWith(PREFIX))) return undefined;

@@ -1,5 +1,11 @@
 /** The roster's operations in a contest that belongs to a class. They change the class, and so all of its contests. */
-import { OFFICIAL_HEADINGS, officialOf, type RosterRow, withoutOfficial } from "../../rules/roster/index.ts";
+import {
+  type FieldName,
+  PARTICIPATION_FIELDS,
+  participationFieldsOf,
+  type RosterRow,
+  withoutParticipation,
+} from "../../rules/roster/index.ts";
 import type { NodeId } from "../../../../protocol/model/index.ts";
 import { type ImportPlan, RETIRED, type Roster, type TeamChange } from "../../../node/roster/index.ts";
 import { editRegistry, readRegistry } from "../file.ts";
@@ -27,7 +33,7 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
     const { people, notes, questions } = await run();
     return {
       rows: people.map(({ id, username }, index) => ({
-        row: { ...withoutOfficial(rows[index] as RosterRow), username },
+        row: { ...withoutParticipation(rows[index] as RosterRow), username },
         known: teams.get(id),
       })),
       notes: [`This changes ${record.name} in all of its contests.`, ...notes],
@@ -40,8 +46,8 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
     import: async (rows, answers) =>
       await planOf(rows, async () => await edit((registry) => importUndoably(registry, record, rows, "add", answers))),
     add: async (row) => {
-      const id = await teamOf(await edit((registry) => addPerson(registry, record.id, withoutOfficial(row))));
-      if (Object.keys(officialOf(row)).length > 0) await roster.change([id], officialOf(row));
+      const id = await teamOf(await edit((registry) => addPerson(registry, record.id, withoutParticipation(row))));
+      if (Object.keys(participationFieldsOf(row)).length > 0) await roster.change([id], participationFieldsOf(row));
       return id;
     },
     change: async (ids, change: TeamChange) => {
@@ -52,7 +58,7 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
       if (unlisted.length > 0) await roster.change(unlisted, change);
       // Seats, divisions and the like belong to this contest alone.
       const official = Object.entries(change).filter(
-        ([field, value]) => Object.hasOwn(OFFICIAL_HEADINGS, field) && value !== undefined,
+        ([field, value]) => PARTICIPATION_FIELDS.includes(field as FieldName) && value !== undefined,
       );
       if (official.length > 0) await roster.change(ids, Object.fromEntries(official));
       await edit((registry) => {
@@ -60,7 +66,7 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
           if (team?.person === undefined) continue;
           // The "(2)" of a namesake belongs to this contest alone.
           const name = change.name === team.name ? undefined : change.name;
-          changePerson(registry, personNamed(registry, team.person), { ...withoutOfficial(change), name });
+          changePerson(registry, personNamed(registry, team.person), { ...withoutParticipation(change), name });
         }
       });
     },

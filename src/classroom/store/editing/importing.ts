@@ -1,8 +1,12 @@
 /** Brings a class up to date with a list. A preview does the same to a copy of the registry. */
-import { droppedOfficialNotes } from "../../rules/roster/index.ts";
 import type { ListChange } from "../../../api/views/index.ts";
 import {
   contactOf,
+  FIELDS,
+  fieldsIn,
+  filledFieldsOf,
+  PARTICIPATION_FIELDS,
+  PERSON_FIELDS,
   fingerprintOf,
   type ImportAnswers,
   type ImportQuestion,
@@ -142,11 +146,16 @@ export function importList(
   const owners = people.filter(({ username }, index) => username === rows[index]?.username);
   for (const { name, username } of mode === "past" ? [] : freeUsernames(registry, target.id, owners))
     notes.add(`${name} gets the username ${username}, because the list gives theirs to someone else.`);
+  const dropped = fieldsIn(rows, PARTICIPATION_FIELDS).map((name) => `"${FIELDS[name].heading}"`);
   return {
     people,
     changes,
     notes: [
-      ...droppedOfficialNotes(rows, "A class does not keep them; set them in a contest with `dikast team edit`."),
+      ...(dropped.length === 0
+        ? []
+        : [
+            `These fields are not imported: ${dropped.join(", ")}. A class does not keep them; set them in a contest with \`dikast team edit\`.`,
+          ]),
       ...notes,
     ],
     questions,
@@ -174,12 +183,8 @@ function updated(known: Person, row: RosterRow): Person {
     ...known,
     name: row.name,
     username: row.username || known.username,
-    members: row.members.length > 0 ? row.members : known.members,
-    category: row.category || known.category,
-    organization: row.organization || known.organization,
-    country: row.country || known.country,
+    ...filledFieldsOf(row, PERSON_FIELDS),
     unofficial: row.unofficial ?? known.unofficial,
-    ...contactOf(row),
     listed: withIdsOf(row.listed, known.listed),
   };
 }

@@ -1,5 +1,5 @@
 /** Changes to one class or one person. Each works on a registry in memory, and throws a `TeamError` to refuse. */
-import { boundedLists, contactOf, type ListedRows, type RosterRow } from "../../rules/roster/index.ts";
+import { boundedLists, contactOf, type ListedRows, personFieldsOf, type RosterRow } from "../../rules/roster/index.ts";
 import { nameKey } from "../../../../protocol/model/index.ts";
 import { usernameKey } from "../../../../protocol/model/login.ts";
 import { columnsOfHeadings } from "../../lists/index.ts";
@@ -64,19 +64,14 @@ export function savePerson(registry: Registry, person: Person): Person {
 export function personMaker(registry: Registry, rows: readonly RosterRow[]): (row: RosterRow) => Person {
   const taken = new Set([...everyoneIn(registry), ...rows].map(({ username }) => usernameKey(username)));
   const counts = new Map<string, number>();
-  return ({ name, username, password, members, category, organization, country, unofficial, listed, ...rest }) => ({
+  return ({ name, username, password, listed, ...rest }) => ({
     id: newId(),
     revision: 0,
     name,
     username: username || newUsername(name, taken, counts),
     ...passwordFields(password),
     secret: newSecretKey(),
-    members,
-    category,
-    organization,
-    country,
-    unofficial: unofficial ?? false,
-    ...contactOf(rest),
+    ...personFieldsOf(rest),
     listed,
     places: {},
   });

@@ -4,11 +4,21 @@ import type { RosterPreview, RosterTeam } from "../../../api/operations/index.ts
 import { rosterUpload, teamChange } from "../../../api/operations/roster.ts";
 import { nodeId, nothing } from "../../../api/operations/schemas.ts";
 import { OPERATIONS } from "../../../api/operations/table.ts";
+import { byField, type Details, detailsOf, type Field, FIELD_NAMES } from "../../../classroom/rules/roster/index.ts";
 import { notFound } from "../../http/responses.ts";
 import { type Route, route } from "./route.ts";
-import { bool, count, described, list, object, officialDetails, text } from "./schemas.ts";
+import { bool, count, described, list, object, text } from "./schemas.ts";
 
-const details = { members: list(text), category: text, organization: text, country: text, unofficial: bool };
+const details = byField(FIELD_NAMES, schemaOf) as {
+  [Name in keyof Details]-?: undefined extends Details[Name]
+    ? v.OptionalSchema<v.GenericSchema<Details[Name]>, undefined>
+    : v.GenericSchema<Details[Name]>;
+};
+
+function schemaOf({ kind, isAlways }: Field): unknown {
+  const schema = kind === "flag" ? bool : kind === "names" || kind === "mailboxes" ? list(text) : text;
+  return isAlways ? schema : v.optional(schema);
+}
 
 const Team = object({
   id: text,
@@ -16,9 +26,6 @@ const Team = object({
   username: described(v.nullable(text), "Null if the team registered itself."),
   password: v.nullable(text),
   ...details,
-  ...officialDetails,
-  icpcId: v.optional(text),
-  hidden: v.optional(bool),
   looks_like: described(v.nullable(text), "Another team's name that looks the same."),
 });
 
@@ -52,9 +59,9 @@ const Upload = v.object({
   has_header: hasHeader,
 });
 
-function teamObject(whole: RosterTeam): v.InferOutput<typeof Team> {
-  const { lookAlike, members, listed: _listed, guestPassword: _guestPassword, ...team } = whole;
-  return { ...team, members: [...members], looks_like: lookAlike };
+function teamObject(team: RosterTeam): v.InferOutput<typeof Team> {
+  const { id, name, username, password, lookAlike } = team;
+  return { id, name, username, password, ...detailsOf(team), looks_like: lookAlike };
 }
 
 function importedObject({
@@ -66,15 +73,7 @@ function importedObject({
   rows,
   questions,
 }: RosterPreview): v.InferOutput<typeof Imported> {
-  const teams = rows.map(({ name, username, members, category, organization, country, unofficial }) => ({
-    name,
-    username,
-    members: [...members],
-    category,
-    organization,
-    country,
-    unofficial: unofficial === true,
-  }));
+  const teams = rows.map((row) => ({ name: row.name, username: row.username, ...detailsOf(row) }));
   const asked = questions.map(({ row, name, suggestion, candidates }) => ({
     row,
     name,

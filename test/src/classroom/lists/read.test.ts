@@ -1,7 +1,7 @@
 /** Class lists as programs save them, and DOMjudge's files. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { officialOf, rosterCsv } from "../../../../src/classroom/rules/roster/index.ts";
+import { participationFieldsOf, rosterCsv } from "../../../../src/classroom/rules/roster/index.ts";
 import { planImport } from "../../../../src/node/roster/index.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
 import { zipOf } from "../../../support/zips.ts";
@@ -244,13 +244,13 @@ test("official fields: they survive DOMjudge's files and roster.csv, and dropped
     { division: "Companies", icpcId: "900042", label: "42", room: "Lab", seat: "17" },
     { hidden: true },
   ];
-  assert.deepEqual(rows.map(officialOf), official);
+  assert.deepEqual(rows.map(participationFieldsOf), official);
   assert.match(
     notes.join("\n"),
     /teams.json: .*"photo".*\n.*groups.json: .*"color".*\n"Companies" has the sort order 1/,
   );
   const again = await read(rosterCsv(rows));
-  assert.deepEqual([again.rows.map(officialOf), again.notes], [official, []]);
+  assert.deepEqual([again.rows.map(participationFieldsOf), again.notes], [official, []]);
 });
 
 test("lists: DOMjudge's accounts without their version line give the same logins as with it", async () => {

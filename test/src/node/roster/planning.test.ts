@@ -315,7 +315,7 @@ test("roster.csv: the roster's own columns come first, then the official ones th
   ]);
   for (const headings of [`${HEADINGS},List: ID,Mark`, HEADINGS.replace("Country", "Land")])
     assert.equal(rules.ownListOf(headings.split(",")), undefined);
-  assert.deepEqual(rules.officialOf({ ...official, room: "", hidden: false, name: "x" }), {
+  assert.deepEqual(rules.participationFieldsOf({ ...official, room: "", hidden: false, name: "x" }), {
     division: "D",
     externalId: "E",
     label: "L",
@@ -351,7 +351,7 @@ test("login cards: the link has the guests' address without its entry code, and 
 test("class lists: the meanings of columns keep their names in the API, and every encoding can be decoded", () => {
   assert.equal(
     rules.ROSTER_COLUMNS.join(" "),
-    "ignore team person first-name last-name members username password category organization country unofficial hidden division external-id label room seat icpc-id email language unsubscribed",
+    "ignore team person first-name last-name username password members category organization country unofficial division icpc-id external-id label room seat hidden email language unsubscribed",
   );
   for (const encoding of rules.ROSTER_ENCODINGS) assert.equal(new TextDecoder(encoding).encoding, encoding);
 });

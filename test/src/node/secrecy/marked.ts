@@ -1,5 +1,6 @@
 /** A contest in which every file, comment, field and column has a marker of its own. */
 import { FIELD_AUDIENCES } from "../../../../protocol/contest/index.ts";
+import { byField, FIELD_NAMES } from "../../../../src/classroom/rules/roster/index.ts";
 
 /** The widest audience of each marker. */
 export const MARKERS = new Map();
@@ -106,7 +107,9 @@ constants: { shown: ${read`shownConstant`}, checked: ${judged`checkerConstant`},
 /** By problem, then by path. */
 export const PACKAGES = { a: LEGACY, b: MODERN };
 
-const field = (subject, name, label = name) => marker(FIELD_AUDIENCES[subject][name])([`${subject}${label}`]);
+const roster = { name: "public", username: "organizers", listed: "organizers" };
+const AUDIENCES = { ...FIELD_AUDIENCES, roster: { ...roster, ...byField(FIELD_NAMES, ({ audience }) => audience) } };
+const field = (subject, name, label = name) => marker(AUDIENCES[subject][name])([`${subject}${label}`]);
 
 const COLUMNS = {
   Team: field("roster", "name"),

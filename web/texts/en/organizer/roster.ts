@@ -1,8 +1,24 @@
 /** The roster's views. */
 import { translated } from "../../translated.ts";
-import type { RosterColumn } from "../../../../src/classroom/rules/roster/index.ts";
+import {
+  byField,
+  columnOfField,
+  FIELD_NAMES,
+  type FieldColumn,
+  FIELDS,
+  type FieldWith,
+  type RosterColumn,
+} from "../../../../src/classroom/rules/roster/index.ts";
 
 const teams = (count: number): string => (count === 1 ? "1 team" : `${count} teams`);
+const labels = byField(FIELD_NAMES, ({ heading, label = heading }) => label);
+const hints = Object.fromEntries(
+  Object.entries(FIELDS).flatMap(([name, { hint }]) => (hint === undefined ? [] : [[`${name}More`, hint]])),
+) as Record<`${FieldWith<{ hint: string }>}More`, string>;
+const fieldColumns = Object.fromEntries(FIELD_NAMES.map((name) => [columnOfField(name), labels[name]])) as Record<
+  FieldColumn,
+  string
+>;
 
 export const rosterTexts = translated("organizer/roster", {
   teams: teams,
@@ -25,26 +41,10 @@ export const rosterTexts = translated("organizer/roster", {
     `${count === 1 ? "1 card has" : `${count} cards have`} no password, because dikast does not store an imported or chosen one. Hand those out yourself, or reset them.`,
   unchanged: "generated or unchanged",
   optional: "Leave it empty to generate one.",
-  members: "Members",
-  membersMore: "One on each line.",
-  category: "Category",
-  organization: "Organization",
-  country: "Country",
-  countryMore: "Three letters, such as DEU.",
-  unofficial: "Unofficial",
-  unofficialMore: "Unofficial: shown on the scoreboard, but not ranked",
-  hidden: "Hidden",
-  hiddenMore: "Hidden: not shown on the scoreboard",
+  ...labels,
+  ...hints,
   reason: "Reason for the change (optional)",
   reasonMore: "It is sent as a private announcement, which other teams cannot read.",
-  division: "Division",
-  divisionMore: "Each division has its own ranks, medals and first solves.",
-  icpcId: "ICPC ID (public)",
-  externalId: "External ID (private)",
-  label: "Label",
-  room: "Room",
-  seat: "Seat",
-  email: "Email address",
   joinedByName: "joined by name",
   selfRegistered: "no login",
   selfRegisteredMore: "This team registered itself, so it has no login.",
@@ -59,7 +59,7 @@ export const rosterTexts = translated("organizer/roster", {
   more: (count: number) => `${count} more. Search to find them.`,
   categories: "Categories",
   organizations: "Organizations",
-  labelMore: "Only the fields that you change are saved.",
+  onlyChanged: "Only the fields that you change are saved.",
   selected: (count: number) => `Edit ${count} selected`,
   select: (name: string) => `Select ${name}`,
   selectAll: "Select all",
@@ -81,6 +81,7 @@ export const rosterTexts = translated("organizer/roster", {
         : `Add ${added} and update ${updated}`,
   imported: (count: number) => `Imported ${teams(count)}.`,
   columns: {
+    ...fieldColumns,
     ignore: "Not used",
     team: "Team name",
     person: "Full name",
@@ -90,19 +91,6 @@ export const rosterTexts = translated("organizer/roster", {
     username: "Username",
     password: "Password",
     category: "Category or class",
-    organization: "Organization",
-    country: "Country",
-    unofficial: "Unofficial",
-    hidden: "Hidden",
-    division: "Division",
-    "icpc-id": "ICPC ID (public)",
-    email: "Email address",
-    language: "Language of messages",
-    unsubscribed: "Declined announcements",
-    "external-id": "External ID (private)",
-    label: "Label",
-    room: "Room",
-    seat: "Seat",
   } satisfies Record<RosterColumn, string>,
   teamsTitle: "List of teams",
   setupTitle: "Class list",
