@@ -11,7 +11,7 @@ import { meterServices } from "./testing/services.ts";
 import { CLANG_FLAGS, flagsForName, QUICK_FLAGS, TEST_ENVIRONMENT, TestProcess } from "./testing/test-process.ts";
 import { watchTests } from "./testing/watch.ts";
 
-/** A quick file is assumed to hang if none of its tests ends for so long. */
+/** A file is assumed to hang if none of its tests ends for so long. */
 const HANG_SECONDS = 60;
 /** So is a file that takes longer than this. */
 const FILE_TIMEOUT_MS = 10 * 60_000;
@@ -146,9 +146,11 @@ function timeoutMsOf(file: string): number {
   return Math.max(CI_FILE_TIMEOUT_MS, 2 * 1000 * (costs.get(file)?.elapsed ?? 0));
 }
 
-/** One integration test may take minutes, so it relies on the deadlines of its own waits. */
+/** An integration file declares with its line in the table of costs that it needs longer. */
 function hangMsOf(file: string): number | undefined {
-  return isLong(file) || options.full || options.coverage ? undefined : 1000 * (options["hang-after"] ?? HANG_SECONDS);
+  if (options.full || options.coverage || BEFORE_RELEASE.includes(file)) return undefined;
+  const declared = isLong(file) ? (costs.get(file)?.elapsed ?? 0) : 0;
+  return 1000 * Math.max(options["hang-after"] ?? HANG_SECONDS, declared);
 }
 
 function processFor(file: string): TestProcess {

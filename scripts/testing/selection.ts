@@ -24,7 +24,7 @@ runs every quick file that imports it, however indirectly.
   --list            print the files, and run nothing
   --isolate         share no process, evaluator or browser between files
   --jobs=N          run N files at once
-  --hang-after=N    fail a quick file in which no test ends for N seconds (60, and more on a busy machine)
+  --hang-after=N    fail a file in which no test ends for N seconds (60, and more on a busy machine)
   --strict          fail on a file without tests, and on a skip whose reason is not in .ci/tiers.ts
   --again           retry a few failed long files once, and report those that pass as flaky
   --record          rewrite the golden files of the chosen tests, such as the transcripts

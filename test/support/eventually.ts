@@ -1,6 +1,7 @@
 /** Waits for a condition with a deadline: no sleep-and-hope, a clear message when it never holds. */
 import assert from "node:assert/strict";
 import { atDeadline, deadline } from "./deadline.ts";
+import { virtualWorld } from "./world/current.ts";
 
 const PAUSE_MS = { min: 20, patient: 250, max: 1_000 };
 
@@ -9,6 +10,8 @@ export async function eventually(
   condition: () => boolean | Promise<boolean>,
   timeoutMs = 20_000,
 ): Promise<void> {
+  const world = virtualWorld();
+  if (world !== undefined) return void (await world.until(what, condition, timeoutMs));
   const [hasPassed, startedMs] = [deadline(timeoutMs), Date.now()];
   while (!hasPassed()) {
     const askedMs = Date.now();

@@ -15,6 +15,7 @@ import { deadline } from "../../support/deadline.ts";
 import { eventually } from "../../support/eventually.ts";
 import { publicYaml } from "../../support/public-settings.ts";
 import { writeTree } from "../../support/trees.ts";
+import { virtualWorld } from "../../support/world/current.ts";
 
 export const WAIT_MS = Number(process.env["WAIT_MS"] ?? 60_000);
 /** A start takes seconds of processor time, and a busy machine may be starting a dozen nodes. */
@@ -43,6 +44,8 @@ export function programOf(verdict, salt = "") {
 
 /** Waits until `read` returns something truthy, and returns that. An error counts as "not yet". */
 export async function until(what, read, waitMs = WAIT_MS) {
+  const world = virtualWorld();
+  if (world !== undefined) return await world.until(what, read, waitMs);
   let failure;
   const hasPassed = deadline(waitMs);
   // Each attempt costs two processes some time, so the pauses grow.

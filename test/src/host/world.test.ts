@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { stat, writeFile } from "node:fs/promises";
 import { test } from "node:test";
-import { eventually } from "../../support/eventually.ts";
+import { REAL } from "../../support/world/clock.ts";
 import { openWorld } from "../../support/world/index.ts";
 import { command, contestFolder, guestAt, newStorage, programOf } from "./machine.ts";
 
@@ -39,12 +39,23 @@ test("world: a sage, a standby and 30 guests hold a round", async (t) => {
 test("world: a file's time is that of the world's clock", async (t) => {
   const world = await openWorld(t);
   await world.jump(WEEK_MS);
-  // A system's file times are coarse, so the first writes may still get the time before the jump.
-  const age = async () => {
-    await writeFile(world.at("file"), "text");
-    return Date.now() - (await stat(world.at("file"))).mtimeMs;
-  };
-  await eventually("the file is new", async () => Math.abs(await age()) < 60_000, 600_000);
+  // A system's file times are coarse, so a write at once could still get the time before the jump.
+  await world.outside(REAL.delay(20));
+  await writeFile(world.at("file"), "text");
+  assert.ok(Math.abs(Date.now() - (await stat(world.at("file"))).mtimeMs) < 60_000);
+});
+
+test("world: a step runs timers until its condition holds, and fails when none is left", async (t) => {
+  const world = await openWorld(t);
+  const startedMs = Date.now();
+  let rungAt;
+  setTimeout(() => (rungAt = Date.now()), 90_000);
+  assert.equal(await world.until("it rings", () => rungAt), startedMs + 90_000);
+  await assert.rejects(
+    world.until("it rings twice", () => assert.fail("only once")),
+    /it rings twice: only once/,
+  );
+  assert.equal(Date.now(), rungAt);
 });
 
 test("world: a machine is cut off, slowed down, stopped, killed and restarted, and a week passes", async (t) => {

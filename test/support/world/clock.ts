@@ -156,6 +156,15 @@ export class Clock {
     return next;
   }
 
+  /** Then things also happen outside the world, at any moment. */
+  get hasRealPace() {
+    return this.#aheadMs !== Infinity;
+  }
+
+  msToNextTimer() {
+    return (this.#next()?.dueMs ?? Infinity) - this.elapsedMs;
+  }
+
   /** Moves to the next timer, and fires it. Returns false if there is none. */
   fireNext() {
     const next = this.#next();

@@ -2,16 +2,21 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
 
-/** What `command.ts`, whose types are checked, needs of a world. */
-interface Spawning {
+/** What the helpers whose types are checked need of a world. */
+interface OpenWorld {
+  readonly clock: { readonly hasRealPace: boolean };
+  until<T>(what: string, read: () => T | Promise<T>, limitMs?: number): Promise<T>;
   spawn(args: readonly string[], env: NodeJS.ProcessEnv): ChildProcessWithoutNullStreams;
 }
 
-let open: Spawning | undefined;
+let open: OpenWorld | undefined;
 
-export const currentWorld = (): Spawning | undefined => open;
+export const currentWorld = (): OpenWorld | undefined => open;
 
-export function setCurrentWorld(world: Spawning | undefined): void {
+/** The open world, unless it has to keep pace with a browser. */
+export const virtualWorld = (): OpenWorld | undefined => (open?.clock.hasRealPace === false ? open : undefined);
+
+export function setCurrentWorld(world: OpenWorld | undefined): void {
   open = world;
 }
 

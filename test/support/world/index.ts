@@ -1,6 +1,6 @@
 /**
  * Runs whole machines in the test's process, in virtual time. The product is unchanged: what is replaced is the system
- * below it, namely its processes, sockets and clock. Files are real, and so is the store, which backups read as files.
+ * below it, namely its processes, sockets, database and clock. Files are real.
  *
  * ```ts
  * const world = await openWorld(t);
@@ -26,15 +26,19 @@ import { settled } from "../settled.ts";
 import { Background } from "./background.ts";
 import { Clock, REAL } from "./clock.ts";
 import { currentWorld, setCurrentWorld } from "./current.ts";
+import { installFastCurve } from "./curve.ts";
 import { fetchOverHttp } from "./fetch.ts";
 import { Patches } from "./patches.ts";
 import { installProcesses, WorldProcess } from "./processes.ts";
 import { Sockets } from "./sockets.ts";
+import { installStorage } from "./storage.ts";
 
 /** A test hangs if this much time passes without its starting a command, or calling `pass` or `settled`. */
 const HANG_MS = 20 * 60_000;
 /** In real time. Building the page can keep a world busy for a minute on a loaded machine. */
 const BUSY_MS_MAX = 180_000;
+/** How long `until` waits by default, and how far it may go past the moment at which its condition came true. */
+const UNTIL_MS = { limit: 120_000, overshoot: 400 };
 /** A world has no sandbox processes, and its nodes do not mind the real machine's battery. */
 const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_LOW_BATTERY: "0" };
 
@@ -87,6 +91,8 @@ class World {
     setCurrentWorld(this);
     for (const part of [this.clock, this.sockets, this.#background]) part.install(this.#patches);
     installProcesses(this.#patches, this.#processes);
+    installStorage(this.#patches);
+    installFastCurve(this.#patches);
     this.#patches.set(globalThis, "fetch", fetchOverHttp);
     syncBuiltinESMExports();
     void this.#run();
@@ -107,12 +113,31 @@ class World {
    */
   async settled(...machines) {
     this.#expect(0);
-    await new Promise((resolve) => this.whenIdle(resolve));
+    await this.#idle();
     const names = machines.map(nameOf);
     const isMeant = ({ machine }) => (names.length > 0 ? names.includes(machine) : !this.#groups.has(machine));
     await settled(
       ...[...this.#processes.values()].filter((each) => each.state === "running" && isMeant(each)).map(partOf),
     );
+  }
+
+  /**
+   * Fires the timers in turn until `read` returns something truthy, and returns that. It fails when no timer is left
+   * within `limitMs`. `read` is called only while nothing else can happen, and an error counts as "not yet".
+   */
+  async until(what, read, limitMs = UNTIL_MS.limit) {
+    this.#expect(limitMs);
+    const startedMs = this.clock.elapsedMs;
+    for (;;) {
+      await this.#idle();
+      const [{ value, reason }] = await Promise.allSettled([(async () => await read())()]);
+      if (value) return value;
+      const [waitedMs, nextMs] = [this.clock.elapsedMs - startedMs, this.clock.msToNextTimer()];
+      if (waitedMs + nextMs > limitMs)
+        throw new Error(`not within ${limitMs} ms: ${what}: ${reason?.message ?? "no error"}`, { cause: reason });
+      // Most timers are heartbeats, and a look after each of them would cost more than they do.
+      await delay(Math.max(nextMs, Math.min(UNTIL_MS.overshoot, waitedMs / 4)));
+    }
   }
 
   /** Lets the time pass, with every timer on its way. */
@@ -154,6 +179,11 @@ class World {
     return new WorldProcess(this, nameOf(machine), process.env).run(work);
   }
 
+  /** Stops the time until a promise has settled that depends on something outside the world. Returns that promise. */
+  outside(promise) {
+    return this.#background.count(promise);
+  }
+
   /** For `command.ts`. The process's machine is its data directory. */
   spawn(args, env) {
     this.#expect(0);
@@ -178,12 +208,16 @@ class World {
       await Promise.all(living.map((child) => once(child, "close")));
       for (const cleanUp of cleanUps) await cleanUp();
     } finally {
-      await new Promise((resolve) => this.whenIdle(resolve));
+      await this.#idle();
       this.sockets.closeAllOf(undefined);
       setCurrentWorld(undefined);
       this.#patches.undo();
       setFailureLog(logToConsole);
     }
+  }
+
+  #idle() {
+    return new Promise((resolve) => this.whenIdle(resolve));
   }
 
   #delayBetween(one, other) {

@@ -16,8 +16,10 @@ function crcOf(bytes: Buffer): number {
   return ~crc;
 }
 
+export const checksumOf = (bytes: Buffer): number => masked(crcOf(bytes));
+
 export function matches(bytes: Buffer, checksum: number): boolean {
-  return masked(crcOf(bytes)) === checksum;
+  return checksumOf(bytes) === checksum;
 }
 
 /**
