@@ -182,9 +182,25 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
     packages: ["node:*", "valibot"],
     pure: false,
   },
+  "src/setup/drafts": { folders: ["system/files"], packages: ["valibot"], pure: false },
+  // A data directory's problems, and where they have been used.
+  "src/classroom/bank": {
+    folders: [
+      "protocol/model",
+      "problems/packages",
+      "system/files",
+      "system/yaml",
+      "src/api/views",
+      "src/node",
+      "src/classroom/store",
+      "src/setup/drafts",
+    ],
+    packages: ["node:*", "p-mutex", "valibot"],
+    pure: false,
+  },
   // Assembles the other parts of `src/node` into a running node.
   "src/node/runtime": {
-    folders: [...NODE_FOLDERS, "src/node", "src/classroom/store"],
+    folders: [...NODE_FOLDERS, "src/node", "src/classroom/bank", "src/classroom/store"],
     byFile: ["src/node"],
     packages: "any",
     pure: false,
@@ -220,6 +236,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
   },
   "src/api": {
     folders: [
+      "src/classroom/bank",
       "src/classroom/store",
       "src/classroom/lists",
       "src/classroom/rules",
@@ -246,6 +263,8 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
   },
   "src/setup": {
     folders: [
+      "src/setup/drafts",
+      "src/classroom/bank",
       "src/verification",
       "src/node",
       "src/classroom/store",
@@ -269,6 +288,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
   // What a teacher can do with a class.
   "src/classroom/operations": {
     folders: [
+      "src/classroom/bank",
       "src/archive",
       "protocol/model",
       "system/files",
@@ -338,6 +358,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
   // The process: assembles a node and its servers for each contest of a data directory.
   "src/host": {
     folders: [
+      "src/classroom/bank",
       "src/classroom/operations",
       "src/classroom/store",
       "src/classroom/lists",
@@ -411,6 +432,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
   },
   bin: {
     folders: [
+      "src/classroom/bank",
       "problems/standings",
       "src/manual",
       "src/classroom/operations",

@@ -125,6 +125,7 @@ export { holdRootKeys, lockedBundlesOf, type LockedBundleView } from "./secrecy/
 export { finalTestsOrder } from "./secrecy/automatic-orders.ts";
 export { programOf } from "./secrecy/judging.ts";
 export type { SecrecyStatus } from "./secrecy/status.ts";
+export { problemsSharedWithSolvers } from "./secrecy/pool.ts";
 export { judgesView, type JudgesView, type JudgeView, secrecyStatus } from "./secrecy/view.ts";
 export { announcementsFor, recipientsPerCommand } from "./administration/messages.ts";
 export { administrationView, noticesOf, questionsOf } from "./administration/view.ts";

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../protocol/model/index.ts";
 import { canJudgeIn } from "../../protocol/model/language-table.ts";
 import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
-import { isSolver, poolMin } from "../../protocol/ledger/secrecy/solvers.ts";
+import { isSolver, poolMin, solversOf } from "../../protocol/ledger/secrecy/solvers.ts";
 import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 
@@ -14,6 +14,13 @@ export function mayBeDrawn(ledger: Ledger, node: NodeId, problem: string): boole
   if (!isSolver(ledger, node, problem)) return false;
   const languages = problemOf(ledger, problem)?.languages ?? ledger.basis.manifest.languages;
   return languages.some((language) => canJudge(ledger, node, language) && hasFullPool(ledger, problem, language));
+}
+
+/** The problems whose tests some solver's node is entitled to. */
+export function problemsSharedWithSolvers(ledger: Ledger): readonly string[] {
+  return [...ledger.secrecy.solves.keys()].filter((problem) =>
+    solversOf(ledger, problem).some((node) => mayBeDrawn(ledger, node, problem)),
+  );
 }
 
 function hasFullPool(ledger: Ledger, problem: string, language: string): boolean {

@@ -18,6 +18,7 @@ import {
   noteDeleted,
   OWN_CONTESTANT_FOLDER,
   rootOf,
+  scheduleIn,
 } from "../node/config/index.ts";
 import { lockSoon, section, type Store } from "../node/store/index.ts";
 import { historyIn } from "./summary.ts";
@@ -89,6 +90,7 @@ export async function deleteContest(known: KnownContest, stop: () => Promise<voi
   await stop();
   const lock = await lockSoon(directory, STOP_MS_MAX);
   try {
+    await keepInBank(known).catch(logRoutine(FILE_ERRORS, "keep a deleted contest's problems in the bank"));
     await noteDeleted(root, contest);
     const files =
       directory === root ? await filesOfFirst(known) : await filesIn(directory, /^(?!lock|left|membership)/);
@@ -99,6 +101,12 @@ export async function deleteContest(known: KnownContest, stop: () => Promise<voi
     await lock.release();
   }
   if (directory !== root) await remove(directory);
+}
+
+/** The bank must still know afterwards who has seen these problems. */
+async function keepInBank({ role, directory }: KnownContest): Promise<void> {
+  if (role !== "sage" || scheduleIn(directory)?.startsAt == null) return;
+  await (await import("../classroom/bank/index.ts")).updateBank(rootOf(directory));
 }
 
 async function stopOwnContestant(root: string): Promise<void> {

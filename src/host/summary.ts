@@ -5,7 +5,7 @@ import { currentTime, delay, setTimeout, timeoutSignal } from "../../system/cloc
 import { logFailure } from "../../system/errors/index.ts";
 import { gradesRevision } from "../api/classes/index.ts";
 import type { NodeService } from "../api/service/index.ts";
-import { reviewOf } from "../../sessions/index.ts";
+import { problemsSharedWithSolvers, reviewOf } from "../../sessions/index.ts";
 import { endOf, type PastSubmission, pastSubmissionOf, withOvertime } from "../../protocol/contest/index.ts";
 import { stateFile, type StateFile, writeIn } from "../../system/files/index.ts";
 import { isEarlierNode, type Schedule, SCHEDULE_FILE, scheduleIn } from "../node/config/index.ts";
@@ -43,6 +43,7 @@ export class SummaryKeeper {
   readonly #stops: readonly (() => void)[];
   /** While the contest is open, the saved grades serve only its archives and its club's standings. */
   #savedRevision: string | undefined;
+  #testsGivenOut: Schedule["testsGivenOut"];
   #timer: NodeJS.Timeout | undefined;
   #isClosing = false;
   readonly #saveLock = new Mutex();
@@ -51,6 +52,7 @@ export class SummaryKeeper {
     this.#node = node;
     this.#service = service;
     this.#addedAt = (scheduleIn(node.settings.dataDirectory) ?? { addedAt: currentTime() }).addedAt;
+    this.#testsGivenOut = scheduleIn(node.settings.dataDirectory)?.testsGivenOut;
     const guestCount = (): number => node.state.live?.ledger.maps.guests.size ?? 0;
     const soon = (): void => {
       const waitMs = Math.max(GATHER_MS, GATHER_MS_PER_GUEST * guestCount());
@@ -97,6 +99,8 @@ export class SummaryKeeper {
     const awaitsNodes = final && (reviewOf(node.state)?.unheard.total ?? 0) > 0;
     // The system's clock may be set right while the contest is closed.
     const clockOffsetMs = this.#isClosing ? 0 : Math.trunc(clock.offsetMs / OFFSET_UNIT_MS) * OFFSET_UNIT_MS;
+    // Solvers keep the tests when their pool shrinks again.
+    this.#testsGivenOut = { ...this.#testsGivenOut, ...testsGivenOutBy(node) };
     const schedule: Schedule = {
       startsAt,
       endsAt: node.state.live === null ? null : endsAt,
@@ -107,6 +111,7 @@ export class SummaryKeeper {
       ...(clockOffsetMs !== 0 && { clockOffsetMs }),
       ...(awaitsNodes && { awaitsNodes }),
       ...(passesOnStandbys(node) && { passesOnStandbys: true }),
+      ...(node.state.config.role === "sage" && { testsGivenOut: this.#testsGivenOut }),
     };
     await this.#write(SCHEDULE_FILE, schedule);
   }
@@ -146,6 +151,14 @@ function standingsRevision(node: RunningNode): string {
   if (node.organizing.classLink.club === undefined) return "";
   const { phase, frozen, judged } = node.status();
   return phase === "ended" && !frozen ? `public ${judged}` : "hidden";
+}
+
+function testsGivenOutBy(node: RunningNode): Schedule["testsGivenOut"] {
+  const ledger = node.state.live?.ledger;
+  if (ledger === undefined || node.state.config.role !== "sage") return {};
+  return ledger.secrecy.rootKeys.size > 0 || node.solutions.areTestsPublished
+    ? Object.fromEntries(ledger.basis.manifest.problems.map(({ id }) => [id, "published"]))
+    : Object.fromEntries(problemsSharedWithSolvers(ledger).map((id) => [id, "solvers"]));
 }
 
 /** A standby that was removed may still have the recovery key, and must not get into the next round with it. */

@@ -9,6 +9,7 @@ export type * from "./problems.ts";
 export type * from "./submissions.ts";
 export type * from "./roster.ts";
 export type * from "./classes.ts";
+export * from "./bank.ts";
 export * from "./devices.ts";
 export type * from "./resources.ts";
 export * from "./open-items.ts";

@@ -59,11 +59,13 @@ export const isBundlePart = ({ name }: { readonly name: string }): boolean => na
 const LEFT_OUT =
   /^(?:backup-(?:folder|state|time)\.json.*|local-backup|store(?:\.rebuilt)?|damaged|damage\.json.*|problems|log|downloads|languages|process|for-guests|own-contestant|contest-source|page\.json|proxies\.json|dikast-page-.*|lock(?:\..*)?|\.cache|\.restoring-.*|restored-backups|replaced-files|.*\.(?:sock|partial))$/;
 const LEFT_OUT_EVERYWHERE = /^(?:\.git|node_modules|lost\+found|.*\.dikast-backup(?:\..*\.partial)?)$/;
-const STATE_FILE = /\.json\.spare$|^(?:contests\/[^/]+\/)?(?:classes|contest)\.json$/;
+const STATE_FILE = /\.json\.spare$|^(?:contests\/[^/]+\/)?(?:classes|contest)\.json$|^bank\/bank\.json$/;
+/** Drafts and packages can be large, and should not be read again whenever a class changes. */
+const OWN_PART = /^(?:made\/[^/]+|bank\/problems\/[^/])/u;
 
 /** @throws ApiError */
 export function assertHasData(root: string): void {
-  const hasFiles = ["key", "made.json", "classes.json"].some((name) => existsSync(path.join(root, name)));
+  const hasFiles = ["key", "made.json", "classes.json", "bank"].some((name) => existsSync(path.join(root, name)));
   if (!hasFiles && contestsIn(root).length === 0)
     throw new ApiError("DIKAST_NO_CONTEST", `there is nothing to back up in ${root}`);
 }
@@ -105,8 +107,7 @@ export async function sourcesOf(
         "",
         (file) => isLeftOut(file) || (path.dirname(file) === root && isOfContest(file)),
       );
-      // The drafts can be large, and should not be read again whenever a class changes.
-      for (const [name, own] of Map.groupBy(files, (file) => /^made\/[^/]+/.exec(file.name)?.[0] ?? "files"))
+      for (const [name, own] of Map.groupBy(files, (file) => OWN_PART.exec(file.name)?.[0] ?? "files"))
         yield filesPart(name, own, failures, async () => damagedStateFile(own));
     },
   });

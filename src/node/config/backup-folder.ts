@@ -15,7 +15,10 @@ export function localBackupFolder(root: string): string {
 
 /** A contestant's node gets everything back from the others, but an organizer's data may be the only copy. */
 export function needsLocalBackup(root: string): boolean {
-  const files = [localBackupFolder(root), path.join(root, "classes.json"), path.join(root, "made.json")];
+  const files = [
+    localBackupFolder(root),
+    ...["classes.json", "made.json", "bank"].map((name) => path.join(root, name)),
+  ];
   return files.some((file) => existsSync(file)) || contestsIn(root).some(({ role }) => role === "sage");
 }
 

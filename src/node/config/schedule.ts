@@ -14,6 +14,7 @@ const saved = v.object({
   passesOnStandbys: v.optional(v.boolean()),
   isEarlier: v.optional(v.boolean()),
   clockOffsetMs: v.optional(v.number()),
+  testsGivenOut: v.optional(v.record(v.string(), v.picklist(["published", "solvers"]))),
 });
 export const SCHEDULE_FILE = stateFile("schedule.json", saved, { hasSpare: false });
 
@@ -35,6 +36,8 @@ export interface Schedule {
   readonly isEarlier?: boolean | undefined;
   /** While it is open and the system's clock is wrong: what must be added to that clock to get the contest's time. */
   readonly clockOffsetMs?: number | undefined;
+  /** At an organizer: how contestants have got secret tests, by problem. Undefined up to 0.11.0. */
+  readonly testsGivenOut?: Readonly<Record<string, "published" | "solvers">> | undefined;
 }
 
 export type Stage = "upcoming" | "running" | "finished";

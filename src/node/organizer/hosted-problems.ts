@@ -22,17 +22,24 @@ import { openSealed, PROBLEM_FILE } from "../packing/index.ts";
 import { OrganizerError } from "./errors.ts";
 import { loadOrganized } from "./organizer.ts";
 
-/** Empty if the contest's folder `directory` lacks its manifest or its keys. `shortName` is a hidden folder's name. */
-export async function hostedProblems(
-  directory: string,
-): Promise<readonly (ProblemEntry & { readonly key: Uint8Array; readonly shortName: string | undefined })[]> {
+interface HostedEntry extends ProblemEntry {
+  readonly key: Uint8Array;
+  /** A hidden folder's name. */
+  readonly shortName: string | undefined;
+  /** Of the package that was signed. */
+  readonly fingerprint: string | undefined;
+}
+
+/** Empty if the contest's folder `directory` lacks its manifest or its keys. */
+export async function hostedProblems(directory: string): Promise<readonly HostedEntry[]> {
   const organized = await loadOrganized(directory).catch(logFailure("read the hosted contest"));
   const signed = organized && codec.decode(manifest, organized.manifest.body, MANIFEST_BYTES_MAX);
   return (signed?.problems ?? []).flatMap((entry) => {
     const key = organized?.problemKeys.find(({ problem }) => problem === entry.id)?.key;
     if (key === undefined) return [];
     const name = openTitle(entry, statementKeyOf(key, entry)) ?? entry.name;
-    return [{ ...entry, name, key, shortName: organized?.folderNames?.[entry.id] }];
+    const [shortName, fingerprint] = [organized?.folderNames?.[entry.id], organized?.files?.[entry.id]];
+    return [{ ...entry, name, key, shortName, fingerprint }];
   });
 }
 
