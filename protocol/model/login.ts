@@ -51,7 +51,7 @@ export function usernameKey(username: string): string {
 }
 
 /** PBKDF2-HMAC-SHA256 with {@link VAULT_ITERATIONS} iterations and 32 bytes of output. */
-export type Stretch = (password: string, salt: string) => Uint8Array;
+type Stretch = (password: string, salt: string) => Uint8Array;
 
 const nobleStretch: Stretch = (password, salt) => pbkdf2(sha256, password, salt, { c: VAULT_ITERATIONS, dkLen: 32 });
 
@@ -62,8 +62,16 @@ export function vaultKeysOf(
   password: string,
   stretch = nobleStretch,
 ): { readonly locator: Hash; readonly key: Uint8Array } {
-  const key = stretch(password, `dikast/3/vault/${contest}/${usernameKey(username)}`);
-  return { locator: toHex(sha256(key)) as Hash, key };
+  const key = stretch(password, vaultSaltOf(contest, username));
+  return { locator: locatorOf(key), key };
+}
+
+export function vaultSaltOf(contest: ContestId, username: string): string {
+  return `dikast/3/vault/${contest}/${usernameKey(username)}`;
+}
+
+export function locatorOf(vaultKey: Uint8Array): Hash {
+  return toHex(sha256(vaultKey)) as Hash;
 }
 
 /** browser → organizers, sealed so that the host cannot read it. The reply is encrypted with `replyKey`. */

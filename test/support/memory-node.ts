@@ -3,9 +3,10 @@
  * store is in memory and its sandbox is the fake one. Everything else is what `startNode` puts together.
  */
 import assert from "node:assert/strict";
-import { randomBytes } from "node:crypto";
+import crypto, { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";
 import { mkdtemp } from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pino } from "pino";
@@ -48,6 +49,18 @@ const NEVER_CHANGED = new Int32Array(new SharedArrayBuffer(4));
 
 const isUsingFiles = () => process.getActiveResourcesInfo().some((kind) => /FSReq|CloseReq/.test(kind));
 
+/** Node does not list the keys that its other threads are deriving. */
+let deriving = 0;
+const { pbkdf2 } = crypto;
+crypto.pbkdf2 = (...args) => {
+  deriving += 1;
+  pbkdf2(...args.slice(0, -1), (...outcome) => {
+    deriving -= 1;
+    args.at(-1)(...outcome);
+  });
+};
+syncBuiltinESMExports();
+
 /** Leaves the processor to the disk's threads or the mail server. Timers cannot, because they are mocked. */
 const nap = () => Atomics.wait(NEVER_CHANGED, 0, 0, NAP_MS);
 
@@ -75,7 +88,7 @@ function roomOf(t, startMs = Date.now()) {
     const deadline = process.uptime() + REAL_SECONDS_MAX;
     while (!condition()) {
       assert.ok(process.uptime() < deadline, `timed out: ${what}`);
-      const isPaused = isUsingFiles() || mails.some(({ isSending }) => isSending);
+      const isPaused = isUsingFiles() || deriving > 0 || mails.some(({ isSending }) => isSending);
       if (isPaused) nap();
       await clock.pass(isPaused ? 0 : stepMs);
     }

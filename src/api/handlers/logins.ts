@@ -50,8 +50,9 @@ export function assertNotErased(node: ServiceNode, team: NodeId): void {
 export async function unlock(node: ServiceNode, locator: Hash | null, request: Uint8Array): Promise<Unlocked> {
   const ledger = node.state.live?.ledger;
   const owners = ledger === undefined || locator === null ? [] : teamsWithVault(ledger, locator);
-  const vault = owners.find((team) => !node.organizing.logins.isOutdated(team))?.vault;
-  if (vault !== undefined) return { from: "vault", box: vault.box };
+  for (const team of owners)
+    if (team.vault !== undefined && !(await node.organizing.logins.isOutdated(team)))
+      return { from: "vault", box: team.vault.box };
 
   const answer = await node.organizing.logins.signIn(request);
   if (answer?.type === "accepted") return { from: "organizer", box: answer.box };

@@ -25,6 +25,7 @@ export { assertAnswered, choicesIn, questionOn, withAnswers } from "./questions.
 export { inheritFiles, inheritPeople } from "./inheritance.ts";
 export { replacePlainPasswords } from "./plain-passwords.ts";
 export {
+  derivingInBackground,
   isSamePassword,
   isVerifier,
   needsVerifier,

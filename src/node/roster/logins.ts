@@ -31,8 +31,9 @@ import { framesOf } from "../network/frames.ts";
 import type { Libp2pHost } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
 import { LastAnswer } from "./last-answer.ts";
-import { idOfKey, type Login, RETIRED, vaultOf } from "./records.ts";
+import { idOfKey, type Login, RETIRED } from "./records.ts";
 import type { TeamStore } from "./store.ts";
+import { vaultOf } from "./vaults.ts";
 import { hasGeneratedForm, isTypedPassword, isVerifier } from "./verifiers.ts";
 
 const LOGIN_PROTOCOL = "/dikast/login/1";
@@ -124,11 +125,11 @@ export class Logins {
   }
 
   /** Whether this machine knows a newer login than the one that the log's vault opens with. */
-  isOutdated({ id, revision, vault }: TeamEntry): boolean {
+  async isOutdated({ id, revision, vault }: TeamEntry): Promise<boolean> {
     const { store, contest } = this.#options;
     const stored = store.all().get(id);
     if (stored?.record == null || stored.revision <= revision) return false;
-    return vaultOf(contest, stored.record.login).vault?.locator !== vault?.locator;
+    return (await vaultOf(contest, stored.record.login)).vault?.locator !== vault?.locator;
   }
 
   /** The team's login key, if this machine has a newer record of the team than the log's `revision`. */
@@ -190,7 +191,7 @@ export class Logins {
     if (Buffer.compare(box, TERMS_QUESTION) === 0) return { type: "terms", terms: await this.terms() };
     const plain = open(box);
     const request = plain && codec.decode(loginRequest, plain, LOGIN_BYTES_MAX);
-    if (request !== undefined) return (await this.#signInByName(request)) ?? this.#signInFromRoster(request);
+    if (request !== undefined) return (await this.#signInByName(request)) ?? (await this.#signInFromRoster(request));
     const deposit = plain && codec.decode(keyDeposit, plain, LOGIN_BYTES_MAX);
     return deposit === undefined ? { type: "wrong" } : await this.#makeLogin(deposit.key, deposit.replyKey);
   }
@@ -225,11 +226,15 @@ export class Logins {
     return names.map(usernameKey).includes(usernameKey(username)) ? accepted(name, team.login, replyKey) : undefined;
   }
 
-  #signInFromRoster(request: LoginRequest): LoginAnswer {
+  async #signInFromRoster(request: LoginRequest): Promise<LoginAnswer> {
     const { store, now = () => monotonicTime() } = this.#options;
     // Someone who has come from another class may have a namesake's username.
     const named = store.withUsername(request.username).filter(({ login }) => login?.issue !== RETIRED);
-    const right = named.find(({ login }) => login !== null && isPasswordOf(login, request.password));
+    const matches = await Promise.all(
+      named.map(async ({ login }) => login !== null && (await opens(login, request.password))),
+    );
+    // Nothing below waits, so guesses that arrive together are counted one by one.
+    const right = named[matches.indexOf(true)];
     const team = right ?? named[0];
     if (team?.login == null) return { type: "wrong" };
     const { login, id } = team;
@@ -253,9 +258,12 @@ function accepted(name: string, { key, loginKey }: Login, replyKey: Uint8Array):
   return { type: "accepted", box: encryptDeterministic(replyKey, codec.encode(teamSecrets, secrets)) };
 }
 
-/** A generated password may be typed in capitals and without its dashes. */
+async function opens(login: Login, typed: string): Promise<boolean> {
+  return isVerifier(login.password) ? await isTypedPassword(login.password, typed) : isPasswordOf(login, typed);
+}
+
+/** For a password that is stored as it is. A generated one may be typed in capitals and without its dashes. */
 function isPasswordOf({ password }: Login, typed: string): boolean {
-  if (isVerifier(password)) return isTypedPassword(password, typed);
   const isGeneratedForm = hasGeneratedForm(password);
   const digestOf = (text: string): Uint8Array =>
     hashBytesOf(

@@ -4,13 +4,14 @@
  * out what the first two lack.
  *
  * Publishing all teams is slow in a large contest, so it happens only when the circumstances have changed. Otherwise
- * only the edited teams are published.
+ * only the edited teams are published. Logging them all takes a minute, so edits have a queue of their own.
  */
 import Mutex from "p-mutex";
 import { delay, setTimeout } from "../../../system/clock/index.ts";
-import type { NodeId } from "../../../protocol/model/index.ts";
+import { type NodeId, TEAMS_IN_COMMAND_MAX } from "../../../protocol/model/index.ts";
 import { writeIn } from "../../../system/files/index.ts";
 import { keepRosterCopy, keepUsersRoster } from "./files.ts";
+import { LogQueue } from "./log-queue.ts";
 import { publishToLog, publishToSage, type RosterNode } from "./publisher.ts";
 import type { TeamStore } from "./store.ts";
 
@@ -38,9 +39,11 @@ export class Publication {
   readonly #options: PublicationOptions;
   readonly #editLock: Mutex;
   readonly #renderFile: () => Promise<string | null>;
-  readonly #logLock = new Mutex();
-  #logging: Promise<void> = Promise.resolve();
-  #isLoggingQueued = false;
+  readonly #sendLock = new Mutex();
+  readonly #edits = new LogQueue(async (only) => await this.#log(only));
+  readonly #backlog = new LogQueue(async (only) => await this.#log(only));
+  /** The queue that has the latest edit. */
+  #awaited = this.#edits;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
   /** What was last written to `roster.csv`. Undefined before the first write. */
@@ -52,8 +55,6 @@ export class Publication {
   #copiedChanges = 0;
   /** The teams that registered while they already had a record. */
   readonly #newcomers = new Set<NodeId>();
-  readonly #dueInLog = new Set<NodeId>();
-  #isAllDueInLog = false;
 
   /** `editLock` keeps the roster from changing during a publication. `renderFile` gives the text of `roster.csv`. */
   constructor(options: PublicationOptions, editLock: Mutex, renderFile: () => Promise<string | null>) {
@@ -68,7 +69,8 @@ export class Publication {
 
   /** A publication is planned or under way. */
   get isBusy(): boolean {
-    return !this.#isStopped && (this.#timer !== undefined || this.#editLock.isLocked || this.#logLock.isLocked);
+    if (this.#isStopped) return false;
+    return this.#timer !== undefined || this.#editLock.isLocked || this.#edits.isBusy || this.#backlog.isBusy;
   }
 
   start(): void {
@@ -86,18 +88,20 @@ export class Publication {
     if (isNewcomer) {
       // Another machine may have edited or removed the team before this one heard of its registration.
       if (this.#options.store.revisionOf(node) > 0) this.#newcomers.add(node);
-      if (type === "latecomer") this.#dueInLog.add(node);
+      if (type === "latecomer") this.#edits.add([node]);
     }
     if (isNewcomer || type === "desk-changed") this.#publishSoon(GATHER_MS);
   }
 
-  /** Resolves when the log has the changes so far, or when that takes too long and continues in the background. */
+  /** Resolves when the log has the latest edit, or when that takes too long and continues in the background. */
   async untilLogged(): Promise<void> {
-    await Promise.race([this.#updateLog(), delay(LOG_WAIT_MS, undefined, { ref: false })]);
+    void this.#updateLog();
+    await Promise.race([this.#awaited.flush(), delay(LOG_WAIT_MS, undefined, { ref: false })]);
   }
 
   /** Publishes `only` these teams, or all, to the sage and the file, and marks them for the log. Hold the edit lock. */
   async publishLocally(only?: readonly NodeId[]): Promise<void> {
+    const edited = only ?? this.#edited();
     this.#publishedUnder = this.#circumstances();
     this.#publishedRevision = this.#options.store.revision;
     this.#newcomers.clear();
@@ -107,8 +111,14 @@ export class Publication {
       this.#publishedUnder = undefined;
       throw error;
     }
-    if (only === undefined) this.#isAllDueInLog = true;
-    for (const id of only ?? []) this.#dueInLog.add(id);
+    this.#awaited = edited.length > TEAMS_IN_COMMAND_MAX ? this.#backlog : this.#edits;
+    this.#awaited.add(edited);
+    if (only === undefined) this.#backlog.add();
+  }
+
+  #edited(): readonly NodeId[] {
+    const { store } = this.#options;
+    return store.revision === this.#publishedRevision ? [] : store.changedSince(this.#publishedRevision);
   }
 
   async #publishToSageAndFile(only?: readonly NodeId[]): Promise<void> {
@@ -128,21 +138,13 @@ export class Publication {
     this.#fileText = text;
   }
 
-  /** One update waits for the log, and at most one more is queued behind it. */
   async #updateLog(): Promise<void> {
-    if (!this.#isLoggingQueued) {
-      this.#isLoggingQueued = true;
-      this.#logging = this.#logLock
-        .withLock(async () => {
-          this.#isLoggingQueued = false;
-          const only = this.#isAllDueInLog ? undefined : [...this.#dueInLog];
-          this.#isAllDueInLog = false;
-          this.#dueInLog.clear();
-          if (only?.length !== 0) await publishToLog(this.#options, this.#options.store, only);
-        })
-        .catch((error: unknown) => this.#retry(error));
-    }
-    await this.#logging;
+    await Promise.all([this.#edits.flush(), this.#backlog.flush()]);
+  }
+
+  async #log(only?: readonly NodeId[]): Promise<void> {
+    const options = this.#options;
+    await publishToLog(options, options.store, this.#sendLock, only).catch((error: unknown) => this.#retry(error));
   }
 
   #retry(error: unknown): void {
@@ -166,9 +168,7 @@ export class Publication {
   async publishIfChanged(): Promise<void> {
     const isCurrent = this.#circumstances().every((value, index) => value === this.#publishedUnder?.[index]);
     if (!isCurrent) return await this.publishLocally();
-    const { store } = this.#options;
-    const edited = store.revision === this.#publishedRevision ? [] : store.changedSince(this.#publishedRevision);
-    const changed = new Set([...this.#newcomers, ...edited]);
+    const changed = new Set([...this.#newcomers, ...this.#edited()]);
     if (changed.size > 0) await this.publishLocally([...changed]);
   }
 
@@ -180,7 +180,8 @@ export class Publication {
       if (!isOrganizer() || machine.manifest() === null) {
         this.#publishedUnder = undefined;
         this.#newcomers.clear();
-        return this.#dueInLog.clear();
+        this.#backlog.clear();
+        return this.#edits.clear();
       }
 
       this.#editLock

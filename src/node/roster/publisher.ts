@@ -3,6 +3,7 @@
  * it sent, so it also finishes what a crash, a restart or another organizer's machine left undone.
  */
 import { setImmediate } from "node:timers/promises";
+import type Mutex from "p-mutex";
 import { LOGIN_DROPPED, type RegistrationView, type SageCommand, type SageReply } from "../../../sage/index.ts";
 import type { ParticipantCommand, ParticipantReply } from "../../../sessions/index.ts";
 import type { Appearance } from "../../../protocol/contest/index.ts";
@@ -17,8 +18,9 @@ import {
   TEAMS_IN_COMMAND_MAX,
 } from "../../../protocol/model/index.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
-import { defaultDetails, entryOf, TeamError, vaultOf, withLoggedId } from "./records.ts";
+import { defaultDetails, entryOf, TeamError, withLoggedId } from "./records.ts";
 import type { StoredTeam, TeamStore } from "./store.ts";
+import { vaultOf } from "./vaults.ts";
 import { describedTeamOf, isNewLogin } from "../../../protocol/ledger/administration/teams.ts";
 
 export interface RosterNode {
@@ -60,15 +62,23 @@ export async function publishToSage(node: RosterNode, store: TeamStore, only?: r
   const due = teams.flatMap(([id, { record }]) => {
     const name = registered.get(id)?.displayName;
     const displayName = record?.pseudonym ?? record?.name ?? "";
-    const isDue = record !== null && name !== displayName && (name !== undefined || record.login !== null);
-    return isDue ? [{ id, displayName }] : [];
+    const differs = record !== null && name !== displayName && (name !== undefined || record.login !== null);
+    return differs ? [{ id, displayName }] : [];
   });
   for (let from = 0; from < due.length; from += ENROLLED_AT_ONCE)
     await node.command({ type: "enroll", teams: due.slice(from, from + ENROLLED_AT_ONCE) });
 }
 
-/** Resolves when the log has everything about `only`, or about all. @throws TeamError if the log refuses a command */
-export async function publishToLog(node: RosterNode, store: TeamStore, only?: readonly NodeId[]): Promise<void> {
+/**
+ * Resolves when the log has everything about `only`, or about all. Calls that share `sendLock` may overlap, and send
+ * nothing twice. @throws TeamError if the log refuses a command
+ */
+export async function publishToLog(
+  node: RosterNode,
+  store: TeamStore,
+  sendLock: Mutex,
+  only?: readonly NodeId[],
+): Promise<void> {
   const ledger = node.machine.participant.live?.ledger;
   if (ledger === undefined) return;
   const isFinal = ledger.administration.finalized !== null;
@@ -84,34 +94,30 @@ export async function publishToLog(node: RosterNode, store: TeamStore, only?: re
     if (unofficial || division !== undefined || details.category + details.organization !== "")
       teams.set(id, { record: { id, name, ...details, login: null }, revision: DEFAULTS_REVISION });
   }
-  const due = [...teams.values()].filter(
-    ({ record, revision }) => record !== null && revision > (ledger.administration.teams.get(record.id)?.revision ?? 0),
-  );
-  if (due.length === 0) return;
   const banned = new Set(registrations.flatMap((each) => (each.removed ? [each.node] : [])));
   let entries: TeamEntry[] = [];
   let bytes = 0;
-  for (const { record, revision } of due) {
-    if (record === null) continue;
+  for (const { record, revision } of teams.values()) {
+    if (record === null || !isDue(node, { id: record.id, revision })) continue;
     if (!takesPart(ledger.maps, record.id) && (record.login === null || banned.has(record.id))) continue;
     const details = entryOf(withLoggedId(record, ledger.administration.teams.get(record.id)?.externalId), revision);
     if (isFinal && !isNewLogin(ledger, details)) continue;
-    // A vault takes a millisecond or two, and a leader must keep answering meanwhile.
+    // A leader must keep answering, even if no entry waits for a vault.
     await setImmediate();
     const entry = {
       ...details,
-      ...vaultOf(ledger.basis.contest, record.login),
+      ...(await vaultOf(ledger.basis.contest, record.login)),
       ...(record.isErased && { erased: true as const }),
     };
     const { length } = codec.encode(teamEntry, entry);
     if (bytes + length > ENTRIES_BYTES_MAX || entries.length === TEAMS_IN_COMMAND_MAX) {
-      await send(node, entries);
+      await send(node, sendLock, entries);
       [entries, bytes] = [[], 0];
     }
     entries.push(entry);
     bytes += length;
   }
-  if (entries.length > 0) await send(node, entries);
+  if (entries.length > 0) await send(node, sendLock, entries);
 }
 
 function storedAmong(store: TeamStore, ids: readonly NodeId[]): readonly (readonly [NodeId, StoredTeam])[] {
@@ -121,7 +127,15 @@ function storedAmong(store: TeamStore, ids: readonly NodeId[]): readonly (readon
   });
 }
 
-async function send({ command }: RosterNode, teams: readonly TeamEntry[]): Promise<void> {
-  const reply = await command(orderOf({ type: "teams", teams }));
-  if (reply.type === "failed") throw new TeamError("DIKAST_FAILURE", reply.reason);
+function isDue({ machine }: RosterNode, { id, revision }: Pick<TeamEntry, "id" | "revision">): boolean {
+  return revision > (machine.participant.live?.ledger.administration.teams.get(id)?.revision ?? 0);
+}
+
+async function send(node: RosterNode, lock: Mutex, entries: readonly TeamEntry[]): Promise<void> {
+  await lock.withLock(async () => {
+    // An edit or another machine may have been quicker.
+    const teams = entries.filter((entry) => isDue(node, entry));
+    const reply = teams.length === 0 ? undefined : await node.command(orderOf({ type: "teams", teams }));
+    if (reply?.type === "failed") throw new TeamError("DIKAST_FAILURE", reply.reason);
+  });
 }

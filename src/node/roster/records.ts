@@ -1,5 +1,5 @@
 /** What organizers' machines store about a team, and what of it goes into the log. */
-import { pbkdf2Sync, randomBytes } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { type Appearance, isAmongTeams } from "../../../protocol/contest/index.ts";
 import {
   type Details,
@@ -9,7 +9,6 @@ import {
   PUBLIC_FIELDS,
 } from "../../classroom/rules/roster/index.ts";
 import {
-  type ContestId,
   DISPLAY_NAME,
   fromHex,
   type NodeId,
@@ -17,14 +16,7 @@ import {
   type TeamEntry,
   toHex,
 } from "../../../protocol/model/index.ts";
-import {
-  asGeneratedPassword,
-  generatePassword,
-  type Stretch,
-  VAULT_ITERATIONS,
-  vaultKeysOf,
-} from "../../../protocol/model/login.ts";
-import { encryptDeterministic } from "../../../protocol/model/secrecy.ts";
+import { generatePassword } from "../../../protocol/model/login.ts";
 import { fastSigner } from "../identity/index.ts";
 
 export interface Login {
@@ -126,13 +118,4 @@ export function entryOf(record: TeamRecord, revision: number): TeamEntry {
     ...(login === null ? {} : { enrolled: true }),
     ...(login?.loginKey == null ? {} : { login: idOfKey(login.loginKey) }),
   };
-}
-
-const nativeStretch: Stretch = (password, salt) => pbkdf2Sync(password, salt, VAULT_ITERATIONS, 32, "sha256");
-
-export function vaultOf(contest: ContestId, login: Login | null): Pick<TeamEntry, "vault"> {
-  const password = login?.isGenerated === true ? asGeneratedPassword(login.password) : undefined;
-  if (login === null || password === undefined) return {};
-  const { locator, key } = vaultKeysOf(contest, login.username, password, nativeStretch);
-  return { vault: { locator, box: encryptDeterministic(key, fromHex(login.key + (login.loginKey ?? ""))) } };
 }

@@ -42,7 +42,7 @@ import {
   type TeamChange,
 } from "./edits.ts";
 import { Publication, type PublicationOptions, type RosterNotice } from "./publication.ts";
-import { prepareVerifiers, withVerifiers } from "./verifiers.ts";
+import { derivingInBackground, prepareVerifiers, withVerifiers } from "./verifiers.ts";
 
 export type RosterOptions = PublicationOptions;
 
@@ -180,15 +180,15 @@ export class Roster {
 
   /** What an import would do. Changes nothing. @throws TeamError */
   async plan(rows: readonly RosterRow[], answers?: ImportAnswers): Promise<ImportPlan> {
-    await prepareVerifiers(rows);
-    return planImport(await this.teams(), rows, answers);
+    const teams = await this.teams();
+    return await derivingInBackground(() => planImport(teams, rows, answers));
   }
 
   /** Empty cells leave an existing team's fields as they are. @throws TeamError */
   async import(rows: readonly RosterRow[], answers?: ImportAnswers): Promise<ImportPlan> {
     await prepareVerifiers(rows);
     return await this.#edit(async (teams) => {
-      const plan = planImport(teams, rows, answers);
+      const plan = await derivingInBackground(() => planImport(teams, rows, answers));
       assertAnswered(plan.questions);
       // What the import has changed is saved, so that it can be undone.
       const changes = (await this.#storePlan(plan, positionsOf(plan, teams)))
@@ -354,8 +354,8 @@ export class Roster {
   async #storePlan({ rows }: ImportPlan, positions: readonly number[] = []): Promise<readonly TeamRecord[]> {
     const appearance = await this.#options.appearance();
     const afterReset = (team: TeamRecord, password: string): TeamRecord => this.#afterReset(team, password);
-    const records = withVerifiers(
-      rows.map((row, index) => importedRecord(row, positions[index], appearance, afterReset)),
+    const records = await derivingInBackground(() =>
+      withVerifiers(rows.map((row, index) => importedRecord(row, positions[index], appearance, afterReset))),
     );
     // A new password before the start gives a team a new id, so its old record is removed.
     const replaced = rows.flatMap(({ known }, index) => (known && known.id !== records[index]?.id ? [known.id] : []));

@@ -2,12 +2,10 @@
  * A password that dikast did not generate may also open its owner's mail, so only a verifier of it is stored. The
  * verifier takes the password's place in every record, and in the lists that dikast writes for its own use.
  */
-import { hash, pbkdf2, pbkdf2Sync, timingSafeEqual } from "node:crypto";
-import { promisify } from "node:util";
-import { asGeneratedPassword, usernameKey } from "../../../protocol/model/login.ts";
+import { hash, pbkdf2Sync, timingSafeEqual } from "node:crypto";
+import { asGeneratedPassword, usernameKey, VAULT_ITERATIONS } from "../../../protocol/model/login.ts";
+import { stretch } from "./stretching.ts";
 
-/** The same as for a vault. More would take minutes for the largest lists. */
-const ITERATIONS = 10_000;
 const HASH_BYTES = 24;
 const VERIFIER = /^pbkdf2:([\da-f]{16}):[\da-f]{48}$/;
 /** An import looks at each row several times. This is enough for the largest roster. */
@@ -19,7 +17,14 @@ interface WithPassword {
   readonly name?: string;
 }
 
+interface Rehearsal {
+  readonly derived: Map<string, string>;
+  readonly missing: Map<string, { readonly password: string; readonly salt: string }>;
+}
+
 const remembered = new Map<string, string>();
+/** Set while {@link derivingInBackground} runs its work. */
+let rehearsal: Rehearsal | undefined;
 
 export function isVerifier(stored: string): boolean {
   return VERIFIER.test(stored);
@@ -47,8 +52,8 @@ function saltOf({ username, name = "" }: WithPassword): string {
 const normalized = (password: string): string => password.normalize("NFC").trim();
 const verifierText = (salt: string, derived: Buffer): string => `pbkdf2:${salt}:${derived.toString("hex")}`;
 
-function derive(password: string, salt: string): string {
-  return verifierText(salt, pbkdf2Sync(normalized(password), salt, ITERATIONS, HASH_BYTES, "sha256"));
+async function derive(password: string, salt: string): Promise<string> {
+  return verifierText(salt, await stretch(normalized(password), salt, HASH_BYTES));
 }
 
 function remember(key: string, verifier: string): string {
@@ -59,18 +64,45 @@ function remember(key: string, verifier: string): string {
 
 function verifierOf(password: string, salt: string): string {
   const key = hash("sha256", salt + password);
-  return remembered.get(key) ?? remember(key, derive(password, salt));
+  const known = rehearsal?.derived.get(key) ?? remembered.get(key);
+  if (known !== undefined) {
+    rehearsal?.derived.set(key, known);
+    return known;
+  }
+  if (rehearsal === undefined)
+    return remember(
+      key,
+      verifierText(salt, pbkdf2Sync(normalized(password), salt, VAULT_ITERATIONS, HASH_BYTES, "sha256")),
+    );
+  rehearsal.missing.set(key, { password, salt });
+  return verifierText(salt, Buffer.from(key, "hex").subarray(0, HASH_BYTES));
 }
 
-/** Does the slow part of an import in the background, so that a long list does not stall the running contests. */
-export async function prepareVerifiers(rows: readonly WithPassword[]): Promise<void> {
-  for (const row of rows.filter(({ password }) => needsVerifier(password))) {
-    const salt = saltOf(row);
-    const key = hash("sha256", salt + row.password);
-    if (remembered.has(key)) continue;
-    const derived = await promisify(pbkdf2)(normalized(row.password), salt, ITERATIONS, HASH_BYTES, "sha256");
-    remember(key, verifierText(salt, derived));
+/**
+ * Runs `work` without deriving a verifier on this thread. Which ones an import needs depends on whom its rows match, so
+ * `work` first runs with placeholders, and again once those are derived. It must therefore change nothing.
+ */
+export async function derivingInBackground<T>(work: () => T): Promise<T> {
+  const derived = new Map<string, string>();
+  for (;;) {
+    const missing: Rehearsal["missing"] = new Map();
+    rehearsal = { derived, missing };
+    try {
+      const result = work();
+      if (missing.size === 0) return result;
+    } catch (error) {
+      // A placeholder may have caused it.
+      if (missing.size === 0) throw error;
+    } finally {
+      rehearsal = undefined;
+    }
+    for (const [key, { password, salt }] of missing) derived.set(key, remember(key, await derive(password, salt)));
   }
+}
+
+/** Does the slow part of an import beforehand, so that it holds no lock meanwhile. */
+export async function prepareVerifiers(rows: readonly WithPassword[]): Promise<void> {
+  await derivingInBackground(() => rows.map(withVerifier));
 }
 
 /** Returns the same object if its password may be stored as it is. */
@@ -92,9 +124,9 @@ export function withVerifiers<T>(value: T): T {
 }
 
 /** For a sign-in. Typing the verifier itself opens nothing. */
-export function isTypedPassword(verifier: string, typed: string): boolean {
+export async function isTypedPassword(verifier: string, typed: string): Promise<boolean> {
   const salt = VERIFIER.exec(verifier)?.[1];
-  return salt !== undefined && timingSafeEqual(Buffer.from(derive(typed, salt)), Buffer.from(verifier));
+  return salt !== undefined && timingSafeEqual(Buffer.from(await derive(typed, salt)), Buffer.from(verifier));
 }
 
 /** For two passwords from records or lists, either of which may be a verifier. */
