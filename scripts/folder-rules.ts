@@ -167,6 +167,11 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
     packages: "any",
     pure: false,
   },
+  "src/classroom/ratings": {
+    folders: ["src/classroom/rules", "src/classroom/store"],
+    packages: ["openskill", "openskill/models"],
+    pure: false,
+  },
   // A data directory's classes, which its contests' rosters follow.
   "src/classroom/store": {
     folders: [

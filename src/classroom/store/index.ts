@@ -3,6 +3,7 @@ export { bookOf, contestsForBook, GRADES_FILE, type SavedGrades } from "./book.t
 export { editRegistry, markForErasing, readRegistry, saveEdit } from "./file.ts";
 export { ClassLink, classOfFolder, keepInitialClass } from "./link.ts";
 export { isPseudonym } from "./pseudonyms.ts";
+export { createMemberFinder, type TeamMember } from "./team-members.ts";
 export { SeasonReader } from "./season.ts";
 export {
   CLASS_PEOPLE_MAX,

@@ -8,7 +8,7 @@ export {
   gradeBookOf,
   hasResult,
 } from "./book.ts";
-export { type CombinedContest, combinedSheet, contestantsIn, SOLVED_POINTS } from "./combined.ts";
+export { byRank, type CombinedContest, combinedSheet, contestantsIn, SOLVED_POINTS } from "./combined.ts";
 export { gradeSheet } from "./grades.ts";
 export {
   decisionKey,

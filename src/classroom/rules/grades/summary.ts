@@ -6,7 +6,12 @@ import { maximumOf, type TeamGrade, teamGradesOf } from "./marks.ts";
 import type { ContestResults, Entrant } from "./sheet.ts";
 import { endOf } from "../../../../protocol/contest/index.ts";
 
-export type EntrantGrade = TeamGrade & Entrant & { readonly isDisqualified?: true };
+export interface EntrantGrade extends TeamGrade, Entrant {
+  readonly isDisqualified?: true;
+  /** These two are as on the scoreboard. Grades that 0.11.0 or earlier saved lack them. */
+  readonly isUnofficial?: true;
+  readonly members?: readonly string[];
+}
 
 export interface ContestGrades {
   readonly contest: string;
@@ -33,6 +38,7 @@ export function contestGradesOf(contest: string, results: ContestResults): Conte
   const { name, rules, board, marks, age } = results;
   const withDoubts = createDoubtMarker(results);
   const grades = new Map(teamGradesOf(results).map((grade) => [grade.team, grade]));
+  const rows = new Map(board.rows.map((row) => [row.team, row]));
   const weights = new Map(Object.entries(marks?.problemWeights ?? {}));
   const entrants = new Map<NodeId, Entrant>(results.entrants);
   for (const { team, displayName } of board.rows) if (!entrants.has(team)) entrants.set(team, { name: displayName });
@@ -52,7 +58,12 @@ export function contestGradesOf(contest: string, results: ContestResults): Conte
     })),
     teams: Array.from(entrants, ([team, entrant]) => {
       const grade = grades.get(team) ?? { ...emptyGrade(team, rules.problems.length), dueAt: endOf(rules) };
-      if (!results.disqualified.includes(entrant.name)) return { ...entrant, ...withDoubts(grade) };
+      const { members, unofficial } = rows.get(team) ?? {};
+      const shown = {
+        ...(members?.length && !entrant.isErased && { members }),
+        ...(unofficial && { isUnofficial: unofficial }),
+      };
+      if (!results.disqualified.includes(entrant.name)) return { ...entrant, ...shown, ...withDoubts(grade) };
       return asDisqualified({ ...entrant, ...grade }, results);
     }),
   };
