@@ -72,9 +72,9 @@ async function bindToRecoveryKey(
   recoveryKey = state.joining.seats?.recoveryKey,
 ): Promise<boolean> {
   if (recoveryKey === undefined) return true;
-  const note = `enrollment/${createHash("sha256").update(`enrollment ${secret}`).digest("hex")}`;
-  if (desk.get(note) === undefined) await desk.write(note, recoveryKey, "");
-  return desk.get(note)?.value === recoveryKey;
+  const [uses, id] = [desk.section("enrollment"), createHash("sha256").update(`enrollment ${secret}`).digest("hex")];
+  if (!uses.has(id)) await uses.set(id, recoveryKey);
+  return uses.get(id) === recoveryKey;
 }
 
 export interface Enrolling {

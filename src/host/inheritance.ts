@@ -6,33 +6,17 @@
  * The recovery key is a printed secret with which an empty machine can do that too.
  */
 import { ApiError } from "../api/client/index.ts";
-import { equalBytes, type NodeId, openManifest, type Signer } from "../../protocol/model/index.ts";
+import { equalBytes, openManifest, type Signer } from "../../protocol/model/index.ts";
 import type { KnownContest, Settings } from "../node/config/index.ts";
-import { LwwMap, STUN_KEY, VENUE_PREFIX } from "../node/desk/index.ts";
+import { LwwMap } from "../node/desk/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
-import { MAIL_SETTINGS_KEYS, MailQueue } from "../node/mail/index.ts";
+import { MailQueue } from "../node/mail/index.ts";
 import { inheritedOrders, type OrganizedContest } from "../node/organizer/index.ts";
 import { inheritFiles, inheritPeople } from "../node/roster/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
 import { MACHINE, section, type Store } from "../node/store/index.ts";
 import { inheritHelpers, SharedLinks } from "../servers/helpers/index.ts";
 import { whileReading } from "./reading.ts";
-
-/** Marks a machine that was a standby of an earlier contest, and had not been removed. */
-const FOLLOWER_PREFIX = "may-follow/";
-/** Marks a club's round that has copied the last round's switches, so that what is turned off in it stays off. */
-export const INHERITED_KEY = "inherited-choices";
-const KEPT_PREFIXES = ["name/", "place/", "enrollment/", VENUE_PREFIX, FOLLOWER_PREFIX];
-const KEPT_KEYS = new Set(["recovery-key-shown", "late-work", STUN_KEY, INHERITED_KEY, ...MAIL_SETTINGS_KEYS]);
-
-/** Whether this is one of the desk's entries that do not depend on the problems, apart from the people's. */
-export function isKeptEntry(key: string): boolean {
-  return KEPT_KEYS.has(key) || KEPT_PREFIXES.some((prefix) => key.startsWith(prefix));
-}
-
-export function followerKeyOf(machine: NodeId): string {
-  return FOLLOWER_PREFIX + machine;
-}
 
 export interface Successor {
   readonly organized: OrganizedContest;
@@ -57,7 +41,7 @@ export async function inherit(old: KnownContest, successor: Successor): Promise<
     await section(store, MACHINE).write(
       inheritedOrders(node.state, { contest: organized.contest, signer, keepsProblem }),
     );
-    await inheritDesk(node, successor);
+    await inheritDesk(node, successor, keepsProblem);
 
     const links = new SharedLinks(node.id, node.organizing.desk, () => node.organizing.organizerMachines());
     await inheritHelpers(old.directory, settings.dataDirectory, links);
@@ -78,14 +62,19 @@ function isSameProblem(id: string, old: OrganizedContest | undefined, next: Orga
   return hasSameFolder && problems.some((problem) => problem.id === id);
 }
 
-async function inheritDesk(old: RunningNode, { organized, signer, store, keepsRoster }: Successor): Promise<void> {
+async function inheritDesk(
+  old: RunningNode,
+  { organized, signer, store, keepsRoster }: Successor,
+  keepsProblem: (id: string) => boolean,
+): Promise<void> {
   const desk = new LwwMap(section(store, "desk/"), () => {});
   await desk.load();
-  await desk.merge(old.organizing.desk.entries().filter(({ key }) => isKeptEntry(key)));
-  await new MailQueue(desk, signer.id).inherit(old.organizing.desk, keepsRoster);
+  await desk.merge(old.organizing.desk.inheritance(keepsProblem));
+  // The mailings were meant for the old list's people, so with another list they are only shown, as cancelled.
+  if (!keepsRoster) await new MailQueue(desk, signer.id).cancelAll();
 
   // The old contest's standbys may follow to the new one without an invite.
   const standbys = old.organizing.organizerMachines().current.filter((machine) => machine !== old.id);
-  const followers = standbys.map((machine) => [followerKeyOf(machine), "true"] as const);
-  await desk.writeAll(new Map([...followers, ...old.forum.entriesFor(organized.contest, signer)]), "");
+  const followers = standbys.map((machine) => desk.section("may-follow").change(machine, true));
+  await desk.commit([...followers, ...old.forum.openingFor(organized.contest, signer)]);
 }

@@ -3,15 +3,13 @@
  * STUN server.
  *
  * A club is a lasting list of people, and its contests are its rounds. The desk is the private store that the
- * organizer's machines share beside the log. It notes under `INHERITED_KEY` that the switches were copied, so that
+ * organizer's machines share beside the log. It notes that the switches were copied, so that
  * happens only once. `venue` has the switches for balloons and printing.
  */
 import { presetIn } from "../api/service/index.ts";
 import type { ClassHost } from "../classroom/operations/contests.ts";
 import { contestsIn } from "../node/config/index.ts";
-import { STUN_KEY } from "../node/desk/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
-import { INHERITED_KEY } from "./inheritance.ts";
 
 /** This may have to open the last round, which takes a while, so the new round's start does not wait for it. */
 export async function inheritChoices(
@@ -20,7 +18,7 @@ export async function inheritChoices(
   directory: string,
 ): Promise<void> {
   const { desk, venue, mail } = node.organizing;
-  if (desk.get(INHERITED_KEY) !== undefined) return;
+  if (desk.setting("inherited-choices").get() !== undefined) return;
   const lastRound = contestsIn(options.root).find(({ contest }) => contest === node.organized?.previousRound);
   if (lastRound === undefined) return;
 
@@ -30,7 +28,7 @@ export async function inheritChoices(
       await Promise.resolve({
         services: organizing.venue.choices(),
         server: organizing.mail.settings,
-        stun: organizing.desk.get(STUN_KEY)?.value,
+        stun: organizing.desk.setting("stun").get(),
       }),
   );
 
@@ -40,6 +38,6 @@ export async function inheritChoices(
   if (server !== undefined && !mail.isOn) await mail.configure(server);
   // Like the public address, it does not pass to a lesson, homework or an exam: it would learn the pupils' addresses.
   const isRound = (await presetIn(directory)) === undefined;
-  if (isRound && stun !== undefined && desk.get(STUN_KEY) === undefined) await desk.write(STUN_KEY, stun, "");
-  await desk.write(INHERITED_KEY, lastRound.contest, "");
+  if (isRound && stun !== undefined && desk.setting("stun").get() === undefined) await desk.setting("stun").set(stun);
+  await desk.setting("inherited-choices").set(lastRound.contest);
 }

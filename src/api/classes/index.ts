@@ -3,7 +3,7 @@ export { classOfFolder } from "../../classroom/store/index.ts";
 export { Devices } from "../handlers/devices.ts";
 export { gradesAt } from "../handlers/grades.ts";
 export { assertComplete } from "../handlers/machine.ts";
-export { eraseNotes, gradesRevision } from "../handlers/marks.ts";
+export { gradesRevision } from "../handlers/marks.ts";
 export { eraseWork } from "../handlers/erase-work.ts";
 export { scoreDrafts } from "../handlers/draft-scores.ts";
 export { areFinalTestsFree } from "../handlers/open-items/final-tests.ts";

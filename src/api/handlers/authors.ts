@@ -11,8 +11,6 @@ import type { ServiceNode } from "./node-info.ts";
 
 export type AuditEntry = AdminCommandView & { readonly author?: string };
 
-const keyOf = (command: Hash): string => `author/${command}`;
-
 /** It takes no signal, so that closing the page cannot leave a command without its author. @throws ApiError */
 export async function orderAs(
   node: ServiceNode,
@@ -22,7 +20,7 @@ export async function orderAs(
 ): Promise<MachineReply<"ordered">> {
   let noting: Promise<void> | undefined;
   const note = async (id: Hash): Promise<void> =>
-    await (noting ??= node.organizing.desk.write(keyOf(id), author, author));
+    await (noting ??= node.organizing.desk.section("author").set(id, author, author));
   // Without a leader the command waits, perhaps beyond a restart. A failure to store the name is reported below.
   const emit = (sent: Sent): void => {
     note(sent.id).catch(handledElsewhere);
@@ -35,7 +33,7 @@ export async function orderAs(
 
 export function auditLogOf({ state, organizing }: ServiceNode): readonly AuditEntry[] {
   return ordersOf(state).map((entry) => {
-    const author = organizing.desk.get(keyOf(entry.id))?.value;
+    const author = organizing.desk.section("author").get(entry.id);
     return author === undefined ? entry : { ...entry, author };
   });
 }

@@ -20,9 +20,6 @@ import type { BalloonPage, BalloonView } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { identifiersOf, placeOf } from "./machines.ts";
 
-const BROUGHT = "brought";
-const TICK_PREFIX = "balloon/";
-
 export interface BalloonRequest {
   readonly limit?: number | undefined;
   readonly isBrought: boolean;
@@ -95,8 +92,7 @@ function queueOf(node: ServiceNode, standings: Standings): Queue {
   const ranking = rankingOf(standings, null);
   const queue = queues.get(ranking) ?? newQueue(ranking, desk.revision);
   const { waiting, brought, ofTeam, staleTeams } = queue;
-  for (const { key } of desk.changesSince(queue.deskRevision))
-    if (key.startsWith(TICK_PREFIX)) staleTeams.add(key.split("/")[1] as NodeId);
+  for (const id of desk.section("balloon").changedSince(queue.deskRevision)) staleTeams.add(id.split("/")[0] as NodeId);
   queue.deskRevision = desk.revision;
 
   const removed = [...staleTeams].flatMap((team) => ofTeam.get(team) ?? []);
@@ -141,15 +137,16 @@ function newQueue(ranking: Ranking, deskRevision: number): Queue {
 }
 
 function deliveryOf({ organizing }: ServiceNode, team: NodeId, problem: string): BalloonView["brought"] {
-  const tick = organizing.desk.get(tickKey(team, problem));
-  return tick?.value === BROUGHT ? { by: tick.by, at: tick.at } : null;
+  const [ticks, id] = [organizing.desk.section("balloon"), `${team}/${problem}`];
+  return ticks.get(id) === undefined ? null : { by: ticks.changedBy(id), at: ticks.changedAt(id) };
 }
 
 /** By problem. The colours in contest.yaml apply until an organizer chooses others. */
 async function coloursAt(node: ServiceNode): Promise<Readonly<Record<string, string>>> {
   const { problems = {} } = (await node.archived.appearance()) ?? {};
+  const chosen = node.organizing.desk.section("balloon-colour");
   const colours = (node.manifest()?.problems ?? []).flatMap(({ id }) => {
-    const colour = colourOf(node.organizing.desk.get(colourKey(id))?.value ?? problems[id]?.rgb ?? problems[id]?.color);
+    const colour = colourOf(chosen.get(id) ?? problems[id]?.rgb ?? problems[id]?.color);
     return colour === null ? [] : [[id, colour] as const];
   });
   return Object.fromEntries(colours);
@@ -160,7 +157,7 @@ export async function setDelivered(
   { team, problem, isBrought }: { readonly team: NodeId; readonly problem: string; readonly isBrought: boolean },
   by: string,
 ): Promise<void> {
-  await organizing.desk.write(tickKey(team, problem), isBrought ? BROUGHT : "", by);
+  await organizing.desk.section("balloon").set(`${team}/${problem}`, isBrought ? "brought" : undefined, by);
 }
 
 export async function setBalloonColour(
@@ -169,18 +166,10 @@ export async function setBalloonColour(
   colour: string,
   by: string,
 ): Promise<void> {
-  await organizing.desk.write(colourKey(problem), colour, by);
+  await organizing.desk.section("balloon-colour").set(problem, colour, by);
 }
 
 /** Values written by other machines are not trusted. */
 function colourOf(value: string | null = null): string | null {
   return value !== null && BALLOON_COLOUR.test(value) ? value : null;
-}
-
-function tickKey(team: NodeId, problem: string): string {
-  return `${TICK_PREFIX}${team}/${problem}`;
-}
-
-function colourKey(problem: string): string {
-  return `colour/${problem}`;
 }

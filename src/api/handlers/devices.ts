@@ -6,6 +6,7 @@ import { guestNameOf } from "../../../sessions/index.ts";
 import { isOverFor, isOverForAll } from "../../../protocol/contest/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { ADDRESS_RANGES_SYNTAX, AddressRanges } from "../../../system/platform/index.ts";
+import type { LwwMap, ValueOf } from "../../node/desk/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { type DevicesView, isProxyAddress, type Refusal, type Visit } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -17,21 +18,11 @@ const REFUSALS_MAX = 5;
 const SAME_ATTEMPT_MS = 60_000;
 /** A client that changes its device id with every request must not keep the disk busy. */
 const REFUSAL_INTERVAL_MS = 1_000;
-const ADDRESSES_KEY = "login-addresses";
 
 /** Where a request comes from. `device` is empty if the client has named none. */
 export type Origin = Pick<Visit, "device" | "address">;
 
-interface Place {
-  /** Null while the next device may take it. */
-  readonly holder: Visit | null;
-  /** The organizers have moved the team here, so the holder's address is allowed too. */
-  readonly isMoved?: true;
-  /** The device that the team was released from. Its open page must not take the place again. */
-  readonly released?: string | undefined;
-  /** The key of the login after its last reset. Another reset frees the place. */
-  readonly login?: NodeId | undefined;
-}
+type Place = ValueOf<"device">;
 
 let parsed = new AddressRanges("");
 
@@ -86,7 +77,7 @@ export class Devices {
 
   /** Whether the team has opened the exam, or submitted in it. */
   hasAttended(team: NodeId): boolean {
-    if (this.#read(`device/${team}`) !== undefined) return true;
+    if (this.#desk.section("device").get(team) !== undefined) return true;
     const ledger = this.#node.state.live?.ledger;
     return ledger !== undefined && submissionsBy(ledger, team).some(({ practice }) => !practice);
   }
@@ -106,10 +97,9 @@ export class Devices {
         Math.abs(at - each.at) < (isSame(each) && each.reason === reason ? SAME_ATTEMPT_MS : REFUSAL_INTERVAL_MS),
     );
     if (isNoted || !this.isTeam(team)) return;
-    await this.#write(
-      `refused/${team}`,
-      [{ ...origin, at, reason }, ...earlier.filter((each) => !isSame(each))].slice(0, REFUSALS_MAX),
-    );
+    await this.#desk
+      .section("refused")
+      .set(team, [{ ...origin, at, reason }, ...earlier.filter((each) => !isSame(each))].slice(0, REFUSALS_MAX));
   }
 
   /** `device` is that of a refused attempt. Null releases the team, for the next other device. @throws ApiError */
@@ -131,13 +121,11 @@ export class Devices {
     this.#assertLimited();
     const { text, invalid } = new AddressRanges(addresses);
     if (invalid !== undefined) throw malformed(`"${invalid}" is invalid; give ${ADDRESS_RANGES_SYNTAX}`);
-    await this.#write(ADDRESSES_KEY, text);
+    await this.#desk.setting("login-addresses").set(text);
   }
 
   view(): DevicesView {
-    const keys = this.#node.organizing.desk
-      .entries()
-      .flatMap(({ key }) => /^(?:device|refused)\/(.+)/.exec(key)?.[1] ?? []);
+    const keys = [...this.#desk.section("device").ids(), ...this.#desk.section("refused").ids()];
     const teams = [...new Set(keys as NodeId[])].map((team) => ({
       team,
       displayName: guestNameOf(this.#node.state, team) ?? team,
@@ -157,6 +145,10 @@ export class Devices {
       );
   }
 
+  get #desk(): LwwMap {
+    return this.#node.organizing.desk;
+  }
+
   get #now(): number {
     return this.#node.stateNow().now;
   }
@@ -166,9 +158,7 @@ export class Devices {
   }
 
   get #addresses(): string {
-    return (
-      (this.#read(ADDRESSES_KEY) as string | undefined) ?? this.#node.manifest()?.registration.loginAddresses ?? ""
-    );
+    return this.#desk.setting("login-addresses").get() ?? this.#node.manifest()?.registration.loginAddresses ?? "";
   }
 
   #loginOf(team: NodeId): NodeId | undefined {
@@ -176,26 +166,16 @@ export class Devices {
   }
 
   #placeOf(team: NodeId): Place {
-    const place = this.#read(`device/${team}`) as Place | undefined;
+    const place = this.#desk.section("device").get(team);
     return place !== undefined && place.login === this.#loginOf(team) ? place : { holder: null };
   }
 
   async #setPlace(team: NodeId, place: Place): Promise<void> {
-    await this.#write(`device/${team}`, { ...place, login: this.#loginOf(team) });
+    await this.#desk.section("device").set(team, { ...place, login: this.#loginOf(team) });
   }
 
   /** Newest first. */
   #refusalsOf(team: NodeId): readonly Refusal[] {
-    return (this.#read(`refused/${team}`) ?? []) as readonly Refusal[];
-  }
-
-  /** An erased entry is empty. */
-  #read(key: string): unknown {
-    const value = this.#node.organizing.desk.get(key)?.value ?? "";
-    return value === "" ? undefined : JSON.parse(value);
-  }
-
-  async #write(key: string, value: unknown): Promise<void> {
-    await this.#node.organizing.desk.write(key, JSON.stringify(value), "");
+    return this.#desk.section("refused").get(team) ?? [];
   }
 }

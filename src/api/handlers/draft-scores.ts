@@ -10,14 +10,6 @@ import { startedContest } from "./machine.ts";
 import type { ServiceNode } from "./node-info.ts";
 import type { DraftScore } from "../views/open/index.ts";
 
-export const DRAFT_PREFIX = "draft/";
-
-interface Stored extends DraftScore {
-  readonly host: NodeId;
-  /** How often the problem had been replaced. */
-  readonly revision: number;
-}
-
 /** Opening a draft takes a key agreement, and the list of open items is made every few seconds. */
 const opened = new WeakMap<ServiceNode, Map<NodeId, { version: number; drafts: readonly DraftScore[] }>>();
 
@@ -33,10 +25,6 @@ function draftsHere(node: ServiceNode, team: NodeId): readonly DraftScore[] {
   });
   teams.set(team, { version, drafts });
   return drafts;
-}
-
-function keyOf(team: NodeId, problem: string): string {
-  return `${DRAFT_PREFIX}${team}/${problem}`;
 }
 
 function revisionOf({ administration }: Ledger, problem: string): number {
@@ -55,11 +43,11 @@ function scoresOf(node: ServiceNode, team: NodeId): readonly DraftScore[] {
   const { ledger, basis } = startedContest(node.state);
   const here = draftsHere(node, team);
   return basis.manifest.problems.flatMap(({ id: problem }): readonly DraftScore[] => {
-    const stored = JSON.parse(node.organizing.desk.get(keyOf(team, problem))?.value || "null") as Stored | null;
+    const stored = node.organizing.desk.section("draft").get(`${team}/${problem}`);
     const draft = here.find((each) => each.problem === problem);
     const isCurrent = stored?.revision === revisionOf(ledger, problem);
     // A pupil who has moved to another of the organizer's machines has left an older draft at the first one.
-    if (stored !== null && stored.host !== node.id && stored.at > (draft?.at ?? 0))
+    if (stored !== undefined && stored.host !== node.id && stored.at > (draft?.at ?? 0))
       return [isCurrent ? stored : { ...stored, micros: null }];
     if (draft === undefined) return [];
     return [isCurrent && stored?.id === draft.id ? stored : draft];
@@ -88,8 +76,8 @@ export async function scoreDrafts(node: ServiceNode, signal: AbortSignal): Promi
       signal.throwIfAborted();
       // Time that was given back meanwhile has closed the draft again, which is no reason to give up on it.
       if (!finishedTeams(node).includes(team)) break;
-      const stored: Stored = { ...draft, micros, host: node.id, revision };
-      await node.organizing.desk.write(keyOf(team, draft.problem), JSON.stringify(stored), "");
+      const stored = { ...draft, micros, host: node.id, revision };
+      await node.organizing.desk.section("draft").set(`${team}/${draft.problem}`, stored);
     }
   }
 }

@@ -132,14 +132,10 @@ export function namedPeersOf(node: ServiceNode): readonly PeerView[] {
   });
 }
 
-export function placeKeyOf(team: NodeId): string {
-  return `place/${team}`;
-}
-
 /** The team's location in the hall, or an empty string. */
 export function placeOf(node: Pick<ServiceNode, "organizing" | "state">, team: NodeId): string {
-  const typed = node.organizing.desk.get(placeKeyOf(team))?.value ?? "";
-  if (typed !== "") return typed;
+  const typed = node.organizing.desk.section("place").get(team);
+  if (typed !== undefined) return typed;
   const { room, seat } = node.state.live?.ledger.administration.teams.get(team) ?? {};
   return [room, seat].filter(Boolean).join(", ");
 }

@@ -29,7 +29,6 @@ import type { Hash } from "../../../protocol/model/index.ts";
 import type { Period } from "../views/open/index.ts";
 import { openClaims } from "./open-items/claims.ts";
 
-export const OUTAGE_PREFIX = "outage/";
 const REASON = "time lost in an outage";
 
 /** An open page delivers its work this soon after its host is back, even from a tab whose timers are slowed. */
@@ -38,7 +37,7 @@ const RETURN_MS = 120_000;
 const answerLock = new Mutex();
 
 function keyOf({ by, from }: Outage): string {
-  return `${OUTAGE_PREFIX}${by}/${from}`;
+  return `${by}/${from}`;
 }
 
 /** The times when an organizer's machine was off or asleep, oldest first. */
@@ -55,7 +54,7 @@ export function outagesAt(node: ServiceNode): readonly Outage[] {
     .toSorted((a, b) => a.from - b.from)
     .map((outage) => ({
       ...outage,
-      answer: node.organizing.desk.get(keyOf(outage))?.value as OutageAnswer | undefined,
+      answer: node.organizing.desk.section("outage").get(keyOf(outage)),
     }));
 }
 
@@ -101,7 +100,8 @@ export async function answerOutages(node: ServiceNode, answer: OutageAnswer): Pr
     if (node.isReadOnly && !isOverNow(node))
       throw new ApiError("DIKAST_READ_ONLY", "this contest is closed and still losing time; open it, and then answer");
     if (answer === "give-back") await giveTimeBack(node, report);
-    await node.organizing.desk.writeAll(new Map(report.outages.map((outage) => [keyOf(outage), answer])), "");
+    const { desk } = node.organizing;
+    await desk.commit(report.outages.map((outage) => desk.section("outage").change(keyOf(outage), answer)));
   });
 }
 

@@ -3,13 +3,10 @@ import { currentTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
 import { hostsOf, MOVES_MAX, type Visit } from "../../classroom/rules/outages/index.ts";
-import { VALUE_CHARACTERS_MAX } from "../../node/desk/index.ts";
+import { type Change, VALUE_CHARACTERS_MAX } from "../../node/desk/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { isOverFor } from "../../../protocol/contest/index.ts";
 
-export const VISITS_PREFIX = "visits/";
-/** Whether each browser's page is closed, and its last report. These change too often for the escrow. */
-export const PAGES_PREFIX = "pages/";
 /** For each team. The oldest is dropped. */
 const DEVICES_MAX = 8;
 const FORMER_HOSTS_MAX = 2;
@@ -38,16 +35,16 @@ export function presenceAt({ organizing: { desk, presence } }: ServiceNode): {
   readonly online: readonly NodeId[];
 } {
   const recorded = desk
-    .entries()
-    .filter(({ key, value }) => key.startsWith(VISITS_PREFIX) && value !== "")
-    .map(({ key }) => key.slice(VISITS_PREFIX.length) as NodeId);
+    .section("visits")
+    .all()
+    .map(([team]) => team as NodeId);
   return { seen: [...new Set([...recorded, ...presence.seen()])], online: presence.online() };
 }
 
-/** Oldest first. An erased entry is empty. */
+/** Oldest first. */
 export function visitsOf({ organizing: { desk } }: ServiceNode, team: NodeId): readonly Visit[] {
-  const visits = JSON.parse(desk.get(VISITS_PREFIX + team)?.value || "[]") as readonly Visit[];
-  const pages = JSON.parse(desk.get(PAGES_PREFIX + team)?.value || "[]") as readonly PageState[];
+  const visits = desk.section("visits").get(team) ?? [];
+  const pages = desk.section("pages").get(team) ?? [];
   // Releases up to 0.10.0 write the page's state into the visit.
   return visits.map((visit) => ({
     ...pages.find(({ device, at }) => device === visit.device && at === visit.at),
@@ -55,28 +52,25 @@ export function visitsOf({ organizing: { desk } }: ServiceNode, team: NodeId): r
   }));
 }
 
-/** The entries of the desk that have to change. */
-function entriesFor({ organizing: { desk } }: ServiceNode, team: NodeId, visits: readonly Visit[]): [string, string][] {
+function changesFor({ organizing: { desk } }: ServiceNode, team: NodeId, visits: readonly Visit[]): readonly Change[] {
   const pages = visits.flatMap(({ device, at, hasLeft, contact }): PageState[] =>
     hasLeft === true || contact !== undefined
       ? [{ device, at, ...(hasLeft && { hasLeft }), ...(contact && { contact }) }]
       : [],
   );
-  const entries: [string, string][] = [
-    [VISITS_PREFIX + team, textOf(visits.map(({ hasLeft: _left, contact: _contact, ...visit }) => visit))],
-    [PAGES_PREFIX + team, pages.length === 0 ? "" : JSON.stringify(pages)],
-  ];
-  return entries.filter(([key, value]) => (desk.get(key)?.value ?? "") !== value);
+  const lasting = fitting(visits.map(({ hasLeft: _left, contact: _contact, ...visit }) => visit));
+  const change = desk.section("visits").change(team, lasting);
+  if (pages.length === 0 && !desk.section("pages").has(team)) return [change];
+  return [change, desk.section("pages").change(team, pages.length === 0 ? undefined : pages)];
 }
 
 async function writeVisits(node: ServiceNode, team: NodeId, visits: readonly Visit[]): Promise<void> {
-  await node.organizing.desk.writeAll(new Map(entriesFor(node, team, visits)), "");
+  await node.organizing.desk.commit(changesFor(node, team, visits));
 }
 
 /** Drops the oldest visits if the desk cannot hold them all. */
-function textOf(visits: readonly Visit[]): string {
-  const text = JSON.stringify(visits);
-  return text.length > VALUE_CHARACTERS_MAX ? textOf(visits.slice(1)) : text;
+function fitting(visits: readonly Visit[]): readonly Visit[] {
+  return JSON.stringify(visits).length > VALUE_CHARACTERS_MAX ? fitting(visits.slice(1)) : visits;
 }
 
 /** Records a browser when it first connects, and again when its time has begun. It never rejects. */
@@ -116,7 +110,7 @@ function isTimeOver(node: ServiceNode, team: NodeId): boolean {
 }
 
 export function wasJustWritten({ organizing: { desk } }: ServiceNode, team: NodeId): boolean {
-  const times = [VISITS_PREFIX, PAGES_PREFIX].map((prefix) => desk.get(prefix + team)?.at ?? 0);
+  const times = [desk.section("visits").changedAt(team), desk.section("pages").changedAt(team)];
   return times.some((at) => Math.abs(currentTime() - at) < WRITE_INTERVAL_MS);
 }
 
@@ -137,11 +131,11 @@ function isLeavingAgain(node: ServiceNode, team: NodeId): boolean {
 
 /** No one waits for these teams' browsers any longer, unless they come back for time that is added later. */
 export async function writeOffVisits(node: ServiceNode, teams: readonly NodeId[]): Promise<void> {
-  const entries = teams.flatMap((team) => {
+  const changes = teams.flatMap((team) => {
     const visits = visitsOf(node, team).map((visit) => ({ ...visit, doneAt: node.stateNow().now, hasLeft: true }));
-    return visits.length === 0 ? [] : entriesFor(node, team, visits);
+    return visits.length === 0 ? [] : changesFor(node, team, visits);
   });
-  await node.organizing.desk.writeAll(new Map(entries), "");
+  await node.organizing.desk.commit(changes);
 }
 
 /** Replaces the visit of the same device. It never rejects. */

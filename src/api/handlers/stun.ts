@@ -4,7 +4,6 @@
  * The desk is the private store that the organizer's machines share beside the log.
  */
 import { SETTINGS } from "../../node/config/index.ts";
-import { STUN_KEY } from "../../node/desk/index.ts";
 import { PUBLIC_STUN } from "../../../protocol/model/if-stopped.ts";
 import { malformed } from "../client/errors.ts";
 import type { StunView } from "../operations/standbys.ts";
@@ -36,5 +35,5 @@ export async function chooseStun(node: ServiceNode, choice: string): Promise<voi
     throw malformed(
       "a STUN server must be public, none, or up to two addresses of other machines, such as stun.example.org:3478",
     );
-  await node.organizing.desk.write(STUN_KEY, text, "");
+  await node.organizing.desk.setting("stun").set(text);
 }

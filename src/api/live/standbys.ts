@@ -38,7 +38,6 @@ import { unofficialBoard } from "../handlers/unofficial.ts";
 /** The invite gives away the whole contest, so a copy in a chat or a shell's history must soon be useless. */
 const INVITE_VALID_MS = 3_600_000;
 /** The organizers' note that names the recovery key which a person has last looked at. */
-const KEY_SHOWN = "recovery-key-shown";
 
 /** The number only labels a button. Among 25,000 it is counted every four minutes. */
 const LOGINS_KEPT_MS_PER_TEAM = 10;
@@ -158,7 +157,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
 
 export function precautionsOf({ organizing, state }: ServiceNode, dataDirectory: string): readonly Precaution[] {
   const precautions: Precaution[] = [];
-  const shown = organizing.desk.get(KEY_SHOWN)?.value;
+  const shown = organizing.desk.setting("recovery-key-shown").get();
   if (shown !== undefined && shown === state.joining.seats?.recoveryKey) precautions.push("recovery-key");
   const root = rootOf(dataDirectory);
   // Without its key, a backup is lost with the machine.
@@ -177,7 +176,8 @@ async function showKey(node: ServiceNode): Promise<{ type: "recovery-key"; key: 
   if (secret === undefined || node.escrow.hasOutdatedKey) throw noKey(node);
   // A full disk, or a contest that is open only for reading, must not keep the organizer from the key.
   await node.organizing.desk
-    .write(KEY_SHOWN, node.state.joining.seats?.recoveryKey ?? "", "")
+    .setting("recovery-key-shown")
+    .set(node.state.joining.seats?.recoveryKey)
     .catch(logFailure("record that the recovery key was shown"));
   return { type: "recovery-key", key: formatRecoveryKey(secret), name: node.manifest()?.name ?? "" };
 }

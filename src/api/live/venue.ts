@@ -1,7 +1,7 @@
 /** Handlers for an on-site contest: seats, balloons and printing. */
 import { balloonsAt, setBalloonColour, setDelivered } from "../handlers/balloons.ts";
 import { problemId } from "../handlers/machine.ts";
-import { nameOf, placeKeyOf } from "../handlers/machines.ts";
+import { nameOf } from "../handlers/machines.ts";
 import { sendMessage } from "../handlers/messages.ts";
 import { markPrinted, pagesOf, printsOf } from "../handlers/printing.ts";
 import type { Handlers } from "../operations/router.ts";
@@ -21,13 +21,13 @@ export const VENUE_HANDLERS: Handlers<typeof VENUE_OPERATIONS, Context> = {
   "move-team": async ({ node }, { team, device }) => await new Devices(node).move(team, device),
   "set-login-addresses": async ({ node }, { addresses }) => await new Devices(node).setAddresses(addresses),
   "name-desk": async ({ node }, request) => {
-    await node.organizing.desk.write(`name/${node.id}`, request.name, request.name);
+    await node.organizing.desk.section("machine-name").set(node.id, request.name, request.name);
   },
   venue: async ({ node }) => ({ type: "venue", ...(await node.organizing.venue.services()) }),
   "set-venue": async ({ node }, { service, isOn }) =>
     await node.organizing.venue.set(service, isOn, nameOf(node, node.id)),
   "place-team": async ({ node }, { team, place }) => {
-    await node.organizing.desk.write(placeKeyOf(team), place.trim(), nameOf(node, node.id));
+    await node.organizing.desk.section("place").set(team, place.trim(), nameOf(node, node.id));
   },
   "send-message": async ({ node }, request) => ({ type: "message-sent", teams: await sendMessage(node, request) }),
   balloons: async ({ node }, request) => ({ type: "balloons", ...(await balloonsAt(node, request)) }),

@@ -66,6 +66,10 @@ export const OPEN_WORDS = {
     `the tests changed after the work of ${name} on problem ${problem} got ${mark}`,
   twoMarks: (name: string, problem: string, kept: string, other: string) =>
     `the work of ${name} on problem ${problem} was marked on two machines, and the grade uses ${kept} instead of ${other}`,
+  twoValues: (what: string, whose: string, kept: string, other: string) =>
+    `two machines changed "${what}"${whose && ` for ${whose}`}, and it is now ${kept} instead of ${other}`,
+  twoSecrets: (what: string, whose: string) =>
+    `two machines changed "${what}"${whose && ` for ${whose}`}, and only one of the two values works`,
   extraTime: (names: string) => `extra time is still running for ${names}`,
   unjudged: (count: number, names: string) =>
     `${counted(count, "submission has", "submissions have")} no verdict yet: ${names}`,
@@ -169,6 +173,12 @@ export const OPEN_WORDS = {
   removeMark: "Remove the mark",
   useOtherMark: "Use the other mark",
   keepMark: "Keep the mark",
+  keepValue: "Keep the current value",
+  useOtherValue: "Use the other value",
+  otherValueDropped: "The other value is dropped.",
+  keptValueDropped: "The current value is dropped.",
+  noValue: "empty",
+  quoted: (text: string) => `"${text}"`,
   noMark: "no mark",
   excuse: "an excuse",
   running: "the contest has not ended yet",

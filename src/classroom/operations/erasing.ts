@@ -3,7 +3,7 @@ import { existsSync, globSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { FILE_ERRORS, logRoutine } from "../../../system/errors/index.ts";
-import { assertComplete, eraseNotes, eraseWork } from "../../api/classes/index.ts";
+import { assertComplete, eraseWork } from "../../api/classes/index.ts";
 import type { Erasure } from "../../api/views/index.ts";
 import { loginKeysOf, matchPeople, ROSTER_FILE, rosterCsv, type RosterRow } from "../rules/roster/index.ts";
 import { writeAtomic } from "../../../system/files/index.ts";
@@ -108,7 +108,7 @@ async function eraseIn(node: RunningNode): Promise<void> {
   const erased = (await roster.teams()).flatMap((team) => (team.isErased === true ? [team.id] : []));
   // Before the start, an erasure or a reset drops the whole team, so nothing says whose drafts and addresses these are.
   const teams = [...erased, ...roster.droppedKeys()];
-  await eraseNotes(node, teams);
+  await node.organizing.desk.erase(teams);
   await saveGrades(node, false);
   await eraseWork({ node, dataDirectory: node.settings.dataDirectory }, teams);
   // The rest of the repair may bring back more of their work.

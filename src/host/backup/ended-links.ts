@@ -17,7 +17,7 @@ export async function endLinks(directory: string): Promise<void> {
 /** Call this when the contest runs again, before its links are served. Standbys then learn of it too. */
 export async function revokeEndedLinks(directory: string, desk: LwwMap): Promise<void> {
   if (!existsSync(path.join(directory, PENDING_FILE))) return;
-  const ids = desk.entries().flatMap(({ key }) => /^jury-link\/(.+)/.exec(key)?.[1] ?? []);
-  await desk.writeAll(new Map(ids.map((id) => [`jury-revoked/${id}`, "true"])), "");
+  const ids = desk.section("helper-link").ids();
+  await desk.commit(ids.map((id) => desk.section("revoked-link").change(id, true)));
   await rm(path.join(directory, PENDING_FILE));
 }

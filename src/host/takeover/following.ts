@@ -22,7 +22,6 @@ import { inheritFiles, inheritPeople } from "../../node/roster/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 import { askAround } from "../../node/sages/index.ts";
 import { inheritHelpersPort } from "../../servers/helpers/index.ts";
-import { followerKeyOf } from "../inheritance.ts";
 import { newMachine, withStore } from "./appoint.ts";
 import { escrowAt, setUp } from "./from-escrow.ts";
 
@@ -51,8 +50,8 @@ export async function fetchAsStandby(
   const escrow = await askAround(search, async (connection, peer) => await escrowAt(connection, peer, secret));
   if (escrow === undefined) return undefined;
   const { contents } = escrow;
-  if (contents.contest !== contest || !contents.notes.some(({ key }) => key === followerKeyOf(node.id)))
-    return "refused";
+  const { key: permit } = node.organizing.desk.section("may-follow").change(node.id, true);
+  if (contents.contest !== contest || !contents.notes.some(({ key }) => key === permit)) return "refused";
 
   return async (old) => {
     const directory = placeOfContest(rootOf(old.directory), contest);

@@ -54,8 +54,6 @@ const SEND_REPLY_MS = 400;
 const TEAMS_OF_REQUEST_MAX = 5;
 /** How long the organizer is warned after a network was turned away. */
 const WARNING_MS = 300_000;
-/** The desk's entries for the registration links that have been used. */
-const USED_PREFIX = "used-link/";
 
 const INVALID = "this link is not valid; copy all of it from the message, or ask for a new one";
 const USED = "this link was already used, or a newer password has replaced it; ask for a new one";
@@ -251,7 +249,7 @@ export class Accounts {
         "DIKAST_LINK_INVALID",
         "this address already has an account; sign in, or ask for a new password",
       );
-    if (desk.get(USED_PREFIX + idOfGrant(grant)) !== undefined) throw new TeamError("DIKAST_LINK_INVALID", USED);
+    if (desk.section("used-link").has(idOfGrant(grant))) throw new TeamError("DIKAST_LINK_INVALID", USED);
   }
 
   async #register(
@@ -269,7 +267,7 @@ export class Accounts {
 
     const id = await roster.admit({ name, division, email: grant.address, language: grant.language });
     // The address alone would not do: the organizers may remove it while the link is still valid.
-    await desk.write(USED_PREFIX + idOfGrant(grant), "", "");
+    await desk.section("used-link").set(idOfGrant(grant), "");
     this.#mailboxes.giveBack(mailboxOf(grant.address), monotonicTime());
     return id;
   }

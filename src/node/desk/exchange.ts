@@ -13,7 +13,8 @@ import type { Libp2pHost } from "../network/host.ts";
 import { bestConnection } from "../network/paths.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
 import { bucketOf, differingBuckets, digestsIn, summaryShape } from "./buckets.ts";
-import { ENTRY_BYTES_MAX, type LwwEntry, lwwEntriesShape, type LwwMap } from "./lww-map.ts";
+import { ENTRY_BYTES_MAX, type LwwEntry, lwwEntriesShape } from "./entry.ts";
+import type { LwwMap } from "./lww-map.ts";
 
 /** A page arrives within the timeout on a link of 0.25 Mbit/s. */
 const PAGE_BYTES = 256 * 1024;

@@ -2,18 +2,16 @@
  * The organizers' desk: a map that their machines share beside the log, through `../sages`.
  *
  * ```ts
- * await desk.write("balloon/16Uiu…/sum", "brought", "Laura");
- * desk.get("balloon/16Uiu…/sum")?.by;
+ * await desk.section("balloon").set("16Uiu…/sum", "brought", "Laura");
+ * desk.setting("late-work").get();
  * ```
  */
 export { Follower } from "./follower.ts";
 export type { Presence } from "./presence.ts";
-export { LwwMap, AUTHOR_CHARACTERS_MAX, VALUE_CHARACTERS_MAX, type LwwEntry } from "./lww-map.ts";
+export { AUTHOR_CHARACTERS_MAX, type Change, type LwwEntry, VALUE_CHARACTERS_MAX } from "./entry.ts";
+export { conflictsOf, edited, erased, type History, historySchema, merged, type Versioned } from "./fields.ts";
+export { LwwMap } from "./lww-map.ts";
+export type { Conflict, Section } from "./section.ts";
+export { sectionOfKey, type ValueOf } from "./sections/index.ts";
+export type { Failure, Mailing, MailingItem, Progress, SingleMessage, Waiting } from "./sections/mail.ts";
 export { LwwMapSync } from "./sync.ts";
-export { conflictsIn, EDIT_PREFIX, writeTracked } from "./tracked-edits.ts";
-
-/** The entry with the STUN servers that the organizer has chosen, written as for `--stun`. */
-export const STUN_KEY = "stun";
-
-/** Followed by `balloons` or `printing`: whether the contest has that. */
-export const VENUE_PREFIX = "venue/";

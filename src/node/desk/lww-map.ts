@@ -1,46 +1,52 @@
 /**
- * A last-writer-wins map that the organizers' machines share beside the log: delivered balloons, their colours,
- * locations, and the roster with its logins. Machines converge after a partition. What affects results counts only once
- * it is in the log.
+ * The map that the organizer's machines share beside the log. They converge after a partition: the last writer wins
+ * (LWW), unless a key's section is declared to merge more carefully.
  */
 import { randomBytes } from "node:crypto";
 import { currentTime } from "../../../system/clock/index.ts";
 import { codec, type Hash } from "../../../protocol/model/index.ts";
 import { KEY_END, type Store } from "../store/index.ts";
 import { Buckets } from "./buckets.ts";
-import { type Change, Journal } from "./journal.ts";
+import { contestedMarks } from "./earlier-marks.ts";
+import {
+  AUTHOR_CHARACTERS_MAX,
+  type Change,
+  ENTRY_BYTES_MAX,
+  entryAfter,
+  entryShape,
+  LWW_ENTRIES_MAX,
+  type LwwEntry,
+  mergedEntry,
+  VALUE_CHARACTERS_MAX,
+} from "./entry.ts";
+import { type Change as Noted, Journal } from "./journal.ts";
+import { Section, type SectionIndex, type Setting } from "./section.ts";
+import {
+  type AnyName,
+  type Declaration,
+  DECLARED,
+  type SectionName,
+  SECTIONS,
+  sectionOfKey,
+  type SettingName,
+  type ValueOf,
+} from "./sections/index.ts";
 
-/** A login, visits, pages and a device for each of the most people that a contest can have. */
-export const LWW_ENTRIES_MAX = 400_000;
-const KEY_CHARACTERS_MAX = 140;
-/** A team of the roster is the longest value. */
-export const VALUE_CHARACTERS_MAX = 3_000;
-export const AUTHOR_CHARACTERS_MAX = 60;
-const AT_MAX = 8_640_000_000_000_000;
-
-export const entryShape = codec.struct({
-  key: codec.text(KEY_CHARACTERS_MAX, /\S/),
-  value: codec.text(VALUE_CHARACTERS_MAX),
-  /** Milliseconds since 1970 by the writer's clock, and always later than the entry that it replaces. */
-  at: codec.integer(0, AT_MAX),
-  /** The writer's name. */
-  by: codec.text(AUTHOR_CHARACTERS_MAX),
-});
-export type LwwEntry = codec.ShapeOf<typeof entryShape>;
-export const lwwEntriesShape = codec.list(entryShape, LWW_ENTRIES_MAX);
-export const LWW_BYTES_MAX = 48 * 1024 * 1024;
-export const ENTRY_BYTES_MAX = 10_240;
+/** 48 bits tell the few writers of one record apart. */
+const WRITER_CHARACTERS = 12;
 
 export class LwwMap {
-  /** Differs after each restart, when the revisions begin again. */
+  /** Differs after each restart, when the revisions begin again. It also names this copy in the records' histories. */
   readonly run = randomBytes(8).toString("hex");
   readonly #store: Pick<Store, "read" | "write">;
   readonly #onChanged: () => void;
   readonly #now: () => number;
   readonly #entries = new Map<string, LwwEntry>();
+  /** The keys whose entries are not on the disk yet. Saving one again must not be skipped as no change. */
+  readonly #unstored = new Set<string>();
   readonly #journal = new Journal();
-  /** The revision of the last change, by the keys' first part. */
-  readonly #sectionRevisions = new Map<string, number>();
+  readonly #indexes = new Map<string, SectionIndex>();
+  readonly #sections = new Map<AnyName, Section<unknown>>();
   readonly buckets = new Buckets(this.#journal, (key) => this.bytesOf(key));
 
   constructor(store: Pick<Store, "read" | "write">, onChanged: () => void, now: () => number = currentTime) {
@@ -60,6 +66,60 @@ export class LwwMap {
       const entry = codec.decode(entryShape, value, ENTRY_BYTES_MAX);
       if (entry !== undefined) this.#set(entry);
     }
+    for (const mark of contestedMarks(this.section("tracked-edit").all(), (key) => this.get(key))) this.#set(mark);
+  }
+
+  section<N extends SectionName>(name: N): Section<ValueOf<N>> {
+    return this.#sectionOf(name) as Section<ValueOf<N>>;
+  }
+
+  setting<N extends SettingName>(name: N): Setting<ValueOf<N>> {
+    const section = this.#sectionOf(name) as Section<ValueOf<N>>;
+    return {
+      get: () => section.get(""),
+      set: async (value, by) => await section.set("", value, by),
+      change: (value) => section.change("", value),
+    };
+  }
+
+  /** Every section with its declaration. A single value has an empty id. */
+  sections(): readonly (Declaration & { readonly name: AnyName; readonly section: Section<unknown> })[] {
+    return DECLARED.map((declared) => ({ ...declared, section: this.#sectionOf(declared.name) }));
+  }
+
+  /** Removes these teams from every section that is erased with a person, or only from some of those. */
+  async erase(teams: readonly string[], only?: readonly SectionName[]): Promise<void> {
+    const erased = new Set<string | undefined>(teams);
+    const changes = this.sections().flatMap(({ name, isErasedWithPerson, teamOf, section }) => {
+      if (!isErasedWithPerson || only?.some((each) => each === name) === false) return [];
+      const ids = teamOf
+        ? section.all().flatMap(([id, value]) => (erased.has(teamOf(value)) ? [id] : []))
+        : section.ids().filter((id) => id.split("/").some((part) => erased.has(part)));
+      return ids.map((id) => section.erasure(id));
+    });
+    await this.commit(changes);
+  }
+
+  /** The entries that pass to a contest that replaces this one, apart from the people's. */
+  inheritance(keepsProblem: (id: string) => boolean): readonly LwwEntry[] {
+    return this.entries().filter(({ key }) => {
+      const survives = sectionOfKey(key)?.survivesReplacement;
+      const problem = key.slice(key.lastIndexOf("/") + 1);
+      return survives === true || (survives === "with-problem" && (problem === "" || keepsProblem(problem)));
+    });
+  }
+
+  #sectionOf(name: AnyName): Section<unknown> {
+    const declaration: Declaration = SECTIONS[name];
+    const section = this.#sections.get(name) ?? new Section(declaration, this, this.#indexOf(declaration.key));
+    this.#sections.set(name, section);
+    return section;
+  }
+
+  #indexOf(section: string): SectionIndex {
+    const index = this.#indexes.get(section) ?? { keys: new Set(), contested: new Set(), revision: 0 };
+    this.#indexes.set(section, index);
+    return index;
   }
 
   get(key: string): LwwEntry | undefined {
@@ -82,11 +142,11 @@ export class LwwMap {
 
   /** The revision of the last change in these sections. A section is a key up to its first slash, such as `team/`. */
   revisionOf(sections: readonly string[]): number {
-    return Math.max(0, ...sections.map((section) => this.#sectionRevisions.get(section) ?? 0));
+    return Math.max(0, ...sections.map((section) => this.#indexOf(section).revision));
   }
 
   /** Oldest first, and each key once. */
-  changesSince(revision: number): Iterable<Change> {
+  changesSince(revision: number): Iterable<Noted> {
     return this.#journal.since(revision);
   }
 
@@ -102,43 +162,67 @@ export class LwwMap {
 
   /** Writes all of the values or none. @throws RangeError as {@link write} */
   async writeAll(values: ReadonlyMap<string, string>, by: string): Promise<void> {
-    const added = [...values.keys()].filter((key) => !this.#entries.has(key)).length;
+    await this.commit(
+      Array.from(values, ([key, value]) => ({ key, value })),
+      by,
+    );
+  }
+
+  /** Makes all of the changes or none. They are durable when this resolves. @throws RangeError as {@link write} */
+  async commit(changes: readonly Change[], by = ""): Promise<void> {
+    const name = by.slice(0, AUTHOR_CHARACTERS_MAX).toWellFormed();
+    const author = { writer: this.run.slice(0, WRITER_CHARACTERS), at: this.#now() };
+    const entries = new Map<string, LwwEntry>();
+    for (const change of changes) {
+      const before = entries.get(change.key) ?? this.get(change.key);
+      const entry = entryAfter(before, change, name, author);
+      // A record that merging has made longer can still be edited.
+      const isTooLong =
+        entry.value.length > Math.max(VALUE_CHARACTERS_MAX, change.settles ? Infinity : (before?.value.length ?? 0));
+      if (isTooLong || !entryShape.accepts(entry))
+        throw new RangeError("the entry is too long for the organizers' shared map");
+      if (entry !== before || this.#unstored.has(change.key)) entries.set(change.key, entry);
+    }
+    const added = [...entries.keys()].filter((key) => !this.#entries.has(key)).length;
     if (this.#entries.size + added > LWW_ENTRIES_MAX) throw new RangeError("the organizers' shared map is full");
-    const entries = [...values].map(([key, value]) => {
-      const at = Math.max(this.#now(), (this.#entries.get(key)?.at ?? 0) + 1);
-      return { key, value, at, by: by.slice(0, AUTHOR_CHARACTERS_MAX).toWellFormed() };
-    });
-    if (!entries.every((entry) => entryShape.accepts(entry)))
-      throw new RangeError("the entry is too long for the organizers' shared map");
-    await this.#take(entries);
+    await this.#take([...entries.values()]);
   }
 
   /** Merges the entries of another organizer's machine. `source` names it, so that it is not sent them again. */
   async merge(entries: readonly LwwEntry[], source?: string): Promise<void> {
-    const winners = new Map<string, LwwEntry>();
-    for (const entry of entries)
-      if (wins(entry, winners.get(entry.key) ?? this.#entries.get(entry.key))) winners.set(entry.key, entry);
-    await this.#take([...winners.values()], source);
+    const changed = new Map<string, LwwEntry>();
+    for (const entry of entries) {
+      const before = changed.get(entry.key) ?? this.get(entry.key);
+      const after = before === undefined ? entry : mergedEntry(before, entry);
+      if (after !== before) changed.set(entry.key, after);
+    }
+    // The other machine lacks an entry that was made from both versions.
+    const received = new Set(entries);
+    await this.#take([...changed.values()], (entry) => (received.has(entry) ? source : undefined));
   }
 
-  async #take(entries: readonly LwwEntry[], source?: string): Promise<void> {
+  async #take(entries: readonly LwwEntry[], sourceOf?: (entry: LwwEntry) => string | undefined): Promise<void> {
     const taken = entries.filter(({ key }) => this.#entries.has(key) || this.#entries.size < LWW_ENTRIES_MAX);
     if (taken.length === 0) return;
-    for (const entry of taken) this.#set(entry, source);
+    for (const entry of taken) {
+      this.#set(entry, sourceOf?.(entry));
+      this.#unstored.add(entry.key);
+    }
     this.#onChanged();
     await this.#store.write(taken.map((entry) => ({ key: entry.key, value: codec.encode(entryShape, entry) })));
+    for (const entry of taken) if (this.get(entry.key) === entry) this.#unstored.delete(entry.key);
   }
 
   #set(entry: LwwEntry, source?: string): void {
     const { key } = entry;
     this.#entries.set(key, entry);
     this.#journal.note(key, source);
-    this.#sectionRevisions.set(key.slice(0, key.indexOf("/") + 1) || key, this.revision);
+    const section = sectionOfKey(key);
+    if (section === undefined) return;
+    const index = this.#indexOf(section.key);
+    index.keys.add(key);
+    index.revision = this.revision;
+    if (entry.history?.includes('"rivals"') === true) index.contested.add(key);
+    else index.contested.delete(key);
   }
-}
-
-/** Every machine picks the same winner, even for equal times. */
-function wins(entry: LwwEntry, before: LwwEntry | undefined): boolean {
-  if (before === undefined || entry.at !== before.at) return entry.at > (before?.at ?? -1);
-  return `${entry.value}\0${entry.by}` > `${before.value}\0${before.by}`;
 }

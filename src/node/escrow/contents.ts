@@ -2,7 +2,7 @@
 import { AUTHORITIES_MAX, codec, type Hash, PROBLEMS_MAX, SHORT_NAME, toHex } from "../../../protocol/model/index.ts";
 import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
 import { decryptDeterministic, deriveKey, encryptDeterministic } from "../../../protocol/model/secrecy.ts";
-import { ENTRY_BYTES_MAX, entryShape, LWW_BYTES_MAX, type LwwEntry, lwwEntriesShape } from "../desk/lww-map.ts";
+import { ENTRY_BYTES_MAX, entryShape, LWW_BYTES_MAX, type LwwEntry, lwwEntriesShape } from "../desk/entry.ts";
 import type { EscrowRecord } from "./records.ts";
 
 const LOOKS_CHARACTERS_MAX = 4 * 1024 * 1024;

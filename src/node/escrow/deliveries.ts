@@ -13,8 +13,8 @@ import { monotonicTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { differingBuckets } from "../desk/buckets.ts";
 import { isWorthSharing } from "./neighbours.ts";
-import type { Merge, OwnCopy } from "./own-copy.ts";
-import { PUSH_BYTES_MAX, pushRecords, requestPull, requestSummary } from "./record-exchange.ts";
+import type { OwnCopy } from "./own-copy.ts";
+import { PUSH_BYTES_MAX, pushRecords, requestPull, requestSummary, type Summary } from "./record-exchange.ts";
 import { bytesOf, type EscrowRecord } from "./records.ts";
 
 /** A changed login reaches the other machines this soon. */
@@ -40,6 +40,8 @@ export interface Receivers {
   readonly connectionTo: (peer: NodeId) => Connection | undefined;
   /** Whether the peer is another of the organizer's machines. Those do not wait for their turn. */
   readonly isHolder: (peer: NodeId) => boolean;
+  /** Whether another of the organizer's machines is out of reach, and so may deliver edits that this one lacks. */
+  readonly isApart: () => boolean;
   readonly onError: (error: unknown) => void;
 }
 
@@ -104,6 +106,10 @@ export class Deliveries {
   async #push(connection: Connection, delivery: Delivery): Promise<number | null> {
     const { records } = this.#ownCopy;
     if (delivery.revision === null) return null;
+    // A node holds one version of a record, and cannot merge. If the laptop has delivered a team's new address, the
+    // standby must take that in before it delivers the team's new seat.
+    const mayOverwrite = this.#ownCopy.lastMergeable > delivery.revision && this.#receivers.isApart();
+    if (mayOverwrite && (await this.#mergeFirst(connection, delivery)) === undefined) return null;
     const { revision } = records.journal;
     // The peer already has the records that came from it.
     const changed = [...records.journal.since(delivery.revision)]
@@ -119,11 +125,8 @@ export class Deliveries {
   /** A peer's copy may be newer than a restored machine's, so it is merged first. */
   async #compare(connection: Connection, delivery: Delivery): Promise<number | null> {
     const ownCopy = this.#ownCopy;
-    const summary = await requestSummary(connection);
+    const summary = await this.#mergeFirst(connection, delivery);
     if (summary === undefined) return null;
-
-    const merge = async (): Promise<Merge> => await ownCopy.mergeFrom(connection, delivery.peer, summary);
-    if (!(await this.#mergeFirst(delivery, merge))) return null;
 
     const { keyId, journal, buckets } = ownCopy.records;
     const { revision } = journal;
@@ -137,12 +140,16 @@ export class Deliveries {
     return (await requestPull(connection, { isShared, mergedBox: summary.box })) ? revision : null;
   }
 
-  /** Takes in what the peer's copy has and this one lacks. Returns false if the peer did not answer. */
-  async #mergeFirst(delivery: Delivery, merge: () => Promise<Merge>): Promise<boolean> {
-    const outcome = delivery.isUnreliable ? "unreadable" : await merge();
+  /** Takes in what the peer's copy has and this one lacks. Undefined if the peer did not answer. */
+  async #mergeFirst(connection: Connection, delivery: Delivery): Promise<Summary | undefined> {
+    const summary = await requestSummary(connection);
+    if (summary === undefined) return undefined;
+    const outcome = delivery.isUnreliable
+      ? "unreadable"
+      : await this.#ownCopy.mergeFrom(connection, delivery.peer, summary);
     delivery.isUnreliable = outcome === "unreadable";
     await this.#ownCopy.update();
-    return outcome !== "unanswered";
+    return outcome === "unanswered" ? undefined : summary;
   }
 }
 

@@ -167,6 +167,12 @@ export class Escrow implements EscrowSource, RecordSource {
       .flatMap(({ id }) => directConnection(network.host, id) ?? []);
   }
 
+  #isApart(): boolean {
+    const { machine, network } = this.#options;
+    const holders = machine.seats()?.holders() ?? [];
+    return holders.some((id) => id !== network.id && bestConnection(network.host, id) === undefined);
+  }
+
   #isHolder(node: NodeId): boolean {
     return this.#options.machine.seats()?.isHolder(node) === true;
   }
@@ -193,6 +199,7 @@ export class Escrow implements EscrowSource, RecordSource {
       const deliveries = new Deliveries(copy, {
         connectionTo: (peer) => bestConnection(network.host, peer),
         isHolder: (peer) => this.#isHolder(peer),
+        isApart: () => this.#isApart(),
         onError,
       });
       this.#own = { copy, deliveries, secret, headSource };

@@ -13,24 +13,19 @@ import type { Connection } from "@libp2p/interface";
 import Mutex from "p-mutex";
 import { type Hash, hashOf, type NodeId } from "../../../protocol/model/index.ts";
 import { differingBuckets } from "../desk/buckets.ts";
-import type { LwwEntry, LwwMap } from "../desk/index.ts";
+import { type LwwEntry, type LwwMap, sectionOfKey } from "../desk/index.ts";
 import { type EscrowHead, openEscrow, RecordKey } from "./contents.ts";
 import { fetchEscrow } from "./exchange.ts";
 import { readBuckets, type Summary } from "./record-exchange.ts";
 import { type EscrowRecord, Records } from "./records.ts";
 
-/**
- * Balloons, printouts and pages that open and close change all the time, and the jury's links and the mail server
- * must not open with a lost recovery key.
- */
-const LEFT_OUT = /^(?:balloon|print|pages\/|jury-(?:host|link)\/|mail\/password$)/;
 /** Encrypting this many notes does not stall the node noticeably. */
 const SEALED_AT_ONCE = 200;
 /** Beyond this, the remembered digests are forgotten, which only costs fetching something again. */
 const MERGED_MAX = 100_000;
 
 /** `unreadable`: the peer has shown something that this key does not open. */
-export type Merge = "merged" | "unreadable" | "unanswered";
+type Merge = "merged" | "unreadable" | "unanswered";
 
 export class OwnCopy {
   readonly records: Records;
@@ -42,6 +37,7 @@ export class OwnCopy {
   readonly #merged = new Set<string>();
   /** The desk's revision up to which the notes are sealed. */
   #deskRevision = 0;
+  #lastMergeable = 0;
 
   /** `secret` is the recovery key. */
   constructor(secret: Uint8Array, head: EscrowHead, desk: LwwMap) {
@@ -50,6 +46,11 @@ export class OwnCopy {
     this.#key = new RecordKey(secret, head.contest);
     this.records = new Records(this.#key.id);
     this.records.set(this.#key.sealHead(head));
+  }
+
+  /** The records' revision at the last change of a note that is merged with a rival, instead of replacing it. */
+  get lastMergeable(): number {
+    return this.#lastMergeable;
   }
 
   setHead(head: EscrowHead): void {
@@ -70,8 +71,10 @@ export class OwnCopy {
     let count = 0;
     for (const { key, revision, source } of this.#desk.changesSince(this.#deskRevision)) {
       this.#deskRevision = revision;
-      if (LEFT_OUT.test(key)) continue;
-      this.records.set(this.#key.sealNote(this.#desk.get(key) as LwwEntry), source);
+      if (sectionOfKey(key)?.isEscrowed === false) continue;
+      const note = this.#desk.get(key) as LwwEntry;
+      this.records.set(this.#key.sealNote(note), source);
+      if (note.history !== undefined) this.#lastMergeable = this.records.journal.revision;
       count += 1;
       if (count === SEALED_AT_ONCE) return false;
     }

@@ -9,7 +9,7 @@
 import { codec, type Hash } from "../../../protocol/model/index.ts";
 import { Buckets } from "../desk/buckets.ts";
 import { Journal } from "../desk/journal.ts";
-import { LWW_ENTRIES_MAX } from "../desk/lww-map.ts";
+import { LWW_ENTRIES_MAX } from "../desk/entry.ts";
 
 /** The appearance, which may hold a logo, makes the head the largest record. */
 export const RECORD_BYTES_MAX = 9 * 1024 * 1024;

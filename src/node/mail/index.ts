@@ -7,7 +7,7 @@
  * await mail.send({ to: "ann@example.org", subject: "Your link", text });
  * ```
  */
-export { Mail, MAIL_SETTINGS_KEYS, type MailingRequest } from "./mail.ts";
+export { Mail, type MailingRequest } from "./mail.ts";
 export { type Mailing, type MailingItem, MailQueue, type SingleMessage } from "./queue.ts";
 export type { MailSettings } from "./server.ts";
 export { recipientAt } from "./recipients.ts";

@@ -18,7 +18,7 @@ import { TeamError, type TeamStore } from "../roster/index.ts";
 import { type Subscriber, subscriberIn } from "./declining.ts";
 import { Duty, type DutyOptions } from "./duty.ts";
 import { type Audience, Mailings } from "./mailings.ts";
-import { type Changes, type Mailing, MailQueue, type SingleMessage } from "./queue.ts";
+import { type Mailing, MailQueue, type SingleMessage } from "./queue.ts";
 import { RETRIES_MAX, Sender } from "./sender.ts";
 import { type CheckedSettings, checkedSettings, type MailSettings } from "./server.ts";
 
@@ -34,20 +34,6 @@ export interface MailOptions extends DutyOptions {
 
 export type MailingRequest = Pick<Mailing, "id" | "kind" | "subject" | "text" | "language" | "teams">;
 
-const SERVER_KEY = "mail/server";
-/**
- * The password has an entry of its own, so that the escrow (the desk's encrypted copy on every node) can leave it out.
- */
-const PASSWORD_KEY = "mail/password";
-/** Encrypts the addresses in the links that decline announcements. */
-const SECRET_KEY = "mail/secret";
-/**
- * The reply with which the server refused the password. Servers ban an address that repeats a wrong one, and that would
- * cut off the whole school. So while this is set, no machine sends, not even after a restart.
- */
-const REFUSAL_KEY = "mail/refused-password";
-/** A contest that replaces another before the start takes these over. */
-export const MAIL_SETTINGS_KEYS = [SERVER_KEY, PASSWORD_KEY, SECRET_KEY];
 const LOOK_MS = 1_000;
 /** Strangers can cause single messages, and each takes an entry of the desk. */
 export const SINGLES_MAX = 5_000;
@@ -61,8 +47,7 @@ export class Mail {
   readonly #options: MailOptions;
   readonly #duty: Duty;
   readonly #sender: Sender;
-  /** The last parsed settings, and the stored text that they came from. */
-  #settings: { readonly stored: string; readonly parsed: CheckedSettings | undefined } | undefined;
+  #settings: CheckedSettings | undefined;
   /** How many test messages are under way. */
   #testsUnderWay = 0;
   #timer: NodeJS.Timeout | undefined;
@@ -89,7 +74,7 @@ export class Mail {
       onPasswordRefused: async (refused, reason) => {
         // The organizer may have entered another password meanwhile.
         if (!isSameAccount(this.settings, refused)) return;
-        await desk.write(REFUSAL_KEY, reason, "");
+        await desk.setting("mail-refusal").set(reason);
         options.onChanged();
       },
     });
@@ -108,13 +93,11 @@ export class Mail {
 
   /** The same object until the settings change. It has the password, so never show or log it. */
   get settings(): CheckedSettings | undefined {
-    const [server = "", password = ""] = [SERVER_KEY, PASSWORD_KEY].map((key) => this.#options.desk.get(key)?.value);
-    const stored = server + password;
-    if (this.#settings?.stored !== stored) {
-      const parsed = server === "" ? undefined : { ...(JSON.parse(server) as CheckedSettings), password };
-      this.#settings = { stored, parsed };
-    }
-    return this.#settings.parsed;
+    const { desk } = this.#options;
+    const server = desk.setting("mail-server").get();
+    const current = server && { ...server, password: desk.setting("mail-password").get() ?? "" };
+    if (!isDeepStrictEqual(current, this.#settings)) this.#settings = current;
+    return this.#settings;
   }
 
   get isOn(): boolean {
@@ -142,8 +125,9 @@ export class Mail {
     return this.isOn ? (this.#refusal ?? this.#sender.fault) : "mail has been turned off";
   }
 
+  /** While the server has refused the password, no machine sends, not even after a restart. */
   get #refusal(): string | undefined {
-    return this.#options.desk.get(REFUSAL_KEY)?.value || undefined;
+    return this.#options.desk.setting("mail-refusal").get();
   }
 
   /** How many single messages wait. */
@@ -166,14 +150,13 @@ export class Mail {
     const checked = checkedSettings(settings);
     const { password, ...server } = checked;
     const endsRefusal = this.#refusal !== undefined && (isTested || !isSameAccount(this.settings, checked));
-    const secret = desk.get(SECRET_KEY)?.value ?? randomBytes(32).toString("hex");
-    const values = Object.entries({
-      [SERVER_KEY]: JSON.stringify(server),
-      [PASSWORD_KEY]: password,
-      [SECRET_KEY]: secret,
-      ...(endsRefusal && { [REFUSAL_KEY]: "" }),
-    });
-    await desk.writeAll(new Map(values.filter(([key, value]) => desk.get(key)?.value !== value)), "");
+    const secret = desk.setting("mail-secret");
+    await desk.commit([
+      desk.setting("mail-server").change(server),
+      desk.setting("mail-password").change(password),
+      secret.change(secret.get() ?? randomBytes(32).toString("hex")),
+      ...(endsRefusal ? [desk.setting("mail-refusal").change(undefined)] : []),
+    ]);
     this.#sender.resume();
     this.#look();
   }
@@ -194,7 +177,8 @@ export class Mail {
 
   async turnOff(): Promise<void> {
     if (!this.isOn) return;
-    await this.#options.desk.writeAll(new Map([SERVER_KEY, PASSWORD_KEY].map((key) => [key, ""])), "");
+    const { desk } = this.#options;
+    await desk.commit([desk.setting("mail-server").change(undefined), desk.setting("mail-password").change(undefined)]);
     this.#sender.resume();
   }
 
@@ -264,7 +248,7 @@ export class Mail {
   /** It is durable when this resolves. A request that is repeated changes nothing. @throws TeamError */
   async startMailing(request: MailingRequest): Promise<void> {
     if (this.queue.mailing(request.id) !== undefined) return;
-    await this.queue.write([[MailQueue.mailingKey(request.id), this.plan(request).mailing]]);
+    await this.queue.write([this.queue.putMailing(this.plan(request).mailing)]);
     this.#sender.resume();
     this.#look();
   }
@@ -274,16 +258,11 @@ export class Mail {
     const { queue } = this;
     const [slots, now] = [queue.freeSlots(), currentTime()];
     const answered = action === "retry" ? keys.slice(0, Math.max(0, RETRIES_MAX - queue.retries.size)) : keys;
-    // Null clears the failure's entry. Only a mailing's failure has an item that can be queued again.
-    const changes = answered.flatMap((key): Changes => {
+    // Only a mailing's failure has an item that can be queued again.
+    const changes = answered.flatMap((key) => {
       const content = action === "retry" ? queue.failures.get(key)?.item : undefined;
       const waiting = content && { content, owner: this.#options.self, queuedAt: now, dueAt: now, attempts: 0 };
-      return waiting
-        ? [
-            [key, null],
-            [slots.next().value, waiting],
-          ]
-        : [[key, null]];
+      return [queue.putFailure(key, undefined), ...(waiting ? [queue.putSlot(slots.next().value, waiting)] : [])];
     });
     await queue.write(changes);
     this.#sender.resume();
@@ -305,12 +284,12 @@ export class Mail {
 
     const now = currentTime();
     const waiting = { content: { ...message, to }, owner: this.#options.self, queuedAt: now, dueAt: now, attempts: 0 };
-    await this.queue.write([[this.queue.freeSlot(), waiting]]);
+    await this.queue.write([this.queue.putSlot(this.queue.freeSlot(), waiting)]);
     this.#look();
   }
 
   #secret(): Uint8Array {
-    return Buffer.from(this.#options.desk.get(SECRET_KEY)?.value ?? "", "hex");
+    return Buffer.from(this.#options.desk.setting("mail-secret").get() ?? "", "hex");
   }
 
   /** Sends what is due, unless mail is stopped or off. It runs every second, and after each change. */

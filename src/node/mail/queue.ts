@@ -7,88 +7,19 @@
  * forgets a key, so slots are used again.
  */
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { MailingKind } from "../../api/views/index.ts";
-import type { LwwEntry, LwwMap } from "../desk/index.ts";
+import type { Change, Failure, LwwMap, Mailing, MailingItem, Progress, SingleMessage, Waiting } from "../desk/index.ts";
 
-export interface SingleMessage {
-  readonly to: string;
-  readonly subject: string;
-  readonly text: string;
-  /** If it is set, a refusal is shown to the organizer, and erasing the team removes the message. */
-  readonly team?: NodeId | undefined;
-  /** After this time, the message is dropped instead of sent. */
-  readonly expiresAt?: number | undefined;
-}
+export type { Mailing, MailingItem, SingleMessage, Waiting };
 
-/** A recipient of a mailing. The address and the text are looked up when the message is sent. */
-export interface MailingItem {
-  readonly mailing: string;
-  /** Her place in the order of recipients. */
-  readonly position: string;
-  readonly team: NodeId;
-}
-
-/** The content of a slot. */
-export interface Waiting {
-  readonly content: SingleMessage | MailingItem;
-  /** The machine that sends it. */
-  readonly owner: NodeId;
-  readonly queuedAt: number;
-  readonly dueAt: number;
-  readonly attempts: number;
-  /** When it was refused in a way that may concern the sender. That refusal is not held against its recipient. */
-  readonly heldAt?: number | undefined;
-}
-
-export interface Mailing {
-  readonly id: string;
-  readonly kind: MailingKind;
-  /** Only an announcement has these two. */
-  readonly subject: string;
-  readonly text: string;
-  /** The language for recipients who have none of their own. */
-  readonly language: string;
-  /** If given, only these teams get it. */
-  readonly teams?: readonly NodeId[] | undefined;
-  readonly owner: NodeId;
-  readonly createdAt: number;
-  readonly recipients: number;
-  /** The contest's link when the mailing was created. A machine with a link of its own uses that. */
-  readonly link: string;
-  readonly isCancelled?: true;
-}
-
-export interface Progress {
-  /** Everyone up to this position has been tried once. */
-  readonly after: string;
-  readonly sent: number;
-  readonly isAtEnd: boolean;
-}
-
-export interface Failure {
-  readonly team: NodeId;
-  /** Null for a single message. */
-  readonly item: MailingItem | null;
-  readonly reason: string;
-}
-
-export const MAIL_SECTION = "mail/";
-const SLOT = "mail/queue/";
-const MAILING = "mail/mailing/";
-const PROGRESS = "mail/progress/";
-const FAILURE = "mail/failure/";
 const NOT_STARTED: Progress = { after: "", sent: 0, isAtEnd: false };
 
 export function isSingle(content: Waiting["content"]): content is SingleMessage {
   return "to" in content;
 }
 
-/** Changes that are stored together. Null clears an entry. */
-export type Changes = readonly (readonly [key: string, value: object | null])[];
-
 export class MailQueue {
   readonly #desk: LwwMap;
-  /** The prefix of the keys of this machine's slots. */
+  /** The prefix of the ids of this machine's slots. */
   readonly #ownSlots: string;
   readonly #singles = new Map<string, Waiting>();
   readonly #retries = new Map<string, Waiting>();
@@ -103,10 +34,10 @@ export class MailQueue {
   /** Each machine fills only its own slots, so two never take the same one. */
   constructor(desk: LwwMap, self: NodeId) {
     this.#desk = desk;
-    this.#ownSlots = `${SLOT}${self.slice(-12)}/`;
+    this.#ownSlots = `${self.slice(-12)}/`;
   }
 
-  /** These four are by their keys on the desk. */
+  /** These four are by their ids on the desk. */
   get singles(): ReadonlyMap<string, Waiting> {
     return this.#current().#singles;
   }
@@ -124,11 +55,11 @@ export class MailQueue {
   }
 
   mailing(id: string): Mailing | undefined {
-    return this.mailings.get(MAILING + id);
+    return this.mailings.get(id);
   }
 
   progressOf(mailing: string): Progress {
-    return (parsed(this.#desk.get(PROGRESS + mailing)) as Progress | undefined) ?? NOT_STARTED;
+    return this.#desk.section("mail-progress").get(mailing) ?? NOT_STARTED;
   }
 
   /** The mailings with recipients who have not been tried, oldest first. */
@@ -138,7 +69,7 @@ export class MailQueue {
       .sort((a, b) => a.createdAt - b.createdAt);
   }
 
-  /** The key of a free slot. It stays free until it is written, so write it before you wait for anything. */
+  /** The id of a free slot. It stays free until it is written, so write it before you wait for anything. */
   freeSlot(): string {
     return this.freeSlots().next().value;
   }
@@ -149,65 +80,66 @@ export class MailQueue {
     for (let number = this.#slotCount; ; number += 1) yield this.#ownSlots + number;
   }
 
-  static mailingKey(id: string): string {
-    return MAILING + id;
+  /** These four return a change for `write`. Undefined clears the entry. */
+  putSlot(slot: string, waiting: Waiting | undefined): Change {
+    return this.#desk.section("mail-slot").change(slot, waiting);
   }
 
-  static progressKey(mailing: string): string {
-    return PROGRESS + mailing;
+  putMailing(mailing: Mailing): Change {
+    return this.#desk.section("mailing").change(mailing.id, mailing);
+  }
+
+  putProgress(mailing: string, changed: Partial<Progress>): Change {
+    return this.#desk.section("mail-progress").change(mailing, { ...this.progressOf(mailing), ...changed });
+  }
+
+  putFailure(key: string, failure: Failure | undefined): Change {
+    return this.#desk.section("mail-failure").change(key, failure);
   }
 
   /** A recipient has one failure for each mailing, and one for her single messages. */
   static failureKey({ team, item }: Omit<Failure, "reason">): string {
-    return FAILURE + (item === null ? team : `${item.mailing}/${item.position}`);
+    return item === null ? team : `${item.mailing}/${item.position}`;
   }
 
   async cancel(id: string): Promise<void> {
     const retries = [...this.retries].filter(([, { content }]) => (content as MailingItem).mailing === id);
-    const isUnfinished = retries.length > 0 || !this.progressOf(id).isAtEnd;
-    if (!isUnfinished) return;
+    const mailing = this.mailing(id);
+    if (mailing === undefined || (retries.length === 0 && this.progressOf(id).isAtEnd)) return;
     await this.write([
-      [MAILING + id, { ...this.mailing(id), isCancelled: true }],
-      [PROGRESS + id, { ...this.progressOf(id), isAtEnd: false }],
-      ...cleared(retries),
+      this.putMailing({ ...mailing, isCancelled: true }),
+      this.putProgress(id, { isAtEnd: false }),
+      ...retries.map(([slot]) => this.putSlot(slot, undefined)),
     ]);
   }
 
-  /**
-   * Continues the queue of the contest that this one replaces before the start. The mailings were meant for its people,
-   * so with another list they are only shown, as cancelled.
-   */
-  async inherit(old: LwwMap, keepsRoster: boolean): Promise<void> {
-    await this.#desk.merge(old.entries().filter(({ key }) => key.startsWith(MAIL_SECTION)));
-    if (!keepsRoster) for (const { id } of Array.from(this.mailings.values())) await this.cancel(id);
+  async cancelAll(): Promise<void> {
+    for (const id of [...this.mailings.keys()]) await this.cancel(id);
   }
 
   /** Removes what waits for these teams, and what has failed to reach them. */
   async erase(teams: readonly NodeId[]): Promise<void> {
-    const erased = new Set<NodeId | undefined>(teams);
-    const waiting = [...this.singles, ...this.retries].filter(([, { content }]) => erased.has(content.team));
-    await this.write(cleared([...waiting, ...[...this.failures].filter(([, { team }]) => erased.has(team))]));
+    await this.#desk.erase(teams, ["mail-slot", "mail-failure"]);
   }
 
   /** The changes are durable when this resolves. */
-  async write(changes: Changes): Promise<void> {
-    await this.#desk.writeAll(new Map(changes.map(([key, value]) => [key, value ? JSON.stringify(value) : ""])), "");
+  async write(changes: readonly Change[]): Promise<void> {
+    await this.#desk.commit(changes);
   }
 
   /** Applies the desk's changes to the maps, and returns this queue. */
   #current(): this {
-    if (this.#desk.revisionOf([MAIL_SECTION]) > this.#revision)
-      for (const { key } of this.#desk.changesSince(this.#revision)) this.#indexEntry(key);
-    this.#revision = this.#desk.revision;
+    const [desk, since] = [this.#desk, this.#revision];
+    const [mailings, failures] = [desk.section("mailing"), desk.section("mail-failure")];
+    for (const id of mailings.changedSince(since)) setOrDelete(this.#mailings, id, mailings.get(id));
+    for (const id of failures.changedSince(since)) setOrDelete(this.#failures, id, failures.get(id));
+    for (const slot of desk.section("mail-slot").changedSince(since)) this.#indexSlot(slot);
+    this.#revision = desk.revision;
     return this;
   }
 
-  #indexEntry(key: string): void {
-    if (key.startsWith(MAILING)) setOrDelete(this.#mailings, key, parsed(this.#desk.get(key)) as Mailing | undefined);
-    if (key.startsWith(FAILURE)) setOrDelete(this.#failures, key, parsed(this.#desk.get(key)) as Failure | undefined);
-    if (!key.startsWith(SLOT)) return;
-
-    const waiting = parsed(this.#desk.get(key)) as Waiting | undefined;
+  #indexSlot(key: string): void {
+    const waiting = this.#desk.section("mail-slot").get(key);
     const holdsSingle = waiting !== undefined && isSingle(waiting.content);
     setOrDelete(this.#singles, key, holdsSingle ? waiting : undefined);
     setOrDelete(this.#retries, key, holdsSingle ? undefined : waiting);
@@ -217,14 +149,6 @@ export class MailQueue {
     if (waiting === undefined) this.#freeSlots.add(key);
     else this.#freeSlots.delete(key);
   }
-}
-
-function cleared(entries: readonly (readonly [string, unknown])[]): Changes {
-  return entries.map(([key]) => [key, null]);
-}
-
-function parsed(entry: LwwEntry | undefined): unknown {
-  return entry?.value ? JSON.parse(entry.value) : undefined;
 }
 
 function setOrDelete<T>(map: Map<string, T>, key: string, value: T | undefined): void {

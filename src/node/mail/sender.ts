@@ -9,7 +9,8 @@ import { currentTime, delay, monotonicTime } from "../../../system/clock/index.t
 import { ifAborted, logFailure } from "../../../system/errors/index.ts";
 import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
 import type { Outcome, Refusal } from "./outcome.ts";
-import { type Changes, isSingle, type Mailing, type MailingItem, MailQueue, type Waiting } from "./queue.ts";
+import type { Change } from "../desk/index.ts";
+import { isSingle, type Mailing, type MailingItem, MailQueue, type Waiting } from "./queue.ts";
 import type { CheckedSettings } from "./server.ts";
 import type { Message, SmtpClient } from "./smtp.ts";
 
@@ -197,8 +198,7 @@ export class Sender {
       const progress = queue.progressOf(mailing.id);
       const content = source.next(mailing, progress.after);
       if (content !== undefined) return { waiting: { content, owner: self, queuedAt: now, dueAt: now, attempts: 0 } };
-      const end = { ...progress, isAtEnd: true };
-      queue.write([[MailQueue.progressKey(mailing.id), end]]).catch(logFailure("finish a mailing"));
+      queue.write([queue.putProgress(mailing.id, { isAtEnd: true })]).catch(logFailure("finish a mailing"));
     }
     return lastResort;
   }
@@ -235,32 +235,32 @@ export class Sender {
   }
 
   /** What to write to the queue after an attempt. `outcome` is undefined if there was nothing to send. */
-  #changesAfter({ slot, waiting }: Job, outcome: Outcome | undefined): Changes {
+  #changesAfter({ slot, waiting }: Job, outcome: Outcome | undefined): readonly Change[] {
     const { queue } = this.#options;
     const { content, queuedAt } = waiting;
     const [item, now] = [isSingle(content) ? null : content, currentTime()];
-    const changes: Changes[number][] = [];
+    const changes: Change[] = [];
 
     // A mailing counts what was accepted. Only a first attempt moves its cursor.
     if (item !== null) {
       const progress = queue.progressOf(item.mailing);
       const cursor = slot === undefined && { after: item.position };
       const sent = progress.sent + Number(outcome?.type === "accepted");
-      changes.push([MailQueue.progressKey(item.mailing), { ...progress, ...cursor, sent }]);
+      changes.push(queue.putProgress(item.mailing, { ...cursor, sent }));
     }
     // It was erased while it was under way, and the slot may hold another message by now.
     if (slot !== undefined && (queue.singles.get(slot) ?? queue.retries.get(slot)) !== waiting) return changes;
 
     // A deferred message gets or keeps a slot, until it is too old.
     if (outcome?.type === "deferred" && now - queuedAt < GIVE_UP_MS) {
-      return [...changes, [slot ?? queue.freeSlot(), putOff({ ...waiting, heldAt: undefined }, now)]];
+      return [...changes, queue.putSlot(slot ?? queue.freeSlot(), putOff({ ...waiting, heldAt: undefined }, now))];
     }
 
     // Otherwise the message is done with. A refusal is recorded for the organizer if it concerns a team.
-    if (slot !== undefined) changes.push([slot, null]);
+    if (slot !== undefined) changes.push(queue.putSlot(slot, undefined));
     if (outcome !== undefined && outcome.type !== "accepted" && content.team !== undefined) {
       const failure = { team: content.team, item, reason: outcome.reason };
-      changes.push([MailQueue.failureKey(failure), failure]);
+      changes.push(queue.putFailure(MailQueue.failureKey(failure), failure));
     }
     return changes;
   }
@@ -274,18 +274,19 @@ export class Sender {
   }
 
   /** Pauses the mailings. This message stays in the queue, and those that were rejected just before return to it. */
-  #hold({ slot, waiting }: Job, { reason }: Refusal): Changes {
+  #hold({ slot, waiting }: Job, { reason }: Refusal): readonly Change[] {
     const { queue } = this.#options;
     const [now, slots, item] = [currentTime(), queue.freeSlots(), waiting.content as MailingItem];
     const held = (each: Waiting): Waiting => ({ ...putOff(each, now), heldAt: now });
-    const changes: Changes[number][] = [];
+    const changes: Change[] = [];
     if (slot === undefined) {
-      changes.push([MailQueue.progressKey(item.mailing), { ...queue.progressOf(item.mailing), after: item.position }]);
-      changes.push([slots.next().value, held(waiting)]);
-    } else if (queue.retries.get(slot) === waiting) changes.push([slot, held(waiting)]);
+      changes.push(queue.putProgress(item.mailing, { after: item.position }));
+      changes.push(queue.putSlot(slots.next().value, held(waiting)));
+    } else if (queue.retries.get(slot) === waiting) changes.push(queue.putSlot(slot, held(waiting)));
 
     for (const { waiting: earlier, failure = "" } of this.#refusedInRow)
-      if (queue.failures.has(failure)) changes.push([failure, null], [slots.next().value, held(earlier)]);
+      if (queue.failures.has(failure))
+        changes.push(queue.putFailure(failure, undefined), queue.putSlot(slots.next().value, held(earlier)));
     this.#refusedInRow = this.#refusedInRow.map(({ waiting: earlier }) => ({ waiting: earlier }));
     this.#pauseFor(`the server refuses the recipients: ${reason}`, false);
     return changes;

@@ -6,9 +6,8 @@
 import type { LwwMap } from "../desk/index.ts";
 import type { RosterNode } from "./publisher.ts";
 
-const KEY_PREFIX = "division-choices/";
 /** A hundred long names do not fit into one entry. */
-const KEYS = [0, 1].map((part) => KEY_PREFIX + part);
+const PARTS = ["0", "1"];
 
 export interface DivisionChoicesOptions extends Pick<RosterNode, "machine" | "command"> {
   readonly desk: LwwMap;
@@ -28,12 +27,12 @@ export class DivisionChoices {
   get names(): readonly string[] {
     const { desk, own } = this.#options;
     if (!this.#isShared) return own();
-    return KEYS.flatMap((key) => JSON.parse(desk.get(key)?.value ?? "[]") as readonly string[]);
+    return PARTS.flatMap((part) => desk.section("division-choices").get(part) ?? []);
   }
 
   /** Whether any machine has written choices to the desk. */
   get #isShared(): boolean {
-    return this.#options.desk.revisionOf([KEY_PREFIX]) > 0;
+    return this.#options.desk.section("division-choices").revision > 0;
   }
 
   async start(): Promise<void> {
@@ -46,16 +45,16 @@ export class DivisionChoices {
     const names = own();
     const isCurrent = this.#isShared ? names.join("\n") === this.names.join("\n") : names.length === 0;
     if (isCurrent) return;
-    const half = Math.ceil(names.length / KEYS.length);
-    const values = KEYS.map((key, part) => [key, JSON.stringify(names.slice(part * half, (part + 1) * half))] as const);
-    await desk.writeAll(new Map(values), "");
+    const half = Math.ceil(names.length / PARTS.length);
+    const choices = desk.section("division-choices");
+    await desk.commit(PARTS.map((id, part) => choices.change(id, names.slice(part * half, (part + 1) * half))));
     await this.offerToSage();
   }
 
   /** Call this when the desk has changed. */
   async offerToSage(): Promise<void> {
     const { desk, machine, command } = this.#options;
-    const revision = desk.revisionOf([KEY_PREFIX]);
+    const revision = desk.section("division-choices").revision;
     if (revision === this.#offeredRevision || machine.sage() == null) return;
     this.#offeredRevision = revision;
     await command({ type: "offer-divisions", choices: this.names });

@@ -10,7 +10,7 @@ import { type ContestId, type Hash, protocolOf, type Signer } from "../../../pro
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { boardOf } from "../../../sessions/index.ts";
 import { formatInvite, type Invite, membershipIn, rootOf } from "../config/index.ts";
-import type { LwwMap } from "../desk/index.ts";
+import type { Change, LwwMap } from "../desk/index.ts";
 import {
   DESCRIPTION_CHARACTERS_MAX,
   type Details,
@@ -24,9 +24,7 @@ import type { OrganizedContest } from "../organizer/index.ts";
 import { ANNOUNCED_FILE, nonceOfOpening, signOpening } from "../directory/announcement.ts";
 import { contestPath } from "../../../protocol/model/contest-path.ts";
 
-const KEYS = { url: "forum/url", description: "forum/description", organizer: "forum/organizer" } as const;
-const NAMES = Object.keys(KEYS) as (keyof Posting)[];
-const OPENING_KEY = "forum/opening";
+const NAMES = ["url", "description", "organizer"] as const;
 const CHECK_MS = 1_000;
 /** A rush of registrations is posted in steps, well within a forum's rate limit. */
 const COUNT_EVERY_MS = 10_000;
@@ -98,8 +96,8 @@ export class ForumPoster {
       const source = membership.source ?? "";
       const { [source]: announced, ...others } = ANNOUNCED_FILE.read(rootOf(dataDirectory)) ?? {};
       if (announced === undefined) return;
-      const values = new Map<string, string>(NAMES.map((name) => [KEYS[name], announced[name]]));
-      await desk.writeAll(values.set(OPENING_KEY, signOpening(signer, contest, announced.nonce as Hash)), "");
+      const opening = desk.setting("forum-opening").change(signOpening(signer, contest, announced.nonce as Hash));
+      await desk.commit([...this.#changesFor(announced), opening]);
       await ANNOUNCED_FILE.write(rootOf(dataDirectory), others);
       await this.#post(POST_TIMEOUT_MS);
       if (this.#posted !== undefined) emit({ type: "forum-changed", url: announced.url, fault: null });
@@ -120,11 +118,11 @@ export class ForumPoster {
   }
 
   status(): ForumStatus {
-    const valueOf = (key: string): string => this.#options.desk.get(key)?.value ?? "";
+    const valueOf = (name: keyof Posting): string => this.#options.desk.section("forum").get(name) ?? "";
     return {
-      url: valueOf(KEYS.url),
-      description: valueOf(KEYS.description),
-      organizer: valueOf(KEYS.organizer),
+      url: valueOf("url"),
+      description: valueOf("description"),
+      organizer: valueOf("organizer"),
       postedAt: this.#posted?.atMs ?? null,
       fault: this.#failed?.reason ?? null,
     };
@@ -132,20 +130,26 @@ export class ForumPoster {
 
   /** Stores what is given, and posts at once. A post that fails is repeated, and the status says why it failed. */
   async change(posting: Posting): Promise<ForumStatus> {
-    await this.#options.desk.writeAll(new Map(NAMES.map((name) => [KEYS[name], posting[name]])), "");
+    await this.#options.desk.commit(this.#changesFor(posting));
     await this.#lock.withLock(() => ([this.#posted, this.#failed] = [undefined, undefined]));
     await this.#post(POST_TIMEOUT_MS);
     return this.status();
   }
 
-  /** The desk's entries with which the contest that replaces this one takes its place in the forum. */
-  entriesFor(successor: ContestId, creator: Signer): ReadonlyMap<string, string> {
-    const posting = this.status();
-    if (posting.url === "") return new Map();
+  #changesFor(posting: Posting): readonly Change[] {
+    const forum = this.#options.desk.section("forum");
+    return NAMES.filter((name) => (forum.get(name) ?? "") !== posting[name]).map((name) =>
+      forum.change(name, posting[name]),
+    );
+  }
+
+  /** Lets the contest that replaces this one take its place in the forum. */
+  openingFor(successor: ContestId, creator: Signer): readonly Change[] {
+    if (this.status().url === "") return [];
     const { desk, machine } = this.#options;
-    const nonce = nonceOfOpening(desk.get(OPENING_KEY)?.value) ?? (machine.participant.contest as string as Hash);
-    const entries = new Map<string, string>(NAMES.map((name) => [KEYS[name], posting[name]]));
-    return entries.set(OPENING_KEY, signOpening(creator, successor, nonce));
+    const opening = desk.setting("forum-opening");
+    const nonce = nonceOfOpening(opening.get()) ?? (machine.participant.contest as string as Hash);
+    return [opening.change(signOpening(creator, successor, nonce))];
   }
 
   /** Open items do not keep the results from being posted, but the entry says that they may change. */
@@ -217,7 +221,7 @@ export class ForumPoster {
       manifest,
       invite: formatInvite({ contest, sages: sages(), token, protocol: protocolOf(manifest) }),
       startsAt,
-      opening: this.#options.desk.get(OPENING_KEY)?.value ?? undefined,
+      opening: this.#options.desk.setting("forum-opening").get(),
       authorities: machine.seats()?.chain ?? [],
       details: {
         description: board !== null && this.#openItems > 0 ? withOpenNote(description) : description,

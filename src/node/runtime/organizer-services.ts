@@ -6,7 +6,6 @@ import type { NodeMachine } from "../../../sessions/core/index.ts";
 import type { Signer } from "../../../protocol/model/index.ts";
 import { publicIdOf } from "../../../protocol/model/secrecy.ts";
 import { SETTINGS } from "../config/index.ts";
-import { STUN_KEY } from "../desk/index.ts";
 import { Escrow, limitsGuests } from "../escrow/index.ts";
 import type { Driver } from "../driver/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
@@ -67,7 +66,7 @@ export function organizerServices(
     onError: (error) => logger.warn({ err: error }, "the roster could not be published"),
   });
   network.guestChannels.stun.follow(() => {
-    const choice = organizing.desk.get(STUN_KEY)?.value;
+    const choice = organizing.desk.setting("stun").get();
     return choice === undefined ? undefined : (SETTINGS.stun.read(choice) ?? []);
   });
   const tracing = new Tracing({ contest, machine, network, isOrganizer: (node) => speaksForContest(machine, node) });

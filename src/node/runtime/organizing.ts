@@ -73,14 +73,6 @@ const MAY_MEET_SAGE_AFTER: ReadonlySet<string> = new Set([
   "leader-elected",
 ]);
 
-/** Present in the desk if the contest has `points_per_test`, which neither the manifest nor a hand-over carries. */
-const POINTS_PER_TEST_KEY = "points-per-test";
-
-/** The key under which an organizer's display name is stored. */
-export function nameKeyOf(node: NodeId): string {
-  return `name/${node}`;
-}
-
 export class Organizing {
   readonly desk: LwwMap;
   readonly roster: Roster;
@@ -336,7 +328,9 @@ export class Organizing {
   nameOf(node: NodeId): string | undefined {
     const { name, network } = this.#options;
     return (
-      this.desk.get(nameKeyOf(node))?.value || (node === network.id ? name : this.#askedNames.get(node)) || undefined
+      this.desk.section("machine-name").get(node) ||
+      (node === network.id ? name : this.#askedNames.get(node)) ||
+      undefined
     );
   }
 
@@ -363,7 +357,8 @@ export class Organizing {
   /** The name that the organizer has chosen, or an empty string. It is never the host name. */
   publicName(): string {
     const { name, network } = this.#options;
-    const { value = "", by = "" } = this.desk.get(nameKeyOf(network.id)) ?? {};
+    const names = this.desk.section("machine-name");
+    const [value = "", by] = [names.get(network.id), names.changedBy(network.id)];
     // Earlier releases stored the host name as if the organizer had typed it.
     const chosen = by === "" || by === hostname() ? name : value;
     // `dikast join --from` names a standby after its host.
@@ -372,20 +367,20 @@ export class Organizing {
 
   /** Whether one of the organizer's machines has called `sharePointsPerTest`. */
   get hasPointsPerTest(): boolean {
-    return this.desk.get(POINTS_PER_TEST_KEY) !== undefined;
+    return this.desk.setting("points-per-test").get() === true;
   }
 
   /** Tells the other sages that the contest is a class, so that none of them publishes its tests by finalizing. */
   async sharePointsPerTest(): Promise<void> {
     if (this.hasPointsPerTest) return;
-    await this.desk.write(POINTS_PER_TEST_KEY, "true", "").catch(logFailure("share the setting points_per_test"));
+    await this.desk.setting("points-per-test").set(true).catch(logFailure("share the setting points_per_test"));
   }
 
   /** Tells the organizer's other machines this one's name. */
   async introduce(): Promise<void> {
     const { name, network } = this.#options;
-    const key = nameKeyOf(network.id);
-    if (name === "" || !this.isOrganizer || this.desk.get(key) !== undefined) return;
-    await this.desk.write(key, name.slice(0, 60).toWellFormed(), name).catch(logFailure("save this machine's name"));
+    const names = this.desk.section("machine-name");
+    if (name === "" || !this.isOrganizer || names.has(network.id)) return;
+    await names.set(network.id, name.slice(0, 60).toWellFormed(), name).catch(logFailure("save this machine's name"));
   }
 }

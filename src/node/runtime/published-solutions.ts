@@ -40,13 +40,9 @@ import {
   type SolutionRequest,
 } from "./solution-exchange.ts";
 
-/** The decision's key on the desk. A contestant's node has no desk, and notes the decision in its store instead. */
-const DECISION_KEY = "solutions";
 /** The value of a decision that was made although the keys are withheld, or will be. */
 const WITHOUT_KEYS = "published without the keys";
-/** On the desk once the organizer's machines may show the hidden tests, although the keys stay withheld. */
-const TESTS_KEY = "published-tests";
-/** With a problem's id, this is the key of its materials. Alone, it is the key of the noted decision. */
+/** With a problem's id, this is the key of its materials. Alone, it is the key under which a node without a desk notes the decision. */
 const STORE_PREFIX = "solutions/";
 const RETRY_MS = 10_000;
 /** The organizer may never publish anything. After this many tries, a node asks only when its owner looks. */
@@ -111,7 +107,7 @@ export class PublishedSolutions {
 
   /** Whether the organizer has decided to publish them, as far as this machine knows. */
   get isDecided(): boolean {
-    const decision = this.#options.organizing.desk.get(DECISION_KEY)?.value;
+    const decision = this.#options.organizing.desk.setting("published-solutions").get();
     if (this.#wasTold || decision === WITHOUT_KEYS) return true;
     // Withholding the keys overrules an earlier decision, because the solutions would spoil the problems.
     return decision !== undefined && this.#keys() !== "withheld";
@@ -123,7 +119,7 @@ export class PublishedSolutions {
   }
 
   get areTestsPublished(): boolean {
-    return this.#options.organizing.desk.get(TESTS_KEY) !== undefined;
+    return this.#options.organizing.desk.setting("published-tests").get() !== undefined;
   }
 
   #keys(): SecrecyStatus["keys"] {
@@ -142,13 +138,13 @@ export class PublishedSolutions {
   async publish(by: string, willWithholdKeys: boolean): Promise<boolean> {
     const hasFolder = await this.#copyFromFolder();
     const decision = willWithholdKeys || this.#keys() === "withheld" ? WITHOUT_KEYS : "published";
-    await this.#options.organizing.desk.write(DECISION_KEY, decision, by);
+    await this.#options.organizing.desk.setting("published-solutions").set(decision, by);
     return hasFolder;
   }
 
   /** Unlike the keys, this opens no one's program. */
   async publishTests(by: string): Promise<void> {
-    await this.#options.organizing.desk.write(TESTS_KEY, "published", by);
+    await this.#options.organizing.desk.setting("published-tests").set("published", by);
   }
 
   /** Call this after every event that the node reports. Once the results are final, it fetches in the background. */

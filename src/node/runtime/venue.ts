@@ -1,13 +1,10 @@
 /**
  * Whether a contest has balloons and printing. The answer is on the desk, so the organizer can change it at any time,
  * and contestants' nodes ask her machines through `/dikast/venue/1`.
- *
- * The *desk* is the private store that the organizer's machines share. A service's value there is `on` or `off` if she
- * has switched it herself. Otherwise it follows contest.yaml, and is empty (on) or `OFF_IN_FILE`.
  */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
-import { type LwwMap, VENUE_PREFIX } from "../desk/index.ts";
+import type { LwwMap } from "../desk/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
@@ -20,7 +17,6 @@ const servicesShape = codec.struct({ balloons: codec.boolean, printing: codec.bo
 export type VenueServices = codec.ShapeOf<typeof servicesShape>;
 
 const PROTOCOL = { name: "/dikast/venue/1", request: codec.hash, requestBytesMax: 128, timeoutMs: 3_000 };
-/** Unlike the organizer's own `off`, this follows later edits of contest.yaml. */
 const OFF_IN_FILE = "off in contest.yaml";
 /** A reply is reused for this long, because a node may serve many browsers that all ask. */
 const FRESH_MS = 15_000;
@@ -51,10 +47,10 @@ export class Venue {
     // Copy what contest.yaml says to the desk, unless the organizer has switched the service herself.
     const appearance = await appearanceIn(dataDirectory);
     for (const service of appearance === null ? [] : SERVICES) {
-      const deskValue = desk.get(VENUE_PREFIX + service)?.value ?? "";
-      const inFile = appearance?.turnedOff?.includes(service) === true ? OFF_IN_FILE : "";
-      const followsFile = deskValue === "" || deskValue === OFF_IN_FILE;
-      if (followsFile && deskValue !== inFile) await desk.write(VENUE_PREFIX + service, inFile, "");
+      const deskValue = desk.section("venue").get(service);
+      const inFile = appearance?.turnedOff?.includes(service) === true ? OFF_IN_FILE : undefined;
+      const followsFile = deskValue === undefined || deskValue === OFF_IN_FILE;
+      if (followsFile && deskValue !== inFile) await desk.section("venue").set(service, inFile);
     }
   }
 
@@ -71,7 +67,7 @@ export class Venue {
   choices(): ReadonlyMap<VenueService, boolean> {
     const choices = new Map<VenueService, boolean>();
     for (const service of SERVICES) {
-      const deskValue = this.#options.desk.get(VENUE_PREFIX + service)?.value;
+      const deskValue = this.#options.desk.section("venue").get(service);
       if (deskValue === "on" || deskValue === "off") choices.set(service, deskValue === "on");
     }
     return choices;
@@ -79,12 +75,12 @@ export class Venue {
 
   /** `by` names the person who switched it. */
   async set(service: VenueService, isOn: boolean, by: string): Promise<void> {
-    await this.#options.desk.write(VENUE_PREFIX + service, isOn ? "on" : "off", by);
+    await this.#options.desk.section("venue").set(service, isOn ? "on" : "off", by);
   }
 
   #onDesk(): VenueServices {
     const isOn = (service: VenueService): boolean =>
-      this.#options.desk.get(VENUE_PREFIX + service)?.value.startsWith("off") !== true;
+      this.#options.desk.section("venue").get(service)?.startsWith("off") !== true;
     return { balloons: isOn("balloons"), printing: isOn("printing") };
   }
 

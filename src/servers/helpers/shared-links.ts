@@ -7,7 +7,7 @@
 import * as v from "valibot";
 import { scopes } from "../../api/operations/serving.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
-import type { LwwMap } from "../../node/desk/index.ts";
+import type { LwwMap, ValueOf } from "../../node/desk/index.ts";
 import { TOKEN } from "../page/access.ts";
 
 export const LINKS_MAX = 20;
@@ -23,11 +23,6 @@ export const savedLink = v.object({
   unknownTo: v.optional(v.array(v.string())),
 });
 export type SavedLink = v.InferOutput<typeof savedLink>;
-
-const listing = v.object({
-  origin: v.nullable(v.pipe(v.string(), v.regex(/^https?:\/\/[^/?#@]+$/))),
-  ids: v.pipe(v.array(v.string()), v.maxLength(LINKS_MAX)),
-});
 
 export interface OrganizerMachines {
   readonly current: readonly NodeId[];
@@ -53,7 +48,7 @@ export class SharedLinks {
   }
 
   isValid({ id, unknownTo = [] }: SavedLink): boolean {
-    if (this.#desk.get(`jury-revoked/${id}`) !== undefined) return false;
+    if (this.#desk.section("revoked-link").has(id)) return false;
     // A removed machine has a copy of the link, with which its thief could keep reading sources.
     return this.removed.every((machine) => unknownTo.includes(machine));
   }
@@ -63,8 +58,9 @@ export class SharedLinks {
     const { current, replaced } = this.#machines();
     if (!current.includes(this.#self)) return [];
     return this.#listingsOf([...current, ...replaced])
-      .flatMap(({ ids }) => ids)
-      .flatMap((id) => this.#read(`jury-link/${id}`, savedLink) ?? [])
+      .flatMap(({ ids }) => ids.slice(0, LINKS_MAX))
+      .map((id) => v.safeParse(savedLink, this.#desk.section("helper-link").get(id)))
+      .flatMap((link) => (link.success ? [link.output] : []))
       .filter((link) => this.isValid(link));
   }
 
@@ -75,24 +71,19 @@ export class SharedLinks {
 
   /** Writes only what has changed. `origin` is null while other machines cannot reach this one's links. */
   async publish(origin: string | null, links: readonly SavedLink[]): Promise<void> {
-    const ownKey = `jury-host/${this.#self}`;
-    if (origin === null && links.length === 0 && this.#desk.get(ownKey) === undefined) return;
-    const values = new Map(links.map((link) => [`jury-link/${link.id}`, JSON.stringify(v.parse(savedLink, link))]));
-    values.set(ownKey, JSON.stringify({ origin, ids: links.map(({ id }) => id) }));
-    const changed = [...values].filter(([key, value]) => this.#desk.get(key)?.value !== value);
-    await this.#desk.writeAll(new Map(changed), "");
+    const hosts = this.#desk.section("helper-host");
+    if (origin === null && links.length === 0 && !hosts.has(this.#self)) return;
+    await this.#desk.commit([
+      ...links.map((link) => this.#desk.section("helper-link").change(link.id, v.parse(savedLink, link))),
+      hosts.change(this.#self, { origin, ids: links.map(({ id }) => id) }),
+    ]);
   }
 
   async revoke(id: string): Promise<void> {
-    await this.#desk.write(`jury-revoked/${id}`, "true", "");
+    await this.#desk.section("revoked-link").set(id, true);
   }
 
-  #listingsOf(machines: readonly NodeId[]): readonly v.InferOutput<typeof listing>[] {
-    return machines.filter((id) => id !== this.#self).flatMap((id) => this.#read(`jury-host/${id}`, listing) ?? []);
-  }
-
-  #read<T>(key: string, schema: v.GenericSchema<unknown, T>): T | undefined {
-    const parsed = v.safeParse(v.pipe(v.string(), v.parseJson(), schema), this.#desk.get(key)?.value);
-    return parsed.success ? parsed.output : undefined;
+  #listingsOf(machines: readonly NodeId[]): readonly ValueOf<"helper-host">[] {
+    return machines.filter((id) => id !== this.#self).flatMap((id) => this.#desk.section("helper-host").get(id) ?? []);
   }
 }

@@ -22,7 +22,6 @@ import { newKey, secretBytes } from "../../../src/guest-client/key.ts";
 import { depositKey, unlockKey } from "../../../src/guest-client/login.ts";
 import { inheritChoices } from "../../../src/host/round-choices.ts";
 import { placeOfContest, saveMembership, SCHEDULE_FILE } from "../../../src/node/config/index.ts";
-import { STUN_KEY } from "../../../src/node/desk/index.ts";
 import { defaultDetails } from "../../../src/node/roster/index.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
@@ -239,15 +238,15 @@ for (const [situation, settings, own, expected] of [
       );
     }
     const root = last.dataDirectory;
-    await last.settle(last.node.organizing.desk.write(STUN_KEY, "stun.example.org:3478", ""));
+    await last.settle(last.node.organizing.desk.setting("stun").set("stun.example.org:3478"));
     const { organizing } = next.node;
-    if (own !== undefined) await next.settle(organizing.desk.write(STUN_KEY, own, ""));
+    if (own !== undefined) await next.settle(organizing.desk.setting("stun").set(own));
 
     const host = { options: { root }, opener: { withNode: async (_round, use) => await use(last.node) } };
     await next.settle(
       inheritChoices(host, { organizing, organized: { previousRound: last.node.contest } }, next.dataDirectory),
     );
-    assert.equal(organizing.desk.get(STUN_KEY)?.value, expected);
+    assert.equal(organizing.desk.setting("stun").get(), expected);
   });
 
 test("club: a member's node registers for another club's round: it stays, and then joins that club too", async (t) => {

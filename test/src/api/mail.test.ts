@@ -7,7 +7,6 @@ import { createServer } from "node:net";
 import path from "node:path";
 import { text as bodyOf } from "node:stream/consumers";
 import { test } from "node:test";
-import { eraseNotes } from "../../../src/api/classes/index.ts";
 import { erasePerson } from "../../../src/classroom/operations/erasing.ts";
 import { createClass } from "../../../src/classroom/store/editing/people.ts";
 import { everyoneIn, keepInitialClass, readRegistry, saveEdit } from "../../../src/classroom/store/index.ts";
@@ -196,7 +195,7 @@ test("mail: a temporary refusal: it is retried, also after a restart and a new p
 
   const { id } = await cup.team("Bo");
   await cup.laptop.settle(cup.mail().send({ to: "bo@example.org", subject: "Link", text: "", team: id }));
-  await cup.laptop.settle(eraseNotes(cup.laptop.node, [id]));
+  await cup.laptop.settle(cup.laptop.node.organizing.desk.erase([id]));
   const { team } = await cup.call("roster-reset", { team: (await cup.team("Ann")).id });
   cup.laptop = await cup.laptop.restart();
   await cup.server.refuse(0);
@@ -321,9 +320,13 @@ test("mail: a contest is replaced during a mailing: its successor continues, unl
   const { id } = await cup.send({ kind: "logins" });
   await cup.until("one is sent", () => cup.mail().queue.progressOf(id).sent === 1);
   const { node } = cup.laptop;
-  const [same, other] = [new MailQueue(LwwMap.unstored(), node.id), new MailQueue(LwwMap.unstored(), node.id)];
-  await same.inherit(node.organizing.desk, true);
-  await other.inherit(node.organizing.desk, false);
+  const successor = async () => {
+    const desk = LwwMap.unstored();
+    await desk.merge(node.organizing.desk.inheritance(() => true));
+    return new MailQueue(desk, node.id);
+  };
+  const [same, other] = [await successor(), await successor()];
+  await other.cancelAll();
 
   assert.deepEqual([same.unfinished().length, same.progressOf(id).sent], [1, 1]);
   assert.deepEqual([other.unfinished(), other.mailing(id).isCancelled], [[], true]);

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
 import { holdsFinalTests, releaseFinalTests } from "../../../src/api/handlers/open-items/final-tests.ts";
 import { answerOutages, outagesAt } from "../../../src/api/handlers/outages.ts";
-import { amendVisit, noteDelivered, recordVisit, VISITS_PREFIX, visitsOf } from "../../../src/api/handlers/presence.ts";
+import { amendVisit, noteDelivered, recordVisit, visitsOf } from "../../../src/api/handlers/presence.ts";
 import { noteCarried } from "../../../src/api/handlers/second-paths.ts";
 import { noteReport } from "../../../src/api/handlers/unheard-guests.ts";
 import { superviseFinalTests } from "../../../src/host/final-tests.ts";
@@ -49,10 +49,9 @@ test("a team with many browsers that keep changing hosts still has its latest vi
   const at = Date.now();
   const formerHosts = [node.id, node.id];
   const full = { host: ADA.id, at, formerHosts, doneAt: at, hasLeft: true, contact: { heardAt: at, hadEdits: false } };
-  await node.organizing.desk.write(
-    VISITS_PREFIX + ADA.id,
-    JSON.stringify(devices.map((device) => ({ device, ...full }))),
-    "",
+  await node.organizing.desk.section("visits").set(
+    ADA.id,
+    devices.map((device) => ({ device, ...full })),
   );
   for (const device of devices)
     await amendVisit(node, ADA.id, { device, ...full, hasLeft: false, movedAt: Array(6).fill(at) });

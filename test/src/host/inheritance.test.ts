@@ -2,28 +2,25 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeBody, decodeMessage, hashOfText, MESSAGE_BYTES_MAX, ORDER_KIND } from "../../../protocol/model/index.ts";
-import { placeKeyOf } from "../../../src/api/handlers/machines.ts";
-import { setLateWork, setWeight } from "../../../src/api/handlers/marks.ts";
-import { chooseStun } from "../../../src/api/handlers/stun.ts";
-import { isKeptEntry } from "../../../src/host/inheritance.ts";
+import { LwwMap } from "../../../src/node/desk/index.ts";
 import { inheritedOrders } from "../../../src/node/organizer/index.ts";
 import { sign, signerNamed } from "../../support/signers.ts";
 
 const ORGANIZER = signerNamed("organizer");
 
-/** The key of the desk's entry that `change` writes. */
-async function keyWrittenBy(change) {
-  const keys = [];
-  await change({ organizing: { desk: { write: async (key) => void keys.push(key) } } });
-  assert.equal(keys.length, 1);
-  return keys[0];
-}
+test("changed problems: the contest's choices are kept, and a weight only with its problem", async () => {
+  const [old, next] = [LwwMap.unstored(), LwwMap.unstored()];
+  await old.setting("stun").set("");
+  await old.setting("late-work").set(20);
+  await old.section("place").set("ada", "Row 1");
+  await old.setting("points-per-test").set(true);
+  for (const problem of ["", "kept", "replaced"]) await old.section("weight").set(problem, 2);
 
-test("changed problems: the STUN server, the teams' places and the rule for late work are kept, but no weight", async () => {
-  assert.ok(isKeptEntry(await keyWrittenBy((node) => chooseStun(node, "public"))));
-  assert.ok(isKeptEntry(await keyWrittenBy((node) => setLateWork(node, 20))));
-  assert.ok(isKeptEntry(placeKeyOf(ORGANIZER.id)));
-  assert.ok(!isKeptEntry(await keyWrittenBy((node) => setWeight(node, null, 2))));
+  await next.merge(old.inheritance((problem) => problem === "kept"));
+  assert.deepEqual(
+    next.entries().map(({ key }) => key),
+    ["stun", "late-work", "place/ada", "weight/", "weight/kept"],
+  );
 });
 
 test("changed problems: an answer to everyone becomes an announcement, and an answer to one team does not", () => {

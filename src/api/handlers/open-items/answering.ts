@@ -18,6 +18,7 @@ import { rejudgeAndApply } from "../rejudging.ts";
 import { keepOldVerdicts } from "../corrections.ts";
 import { blockingAmong, isForced } from "./holding-results.ts";
 import { close } from "./closed.ts";
+import { settleEdit } from "./edits.ts";
 import {
   DESK_STEPS,
   type Item,
@@ -151,6 +152,8 @@ async function take(caller: Caller, step: Step, overruling: Overruling): Promise
       return await setMark(node, await pointsAt(node), step);
     case "close":
       return await close(node, step.subjects);
+    case "settle-edit":
+      return await settleEdit(node, step);
     case "settle":
       return await settle(caller, step.blocker, overruling);
     case "decide-held":

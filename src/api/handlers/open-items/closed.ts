@@ -1,12 +1,9 @@
 /** Answers that leave no trace in the log or the marks are kept on the organizers' desk, which standbys share. */
 import type { ServiceNode } from "../node-info.ts";
 
-export const CLOSED_PREFIX = "closed/";
-
 /** The contest's time of the answer, if there is one. A subject is the id of an item, a submission or a team. */
 export function closedAt({ organizing: { desk } }: ServiceNode, subject: string): number | undefined {
-  const entry = desk.get(CLOSED_PREFIX + subject);
-  return entry && Number(entry.value);
+  return desk.section("closed").get(subject);
 }
 
 export function isClosed(node: ServiceNode, subject: string): boolean {
@@ -15,5 +12,6 @@ export function isClosed(node: ServiceNode, subject: string): boolean {
 
 export async function close(node: ServiceNode, subjects: readonly string[]): Promise<void> {
   const { now } = node.stateNow();
-  await node.organizing.desk.writeAll(new Map(subjects.map((each) => [CLOSED_PREFIX + each, String(now)])), "");
+  const { desk } = node.organizing;
+  await desk.commit(subjects.map((each) => desk.section("closed").change(each, now)));
 }

@@ -7,7 +7,7 @@ import { startedContest } from "../machine.ts";
 import type { ServiceNode } from "../node-info.ts";
 import { isOverNow } from "../outages.ts";
 import { missingItems } from "../../views/open/index.ts";
-import { attendanceAt, RELEASED_KEY } from "./list.ts";
+import { attendanceAt } from "./list.ts";
 
 /** After this time a finalization fails, and says what it still lacks. */
 const FINAL_TESTS_MS_MAX = 10 * 60_000;
@@ -39,7 +39,7 @@ export async function releaseFinalTests(
   command: AdminCommand,
 ): Promise<void> {
   if (!asksForResults(node, command) || !holdsFinalTests(node)) return;
-  await node.organizing.desk.write(RELEASED_KEY, String(node.stateNow().now), "");
+  await node.organizing.desk.setting("final-tests-released").set(node.stateNow().now);
   if (command.type !== "finalize") return;
   for (let waitedMs = 0; waitedMs < FINAL_TESTS_MS_MAX && awaitsFinalTests(node); waitedMs += POLL_MS) {
     await delay(POLL_MS);

@@ -25,10 +25,8 @@ import { absentPupils, givesGrades, pupilsAt } from "../pupils.ts";
 import { outdatedResults } from "../result-check.ts";
 import { openClaims } from "./claims.ts";
 import { isClosed } from "./closed.ts";
+import { editConflictsAt } from "./edits.ts";
 import { failedSolutionsAt } from "./solutions.ts";
-
-/** Holds the time of the last command that asked for the final results. */
-export const RELEASED_KEY = "final-tests-released";
 
 export async function openItemsAt(node: ServiceNode, options: ListOptions = {}): Promise<readonly OpenItem[]> {
   return openItemsOf(await (options.mail === true ? situationWithMailAt(node) : situationAt(node)), options);
@@ -42,6 +40,7 @@ export async function situationWithMailAt(node: ServiceNode): Promise<Snapshot |
   const fullBackups = faults.flatMap((fault) => (fault?.type === "full" ? fault.message : []));
   return {
     ...(await situationAt(node)),
+    editConflicts: editConflictsAt(node),
     mail: mailTroubleAt(node),
     fullBackups,
     needsBackupKey: kept?.needsKey === true,
@@ -89,7 +88,7 @@ export function attendanceAt(node: ServiceNode): Attendance {
     outageClaims: outage === null ? [] : claimsOfOutages(node, outage),
     lastOutageEnd: lastOutageEnd(node),
     canGiveBack: canGiveBack(node),
-    releasedAt: Number(node.organizing.desk.get(RELEASED_KEY)?.value ?? 0),
+    releasedAt: node.organizing.desk.setting("final-tests-released").get() ?? 0,
   };
 }
 
@@ -100,6 +99,7 @@ function snapshotAt(node: ServiceNode): Snapshot {
     contest,
     isReadOnly,
     clockWarning,
+    editConflicts: editConflictsAt(node).filter(({ affectsGrades }) => affectsGrades),
     failedSolutions: failedSolutionsAt(node),
     state: node.stateNow(),
     lookup: lookupAt(node),

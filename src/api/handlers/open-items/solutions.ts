@@ -2,13 +2,11 @@
 import type { FailedSolution } from "../../views/open/index.ts";
 import type { ServiceNode } from "../node-info.ts";
 
-const PREFIX = "solution/";
-
 type Node = Pick<ServiceNode, "manifest" | "organizing">;
 
 export function failedSolutionsAt(node: Node): readonly FailedSolution[] {
   return (node.manifest()?.problems ?? []).flatMap(({ id, label }) => {
-    const text = node.organizing.desk.get(PREFIX + id)?.value ?? "";
-    return text === "" ? [] : [{ label, text }];
+    const text = node.organizing.desk.section("failed-solution").get(id);
+    return text === undefined ? [] : [{ label, text }];
   });
 }

@@ -8,6 +8,7 @@ export { previewOf } from "./preview.ts";
 export type {
   Attendance,
   DraftScore,
+  EditConflict,
   FailedSolution,
   Lookup,
   MailTrouble,

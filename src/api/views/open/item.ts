@@ -5,13 +5,14 @@ import type { SettledType } from "../../../../protocol/model/blocker-types.ts";
 import { type Hash, hashOfText, type NodeId } from "../../../../protocol/model/index.ts";
 import { compareNames, type Decision } from "../../../classroom/rules/grades/index.ts";
 import { type Choice, type OpenItem, type Phrase, say } from "../index.ts";
-import type { Lookup, Period, Snapshot } from "./situation.ts";
+import type { EditConflict, Lookup, Period, Snapshot } from "./situation.ts";
 
 export type Step =
   | { readonly type: "order"; readonly command: AdminCommand }
   | { readonly type: "mark"; readonly team: NodeId; readonly problem: string; readonly decision: Decision | null }
   /** Notes on the organizers' desk that these are answered. */
   | { readonly type: "close"; readonly subjects: readonly string[] }
+  | ({ readonly type: "settle-edit"; readonly choice: "kept" | "other" } & EditConflict["place"])
   | { readonly type: "settle"; readonly blocker: SettledType }
   | { readonly type: "decide-held"; readonly command: Hash; readonly decision: "confirm" | "discard" }
   | { readonly type: "answer-outages"; readonly answer: "give-back" | "decline" }
@@ -57,6 +58,7 @@ export interface Item
 export const DESK_STEPS: ReadonlySet<Step["type"]> = new Set([
   "mark",
   "close",
+  "settle-edit",
   "stop-waiting",
   "answer-outages",
   "mail",

@@ -11,6 +11,7 @@ import {
   splitItems,
   timeItems,
 } from "./conflicts.ts";
+import { editItems } from "./edits.ts";
 import { type Item, idOf, needsLog, type Plan, publicIdOf } from "./item.ts";
 import { judgingItems } from "./judging.ts";
 import { mailItems } from "./mail.ts";
@@ -34,13 +35,20 @@ const FOLDED_WORK_MAX = 2_000;
 /** In the order in which they are best answered. Before the start, only the problems and the clock are in doubt. */
 export function itemsIn(situation: Snapshot | Situation): readonly Item[] {
   if (!("ledger" in situation))
-    return [...solutionItems(situation), ...clockItems(situation), ...mailItems(situation), ...backupItems(situation)];
+    return [
+      ...solutionItems(situation),
+      ...clockItems(situation),
+      ...editItems(situation),
+      ...mailItems(situation),
+      ...backupItems(situation),
+    ];
   const review = reviewOf(situation.state);
   const items = [
     ...solutionItems(situation),
     ...clockItems(situation),
     ...machineItems(situation, review),
     ...decisionItems(situation, review),
+    ...editItems(situation),
     ...missingItems(situation),
     ...splitItems(situation),
     ...timeItems(situation, review),
@@ -70,7 +78,7 @@ export interface ListOptions {
   readonly phrases?: boolean | undefined;
   /** One item stands for all that an outage has caused. */
   readonly joinsOutages?: boolean | undefined;
-  /** Adds the mail that has not been delivered, and the backups that have failed. */
+  /** Adds what changes no result: undelivered mail, failed backups, and details that were edited on two machines. */
   readonly mail?: boolean | undefined;
 }
 

@@ -32,6 +32,7 @@ export interface Snapshot {
   readonly isReadOnly: boolean;
   readonly clockWarning: Status["clockWarning"];
   readonly failedSolutions?: readonly FailedSolution[];
+  readonly editConflicts?: readonly EditConflict[];
   readonly mail?: MailTrouble;
   /** Why each backup that lacks room has failed. */
   readonly fullBackups?: readonly string[];
@@ -85,6 +86,18 @@ export interface DraftScore {
   readonly isLate: boolean;
   /** Absent until it is judged, and null if it has no fixed points or judging failed. */
   readonly micros?: number | null;
+}
+
+/** A value on the desk that two machines have changed, each without knowing of the other. */
+export interface EditConflict {
+  readonly place: { readonly section: string; readonly id: string; readonly field: string | null };
+  /** Such as "email" and "Ann Lee". `whose` is empty for a setting of the contest. */
+  readonly what: string;
+  readonly whose: string;
+  readonly team: NodeId | undefined;
+  readonly values: readonly [kept: string, other: string];
+  readonly isSecret: boolean;
+  readonly affectsGrades: boolean;
 }
 
 export interface FailedSolution {

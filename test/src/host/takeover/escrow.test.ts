@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import { contestIdOf } from "../../../../protocol/model/index.ts";
 import { standbyProofIn } from "../../../../protocol/model/recovery-key.ts";
+import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { RecordKey, sealEscrow } from "../../../../src/node/escrow/contents.ts";
 import { fetchEscrow, openEscrow, requestRecoverySecret } from "../../../../src/node/escrow/index.ts";
 import { limitsGuests, passesOnGuests } from "../../../../src/node/escrow/guests.ts";
@@ -57,10 +58,10 @@ test("escrow: it has the logins but not the jury's links or the mail password, a
   const { start, organized } = await hall(t);
   const { formerRecoveryKeys: _keys, ...own } = organized;
   const laptop = await start("laptop", { own });
-  for (const key of ["team/print", "balloon/1", "print/1", "pages/1", "jury-link/1", "jury-host/1", "mark/1", "z"])
+  for (const key of ["team/print", "balloon/1", "pages/1", "jury-link/1", "jury-host/1", "mark/1", "z"])
     await laptop.desk.write(key, "value", "");
   await laptop.desk.write("mail/password", "value", "");
-  assert.deepEqual(await notesAt(laptop), ["mark/1", "team/print", "z"]);
+  assert.deepEqual(await notesAt(laptop), ["balloon/1", "mark/1", "team/print", "z"]);
   const [, [, ...notes]] = await everyRecordAt(laptop);
   assert.equal(new Set(notes.map(({ box }) => box.length)).size, 1);
   assert.equal((await contentsAt(laptop)).hasGuests, false);
@@ -109,6 +110,26 @@ test("escrow: a member takes it only from the organizer's machines, and a standb
   assert.deepEqual([await notesAt(standby), standby.store.records.size], [["a", "b"], 0]);
   own.recoverySecret = new Uint8Array(16);
   assert.equal(await requestPull(connection, PULL), false);
+});
+
+test("escrow: two machines that reach only a member edit one entry: the member's copy has both values", async (t) => {
+  t.mock.timers.enable({ apis: ["setInterval"] });
+  const { start, organized, apply, appointmentOf } = await hall(t);
+  apply(signStandby(appointmentOf("standby"), true));
+  const machines = [await start("laptop", { own: organized }), await start("standby", { own: { ...organized } })];
+  const member = await start("member");
+  const areDelivered = async () => (await Promise.all(machines.map(({ escrow }) => escrow.copies()))).every(Boolean);
+  for (const machine of machines) await machine.dial(member);
+  await deliverUntil(t, areDelivered);
+
+  for (const [row, { desk }] of machines.entries()) {
+    await desk.section("place").set("ada", `Row ${row}`);
+    await deliverUntil(t, areDelivered);
+  }
+  const recovered = LwwMap.unstored();
+  await recovered.merge((await contentsAt(member)).notes);
+  const [{ kept, others }] = recovered.section("place").conflicts();
+  assert.deepEqual([kept, ...others].sort(), ["Row 0", "Row 1"]);
 });
 
 test("escrow: a peer's newer copy is merged before it is replaced, and every change is delivered", async (t) => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { eraseNotes, gradesRevision, marksAt, setMark } from "../../../../src/api/handlers/marks.ts";
+import { gradesRevision, marksAt, setMark } from "../../../../src/api/handlers/marks.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
 import { guestNamed, memoryNode } from "../../../support/memory-node.ts";
@@ -108,7 +108,7 @@ test("desk: conflicting marks: the teacher is told both, and erasing the pupil r
   assert.match(text, /problem A .* mark of 1 instead of a mark of 0.5/);
   const { changes } = await call("preview-answer", { ids: [id], answer: "accept" });
   assert.deepEqual([teams, changes[0].after.points], [[Ada.id], 0.5]);
-  await eraseNotes(node, [Ada.id]);
+  await desk.erase([Ada.id]);
   await desk.merge(other.desk.entries());
   assert.doesNotMatch(JSON.stringify(desk.entries()), /points/);
 });

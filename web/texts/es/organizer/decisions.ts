@@ -63,6 +63,10 @@ const items: OpenWords = {
   gradeUses: (mark) => `Se aplica a la calificación: ${mark}.`,
   outdatedMark: (name, problem, mark) =>
     `las pruebas cambiaron después de calificar el trabajo de ${name} en el problema ${problem} (${mark})`,
+  twoValues: (what, whose, kept, other) =>
+    `dos máquinas cambiaron "${what}"${whose && ` para ${whose}`}, y ahora es ${kept} en lugar de ${other}`,
+  twoSecrets: (what, whose) =>
+    `dos máquinas cambiaron "${what}"${whose && ` para ${whose}`}, y solo funciona uno de los dos valores`,
   twoMarks: (name, problem, kept, other) =>
     `el trabajo de ${name} en el problema ${problem} se calificó en dos máquinas; en vigor: ${kept}; alternativa: ${other}`,
   extraTime: (names) => `aún corre el tiempo extra de ${names}`,
@@ -166,6 +170,12 @@ const items: OpenWords = {
   removeMark: "Quitar la nota",
   useOtherMark: "Usar la otra nota",
   keepMark: "Mantener la nota",
+  keepValue: "Mantener el valor actual",
+  useOtherValue: "Usar el otro valor",
+  otherValueDropped: "El otro valor se descarta.",
+  keptValueDropped: "El valor actual se descarta.",
+  noValue: "un valor vacío",
+  quoted: (text) => `«${text}»`,
   noMark: "ninguna nota",
   excuse: "una dispensa",
   running: "el concurso aún no ha terminado",
