@@ -78,7 +78,10 @@ function addClassCommands(command: NewCommand): void {
     report(
       options,
       reply,
-      `Undid the ${type === "import" ? "import into" : `${type} of`} ${name} (${formatTime(at)}).`,
+      [
+        `Undid the ${type === "import" ? "import into" : `${type} of`} ${name} (${formatTime(at)}).`,
+        ...reply.notes,
+      ].join(" "),
     );
   });
   command("rename", "rename a class")

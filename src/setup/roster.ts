@@ -17,7 +17,7 @@ import { writeAtomic } from "../../system/files/index.ts";
 import type { ContestSetup } from "./contest-setup.ts";
 import { SetupError } from "./errors.ts";
 import { keepCopyOf } from "./replaced.ts";
-import { prepareVerifiers, withVerifier } from "../node/roster/index.ts";
+import { planNewRoster, prepareVerifiers, withVerifier } from "../node/roster/index.ts";
 
 /** @throws SetupError */
 export async function folderOf(setup: ContestSetup): Promise<string> {
@@ -45,7 +45,10 @@ export async function draftRosterOf(folder: string): Promise<{
 /** @throws RosterError */
 export async function previewDraftRoster(upload: RosterUpload, folder?: string): Promise<ReturnType<typeof previewOf>> {
   const read = await readUpload(upload);
-  return previewOf(folder === undefined ? read : { ...read, rows: await withKeptLogins(folder, read.rows) });
+  return previewOf(
+    read,
+    await planNewRoster(folder === undefined ? read.rows : await withKeptLogins(folder, read.rows)),
+  );
 }
 
 /** Those who were on the list that is being replaced keep their login, because their cards may be printed. */

@@ -78,6 +78,7 @@ export async function undoImport(options: SharedOptions): Promise<void> {
   const reply = await withApi(options, async (api) => await api.call("roster-undo", {}));
   if (options.json === true) return printJson(reply);
   print("The last import was undone.");
+  for (const note of reply.notes) print(printable(note));
   if (reply.staying.length > 0)
     print(`These added teams stay, because the contest has started: ${printable(reply.staying.join(", "))}`);
 }

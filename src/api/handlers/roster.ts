@@ -2,15 +2,14 @@
 import { detailsOf, disclosedBy, disclosureOf, type RosterRow } from "../../classroom/rules/roster/index.ts";
 import type { ReadRoster, RosterFile, RosterOptions } from "../../classroom/lists/index.ts";
 import {
-  type ImportPlan,
   lookAlikesAmong,
-  planImport,
   RETIRED,
   type Roster,
   type TeamRecord,
   isVerifier,
   readablePassword,
 } from "../../node/roster/index.ts";
+import type { ImportPlan } from "../../node/roster/editing/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { RosterPreview, RosterTeam } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -43,8 +42,7 @@ export function rowsToImport({ rows }: ReadRoster): readonly RosterRow[] {
   return rows;
 }
 
-/** Without a plan, the list is previewed for a contest that has no teams yet. */
-export function previewOf(read: ReadRoster, plan: ImportPlan = planImport([], read.rows)): RosterPreview {
+export function previewOf(read: ReadRoster, plan: Pick<ImportPlan, "rows" | "notes" | "questions">): RosterPreview {
   const updated = plan.rows.filter(({ known }) => known !== undefined).length;
   return {
     added: plan.rows.length - updated,
@@ -57,7 +55,7 @@ export function previewOf(read: ReadRoster, plan: ImportPlan = planImport([], re
     notes: [...read.notes, ...plan.notes],
     disclosure: disclosureOf(plan.rows.map(({ row }) => row)),
     disclosed: disclosedBy(plan.rows.map(({ row }) => row)),
-    questions: plan.questions ?? [],
+    questions: plan.questions,
     table: read.table,
     encoding: read.encoding,
   };

@@ -41,7 +41,7 @@ export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
   "roster-undo": async ({ node }) => {
     if (node.organizing.classLink.record !== undefined)
       throw new ApiError("DIKAST_NOT_FOUND", "this contest belongs to a class; use `dikast class undo`");
-    return { type: "roster-undone", staying: await rosterOf(node).undoImport() };
+    return { type: "roster-undone", ...(await rosterOf(node).undoImport()) };
   },
   "roster-add": async ({ node }, { name, username, password, ...details }) => {
     const row = { name, username, password, ...detailsOf(details), unofficial: details.unofficial ?? null };

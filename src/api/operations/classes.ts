@@ -89,7 +89,7 @@ export const CLASS_OPERATIONS = {
   /** Takes back the last import or merge. With `at`, it fails if there has been another one since. */
   "undo-class-change": {
     request: v.object({ at: v.optional(v.number()) }),
-    reply: typed<{ type: "undone"; change: UndoableChange }>(),
+    reply: typed<{ type: "undone"; change: UndoableChange; notes: readonly string[] }>(),
     allow: ["owner"],
   },
   "erase-person": {

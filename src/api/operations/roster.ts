@@ -121,7 +121,7 @@ export const ROSTER_OPERATIONS = {
   },
   /** Takes back the last import into a roster without a class. After the start, the teams that it added stay. */
   "roster-undo": {
-    reply: typed<{ type: "roster-undone"; staying: readonly string[] }>(),
+    reply: typed<{ type: "roster-undone"; staying: readonly string[]; notes: readonly string[] }>(),
     allow: ["organizer"],
     when: "online",
   },

@@ -12,6 +12,7 @@ import {
   readLanguage,
 } from "../rules/roster/index.ts";
 
+export const INVALID_ADDRESS = "an email address is invalid, so it is left out";
 /** Finds each address in "Ann Lee <ann@example.org>; mailto:bob@example.org". */
 const SEPARATORS = /[\s,;<>"()，；、]+/;
 
@@ -32,7 +33,7 @@ export function contactIn(
   note: (text: string) => void,
 ): ContactDetails {
   const parsedCells = cells.emails.map(addressesIn);
-  if (parsedCells.some(({ isFaulty }) => isFaulty)) note("an email address is invalid, so it is left out");
+  if (parsedCells.some(({ isFaulty }) => isFaulty)) note(INVALID_ADDRESS);
   const language = readLanguage(cells.language);
   if (language === undefined && cells.language !== "")
     note("there are no messages in this language, so it is left out");

@@ -8,4 +8,5 @@
 export { readingsOf } from "./code-pages.ts";
 export { RosterError } from "./errors.ts";
 export { readRoster, type ReadRoster, type RosterFile, type RosterOptions } from "./read.ts";
+export { detailsIn } from "./people.ts";
 export { columnsOfHeadings } from "./headings.ts";

@@ -8,11 +8,11 @@ import {
   type RosterColumn,
   type RosterRow,
 } from "../rules/roster/index.ts";
-import { contactIn } from "./contacts.ts";
+import { contactIn, INVALID_ADDRESS } from "./contacts.ts";
 import { RosterError } from "./errors.ts";
 import { FAMILY_NAME_FIRST } from "./heading-words.ts";
-import { headingOf } from "./headings.ts";
-import { cleaned, EMPTY_ROW, membersIn, quoted } from "./rows.ts";
+import { columnsOfHeadings, headingOf } from "./headings.ts";
+import { checkedRow, cleaned, EMPTY_ROW, membersIn, quoted } from "./rows.ts";
 
 const TEXT_FIELDS = fieldsWhere(({ kind }) => kind === "text" || kind === "code");
 const FLAG_FIELDS = fieldsWhere(({ kind }) => kind === "flag");
@@ -92,6 +92,14 @@ export function rowReaderOf(
       isHalfNamed: isSplit && halves.some(([first, last]) => (first === "") !== (last === "")),
     };
   };
+}
+
+/** Reads one person's own cells. With `isStrict`, an invalid address is refused and not left out. @throws RosterError */
+export function detailsIn(headings: readonly string[], cells: readonly string[], isStrict = false): RosterRow {
+  const doubts: string[] = [];
+  const { row } = rowReaderOf(columnsOfHeadings(headings), headings)(cells, "the list", doubts);
+  if (isStrict && doubts.includes(INVALID_ADDRESS)) throw new RosterError("the email address is invalid");
+  return checkedRow(row, "", []);
 }
 
 function isPlaceholder(text: string): boolean {

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import type { ContestGroup } from "../../api/views/index.ts";
 import { described, ROSTER_FILE, type RosterRow } from "../rules/roster/index.ts";
-import { classLike, createClassFor, importList } from "../store/editing/index.ts";
+import { classLike, newClassFor, importList } from "../store/editing/index.ts";
 import { type ClassRecord, membersOf, type Registry, type SavedGrades } from "../store/index.ts";
 import type { KnownContest } from "../../node/config/index.ts";
 import { readFolderRoster } from "../../node/roster/index.ts";
@@ -37,16 +37,16 @@ export function groupContests(
   const inUse = new Set([...existing].filter((id) => membersOf(registry, id).length > 0));
   const groups = new Map<string, Omit<ContestGroup, "members">>();
   for (const { grades, rows } of rosters) {
-    const target = into ?? classLike(registry, rows) ?? createClassFor(registry, rows, grades.name, kind);
+    const target = into ?? classLike(registry, rows) ?? newClassFor(registry, rows, grades.name, kind);
     const isPast = inUse.has(target.id) || rows.length === 0;
-    const { people, changes, notes, questions } = importList(registry, target, rows, isPast ? "past" : "replay");
+    const { people, summary, notes, questions } = importList(registry, target, rows, isPast ? "past" : "replay");
     const teams = new Map(grades.teams.map(({ name, team }) => [name, team]));
     for (const [index, { id }] of people.entries()) {
       const team = teams.get(rows[index]?.name ?? "");
       if (team !== undefined) registry.teams.set(team, id);
     }
     registry.contests.set(grades.contest, target.id);
-    const found = changes.flatMap(({ type, name, from }) => {
+    const found = summary.flatMap(({ type, name, from }) => {
       if (type === "renamed") return [`${from} and ${name} are one person.`];
       return type === "moved" ? [`${name} has come from ${from}.`] : type === "left" ? [`${name} has left.`] : [];
     });

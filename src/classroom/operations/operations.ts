@@ -1,5 +1,4 @@
 /** The handlers for classes. The home page and the process's socket offer them, and commands run them directly. */
-import { withoutParticipation } from "../rules/roster/index.ts";
 import { combinedAge } from "../../../protocol/model/results-age.ts";
 import { CLASS_OPERATIONS } from "../../api/operations/classes.ts";
 import { implement, route, type Routes } from "../../api/operations/router.ts";
@@ -13,16 +12,15 @@ import {
   changePerson,
   classLike,
   createClass,
-  createClassFor,
-  deleteClassUndoably,
-  importList,
+  deleteClass,
   importUndoably,
   mergePeople,
   movePerson,
+  newClassFor,
   personForTeam,
+  previewList,
   resetPerson,
   saveClass,
-  undoably,
   undoEffects,
   undoLastChange,
 } from "../store/editing/index.ts";
@@ -44,7 +42,7 @@ import {
   type Registry,
 } from "../store/index.ts";
 import { contestsIn, contestsNamed, timeIn } from "../../node/config/index.ts";
-import { defaultDetails, prepareVerifiers, readablePassword } from "../../node/roster/index.ts";
+import { defaultDetails, derivingInBackground, prepareVerifiers, readablePassword } from "../../node/roster/index.ts";
 import { warningGroupsOf, warningLinesOf } from "./book-warnings.ts";
 import { type ClassHost, gradedContests, updateClubRounds } from "./contests.ts";
 import { erasePerson, finishErasing } from "./erasing.ts";
@@ -90,36 +88,30 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
         contestsIn(host.options.root),
       );
       if (contests.length > 0) throw refuse("DIKAST_CONTEST_NOT_EMPTY", `${name} has contests; delete those first`);
-      deleteClassUndoably(registry, classNamed(registry, id));
+      deleteClass(registry, classNamed(registry, id));
     }),
   "import-class": async ({ host }, { class: given, newName, keepsOthers, isPreview, answers, ...upload }) => {
     const read = await readUpload(upload);
     const rows = isPreview ? read.rows : rowsToImport(read);
     await prepareVerifiers(rows);
-    const work = (registry: Registry) => {
-      const found = given === undefined ? classLike(registry, rows) : classNamed(registry, given);
-      const target = found ?? createClassFor(registry, rows, newName, "class");
-      const imported = (isPreview ? importList : importUndoably)(
-        registry,
-        target,
-        rows,
-        keepsOthers ? "add" : "replace",
-        answers,
-      );
-      return { ...imported, target: { id: target.id, name: target.name, isNew: found === undefined } };
-    };
-    const { people, changes, notes, questions, target } = await edit(host, work, isPreview);
-    const planned = rows.map((row, index) => ({
-      row: { ...withoutParticipation(row), username: people[index]?.username ?? "" },
-      known: undefined,
-    }));
-    const added = changes.filter(({ type }) => type === "added").length;
+    const mode = keepsOthers ? "add" : "replace";
+    const before = readRegistry(host.options.root);
+    const found =
+      given === undefined ? await derivingInBackground(() => classLike(before, rows)) : classNamed(before, given);
+    const target = found ?? newClassFor(before, rows, newName, "class");
+    const plan = isPreview
+      ? await previewList(before, target, rows, mode, answers)
+      : await edit(host, (registry) =>
+          importUndoably(registry, found ? classNamed(registry, found.id) : target, rows, mode, answers),
+        );
     // A class keeps every column, and uses IDs to tell people apart.
-    const preview = previewOf(
-      { ...read, notes: read.notes.filter((note) => !UNUSED_COLUMNS.test(note)) },
-      { rows: planned, notes, questions },
-    );
-    return { type: "class-import", ...preview, added, updated: rows.length - added, changes, class: target };
+    const preview = previewOf({ ...read, notes: read.notes.filter((note) => !UNUSED_COLUMNS.test(note)) }, plan);
+    return {
+      type: "class-import",
+      ...preview,
+      changes: plan.summary,
+      class: { id: target.id, name: target.name, isNew: found === undefined },
+    };
   },
   "add-person": async ({ host }, { class: given, cells, ...login }) =>
     await editPerson(host, (registry) =>
@@ -146,17 +138,15 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
       const teams = contests
         .flatMap(({ grades }) => grades.teams)
         .filter(({ team, person }) => personBehind(registry, team, person)?.id === merged.id)
-        .map(({ team }) => [team, merged.id] as const);
-      return undoably(registry, { type: "merge", name, teams }, () =>
-        mergePeople(registry, merged, personNamed(registry, kept)),
-      );
+        .map(({ team }) => team);
+      return mergePeople(registry, merged, personNamed(registry, kept), teams);
     });
   },
   "undo-class-change": async ({ host }, request) =>
     await edit(host, (registry) => {
-      const { type, name, at } = undoLastChange(registry);
+      const { type, name, at, notes } = undoLastChange(registry);
       if (at !== (request.at ?? at)) throw refuse("DIKAST_NOT_FOUND", "there has been another import or merge since");
-      return { type: "undone", change: { type, name, at } };
+      return { type: "undone", change: { type, name, at }, notes };
     }),
   "erase-person": async ({ host }, { person, isPreview }) => ({
     type: "erasure",

@@ -1,4 +1,4 @@
-/** The roster's files in a sage's data directory. Both can hold generated passwords. */
+/** The roster's files in a sage's data directory. They can hold generated passwords. */
 import { readdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
@@ -6,12 +6,17 @@ import { disclosureOf, ROSTER_FILE, rosterCsv, type RosterRow } from "../../clas
 import { ifMissing, ifUnreadable, stateFile, writeAtomic } from "../../../system/files/index.ts";
 import { keepCopy } from "../../../system/files/replaced/index.ts";
 import { rootOf } from "../config/index.ts";
-import { planImport } from "./plan.ts";
+import type { ImportPlan } from "./editing/index.ts";
+import type { TeamRecord } from "./records.ts";
 import { prepareVerifiers, withVerifiers } from "./verifiers.ts";
 
 const row = v.custom<RosterRow>((value) => v.is(v.object({ name: v.string() }), value));
 /** The rows of the contest folder's roster, until the new sage has imported them. */
 const INITIAL_FILE = stateFile("initial-roster.json", v.array(row));
+const record = v.custom<TeamRecord>((value) => v.is(v.object({ id: v.string(), name: v.string() }), value));
+const change = v.object({ before: v.nullable(record), after: v.nullable(record) });
+/** The teams that the last import added or changed, for undoing it. */
+export const LAST_IMPORT_FILE = stateFile("last-import.json", v.array(change), { hasSpare: false });
 
 /**
  * Call this before the contest is created, so that a faulty list stops it. No one has seen a preview of this list, so
@@ -40,7 +45,13 @@ export async function readFolderRoster(
   const { readRoster, RosterError } = await import("../../classroom/lists/index.ts");
   const { rows, notes } = await readRoster([{ name, bytes: await readFile(path.join(folder, name)) }]);
   if (rows.length === 0) throw new RosterError(`${name} has no column of names; give it the heading "Name"`);
-  return { rows, notes: [...notes, ...planImport([], rows).notes.map((note) => `${name}: ${note}`)] };
+  return { rows, notes: [...notes, ...(await planNewRoster(rows)).notes.map((note) => `${name}: ${note}`)] };
+}
+
+/** What importing these rows into a contest without teams would do. @throws TeamError */
+export async function planNewRoster(rows: readonly RosterRow[]): Promise<ImportPlan> {
+  const { planImport, TeamList } = await import("./editing/index.ts");
+  return planImport(new TeamList([]), rows);
 }
 
 export async function initialRoster(dataDirectory: string): Promise<readonly RosterRow[] | undefined> {

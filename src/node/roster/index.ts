@@ -3,8 +3,8 @@
  * that organizers' machines share. `Roster` edits it, and carries every change to the sage and into the log.
  */
 export { type LoginAnswer, Logins } from "./logins.ts";
-export { type ImportPlan, lookAlikesAmong, newUsername, planImport } from "./plan.ts";
-export { initialRoster, keepInitialRoster, keepUsersRoster, readFolderRoster } from "./files.ts";
+export { lookAlikesAmong } from "./names.ts";
+export { initialRoster, keepInitialRoster, keepUsersRoster, planNewRoster, readFolderRoster } from "./files.ts";
 export {
   defaultDetails,
   type Details,
@@ -20,8 +20,7 @@ export { DivisionChoices } from "./division-choices.ts";
 export { mailboxOf } from "./mailbox.ts";
 export type { RosterNode } from "./publisher.ts";
 export { externalIdsIn, TeamStore } from "./store.ts";
-export { Roster, type TeamChange } from "./roster.ts";
-export { assertAnswered, choicesIn, questionOn, withAnswers } from "./questions.ts";
+export { Roster } from "./roster.ts";
 export { inheritFiles, inheritPeople } from "./inheritance.ts";
 export { replacePlainPasswords } from "./plain-passwords.ts";
 export {

@@ -1,7 +1,7 @@
 /** Replaces the imported passwords that dikast 0.11.0 and earlier stored with their verifiers. */
 import { writeIn } from "../../../system/files/index.ts";
 import type { LwwMap } from "../desk/index.ts";
-import { LAST_IMPORT_FILE } from "./undo.ts";
+import { LAST_IMPORT_FILE } from "./files.ts";
 import { prepareVerifiers, withVerifiers } from "./verifiers.ts";
 
 const WITH_LOGIN = /^(?:team|reset|person)\//;

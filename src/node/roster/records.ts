@@ -65,6 +65,17 @@ export class TeamError extends Error {
   }
 }
 
+/** Returns the team. @throws TeamError if there is none */
+export function existing<Team>(team: Team | undefined): Team {
+  if (team === undefined) throw new TeamError("DIKAST_UNKNOWN_TEAM", "there is no such team; see `dikast team list`");
+  return team;
+}
+
+export function loginOf({ login, name }: TeamRecord): Login {
+  if (login === null) throw new TeamError("DIKAST_NO_LOGIN", `${name} registered itself, so it has no login`);
+  return login;
+}
+
 /** The chance that 32 random bytes are not a valid key is 2⁻¹²⁸. */
 export function newSecretKey(): string {
   return toHex(randomBytes(32));

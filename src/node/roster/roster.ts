@@ -16,37 +16,29 @@ import { contactOf, rosterCsv, type ImportAnswers, type RosterRow } from "../../
 import { describedTeamOf, describedTeamsOf } from "../../../protocol/ledger/administration/teams.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { writeIn } from "../../../system/files/index.ts";
-import { dropInitialRoster, initialRoster } from "./files.ts";
-import { type ImportPlan, planImport } from "./plan.ts";
-import { assertAnswered } from "./questions.ts";
+import type { Change, ImportPlan, TeamChange } from "./editing/index.ts";
+import { dropInitialRoster, initialRoster, LAST_IMPORT_FILE } from "./files.ts";
+import { divisionSpeller } from "./names.ts";
 import { registrationsAt } from "./publisher.ts";
 import {
   defaultDetails,
+  existing,
   idOfKey,
   type Login,
+  loginOf,
   newSecretKey,
   passwordFields,
   RETIRED,
   TeamError,
   type TeamRecord,
 } from "./records.ts";
-import { isSameRecord, LAST_IMPORT_FILE, planUndo } from "./undo.ts";
-import {
-  assertFree,
-  changedRecords,
-  changesOnlyContact,
-  existing,
-  importedRecord,
-  loginOf,
-  positionsOf,
-  type TeamChange,
-} from "./edits.ts";
 import { Publication, type PublicationOptions, type RosterNotice } from "./publication.ts";
 import { derivingInBackground, prepareVerifiers, withVerifiers } from "./verifiers.ts";
 
 export type RosterOptions = PublicationOptions;
 
-export type { TeamChange };
+/** It brings the readers of class lists, which most nodes never need. */
+const editor = async () => await import("./editing/index.ts");
 
 export class Roster {
   readonly #options: RosterOptions;
@@ -180,46 +172,54 @@ export class Roster {
 
   /** What an import would do. Changes nothing. @throws TeamError */
   async plan(rows: readonly RosterRow[], answers?: ImportAnswers): Promise<ImportPlan> {
-    const teams = await this.teams();
-    return await derivingInBackground(() => planImport(teams, rows, answers));
+    const { planImport, TeamList } = await editor();
+    const list = new TeamList(await this.teams());
+    return await derivingInBackground(() => planImport(list, rows, "add", answers));
   }
 
   /** Empty cells leave an existing team's fields as they are. @throws TeamError */
   async import(rows: readonly RosterRow[], answers?: ImportAnswers): Promise<ImportPlan> {
     await prepareVerifiers(rows);
+    const { assertAnswered, planImport, TeamList } = await editor();
+    const { dataDirectory, appearance } = this.#options;
     return await this.#edit(async (teams) => {
-      const plan = await derivingInBackground(() => planImport(teams, rows, answers));
+      const list = new TeamList(teams, await appearance());
+      const plan = await derivingInBackground(() => planImport(list, rows, "add", answers));
       assertAnswered(plan.questions);
-      // What the import has changed is saved, so that it can be undone.
-      const changes = (await this.#storePlan(plan, positionsOf(plan, teams)))
-        .map((after, index) => ({ before: plan.rows[index]?.known ?? null, after }))
-        .filter(({ before, after }) => !isSameRecord(before, after));
-      const { dataDirectory } = this.#options;
+      const changes = await this.#store(list.recordsOf(plan.changes, (team) => this.#withNewKeys(team)));
       if (changes.length > 0)
-        await writeIn(dataDirectory, async () => await LAST_IMPORT_FILE.write(dataDirectory, changes));
+        await writeIn(dataDirectory, async () => await LAST_IMPORT_FILE.write(dataDirectory, [...changes]));
       return plan;
     });
   }
 
-  /** Takes back this machine's last import. Returns the names of the added teams that stay. @throws TeamError */
-  async undoImport(): Promise<readonly string[]> {
-    const { store, dataDirectory } = this.#options;
+  /** Takes back this machine's last import. The teams that it added stay after the start. @throws TeamError */
+  async undoImport(): Promise<{ readonly staying: readonly string[]; readonly notes: readonly string[] }> {
+    const { TeamList, undone } = await editor();
+    const { dataDirectory } = this.#options;
     return await this.#edit(async (teams) => {
-      const changes = LAST_IMPORT_FILE.read(dataDirectory);
-      if (changes === undefined) throw new TeamError("DIKAST_NOT_FOUND", "there is no import to undo");
-      const plan = planUndo(changes, teams, this.#hasStarted(), (team) => this.#afterReset(team, ""));
-      await store.write([...plan.restored, ...plan.staying], plan.removed);
+      const saved = LAST_IMPORT_FILE.read(dataDirectory);
+      if (saved === undefined) throw new TeamError("DIKAST_NOT_FOUND", "there is no import to undo");
+      const [list, hasStarted] = [new TeamList(teams), this.#hasStarted()];
+      const earlier = list.changesOf(saved);
+      const { changes, notes } = undone(list, earlier, (_, place) => (hasStarted ? place : undefined));
+      await this.#store(list.recordsOf(changes, (team) => this.#withNewKeys(team)));
       LAST_IMPORT_FILE.remove(dataDirectory);
-      return plan.staying.map(({ name }) => name);
+      const staying = earlier.flatMap(({ before, after }) =>
+        hasStarted && before === null ? (after?.name ?? []) : [],
+      );
+      return { staying, notes };
     });
   }
 
   /** Returns the new team's id. @throws TeamError */
   async add(row: RosterRow): Promise<NodeId> {
+    const { added, TeamList } = await editor();
     return await this.#edit(async (teams) => {
-      assertFree(teams, row);
-      const [record] = await this.#storePlan(planImport(teams, [row]));
-      return (record as TeamRecord).id;
+      const list = new TeamList(teams, await this.#options.appearance());
+      const team = { ...added(list, divisionSpeller(teams)(row)), places: {} };
+      const [change] = await this.#store(list.recordsOf([{ before: null, after: team }], (same) => same));
+      return existing(change?.after?.id);
     });
   }
 
@@ -278,14 +278,23 @@ export class Roster {
 
   /** Applies one change to all of these teams. @throws TeamError */
   async change(ids: readonly NodeId[], change: TeamChange): Promise<void> {
+    const { edited, TeamList } = await editor();
     // A name must be free, and a division is spelled as the other teams spell it.
     const concernsOthers = (change.name ?? change.username ?? change.division) !== undefined;
     const edit = async (teams: readonly TeamRecord[]): Promise<void> => {
-      const records = changedRecords(teams, ids, change);
-      await this.#options.store.write(records);
+      const list = new TeamList(teams);
+      const [chosen, own] = [new Set(ids), ids.map((id) => existing(list.get(id)))];
+      // A division is spelled as the teams outside this edit spell it.
+      const spelled = divisionSpeller(teams.filter(({ id }) => !chosen.has(id)))(change);
+      const changes = edited(list, own, spelled).map((after, index) => ({ before: own[index] ?? null, after }));
+      await this.#store(list.recordsOf(changes, (same) => same));
     };
     // Results are mailed from a final contest, so an address can still be corrected or removed then.
-    await this.#edit(edit, concernsOthers ? undefined : ids, changesOnlyContact(change));
+    await this.#edit(
+      edit,
+      concernsOthers ? undefined : ids,
+      Object.entries(change).every(([name, value]) => value === undefined || isContact(name)),
+    );
     // The file for undoing the last import has the addresses too.
     if (change.email === "") LAST_IMPORT_FILE.remove(this.#options.dataDirectory);
   }
@@ -350,22 +359,26 @@ export class Roster {
     if (isChanged && !this.#publication.isStopped) await this.untilLogged();
   }
 
-  /** Stores a record for each row of the plan, and returns them in the rows' order. */
-  async #storePlan({ rows }: ImportPlan, positions: readonly number[] = []): Promise<readonly TeamRecord[]> {
-    const appearance = await this.#options.appearance();
-    const afterReset = (team: TeamRecord, password: string): TeamRecord => this.#afterReset(team, password);
-    const records = await derivingInBackground(() =>
-      withVerifiers(rows.map((row, index) => importedRecord(row, positions[index], appearance, afterReset))),
+  /** Returns the changes as they are stored. A new password before the start gives a team a new id. */
+  async #store(given: readonly Change<TeamRecord>[]): Promise<readonly Change<TeamRecord>[]> {
+    const changes = await derivingInBackground(() => withVerifiers(given));
+    const removed = changes.flatMap(({ before, after }) =>
+      before !== null && before.id !== after?.id ? before.id : [],
     );
-    // A new password before the start gives a team a new id, so its old record is removed.
-    const replaced = rows.flatMap(({ known }, index) => (known && known.id !== records[index]?.id ? [known.id] : []));
-    await this.#options.store.write(records, replaced);
-    return records;
+    await this.#options.store.write(
+      changes.flatMap(({ after }) => after ?? []),
+      removed,
+    );
+    return changes;
+  }
+
+  #afterReset(team: TeamRecord, password: string): TeamRecord {
+    return this.#withNewKeys({ ...team, login: { ...loginOf(team), ...passwordFields(password) } });
   }
 
   /** Before the start there is nothing to keep, so the team gets a new key. Afterwards it gets a new login key. */
-  #afterReset(team: TeamRecord, password: string): TeamRecord {
-    const login = { ...loginOf(team), ...passwordFields(password) };
+  #withNewKeys(team: TeamRecord): TeamRecord {
+    const login = loginOf(team);
     if (this.#hasStarted()) return { ...team, login: { ...login, loginKey: newSecretKey() } };
     const key = newSecretKey();
     return { ...team, id: idOfKey(key), login: { ...login, key, loginKey: null } };
@@ -407,6 +420,9 @@ export class Roster {
     });
   }
 }
+
+/** The log does not have these fields. */
+const isContact = (name: string): boolean => name === "email" || name === "language";
 
 const COLLATOR = new Intl.Collator("en", { numeric: true });
 

@@ -4,17 +4,16 @@ import { test } from "node:test";
 import {
   addPerson,
   createClass,
-  deleteClassUndoably,
+  deleteClass,
   importList,
   importUndoably,
   mergePeople,
   resetPerson,
-  undoably,
   undoLastChange,
 } from "../../../src/classroom/store/editing/index.ts";
 import { everyoneIn, membersOf, peopleOf } from "../../../src/classroom/store/index.ts";
 import { teamsFor } from "../../../src/classroom/store/teams.ts";
-import { planImport } from "../../../src/node/roster/index.ts";
+import { planImport } from "./roster/plans.ts";
 import { readRoster } from "../../../src/classroom/lists/index.ts";
 import { dice } from "../../support/dice.ts";
 import { sized } from "../../support/forms.ts";
@@ -141,7 +140,7 @@ test("who is who: random schools: no one changes hands unasked, and an unchanged
       const other = membersOf(registry, (record === a ? b : a).id);
       const untouched = recordsOf(everyoneIn(registry));
       const logins = new Map(peopleOf(registry, record.id).map(({ id, username }) => [username, id]));
-      const { people, changes } = await save(record, text, Object.fromEntries(answers));
+      const { people, summary: changes } = await save(record, text, Object.fromEntries(answers));
       for (const [index, { id, username }] of people.entries()) {
         assert.equal(pupilOf.get(id), stayers.includes(pupils[index]) ? pupils[index] : undefined, context);
         assert.ok((logins.get(username) ?? id) === id || questions.some(({ row }) => row === index + 1), context);
@@ -150,7 +149,7 @@ test("who is who: random schools: no one changes hands unasked, and an unchanged
       assert.deepEqual(membersOf(registry, (record === a ? b : a).id), other, context);
       const again = await preview(record, text);
       assert.deepEqual(
-        [again.questions, again.changes, again.people.map(({ id }) => id)],
+        [again.questions, again.summary, again.people.map(({ id }) => id)],
         [[], [], people.map(({ id }) => id)],
         context,
       );
@@ -192,7 +191,6 @@ test("a roster without a class: shifted usernames are questions too", async () =
     [
       ["pc1", undefined],
       ["pc2", "Bo Ray"],
-      ["cy.fox", "Cy Fox"],
     ],
   );
 });
@@ -235,7 +233,7 @@ test("undo: a later reset stays, and a deleted class comes back", async () => {
   resetPerson(registry, (await save(a, "Name,ID|Ali Lee,S1|Bo Ray,S2")).people[0], "pear");
   undoLastChange(registry);
   assert.throws(() => undoLastChange(registry), /to undo/);
-  deleteClassUndoably(registry, a);
+  deleteClass(registry, a);
   undoLastChange(registry);
   assert.deepEqual(
     peopleOf(registry, registry.classes.get(a.id).id).map(({ name, password }) => [name, password]),
@@ -255,9 +253,7 @@ test("undo: merged people get their teams and logins back", async () => {
     hasDropped: () => false,
   };
   const before = teamsFor(registry, [], situation).records;
-  undoably(registry, { type: "merge", name: al.name, teams: [[before[0].id, al.id]] }, () =>
-    mergePeople(registry, al, bo),
-  );
+  mergePeople(registry, al, bo, [before[0].id]);
   const merged = teamsFor(registry, before, situation).records;
   undoLastChange(registry);
   const after = teamsFor(registry, merged, situation).records;

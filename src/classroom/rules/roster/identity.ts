@@ -56,7 +56,8 @@ interface Rule {
 }
 
 /** Every class has someone with the ID 7. */
-const longIds = ({ ids }: Facts): readonly string[] => [...ids.values()].filter((id) => !/^\d{1,2}$/.test(id));
+const longIds = ({ ids }: Pick<Facts, "ids">): readonly string[] =>
+  [...ids.values()].filter((id) => !/^\d{1,2}$/.test(id));
 const withName = ({ name }: Facts, values: Iterable<string>): readonly string[] =>
   Array.from(values, (value) => `${name}\n${value}`);
 
@@ -100,7 +101,7 @@ const HINTS: readonly (Omit<Rule, "by"> & { readonly isLikely: (pair: Pair) => b
       // Two classes may both count their pupils from 1.
       return pair.standing !== "elsewhere" || shareAWord(pair);
     },
-    isLikely: (pair) => pair.ids === "same" && isAlike(pair.known, pair.row),
+    isLikely: (pair) => pair.ids === "same" && (isAlike(pair.known, pair.row) || hasNewSurname(pair)),
   },
   {
     same: ({ addresses, clues: { username } }) => (username ? [...addresses, nameKey(username)] : addresses),
@@ -127,7 +128,7 @@ function factsOf(clues: Clues): Facts {
   };
 }
 
-const wordsOf = ({ name }: Facts): string[] =>
+const wordsOf = ({ name }: Pick<Facts, "name">): string[] =>
   name
     .normalize("NFKD")
     .replaceAll(/\p{M}/gu, "")
@@ -138,6 +139,12 @@ const wordsOf = ({ name }: Facts): string[] =>
 function isAlike(one: Facts, other: Facts): boolean {
   const [a, b] = [wordsOf(one), wordsOf(other)];
   return a.toSorted().join() === b.toSorted().join() || (one.name.length > 4 && editDistance(a.join(), b.join()) <= 1);
+}
+
+/** A shared surname is no such clue, because a sibling may have been given the wrong ID. */
+function hasNewSurname({ known, row, isNameFree }: Pair): boolean {
+  const [before, after] = [known, row].map((each) => wordsOf({ name: each.name.replace(/^[^,]*, ?/, "") })[0]);
+  return isNameFree && before === after && haveSameId(known.clues.listed, row.clues.listed);
 }
 
 function shareAWord({ known, row }: Pair): boolean {
@@ -283,6 +290,12 @@ export function matchPeople<Known extends Clues, Row extends Clues>(
 
 export function haveDifferentIds(one: ListedRows | undefined, other: ListedRows | undefined): boolean {
   return compareIds(cellsOfKind(one, "id"), cellsOfKind(other, "id")) === "different";
+}
+
+/** Short IDs do not count. */
+export function haveSameId(one: ListedRows | undefined, other: ListedRows | undefined): boolean {
+  const theirs = longIds({ ids: cellsOfKind(other, "id") });
+  return longIds({ ids: cellsOfKind(one, "id") }).some((id) => theirs.includes(id));
 }
 
 /** The second Anna of a contest is called "Anna (2)". */

@@ -35,6 +35,8 @@ export {
 export {
   type Clues,
   haveDifferentIds,
+  haveSameId,
+  type Identity,
   identify,
   type Standing,
   loginKeysOf,

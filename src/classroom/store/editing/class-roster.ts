@@ -3,15 +3,15 @@ import {
   type FieldName,
   PARTICIPATION_FIELDS,
   participationFieldsOf,
-  type RosterRow,
   withoutParticipation,
 } from "../../rules/roster/index.ts";
 import type { NodeId } from "../../../../protocol/model/index.ts";
-import { type ImportPlan, RETIRED, type Roster, type TeamChange } from "../../../node/roster/index.ts";
+import type { ImportPlan } from "../../../node/roster/editing/index.ts";
+import { prepareVerifiers, RETIRED, type Roster } from "../../../node/roster/index.ts";
 import { editRegistry, readRegistry } from "../file.ts";
 import type { ClassLink } from "../link.ts";
 import { type ClassRecord, type Person, personNamed, refuse, type Registry } from "../records.ts";
-import { type Imported, importList, importUndoably } from "./importing.ts";
+import { importUndoably, previewList } from "./classes.ts";
 import { addPerson, changePerson, movePerson, resetPerson } from "./people.ts";
 
 export type RosterEditor = Pick<Roster, "plan" | "import" | "add" | "change" | "reset" | "resetAll" | "remove">;
@@ -28,29 +28,22 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
     if (team !== undefined) return team.id;
     throw refuse("DIKAST_OVER", `${name} is in ${record.name} now, but not in this contest, which is over`);
   };
-  const planOf = async (rows: readonly RosterRow[], run: () => Imported | Promise<Imported>): Promise<ImportPlan> => {
-    const teams = new Map((await roster.teams()).map((team) => [team.person, team]));
-    const { people, notes, questions } = await run();
-    return {
-      rows: people.map(({ id, username }, index) => ({
-        row: { ...withoutParticipation(rows[index] as RosterRow), username },
-        known: teams.get(id),
-      })),
-      notes: [`This changes ${record.name} in all of its contests.`, ...notes],
-      questions,
-    };
-  };
+  const noted = (plan: ImportPlan): ImportPlan => ({
+    ...plan,
+    notes: [`This changes ${record.name} in all of its contests.`, ...plan.notes],
+  });
   return {
-    plan: async (rows, answers) =>
-      await planOf(rows, () => importList(readRegistry(link.root), record, rows, "add", answers)),
-    import: async (rows, answers) =>
-      await planOf(rows, async () => await edit((registry) => importUndoably(registry, record, rows, "add", answers))),
+    plan: async (rows, answers) => noted(await previewList(readRegistry(link.root), record, rows, "add", answers)),
+    import: async (rows, answers) => {
+      await prepareVerifiers(rows);
+      return noted(await edit((registry) => importUndoably(registry, record, rows, "add", answers)));
+    },
     add: async (row) => {
       const id = await teamOf(await edit((registry) => addPerson(registry, record.id, withoutParticipation(row))));
       if (Object.keys(participationFieldsOf(row)).length > 0) await roster.change([id], participationFieldsOf(row));
       return id;
     },
-    change: async (ids, change: TeamChange) => {
+    change: async (ids, change) => {
       if (ids.length > 1 && (change.name ?? change.username) !== undefined)
         throw refuse("DIKAST_NAME_TAKEN", "several teams cannot have the same name or username");
       const teams = new Map((await roster.teams()).map((team) => [team.id, team]));

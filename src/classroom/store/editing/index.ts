@@ -1,15 +1,14 @@
-/** Changes to classes and people. They bring the readers of class lists, so a node loads them on first use. */
-export { classLike, createClassFor, type Imported, importList, importUndoably } from "./importing.ts";
+/** Changes to classes and people. They bring the editor of lists, so a node loads them on first use. */
+export { classRoster, type RosterEditor } from "./class-roster.ts";
 export {
-  addPerson,
-  changePerson,
+  classLike,
   createClass,
   deleteClass,
-  mergePeople,
-  movePerson,
-  personForTeam,
-  resetPerson,
+  importList,
+  importUndoably,
+  newClassFor,
+  previewList,
   saveClass,
-} from "./people.ts";
-export { classRoster, type RosterEditor } from "./class-roster.ts";
-export { deleteClassUndoably, undoably, undoEffects, undoLastChange } from "./undoing.ts";
+} from "./classes.ts";
+export { addPerson, changePerson, mergePeople, movePerson, personForTeam, resetPerson } from "./people.ts";
+export { undoEffects, undoLastChange } from "./undoing.ts";

@@ -1,107 +1,52 @@
-/** Takes back the last import, merge or deletion of a class. What was changed since, such as a password, stays. */
+/** Takes back the last import, merge or deletion of a class. */
 import { isDeepStrictEqual } from "node:util";
-import { currentTime } from "../../../../system/clock/index.ts";
-import {
-  type ClassRecord,
-  everyoneIn,
-  isPerson,
-  type LastChange,
-  type Person,
-  type Place,
-  put,
-  refuse,
-  type Registry,
-} from "../records.ts";
-import { deleteClass, freeUsernames, saveClass } from "./people.ts";
+import { type Change, undone } from "../../../node/roster/editing/index.ts";
+import { isPerson, type LastChange, type Person, refuse, type Registry } from "../records.ts";
+import { saveClass } from "./classes.ts";
+import { classList, saveChanges } from "./list.ts";
 
-/** Remembers what `work` changes. An import that changes nothing leaves the previous step to be undone. */
-export function undoably<T>(
-  registry: Registry,
-  step: Pick<LastChange, "type" | "name" | "teams" | "deleted">,
-  work: () => T,
-): T {
-  const before = new Map(registry.people);
-  const result = work();
-  const people = [...registry.people.values()].flatMap((after) =>
-    before.get(after.id) === after ? [] : { before: (before.get(after.id) as Person | undefined) ?? null, after },
+function planUndo(registry: Registry): ReturnType<typeof undone<Person>> & { readonly last: LastChange } {
+  const { lastChange: last, people } = registry;
+  if (last === undefined) throw refuse("DIKAST_NOT_FOUND", "there is no import or merge to undo");
+  // Someone who was erased or merged again since does not come back.
+  const changes = last.people.flatMap(({ before, after }): Change<Person>[] => {
+    if (isPerson(after)) return [{ before, after }];
+    const now = people.get(after.id);
+    return !isPerson(now) && now?.mergedInto === after.mergedInto ? [{ before, after: null }] : [];
+  });
+  for (const before of last.deleted?.people ?? []) if (!people.has(before.id)) changes.push({ before, after: null });
+  // A class's contests remember a newcomer, who may even have submitted, so there the place is only hidden.
+  const inUse = new Set(registry.contests.values());
+  const plan = undone(classList(registry), changes, (classId, { position }) =>
+    inUse.has(classId) ? { position, hasLeft: true, isUndone: true } : undefined,
   );
-  if (people.length > 0 || step.deleted !== undefined) registry.lastChange = { ...step, at: currentTime(), people };
-  return result;
-}
-
-export function deleteClassUndoably(registry: Registry, record: ClassRecord): void {
-  const people = everyoneIn(registry).filter(({ places }) => Object.keys(places).join() === record.id);
-  undoably(registry, { type: "deletion", name: record.name, deleted: { record, people } }, () =>
-    deleteClass(registry, record.id),
-  );
+  return { ...plan, last };
 }
 
 /** @throws TeamError */
-export function undoLastChange(registry: Registry): LastChange {
-  const change = registry.lastChange;
-  if (change === undefined) throw refuse("DIKAST_NOT_FOUND", "there is no import or merge to undo");
-  if (change.deleted !== undefined) saveClass(registry, change.deleted.record);
-  for (const person of change.deleted?.people ?? []) if (!registry.people.has(person.id)) put(registry.people, person);
-  const inUse = new Set(registry.contests.values());
-  const restored: Person[] = [];
-  for (const { before, after } of change.people) {
-    const now = registry.people.get(after.id);
-    let person: Person | null = null;
-    if (!isPerson(after)) person = isDeepStrictEqual(now, after) ? before : null;
-    else if (isPerson(now))
-      person = { ...reverted(before ?? now, after, now), places: placesBefore(before, after, now, inUse) };
-    if (person === null) continue;
-    if (before === null && Object.keys(person.places).length === 0) registry.people.delete(person.id);
-    else put(registry.people, person);
-    if (before !== null) restored.push(person);
-  }
-  for (const [team, person] of change.teams ?? []) registry.teams.set(team, person);
-  for (const classId of registry.classes.keys())
-    freeUsernames(
-      registry,
-      classId,
-      restored.filter(({ places }) => places[classId]?.hasLeft === false),
-    );
+export function undoLastChange(registry: Registry): LastChange & { readonly notes: readonly string[] } {
+  const { changes, notes, last } = planUndo(registry);
+  if (last.deleted !== undefined) saveClass(registry, last.deleted.record);
+  saveChanges(registry, changes);
+  for (const [team, person] of last.teams ?? []) registry.teams.set(team, person);
   registry.lastChange = undefined;
-  return change;
+  return { ...last, notes };
 }
 
-/** What undoing would do, found by undoing it in a copy. */
+/** What undoing would do. */
 export function undoEffects(registry: Registry): Readonly<Record<"leave" | "return" | "revert", readonly string[]>> {
-  const copy = structuredClone(registry);
   const effects = { leave: [] as string[], return: [] as string[], revert: [] as string[] };
-  for (const { after } of undoLastChange(copy).people) {
-    const [now, then] = [registry, copy]
-      .map(({ people }) => people.get(after.id))
-      .map((each) => (isPerson(each) ? each : undefined));
+  for (const { before: now, after: then } of planUndo(registry).changes) {
     const name = now?.name ?? then?.name ?? "";
     if (classesOf(then) < classesOf(now)) effects.leave.push(name);
     else if (classesOf(then) > classesOf(now)) effects.return.push(name);
-    else if (then !== undefined && then.name !== name) effects.revert.push(`${name} → ${then.name}`);
+    else if (then !== null && then.name !== name) effects.revert.push(`${name} → ${then.name}`);
     else if (!isDeepStrictEqual([now?.listed, now?.username], [then?.listed, then?.username]))
       effects.revert.push(name);
   }
   return effects;
 }
 
-function classesOf(person: Person | undefined): number {
+function classesOf(person: Person | null): number {
   return Object.values(person?.places ?? {}).filter(({ hasLeft }) => !hasLeft).length;
-}
-
-/** Each field gets its earlier value, unless it has been changed again. */
-function reverted<T extends object>(before: T, after: T, now: T): T {
-  const fields = Object.keys({ ...before, ...now }) as (keyof T)[];
-  const values = fields.map((field) => [
-    field,
-    isDeepStrictEqual(after[field], now[field]) ? before[field] : now[field],
-  ]);
-  return Object.fromEntries(values.filter(([, value]) => value !== undefined)) as T;
-}
-
-/** A class's contests remember a newcomer, who may even have submitted, so there the place is only hidden. */
-function placesBefore(before: Person | null, after: Person, now: Person, inUse: ReadonlySet<string>): Person["places"] {
-  const places: Record<string, Place> = reverted(before?.places ?? {}, after.places, now.places);
-  for (const [classId, { position }] of Object.entries(now.places))
-    if (inUse.has(classId)) places[classId] ??= { position, hasLeft: true, isUndone: true };
-  return places;
 }

@@ -7,7 +7,8 @@ import { test } from "node:test";
 import { rosterFindings } from "../../../../bin/commands/contest/roster-findings.ts";
 import { rosterCsv } from "../../../../src/classroom/rules/roster/index.ts";
 import { DISPLAY_NAME } from "../../../../protocol/model/index.ts";
-import { keepInitialRoster, planImport } from "../../../../src/node/roster/index.ts";
+import { keepInitialRoster } from "../../../../src/node/roster/index.ts";
+import { planImport } from "../../node/roster/plans.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
 import { zipOf } from "../../../support/zips.ts";
 
@@ -210,7 +211,11 @@ test("DOMjudge: null and hidden mean in YAML what they mean in JSON, and an unkn
 });
 
 async function twice(first, second) {
-  const stored = planImport([], (await read(first)).rows).rows.map(({ row }) => ({ ...row, login: row }));
+  const stored = planImport([], (await read(first)).rows).rows.map(({ row }) => ({
+    ...row,
+    id: row.username,
+    login: row,
+  }));
   const { rows, notes } = planImport(stored, (await read(second)).rows);
   return {
     notes: notes.join(),

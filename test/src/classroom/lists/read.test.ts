@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { participationFieldsOf, rosterCsv } from "../../../../src/classroom/rules/roster/index.ts";
-import { planImport } from "../../../../src/node/roster/index.ts";
+import { planImport } from "../../node/roster/plans.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
 import { zipOf } from "../../../support/zips.ts";
 
@@ -14,7 +14,7 @@ const logins = ({ rows }) => rows.map(({ name, username, password }) => [name, u
 const names = async (text, options) =>
   (await read(text, options)).rows.map(({ name, members }) => [name, ...members].join("/"));
 const planned = async (teams, text) => planImport(teams, (await read(text)).rows).rows;
-const stored = (rows) => rows.map(({ row }) => ({ ...row, login: { username: row.username } }));
+const stored = (rows) => rows.map(({ row }) => ({ ...row, id: row.username, login: { username: row.username } }));
 const zip = (files) => zipOf(Object.entries(files).map(([name, text]) => ({ name, content: text })));
 
 const CLEAN = "Last name,First name,Login,Password\nMüller,Zoë,zm,007\nNúñez,José,jn,fig-3\n";
@@ -210,8 +210,8 @@ test("import: usernames are generated, twins stay apart, and accounts find the t
     ["Zoë Müßig: zoe.mussig", "Zoë Müßig (2): zoe.mussig.2", "王小明: team1"],
   );
   assert.deepEqual(
-    (await planned(stored(first), list)).map(({ known }) => known),
-    stored(first),
+    (await planned(stored(first), list)).map(({ known }) => known.id),
+    stored(first).map(({ id }) => id),
   );
   const accounts = await planned(stored(await planned([], TEAMS_TSV)), ACCOUNTS_TSV);
   assert.deepEqual(

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gradeSpreadsheet } from "../../../../src/archive/results.ts";
 import { pastSubmissionOf } from "../../../../protocol/contest/history.ts";
-import { planImport } from "../../../../src/node/roster/index.ts";
+import { planImport } from "../../node/roster/plans.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
 import { spreadsheetOf } from "../../../../src/archive/spreadsheet.ts";
 import {

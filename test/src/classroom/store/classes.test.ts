@@ -57,7 +57,7 @@ for (const [name, [first, second, expected]] of Object.entries(LISTS)) {
       after.map(({ password }) => people.findIndex((each) => each.password === password)),
       expected,
     );
-    assert.deepEqual(importList(registry, record, await rowsOf(second), "replace").changes, []);
+    assert.deepEqual(importList(registry, record, await rowsOf(second), "replace").summary, []);
   });
 }
 

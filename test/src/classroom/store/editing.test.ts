@@ -7,16 +7,14 @@ import {
   changePerson,
   classLike,
   createClass,
-  createClassFor,
   deleteClass,
-  deleteClassUndoably,
   importList,
   mergePeople,
   movePerson,
+  newClassFor,
   personForTeam,
   resetPerson,
   saveClass,
-  undoably,
   undoEffects,
   undoLastChange,
 } from "../../../../src/classroom/store/editing/index.ts";
@@ -32,7 +30,7 @@ import { adoptPerson, mergesOf } from "../../../../src/classroom/store/records.t
 import { emptyRegistry, rowOf, rowsOf, school } from "./school.ts";
 
 const DETAILS = { members: ["Al"], category: "9a", organization: "Elm School", country: "DEU", unofficial: true };
-const linesOf = ({ changes }) => changes.map((change) => Object.values(change).join(" "));
+const linesOf = ({ summary }) => summary.map((change) => Object.values(change).join(" "));
 
 test("classes: the id begins with a word of the name, and no two classes have the same name", () => {
   const { registry, a } = school();
@@ -55,11 +53,14 @@ test("classes: the id begins with a word of the name, and no two classes have th
 test("classes: one for a list is named after its class column, if that has one value", () => {
   const { registry } = school();
   const nameFor = (...categories) =>
-    createClassFor(
+    saveClass(
       registry,
-      categories.map((category) => rowOf("Al", { category })),
-      "Quiz",
-      "class",
+      newClassFor(
+        registry,
+        categories.map((category) => rowOf("Al", { category })),
+        "Quiz",
+        "class",
+      ),
     ).name;
   assert.deepEqual(
     [nameFor("9C", "", "9C"), nameFor("9A"), nameFor("9D", "9E"), nameFor()],
@@ -150,7 +151,10 @@ test("import: a username that the list gives to someone else is a question, and 
   const rows = [rowOf("Bo Ray", { ID: "S2", username: "PC1", category: "9a" })];
   const [{ candidates, ...question }] = importList(structuredClone(registry), a, rows, "add").questions;
   assert.partialDeepStrictEqual(question, { row: 1, name: "Bo Ray", details: "ID S2, PC1, 9a", reason: "username" });
-  assert.deepEqual([candidates, question.suggestion, question.answer], [[], "new", null]);
+  assert.deepEqual(
+    [candidates.map(({ name }) => name), question.suggestion, question.answer],
+    [["Al Lee"], "new", null],
+  );
   const past = structuredClone(registry);
   assert.deepEqual(importList(past, a, rows, "past").notes, []);
   assert.deepEqual(save(a, rows, "add", { 1: "new" }).notes, [
@@ -193,7 +197,7 @@ for (const [situation, target, row, reason, change, stays] of [
     const { username, category } = own.person("Al");
     assert.deepEqual([username, category], reason === undefined ? ["al", "9a"] : [row.username ?? "al", row.category]);
     const again = importList(own.registry, own[target], [rowOf("Al", row)], "replace");
-    assert.deepEqual([again.questions, again.changes], [[], []]);
+    assert.deepEqual([again.questions, again.summary], [[], []]);
   });
 }
 
@@ -385,9 +389,7 @@ test("undoing: a merge gives the teams back, but never revives someone who was e
   for (const isErasedSince of [false, true]) {
     const { registry, person } = school(["Al", "Bo"]);
     const { id } = person("Al");
-    undoably(registry, { type: "merge", name: "Al", teams: [["team", id]] }, () =>
-      mergePeople(registry, person("Al"), person("Bo")),
-    );
+    mergePeople(registry, person("Al"), person("Bo"), ["team"]);
     if (isErasedSince)
       for (const each of [id, person("Bo").id]) put(registry.people, { id: each, revision: 0, mergedInto: null });
     else assert.deepEqual(undoEffects(registry), { leave: [], return: ["Al"], revert: [] });
@@ -401,7 +403,7 @@ test("deleting a class: those who are in no other class go with it, and undoing 
   save(b, ["Cy"]);
   movePerson(registry, person("Bo"), undefined, b);
   const al = person("Al");
-  deleteClassUndoably(registry, a);
+  deleteClass(registry, a);
   assert.deepEqual(
     [everyoneIn(registry).map(({ name }) => name), Object.keys(person("Bo").places)],
     [["Bo", "Cy"], [b.id]],
@@ -416,9 +418,9 @@ test("deleting a class: those who are in no other class go with it, and undoing 
       ["Cy", "Bo"],
     ],
   );
-  deleteClassUndoably(registry, club);
+  deleteClass(registry, club);
   assert.equal(undoLastChange(registry).name, "Chess");
-  deleteClass(registry, club.id);
+  deleteClass(registry, club);
   assert.deepEqual([...registry.classes.keys()], [b.id, a.id]);
 });
 
@@ -433,7 +435,7 @@ test("editing: a new column is added beside the person's other cells, and the ce
 test("deleting a class: a visitor who is in no class stays", () => {
   const { registry, a } = school(["Al"]);
   personForTeam(registry, "team", "Visitor");
-  deleteClass(registry, a.id);
+  deleteClass(registry, a);
   assert.deepEqual(
     everyoneIn(registry).map(({ name }) => name),
     ["Visitor"],

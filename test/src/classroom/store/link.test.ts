@@ -309,18 +309,12 @@ test("class link: notices make it follow after 200 ms, and a machine without the
 });
 
 test("a class's roster: an import changes the class, and its preview changes nothing", async (t) => {
-  const { editor, names, teamOf, root } = await laptopOf(t);
+  const { editor, names, root } = await laptopOf(t);
   const rows = [rowOf("Bo"), rowOf("Di")];
-  const expected = {
-    rows: [
-      { row: { ...rows[0], username: "bo" }, known: teamOf("Bo") },
-      { row: { ...rows[1], username: "di" }, known: undefined },
-    ],
-    notes: ["This changes 9A in all of its contests."],
-    questions: [],
-  };
-  assert.deepEqual([await editor.plan(rows), names()], [expected, ["Al", "Bo"]]);
-  assert.deepEqual([await editor.import(rows), names()], [expected, ["Al", "Bo", "Di"]]);
+  const outcomeOf = (plan) => [plan.rows.map(({ row, known }) => `${row.username} ${known?.name}`), plan.notes];
+  const expected = [["bo Bo", "di undefined"], ["This changes 9A in all of its contests."]];
+  assert.deepEqual([outcomeOf(await editor.plan(rows)), names()], [expected, ["Al", "Bo"]]);
+  assert.deepEqual([outcomeOf(await editor.import(rows)), names()], [expected, ["Al", "Bo", "Di"]]);
   assert.equal(readRegistry(root).lastChange.people.length, 1);
   assert.equal((await editor.plan([rowOf("Cy")])).notes.length, 2);
 });

@@ -1,7 +1,7 @@
 /** A division is one ranking, however its name is typed. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { planImport } from "../../../../src/node/roster/plan.ts";
+import { planImport } from "./plans.ts";
 import { defaultDetails } from "../../../../src/node/roster/records.ts";
 
 const row = (name, division) => ({ ...defaultDetails(name, null), name, username: "", password: "", division });

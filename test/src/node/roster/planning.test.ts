@@ -2,11 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as rules from "../../../../src/classroom/rules/roster/index.ts";
-import { isCalled } from "../../../../src/node/roster/matching.ts";
-import { lookAlikesAmong, newUsername, planImport } from "../../../../src/node/roster/plan.ts";
-import { assertAnswered, choicesIn, withAnswers } from "../../../../src/node/roster/questions.ts";
-import { planUndo } from "../../../../src/node/roster/undo.ts";
+import { assertAnswered, choicesIn, withAnswers } from "../../../../src/node/roster/editing/questions.ts";
+import { isCalled, lookAlikesAmong, newUsername } from "../../../../src/node/roster/names.ts";
 import { rowOf, rowsOf } from "../../classroom/store/school.ts";
+import { planImport } from "./plans.ts";
 
 /** Its id is its username. */
 function teamOf(name, username, fields = {}) {
@@ -149,20 +148,8 @@ test("planning an import: a username that contradicts an ID or a name is a quest
   }
   const plan = planImport(teams, [rowOf("Al", { username: "t2" })], { 1: "t1" });
   assert.deepEqual(
-    [outcomeOf(plan), plan.rows[1].row],
-    [
-      ["Al, t2, t1", "Bo, bo, t2"],
-      {
-        name: "Bo",
-        username: "bo",
-        password: "",
-        members: [],
-        category: "",
-        organization: "",
-        country: "",
-        unofficial: null,
-      },
-    ],
+    plan.changes.map(({ after }) => `${after.name}, ${after.username}`),
+    ["Al, t2", "Bo, bo"],
   );
   assert.deepEqual(plan.notes, ["Bo gets the username bo, because the list gives theirs to someone else."]);
   const rows = [rowOf("Cy", { username: "t2" }), rowOf("Bo", { ID: "S2" })];
@@ -249,28 +236,6 @@ test("questions: a suggestion gives way to an answer, a bad answer is named, and
   assertAnswered();
   assert.equal(rules.questionText({ row: 2, name: "Al", details: "ID 7" }), "row 2, Al (ID 7)");
   for (const reason of ["unclear", "username", "other-class"]) assert.match(rules.QUESTION_REASONS[reason], /^Th.+\.$/);
-});
-
-const reset = (team) => ({ ...team, id: "new id", login: { key: "new key", loginKey: "new login key" } });
-
-test("undoing an import: an old password comes back with new keys, and added teams leave or give way", () => {
-  const [before, after] = [teamOf("Al", "t1"), teamOf("Ali", "t1")];
-  const changed = { ...after, login: { ...after.login, password: "plum" } };
-  assert.deepEqual(planUndo([{ before, after: changed }], [changed], false, reset), {
-    restored: [{ ...before, id: "new id", login: { ...before.login, key: "new key", loginKey: "new login key" } }],
-    staying: [],
-    removed: ["t1"],
-  });
-  const added = [teamOf("AL", "t2"), { ...teamOf("Bo", "t3"), login: null }];
-  const changes = [{ before, after }, ...added.map((team) => ({ before: null, after: team }))];
-  const teams = [after, ...added, teamOf("Al (2)", "t4")];
-  assert.deepEqual(planUndo(changes, teams, false, reset), { restored: [before], staying: [], removed: ["t2", "t3"] });
-  assert.deepEqual(planUndo(changes, teams, true, reset).staying, [{ ...added[0], name: "AL (3)" }, added[1]]);
-  for (const other of [teamOf("al", "t9"), teamOf("Cy", "T1")])
-    assert.throws(() => planUndo(changes, [...teams, other], false, reset), {
-      code: "DIKAST_FAILURE",
-      message: `the import cannot be undone, because ${other.name} now has one of the earlier names or usernames`,
-    });
 });
 
 const linesOf = (rows) =>

@@ -7,17 +7,12 @@ import { codec } from "../../../../protocol/model/index.ts";
 import { loginRequest } from "../../../../protocol/model/login.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
 import { rosterCsv } from "../../../../src/classroom/rules/roster/index.ts";
+import { planImport } from "./plans.ts";
 import { createClass, importList } from "../../../../src/classroom/store/editing/index.ts";
 import { everyoneIn, readRegistry, saveEdit } from "../../../../src/classroom/store/index.ts";
 import { teamsFor } from "../../../../src/classroom/store/teams.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
-import {
-  defaultDetails,
-  Logins,
-  planImport,
-  replacePlainPasswords,
-  TeamStore,
-} from "../../../../src/node/roster/index.ts";
+import { defaultDetails, Logins, replacePlainPasswords, TeamStore } from "../../../../src/node/roster/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 
 const OWN = "my mail password";

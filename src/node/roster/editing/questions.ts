@@ -1,8 +1,8 @@
 /** The rows of an import that only a person can decide, and that person's answers. */
-import type { ImportAnswers, ImportQuestion, RosterRow } from "../../classroom/rules/roster/index.ts";
-import { identifyingCells, NEW_PERSON, questionText } from "../../classroom/rules/roster/index.ts";
-import { usernameKey } from "../../../protocol/model/login.ts";
-import { TeamError } from "./records.ts";
+import type { ImportAnswers, ImportQuestion, RosterRow } from "../../../classroom/rules/roster/index.ts";
+import { identifyingCells, NEW_PERSON, questionText } from "../../../classroom/rules/roster/index.ts";
+import { usernameKey } from "../../../../protocol/model/login.ts";
+import { TeamError } from "../records.ts";
 
 const NAMED_MAX = 40;
 
