@@ -172,6 +172,11 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
     packages: ["openskill", "openskill/models"],
     pure: false,
   },
+  "src/ghosts": {
+    folders: ["protocol/model", "protocol/contest", "problems/packages", "problems/standings", "system/files"],
+    packages: ["node:*", "valibot"],
+    pure: false,
+  },
   // A data directory's classes, which its contests' rosters follow.
   "src/classroom/store": {
     folders: [
@@ -205,7 +210,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
   },
   // Assembles the other parts of `src/node` into a running node.
   "src/node/runtime": {
-    folders: [...NODE_FOLDERS, "src/node", "src/classroom/bank", "src/classroom/store"],
+    folders: [...NODE_FOLDERS, "src/node", "src/classroom/bank", "src/classroom/store", "src/ghosts"],
     byFile: ["src/node"],
     packages: "any",
     pure: false,
@@ -242,6 +247,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
   "src/api": {
     folders: [
       "src/classroom/bank",
+      "src/ghosts",
       "src/classroom/store",
       "src/classroom/lists",
       "src/classroom/rules",
@@ -270,6 +276,8 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
     folders: [
       "src/setup/drafts",
       "src/classroom/bank",
+      "problems/standings",
+      "src/ghosts",
       "src/verification",
       "src/node",
       "src/classroom/store",
@@ -438,6 +446,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
   bin: {
     folders: [
       "src/classroom/bank",
+      "src/ghosts",
       "problems/standings",
       "src/manual",
       "src/classroom/operations",

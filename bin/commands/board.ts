@@ -1,13 +1,15 @@
 /** `dikast board`: the scoreboard. */
 import process from "node:process";
 import { type Command, Option } from "commander";
+import { PART_ROWS_MAX } from "../../protocol/contest/index.ts";
+import { ordinal } from "../../protocol/model/format.ts";
 import { delay, setInterval } from "../../system/clock/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import { withApi, withReading } from "../support/api.ts";
 import { concealmentAt } from "../support/hidden-board.ts";
 import { boardText } from "../support/board.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
-import { CommandError, jsonText, print, printNote } from "../support/output.ts";
+import { CommandError, jsonText, print, printable, printNote } from "../support/output.ts";
 import { checkAt, checkLine, listedDifferences } from "../support/result-check.ts";
 import { boardStatusText, noteLines, notesAt } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
@@ -16,6 +18,7 @@ interface BoardOptions extends SharedOptions {
   readonly watch?: true;
   readonly full?: true;
   readonly differences?: true;
+  readonly ghosts?: true;
 }
 
 export function registerBoard(program: Command): void {
@@ -24,6 +27,7 @@ export function registerBoard(program: Command): void {
     .option("-w, --watch", "redraw it whenever it changes")
     .option("--full", "include results hidden by the freeze (organizers)")
     .addOption(new Option("--differences", "list what the organizers changed in the final results").conflicts("full"))
+    .addOption(new Option("--ghosts", "include the teams of the real contest, if there is one").conflicts("json"))
     .addHelpText("after", "\nExamples:\n  dikast board\n  dikast board --watch\n")
     .action(async (options: BoardOptions) => {
       await (options.watch === true ? withApi : withReading)(options, async (api) => {
@@ -94,7 +98,8 @@ function show({ text, age }: Rendered, { json }: BoardOptions): void {
   if (age !== "" && json === true) printNote(`${age}\n`);
 }
 
-async function render(api: ApiClient, { json, full, differences }: BoardOptions): Promise<Rendered> {
+async function render(api: ApiClient, options: BoardOptions): Promise<Rendered> {
+  const { json, full, differences, ghosts: withGhosts } = options;
   // The status comes first, so that the scoreboard is at least as recent as it claims.
   const { status } = await api.call("status", {});
   const check = await checkAt(api, status);
@@ -125,5 +130,18 @@ async function render(api: ApiClient, { json, full, differences }: BoardOptions)
         ].join("\n");
   if (json === true) return { text: jsonText({ type: "board", board }), age };
   if (board === null) return { text: "the scoreboard is not available yet", age };
+  const request = { from: 0, count: withGhosts === true ? PART_ROWS_MAX : 0, full: full === true };
+  const { ghosts, mayHaveGhosts } = await api.call("ghost-board", request);
+  if (ghosts !== null) {
+    const { name, rank, ranked, part } = ghosts;
+    const place = `${rank === null ? "" : `you are ${ordinal(rank)} of `}${ranked}${rank === null ? " teams" : ""}`;
+    const line = printable(`With the ghosts of ${name}: ${place}${withGhosts ? "" : "; --ghosts shows them"}`);
+    return { text: boardText({ ...(withGhosts ? part.board : board), frozen: false }), age: `${line}\n${age}` };
+  }
+  if (withGhosts === true)
+    throw new CommandError(
+      "DIKAST_STANDINGS",
+      mayHaveGhosts ? "ghosts come from the organizer's machines, and none answers" : "this contest has no ghosts",
+    );
   return { text: boardText({ ...board, frozen: false }), age };
 }

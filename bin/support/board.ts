@@ -74,7 +74,7 @@ function cellsOf(board: Board, detail: Detail): readonly (readonly string[])[] {
   const header = ["#", "team", ...headingsOf(board), ...board.problems.map(({ label }) => printable(label))];
   const rows = board.rows.map((row) => [
     rankText(row),
-    printable(row.displayName),
+    row.isGhost ? styled("dim", printable(`~ ${row.displayName}`)) : printable(row.displayName),
     ...totalsOf(row, board),
     ...(board.measure === undefined
       ? []

@@ -38,9 +38,17 @@ export interface UntimedTries {
 
 export interface RecordedContest {
   readonly format: "event feed" | "ranklist" | "ghost file" | "archive";
+  /** Empty if the file has none, and so is a problem's. */
+  readonly name: string;
   readonly durationMs: number;
-  readonly problems: readonly { readonly id: string; readonly label: string }[];
-  readonly teams: readonly { readonly id: string; readonly name: string; readonly isOfficial: boolean }[];
+  readonly problems: readonly { readonly id: string; readonly label: string; readonly name: string }[];
+  readonly teams: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly isOfficial: boolean;
+    /** Only a ranklist and an archive state it, for their official teams. */
+    readonly rank?: number;
+  }[];
   /** Those made during the contest, earliest first. */
   readonly submissions: readonly RecordedSubmission[];
   /** Those made before the start or after the end. */

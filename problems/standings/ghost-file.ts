@@ -2,6 +2,7 @@
  * The ghosts of Codeforces' gym, in the format of the judge TestSys:
  *
  * ```
+ * @contest "NAME"
  * @contlen MINUTES
  * @p LABEL,NAME,PENALTY,0
  * @t ID,0,1,"NAME"
@@ -60,8 +61,12 @@ export function contestOfGhostFile(text: string): RecordedContest {
   });
   return recordedContest({
     format: "ghost file",
+    name: unquoted(lines.get("contest")?.[0]?.value ?? ""),
     durationMs: 60_000 * numberIn(length, length.value, "@contlen"),
-    problems: problemLines.map(fieldsOf).map(([id = ""]) => ({ id, label: id })),
+    problems: problemLines.map((line) => {
+      const [id = ""] = fieldsOf(line);
+      return { id, label: id, name: unquoted(line.value.replace(/^[^,]*,?/, "").replace(/(?:,\s*\d+\s*){1,2}$/, "")) };
+    }),
     teams: teamLines.map((line) => ({ id: fieldsOf(line)[0] ?? "", name: nameIn(line), isOfficial: true })),
     submissions,
     untimed: [],
@@ -72,7 +77,7 @@ export function contestOfGhostFile(text: string): RecordedContest {
 /** By their tag. */
 function linesOf(text: string): ReadonlyMap<string, readonly Line[]> {
   const lines = new Map(
-    ["contlen", "problems", "teams", "submissions", "p", "t", "s"].map((tag) => [tag, [] as Line[]]),
+    ["contest", "contlen", "problems", "teams", "submissions", "p", "t", "s"].map((tag) => [tag, [] as Line[]]),
   );
   let number = 0;
   for (const [line] of withPlainLineEnds(text).matchAll(/[^\n]*\n?/g)) {
@@ -89,9 +94,13 @@ function fieldsOf({ value }: Line): readonly string[] {
   return value.split(",", 5).map((field) => field.trim());
 }
 
-/** Converters differ in whether they quote a name, and none escapes the quotes inside it. */
 function nameIn({ value }: Line): string {
-  const name = value.replace(/^(?:[^,]*,){3}/, "").trim();
+  return unquoted(value.replace(/^(?:[^,]*,){3}/, ""));
+}
+
+/** Converters differ in whether they quote a name, and none escapes the quotes inside it. */
+function unquoted(text: string): string {
+  const name = text.trim();
   return /^".*"$/s.test(name) ? name.slice(1, -1) : name;
 }
 

@@ -23,23 +23,30 @@ const CELL = v.object({
   tries: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0)), 0),
   solutions: v.nullish(v.array(v.object({ result: RESULT, time: TIME })), []),
 });
+/** A name may come in several languages. */
+const NAME = v.pipe(
+  v.union([v.string(), v.object({ fallback: v.string() })]),
+  v.transform((name) => (typeof name === "string" ? name : name.fallback)),
+);
 const RANKLIST = v.object({
-  contest: v.object({ duration: TIME }),
-  problems: v.array(v.object({ alias: v.nullish(v.string()) })),
+  contest: v.object({ duration: TIME, title: v.nullish(NAME, "") }),
+  problems: v.array(v.object({ alias: v.nullish(v.string()), title: v.nullish(NAME, "") })),
   sorter: v.nullish(
     v.object({
       algorithm: v.string(),
-      config: v.nullish(v.object({ noPenaltyResults: v.nullish(v.array(RESULT)) })),
+      config: v.nullish(
+        v.object({
+          noPenaltyResults: v.nullish(v.array(RESULT)),
+          rankingTimePrecision: v.nullish(v.string()),
+          penalty: v.nullish(TIME),
+        }),
+      ),
     }),
   ),
   rows: v.array(
     v.object({
-      user: v.object({
-        // A name may come in several languages.
-        name: v.union([v.string(), v.object({ fallback: v.string() })]),
-        official: v.nullish(v.boolean(), true),
-      }),
-      score: v.object({ value: v.number() }),
+      user: v.object({ name: NAME, official: v.nullish(v.boolean(), true) }),
+      score: v.object({ value: v.number(), time: v.nullish(TIME) }),
       statuses: v.array(CELL),
     }),
   ),
@@ -72,20 +79,29 @@ export function contestOfRanklist(json: unknown): RecordedContest {
     );
   const contest = recordedContest({
     format: "ranklist",
+    name: list.contest.title,
     durationMs,
-    problems: list.problems.map(({ alias }, index) => ({ id: `${index}`, label: alias ?? `${index + 1}` })),
-    teams: list.rows.map(({ user: { name, official } }, index) => ({
-      id: `${index}`,
-      name: typeof name === "string" ? name : name.fallback,
-      isOfficial: official,
-    })),
+    problems: list.problems.map(({ alias, title }, at) => ({ id: `${at}`, label: alias ?? `${at + 1}`, name: title })),
+    teams: teamsIn(list),
     submissions,
     untimed: cells
       .map(({ cell, team, problem }) => ({ team, problem, ...untimedIn(cell, durationMs) }))
       .filter((each) => each.verdicts.length > 0),
     notes: verdicts.notes(),
   });
-  return { ...contest, notes: [...contest.notes, ...contradictions(list, contest)] };
+  return { ...contest, notes: [...contest.notes, ...contradictions(list, contest), ...penaltyNotes(list, contest)] };
+}
+
+/** The rows are in their published order, and neighbours with equal totals share a rank. */
+function teamsIn({ rows, sorter }: Ranklist): RecordedContest["teams"] {
+  const unitMs = sorter?.config?.rankingTimePrecision === "min" ? UNIT_MS.min : 1;
+  let above = { totals: "", rank: 0, place: 0 };
+  return rows.map(({ user: { name, official }, score }, index) => {
+    if (!official) return { id: `${index}`, name, isOfficial: false };
+    const [totals, place] = [`${score.value} ${Math.floor(msOf(score.time ?? undefined) / unitMs)}`, above.place + 1];
+    above = { totals, rank: totals === above.totals ? above.rank : place, place };
+    return { id: `${index}`, name, isOfficial: true, rank: above.rank };
+  });
 }
 
 function parsed(json: unknown): Ranklist {
@@ -129,4 +145,29 @@ function contradictions({ sorter, rows }: Ranklist, { submissions, untimed }: Re
   const solvedBy = (team: number): number => new Set(byTeam.get(team)?.map(({ problem }) => problem)).size;
   const { length } = rows.filter(({ score }, team) => score.value !== solvedBy(team));
   return length === 0 ? [] : [`Teams whose published score differs from their solves during the contest: ${length}.`];
+}
+
+/** Many files have the minute of each solve, but totals that were summed from its second. */
+function penaltyNotes({ sorter, rows }: Ranklist, { submissions, untimed }: RecordedContest): readonly string[] {
+  if (sorter?.algorithm !== "ICPC") return [];
+  const penaltyMs = msOf(sorter.config?.penalty ?? [20, "min"]);
+  const keyOf = ({ team, problem }: Pick<UntimedTries, "team" | "problem">): string => `${team}/${problem}`;
+  const untimedCounts = new Map(untimed.map((each) => [keyOf(each), each.verdicts.length]));
+  const times = rows.map((): number[] => []);
+  for (const [key, tries] of Map.groupBy(submissions, keyOf)) {
+    const solve = tries.find(({ verdict }) => verdict === "AC");
+    if (solve === undefined) continue;
+    const wrong = tries.slice(0, tries.indexOf(solve)).filter(({ costsPenalty }) => costsPenalty).length;
+    times[solve.team]?.push(solve.ms + (wrong + (untimedCounts.get(key) ?? 0)) * penaltyMs);
+  }
+  const minutes = (ms: number): number => Math.floor(ms / UNIT_MS.min);
+  const sum = (values: readonly number[]): number => values.reduce((total, each) => total + each, 0);
+  const { length } = rows.filter(({ score: { time } }, team) => {
+    const own = times[team] ?? [];
+    return time != null && ![sum(own.map(minutes)), minutes(sum(own))].includes(minutes(msOf(time)));
+  });
+  return [
+    ...(penaltyMs === 20 * UNIT_MS.min ? [] : [`A rejected try cost ${penaltyMs / UNIT_MS.min} minutes there.`]),
+    ...(length === 0 ? [] : [`Teams whose published penalty does not follow from the file's own times: ${length}.`]),
+  ];
 }

@@ -44,6 +44,8 @@ export interface BoardRow extends TeamDetails {
   readonly pointsMicros: number;
   /** The totals include it, but are never negative. */
   readonly adjustment?: Adjustment;
+  /** A team of a real contest that the round is held against. No official scoreboard has such a row. */
+  readonly isGhost?: true;
   /** The sum over the cells. Absent if no cell has one. */
   readonly measured?: number;
   /** In the order of `Board.problems`. */

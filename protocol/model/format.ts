@@ -69,3 +69,9 @@ export function formatDuration(ms: number): string {
   const parts = Object.entries({ d: days, h: hours - 24 * days, min: minutes % 60 });
   return parts.flatMap(([unit, count]) => (count === 0 ? [] : `${count} ${unit}`)).join(" ");
 }
+
+/** In English, such as `14th`. */
+export function ordinal(count: number): string {
+  const endings: Partial<Record<Intl.LDMLPluralRule, string>> = { one: "st", two: "nd", few: "rd" };
+  return `${count}${endings[new Intl.PluralRules("en", { type: "ordinal" }).select(count)] ?? "th"}`;
+}

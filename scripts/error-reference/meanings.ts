@@ -221,6 +221,7 @@ export const MEANINGS: Readonly<Record<string, string>> = {
   SITE_RUNNING: "The contest has not ended. `dikast site --unfinished` publishes it anyway.",
   SOURCE_TOO_LARGE: "The source exceeds the size limit.",
   SPENT: "The team has used up its disputes.",
+  STANDINGS: "A real contest's record cannot be read or matched with the problems, or there are no ghosts to show.",
   STARTED_ALREADY: "The contest, or your individual window, has already started.",
   START_PAUSED: "An individual window cannot open while the contest is paused.",
   WRONGLY_SEALED: "The freeze changed while the override was on its way. Try again.",

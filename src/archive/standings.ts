@@ -1,6 +1,7 @@
 /** An archive as the record of a contest, in the form that other judges' files are read into. */
 import { Readable } from "node:stream";
 import { type RecordedContest, recordedContest, StandingsError } from "../../problems/standings/index.ts";
+import { rankedTogether } from "../../protocol/contest/index.ts";
 import { isConcealed } from "../../protocol/model/sealed-verdict.ts";
 import type { Verdict } from "../../protocol/model/index.ts";
 import type { AuditedSubmission } from "../../sessions/index.ts";
@@ -20,7 +21,8 @@ export async function standingsOfArchive(bytes: Uint8Array): Promise<RecordedCon
 }
 
 function contestOf({ manifest, log }: AuditedArchive): RecordedContest {
-  const { rows, problems } = log.board;
+  const { problems } = log.board;
+  const rows = rankedTogether(log.board, log.board.rows);
   const teamOf = new Map(rows.map(({ team }, index) => [team, index]));
   const problemOf = new Map(problems.map(({ id }, index) => [id, index]));
   const submissions = log.submissions.flatMap((submission) => {
@@ -33,10 +35,16 @@ function contestOf({ manifest, log }: AuditedArchive): RecordedContest {
   const unscored = log.submissions.length - submissions.length;
   return recordedContest({
     format: "archive",
+    name: manifest.name,
     // The jury may have extended the contest, or given a team extra time.
     durationMs: submissions.reduce((endMs, { ms }) => Math.max(endMs, ms + 1), manifest.durationMs),
-    problems: problems.map(({ id, label }) => ({ id, label })),
-    teams: rows.map(({ team, displayName, unofficial }) => ({ id: team, name: displayName, isOfficial: !unofficial })),
+    problems: problems.map(({ id, label, name }) => ({ id, label, name })),
+    teams: rows.map(({ team, displayName, unofficial, rank }) => ({
+      id: team,
+      name: displayName,
+      isOfficial: !unofficial,
+      ...(rank > 0 && { rank }),
+    })),
     submissions,
     untimed: [],
     notes:

@@ -8,7 +8,7 @@ import { ifMissing } from "../../system/files/index.ts";
 
 /** The node's files. Anything else in a data directory belongs to the user. */
 const OURS =
-  /^(?:key(?:\.spare)?|store|bundles|problems|log|contest-source|for-guests|api\.sock|roster\.csv|page\.json|dikast-page-.*\.html|(?:membership|contest|resume|schedule|history|guests|appearance|initial-roster|last-import|initial-class|due-date|grades)\.json(?:\..*)?)$/;
+  /^(?:key(?:\.spare)?|store|bundles|problems|log|contest-source|for-guests|api\.sock|roster\.csv|page\.json|dikast-page-.*\.html|(?:membership|contest|resume|schedule|history|guests|appearance|initial-roster|initial-ghosts|last-import|initial-class|due-date|grades)\.json(?:\..*)?)$/;
 
 export class StartupFiles {
   readonly #directory: string;

@@ -6,6 +6,7 @@ import { ROSTER_FILE } from "../classroom/rules/roster/index.ts";
 import { ifMissing, writeAtomic } from "../../system/files/index.ts";
 import { CONTEST_KEYS } from "../../problems/packages/contest-yaml/index.ts";
 import { readContest, readContestFile, sharedLatexIn, writeFolderId } from "../../problems/packages/index.ts";
+import { GHOSTS_FILE } from "../ghosts/index.ts";
 import { withProblems } from "./problem-list.ts";
 import { withValue, writtenIn } from "./yaml-edit.ts";
 
@@ -48,6 +49,7 @@ export async function copyContest(from: string, to: string, options: CopyOptions
     text = withValue(text, CONTEST_KEYS.freezeDuration, `${(contest.freezeDurationMs ?? 0) / 1000}s`);
   if (keepsProblems) {
     for (const { id, package: read } of contest.problems) await cp(read.directory, path.join(to, id), COPY);
+    await cp(path.join(from, GHOSTS_FILE), path.join(to, GHOSTS_FILE)).catch(ifMissing(undefined));
     // The booklet and the preamble give the problems their letters and macros.
     for (const folder of [from, path.join(from, "problems")])
       for (const { file } of await sharedLatexIn(folder)) await cp(path.join(folder, file), path.join(to, file));

@@ -13,6 +13,7 @@
  */
 export { copyContest } from "./copy.ts";
 export { copiedFolder, draftsIn } from "./folders.ts";
+export { ghostsIn, type GivenMatch, saveGhosts } from "./ghosts.ts";
 export { HostedContest, type HostedOperations } from "./hosted-contest.ts";
 export { SetupError } from "./errors.ts";
 export { fixOf } from "./advice.ts";

@@ -4,8 +4,10 @@ import { DRAFT_OPERATIONS } from "../api/operations/draft.ts";
 import type { TypesOf } from "../api/operations/operation.ts";
 import { implement, route, type Routes } from "../api/operations/router.ts";
 import { distributionOf } from "../api/service/index.ts";
+import { removeGhostsFile } from "../ghosts/index.ts";
 import type { ContestSetup } from "./contest-setup.ts";
 import { EDITOR_HANDLERS, type EditorTarget, UPLOAD_HANDLERS } from "./editor-operations.ts";
+import { ghostsIn, ghostsOfFolder, saveGhosts } from "./ghosts.ts";
 import { draftRosterOf, folderOf, previewDraftRoster, removeDraftRoster, saveDraftRoster } from "./roster.ts";
 import { shippedProblems } from "./library.ts";
 
@@ -39,6 +41,14 @@ const ROUTES: Routes<{ setup: ContestSetup; folder: EditorTarget }> = implement(
   }),
   "save-draft-roster": async ({ setup }, upload) => await saveDraftRoster(await folderOf(setup), upload),
   "draft-roster-remove": async ({ setup }) => await removeDraftRoster(await folderOf(setup)),
+  "draft-ghosts": async ({ setup }) => ({ type: "draft-ghosts", ghosts: await ghostsOfFolder(await folderOf(setup)) }),
+  "save-draft-ghosts": async ({ setup }, { upload }) => {
+    const ghosts = await setup.uploads.consume(upload, async ({ files }) => await ghostsIn(files[0] ?? ""));
+    await saveGhosts(await folderOf(setup), ghosts, []);
+  },
+  "match-draft-ghosts": async ({ setup }, { problem, label }) =>
+    void (await saveGhosts(await folderOf(setup), undefined, [[problem, label]])),
+  "remove-draft-ghosts": async ({ setup }) => await removeGhostsFile(await folderOf(setup)),
   "set-setting": ({ setup }, { key, value }) => setup.set(key, value),
   "change-problem": ({ setup }, { problem, change }) => setup.changeProblem(problem, change),
   // tidy-allow: a released name.

@@ -187,6 +187,7 @@ export function fakeContest(options: ContestOptions): FakeContest {
       },
     }),
     "solutions-state": { type: "solutions-state", state: "unpublished" },
+    "ghost-board": { type: "ghost-board", mayHaveGhosts: false, ghosts: null },
     season: { type: "season", season: null },
     upsolved: { type: "upsolved", problems: [] },
     usage: { type: "usage", usage: {}, isMeasuring: false },

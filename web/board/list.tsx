@@ -43,7 +43,7 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
   const [overallRanks, ownOverallRank] = isWhole.value ? [part.overallRanks, part.own?.overallRank] : [];
   const start = Math.max(first, from);
   const shown = rows.slice(start - from, Math.max(0, last - from));
-  const upsolved = useUpsolved(ownRow === undefined ? shown : [ownRow, ...shown]);
+  const upsolved = useUpsolved((ownRow === undefined ? shown : [ownRow, ...shown]).filter((row) => !row.isGhost));
   const common = {
     type: board.rules,
     problems: board.problems,
@@ -86,6 +86,7 @@ export function List({ part, rowHeight, onOpen }: ListProps) {
             window={[firstLine, lastLine]}
             rowHeight={rowHeight}
             isOwn={row.team === own}
+            isGhost={row.isGhost === true}
           >
             <Row
               {...common}
@@ -125,10 +126,11 @@ interface PlacedProps {
   readonly window: readonly [number, number];
   readonly rowHeight: number;
   readonly isOwn: boolean;
+  readonly isGhost: boolean;
   readonly children: preact.ComponentChildren;
 }
 
-function Placed({ place, before, window: [first, last], rowHeight, isOwn, children }: PlacedProps) {
+function Placed({ place, before, window: [first, last], rowHeight, isOwn, isGhost, children }: PlacedProps) {
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (before === undefined || before === place || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
@@ -145,7 +147,7 @@ function Placed({ place, before, window: [first, last], rowHeight, isOwn, childr
       ref={element}
       role="row"
       aria-rowindex={place + 2}
-      class={`board-row${isOwn ? " own" : ""}${place % 2 === 1 ? " odd" : ""}${moved}`}
+      class={`board-row${isOwn ? " own" : ""}${isGhost ? " ghost" : ""}${place % 2 === 1 ? " odd" : ""}${moved}`}
       style={{ transform: `translateY(${place * rowHeight}px)` }}
     >
       {children}

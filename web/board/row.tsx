@@ -38,7 +38,7 @@ interface RowProps {
 export const Row = memo((props: RowProps) => {
   const { row, overallRank = 0, note, type, problems, precision, measure, isOwn, isFavourite, onOpen } = props;
   const words = boardTexts();
-  const affiliation = note ?? affiliationOf(row);
+  const affiliation = note ?? (row.isGhost ? words.ghosts.ghost : affiliationOf(row));
   return (
     <>
       <span role="cell" class="rank">
@@ -54,6 +54,7 @@ export const Row = memo((props: RowProps) => {
           type="button"
           class="team-name"
           title={`${row.displayName}\n${affiliation}`.trim()}
+          disabled={row.isGhost}
           onClick={() => onOpen(row)}
         >
           {row.displayName}
@@ -93,7 +94,7 @@ export const Row = memo((props: RowProps) => {
             measure={measure}
             label={problems[index]?.label ?? ""}
             isUpsolved={!cell.solved && props.upsolved?.includes(cell.problem) === true}
-            onOpen={areProgramsPublished.value ? () => onOpen(row, cell.problem) : undefined}
+            onOpen={areProgramsPublished.value && !row.isGhost ? () => onOpen(row, cell.problem) : undefined}
           />
         ))}
       </span>

@@ -119,7 +119,7 @@ export function showRows(first: number, last: number): void {
   lastRow.value = (Math.max(1, Math.ceil(last / STEP)) + 1) * STEP;
 }
 
-const request = computed(() => ({
+export const request = computed(() => ({
   from: firstRow.value,
   count: Math.min(PART_ROWS_MAX, lastRow.value - firstRow.value),
   filter: filter.value,

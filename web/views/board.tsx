@@ -8,6 +8,7 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Board, BoardPart, BoardRow } from "../../protocol/contest/index.ts";
 import { HiddenBoard, isHiddenFromViewer } from "../board/hidden.tsx";
+import { GhostsBar, showsGhosts, useGhosts } from "../board/ghosts.tsx";
 import { List } from "../board/list.tsx";
 import { FinalResults, LeftOut } from "../board/final.tsx";
 import { ResultNotes } from "../board/result-notes.tsx";
@@ -42,7 +43,9 @@ export function BoardView() {
   const open = useCallback((row: BoardRow, problem?: string) => setOpened({ row, problem }), []);
   const container = useRef<HTMLDivElement>(null);
   const isOnWall = useFullScreen(container);
-  const part = useRows();
+  const ownPart = useRows();
+  const ghosts = useGhosts(ownPart);
+  const part = ghosts !== null && showsGhosts.value ? ghosts.part : ownPart;
   useEffect(() => () => (moment.value = null), []);
 
   const isShown = part !== null;
@@ -106,6 +109,7 @@ export function BoardView() {
       {(!isOnWall || moment.value !== null) && <TimeSlider />}
       <FinalResults />
       {moment.value === null && <BoardStatus isFrozen={board.frozen} isOnWall={isOnWall} />}
+      {ghosts !== null && !isOnWall && <GhostsBar ghosts={ghosts} />}
       <Standing part={part} onOpen={open} isOnWall={isOnWall} />
       <Legend board={board} />
       {moment.value === null && <ResultNotes />}

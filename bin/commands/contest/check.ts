@@ -16,6 +16,7 @@ import { isLonePackage } from "../../support/lone-package.ts";
 import { counted, EXIT_FAILURE, print, printJson, printable, styled } from "../../support/output.ts";
 import { withPackageFolder } from "../../support/package-source.ts";
 import { type SandboxKind, sandboxOption, withSandbox } from "../judging/sandbox-choice.ts";
+import { ghostsOf, printGhosts } from "./ghosts.ts";
 import { rosterDisclosure } from "./roster-findings.ts";
 import { checkMemory } from "../judging/check-memory.ts";
 import { passGate } from "../judging/gate.ts";
@@ -82,6 +83,7 @@ async function check(directory: string, options: Options): Promise<void> {
   const distribution = contest === undefined || !showsAll ? [] : await distributionOf(contest);
   // A class's contest does not use the folder's list.
   const roster = contest?.settings.class === undefined ? await rosterDisclosure(directory) : [];
+  const ghosts = contest && (await ghostsOf(contest));
   if (options.json === true) for (const finding of findings) show(finding, options);
   else printReport(checked, distribution, options);
   const verified =
@@ -109,9 +111,11 @@ async function check(directory: string, options: Options): Promise<void> {
       judging: contest?.problems.map(({ label, id, package: read }) => ({ label, id, text: judgingOf(read) })),
       distribution,
       roster,
+      ghosts,
     });
   else {
     if (roster.length > 0) print(printable(`note: roster.csv: ${roster.join(" ")}`));
+    if (ghosts !== undefined) printGhosts(ghosts);
     if (effective !== undefined) print(rulesSummary(effective));
     for (const note of secrecy?.notes ?? []) print(`note: ${note}`);
     if (advice > 0 && !showsAll)

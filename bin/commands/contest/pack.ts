@@ -17,12 +17,13 @@ import {
 } from "../../../src/node/packing/index.ts";
 import type { ProblemEntry } from "../../../protocol/model/index.ts";
 import { packBundle, planBundle } from "../../../problems/packages/bundle/index.ts";
+import { ghostsOf } from "./ghosts.ts";
 import { checkFolder, judgingTable, printMistakes } from "./folder-check.ts";
 import { type Contest, packSettings, readContest, withPublicIds } from "../../../problems/packages/index.ts";
 import { type SandboxKind, sandboxOption } from "../judging/sandbox-choice.ts";
 import { passGate } from "../judging/gate.ts";
 import { requireNoBlockers } from "../../../problems/packages/check/index.ts";
-import { CommandError, counted, print, printJson, Progress } from "../../support/output.ts";
+import { CommandError, counted, print, printJson, printNote, Progress } from "../../support/output.ts";
 import { exists, replaceFile } from "../../../system/files/index.ts";
 import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
 
@@ -51,6 +52,8 @@ who has it can read the problems. Packing again with the same keys gives the sam
     .action(async (directory: string, options: Options) => {
       const contest = await readCheckedContest(directory, options);
       if (options.json !== true) print(judgingTable(contest));
+      if ((await ghostsOf(contest)) !== undefined)
+        printNote("note: the ghosts are not packed, so host the folder itself to have them\n");
 
       const controller = new AbortController();
       const cancel = (): void =>

@@ -30,6 +30,8 @@ import {
   type OrganizedContest,
   titledEntriesOf,
 } from "../../../src/node/organizer/index.ts";
+import { keepInitialGhosts } from "../../../src/node/runtime/index.ts";
+import { ghostsOf, printGhosts } from "../contest/ghosts.ts";
 import { initialRoster, keepInitialRoster } from "../../../src/node/roster/index.ts";
 import { isFile, move, statOf } from "../../../system/files/index.ts";
 import { keepCopy } from "../../../system/files/replaced/index.ts";
@@ -145,6 +147,12 @@ async function organizeFrom(
     else if (isTerminal())
       print(`${printable(problemsText(titledEntriesOf(contest)))}\n${capacityLine(contest, contestPath)}`);
     print(`${rulesSummary(effective)}\n`);
+  }
+
+  if (!("entries" in contest)) {
+    const ghosts = await ghostsOf(contest);
+    if (ghosts !== undefined && options.json !== true) printGhosts(ghosts);
+    if (ghosts !== undefined) await keepInitialGhosts(contest, settings.dataDirectory);
   }
 
   const organized = await organize({

@@ -14,7 +14,7 @@ import {
   type OrganizedContest,
   REPLACED_FILE,
 } from "../../../src/node/organizer/index.ts";
-import type { RunningNode } from "../../../src/node/runtime/index.ts";
+import { keepInitialGhosts, type RunningNode } from "../../../src/node/runtime/index.ts";
 import { readContest } from "../../../problems/packages/index.ts";
 import { printable, printJson, printNote, styled } from "../../support/output.ts";
 import { commandLine } from "../../../system/platform/index.ts";
@@ -77,6 +77,11 @@ export async function reportChanges(
     const replaced = REPLACED_FILE.read(node.settings.dataDirectory);
     const signed = { manifest, files, folderNames, replaced, problemKeys };
     const changes = await changesSince({ ...signed, contest, languages, overrides });
+    // The ghosts name the signed problems, so they follow the folder only while it has those.
+    if (changes.length === 0 && !("entries" in contest)) {
+      await keepInitialGhosts(contest, node.settings.dataDirectory);
+      await node.organizing.ghosts.share();
+    }
     if (changes.length === 0) return;
     if (json) printJson({ type: "folder-changed", source, changes });
     else printNote(changesText(source, changes, node.state.live !== null));

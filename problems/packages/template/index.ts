@@ -45,7 +45,11 @@ export async function createContest(directory: string, example?: Example, preset
   const files = [
     [
       "contest.yaml",
-      contestYaml(id || "contest", "sample", { ...(preset && presetLines(preset)), ...example?.settings }),
+      contestYaml(id || "contest", "sample", {
+        balloons: "balloons: false",
+        ...(preset && presetLines(preset)),
+        ...example?.settings,
+      }),
     ] as const,
     ...(example?.files ?? problem),
   ];

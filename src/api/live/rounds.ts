@@ -2,6 +2,7 @@
 import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
 import { malformed } from "../client/errors.ts";
 import { exposuresOf } from "../handlers/exposures.ts";
+import { ghostBoardFor } from "../handlers/ghost-board.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { organizersOf } from "../handlers/machines.ts";
 import type { ROUND_OPERATIONS } from "../operations/rounds.ts";
@@ -9,6 +10,7 @@ import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 
 export const ROUND_HANDLERS: Handlers<typeof ROUND_OPERATIONS, Context> = {
+  "ghost-board": ghostBoardFor,
   season: async ({ node, guest }) => {
     const { seasons } = node.organizing;
     return { type: "season", season: guest === null ? await seasons.forOwner(node.id) : seasons.forTeam(guest) };

@@ -94,6 +94,7 @@ export const OPERATION_ACCESS: ReadonlyMap<string, Access> = new Map(
     "board-part": OVERVIEW,
     classroom: OVERVIEW,
     disputable: OVERVIEW,
+    "ghost-board": OVERVIEW,
     life: OVERVIEW,
     node: OVERVIEW,
     "own-drafts": OVERVIEW,

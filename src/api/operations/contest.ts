@@ -45,7 +45,7 @@ const RESETS_STANDINGS = [
   "access-changed",
 ] as const;
 
-const rowFilter = v.object({
+export const rowFilter = v.object({
   search: text(FILTER_CHARACTERS_MAX),
   category: text(FILTER_CHARACTERS_MAX),
   organization: text(FILTER_CHARACTERS_MAX),

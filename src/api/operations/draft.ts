@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { LANGUAGES } from "../../../protocol/model/language-table.ts";
 import { TIME_LIMIT_MS_MAX } from "../../../protocol/model/problem.ts";
+import type { GhostsReport } from "../../ghosts/index.ts";
 import type { Distribution, ProblemPage, RosterPreview } from "../views/index.ts";
 import { CORRECTION_OPERATIONS, decision, EDITOR_OPERATIONS, line, UPLOAD_OPERATIONS, whole } from "./editor.ts";
 import { type Contracts, typed } from "./operation.ts";
@@ -9,6 +10,8 @@ import { rosterUpload } from "./roster.ts";
 import { flag } from "./schemas.ts";
 import type { Setup, Taken } from "./setup.ts";
 import { type Preset, PRESET_NAMES } from "../../../protocol/contest/settings/index.ts";
+
+export type { GhostsReport };
 
 const ITEMS_MAX = 1_000;
 
@@ -114,6 +117,13 @@ export const DRAFT_OPERATIONS = {
   },
   "save-draft-roster": { request: rosterUpload, allow: ["owner"] },
   "draft-roster-remove": { allow: ["owner"] },
+  /** The real contest that the round is held against, or null. */
+  "draft-ghosts": { reply: typed<{ type: "draft-ghosts"; ghosts: GhostsReport | null }>(), allow: ["owner"] },
+  /** The upload is that contest's record. */
+  "save-draft-ghosts": { request: v.object({ upload: line }), allow: ["owner"] },
+  /** `label` is the problem's in the real contest. */
+  "match-draft-ghosts": { request: v.object({ problem: line, label: v.nullable(line) }), allow: ["owner"] },
+  "remove-draft-ghosts": { allow: ["owner"] },
   /** Null restores the default. */
   "set-setting": {
     request: v.object({ key: line, value: v.nullable(v.union([line, v.pipe(v.array(line), v.maxLength(ITEMS_MAX))])) }),

@@ -1,11 +1,13 @@
-/** Operations for a round: its club's standings, its forum, what its bundles give away, and its successors. */
+/** Operations for a round: its club's standings, its ghosts, its forum, its bundles' leaks, and its successors. */
 import * as v from "valibot";
+import { type BoardPart, PART_ROWS_MAX } from "../../../protocol/contest/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { DirectoryEntry } from "../../node/directory/index.ts";
 import type { ForumStatus } from "../../node/runtime/index.ts";
 import type { Exposure, Season } from "../views/index.ts";
+import { rowFilter } from "./contest.ts";
 import { type Contracts, typed } from "./operation.ts";
-import { text } from "./schemas.ts";
+import { flag, integer, text } from "./schemas.ts";
 
 export type ForumReply = { readonly type: "forum" } & ForumStatus;
 
@@ -18,7 +20,35 @@ export interface SuccessorsReply {
   readonly nodes: readonly { readonly node: NodeId; readonly displayName: string }[];
 }
 
+export interface GhostBoard {
+  /** The real contest's. */
+  readonly name: string;
+  /** The viewer's rank among `ranked` teams, or null if she has none. */
+  readonly rank: number | null;
+  readonly ranked: number;
+  readonly part: BoardPart;
+}
+
+export interface GhostBoardReply {
+  readonly type: "ghost-board";
+  /** False if there is no point in asking again. */
+  readonly mayHaveGhosts: boolean;
+  readonly ghosts: GhostBoard | null;
+}
+
 export const ROUND_OPERATIONS = {
+  /** Some rows of the scoreboard with the ghosts. A contestant's node needs one of the organizer's machines for it. */
+  "ghost-board": {
+    request: v.object({
+      from: integer(0),
+      count: integer(0, PART_ROWS_MAX),
+      filter: v.optional(rowFilter),
+      full: flag,
+    }),
+    reply: typed<GhostBoardReply>(),
+    allow: ["owner", "guest"],
+    invalidatedBy: ["freeze-changed", "access-changed"],
+  },
   /** The standings of the contest's club. Null if it has none, or if no organizer's machine can be asked. */
   season: { reply: typed<{ type: "season"; season: Season | null }>(), allow: ["owner", "guest"] },
   forum: { reply: typed<ForumReply>(), allow: ["organizer"], invalidatedBy: ["desk-changed", "forum-changed"] },

@@ -31,3 +31,4 @@ export { resultRecordsOf, RESULTS_PREFIX, storedReport } from "./stored-results.
 export { type ForecastStatus, isWorkExpected, servesOthers, WorkForecast } from "./work-forecast.ts";
 export type { LoadChanged } from "./load-watch.ts";
 export { type StatementSource, statementSourcesOf } from "./statement-sources.ts";
+export { ghostsTimeOf, keepInitialGhosts } from "./ghosts.ts";

@@ -37,6 +37,7 @@ import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
 import { takeMoveToDueDate } from "../organizer/due-date.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { Venue } from "./venue.ts";
+import { RoundGhosts } from "./ghosts.ts";
 import { Seasons } from "./seasons.ts";
 import { askForName } from "../sages/index.ts";
 
@@ -84,6 +85,7 @@ export class Organizing {
   readonly accounts: Accounts;
   readonly accountRouter: AccountRouter;
   readonly seasons: Seasons;
+  readonly ghosts: RoundGhosts;
   readonly #options: OrganizingOptions;
   readonly #deskSync: LwwMapSync;
   readonly #machines: OtherMachines;
@@ -126,6 +128,16 @@ export class Organizing {
       host: network.host,
       link: this.classLink,
       store,
+      isOrganizer,
+      organizers: () => this.organizers(),
+    });
+
+    this.ghosts = new RoundGhosts({
+      contest,
+      dataDirectory,
+      host: network.host,
+      desk,
+      state: () => machine.participant,
       isOrganizer,
       organizers: () => this.organizers(),
     });
@@ -247,6 +259,7 @@ export class Organizing {
     await this.accountRouter.serve();
     this.accounts.start();
     await this.seasons.serve();
+    await this.ghosts.serve();
     await this.#deskSync.serve((client) => speaksForContest(this.#options.machine, client));
     this.#deskSync.start();
   }
@@ -262,6 +275,7 @@ export class Organizing {
   /** Call this once the node's state machines run. */
   async resume(): Promise<void> {
     await this.divisionChoices.start();
+    await this.ghosts.share();
     if (await replacePlainPasswords(this.desk, this.#options.dataDirectory)) await this.#options.store.purge?.();
     await this.roster.start();
     await this.classLink.start();

@@ -32,7 +32,7 @@ const RIGHTS = {
     leave-secret open-channel save-drafts sealed-grades sealed-source sealed-try verdict-proof`,
   "guest helper:jury owner": `clarifications life node problems rules status`,
   "guest owner": `board classroom disputable disputes failed-test network peers practice problem-page proof result-notes
-    result-check standings submission submissions test-detail
+    result-check standings submission submissions test-detail ghost-board
     season solution solutions solutions-state upsolved usage venue`,
   "guest socket": `file statement`,
   "helper:balloons organizer": `balloons tick-balloon`,
@@ -51,6 +51,7 @@ const RIGHTS = {
     print recover refresh-backup rehearse rejoin-contest rejudging rejudgings reset-person resources restore
     restore-generation save-draft-roster serve-guests set-setting start-virtual start-window
     stop-contest store-for-page submit take-back take-from-library team-sign-in team-sign-out trace try
+    draft-ghosts save-draft-ghosts match-draft-ghosts remove-draft-ghosts
     undo-class-change upload-end next-round draft-distribution`,
   "owner socket": `connect connections in-charge is-last-judge unofficial-board`,
   organizer: `answer-items open-items preview-answer activity people statistics
@@ -124,7 +125,7 @@ const IN_AN_EXAM = {
   "a pupil anywhere": "hosts carriers open-channel",
   // These show times and the caller's own results.
   "a pupil in the room, even if absent": `board board-filters board-part classroom disputable life node own-drafts peers
-    practice problems result-notes rules sealed-grades sealed-source standings status submissions result-check
+    practice problems result-notes rules sealed-grades sealed-source standings status submissions result-check ghost-board
     season solutions-state upsolved usage venue`,
   // These give the problems away, or work on them.
   "a pupil in the room": `clarifications disputes failed-test file log network present problem-page proof run-kit
@@ -180,12 +181,12 @@ const readsDuringFreeze = (submission, team) => ({
 });
 /**
  * The others concern the problems, the host or the caller's own work. The exception is `log`: without secret tests,
- * a freeze restricts only what nodes show, and the log has every verdict.
+ * a freeze restricts only what nodes show, and the log has every verdict. `../ghosts/round.test.ts` freezes ghosts.
  */
 const UNAFFECTED_BY_FREEZE = `account classroom compare-copies deliver enter failed-test file give-back hosts invitation log login
   network node own-drafts practice present problem-page problems register rules run-kit save-drafts sealed-grades
   sealed-source sealed-try statement test-detail verdict-proof carriers open-channel
-  season solution solutions venue leave-secret take-secret`;
+  ghost-board season solution solutions venue leave-secret take-secret`;
 
 test("rights: a freeze: a rival's verdict changes no reply to a guest or to a contestant's own node", async (t) => {
   const [host, contestant] = [await memoryNode(t, "name: Round\n"), await joiningNode(t)];

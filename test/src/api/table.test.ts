@@ -23,7 +23,7 @@ test("table: a contestant's page: every operation of organizers or of the socket
 test("table: guests and helpers: they get exactly these operations, and none that acts as the node", () => {
   assert.deepEqual(
     namesFor("guest"),
-    words(`board board-filters board-part clarifications classroom disputable disputes failed-test file life network
+    words(`board board-filters board-part clarifications classroom disputable disputes failed-test file ghost-board life network
       node peers practice problem-page problems proof result-check result-notes rules season solution solutions
       solutions-state standings statement status submission submissions test-detail upsolved usage venue`),
   );

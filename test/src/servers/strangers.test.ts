@@ -65,6 +65,7 @@ function operationRequests({ submission, team, sealed }) {
     solution: { problem: "A", id: submission },
     upsolved: { teams: [team?.slice(-16)] },
     "board-part": { from: 0, count: 10 },
+    "ghost-board": { from: 0, count: 10 },
     "compare-copies": { copies: [{ submission, at: null }] },
     deliver: { sealed, receipt: null },
     enter: { entry: "" },

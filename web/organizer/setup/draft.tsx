@@ -10,6 +10,7 @@ import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { ListImport } from "../roster/setup-card.tsx";
 import { Capacity } from "./capacity.tsx";
+import { Ghosts } from "./ghosts.tsx";
 import { Picker } from "./library.tsx";
 import { Problems } from "./problems.tsx";
 import { OpenRegistration } from "./registration.tsx";
@@ -59,6 +60,7 @@ export function Draft({ setup }: { readonly setup: Setup }) {
       </div>
       <div class="classes-bar">
         {setup.replaces ? <p class="muted">{text.opening.applyMore}</p> : <ListImport setup={setup} />}
+        {kind === undefined && setup.problems.length > 0 && <Ghosts setup={setup} />}
         <Trial setup={setup} />
         <OpenRegistration setup={setup} />
       </div>

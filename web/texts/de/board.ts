@@ -60,6 +60,11 @@ export const board: Translation<typeof boardTexts> = {
   penalty: "Strafzeit",
   frozenSince: (time) =>
     `Die Rangliste wurde bei ${time} eingefroren. Spätere Ergebnisse bleiben verborgen, bis die Leitung sie freigibt.`,
+  ghosts: {
+    show: (name) => `Teams von ${name} anzeigen`,
+    place: (rank, teams) => `Mit ihnen: Platz ${rank} von ${teams}`,
+    ghost: "Geisterteam",
+  },
   teams: {
     division: "Division",
     category: "Kategorie",

@@ -1,4 +1,5 @@
 /** The scoreboard. The few words that other views share with it are in `main.ts`. */
+import { ordinal } from "../../../protocol/model/format.ts";
 import { translated } from "../translated.ts";
 
 export const boardTexts = translated("board", {
@@ -58,6 +59,11 @@ export const boardTexts = translated("board", {
   penalty: "Penalty",
   frozenSince: (time: string) =>
     `The scoreboard was frozen at ${time}. Later results stay hidden until the organizers reveal them.`,
+  ghosts: {
+    show: (name: string) => `Show the teams of ${name}`,
+    place: (rank: number, teams: number) => `With them, you are ${ordinal(rank)} of ${teams}`,
+    ghost: "Ghost",
+  },
   teams: {
     division: "Division",
     category: "Category",

@@ -59,6 +59,11 @@ export const board: Translation<typeof boardTexts> = {
   penalty: "Penaliz.",
   frozenSince: (time) =>
     `La clasificación se congeló en ${time}. Los resultados posteriores quedan ocultos hasta que la organización los revele.`,
+  ghosts: {
+    show: (name) => `Mostrar los equipos de ${name}`,
+    place: (rank, teams) => `Con ellos: puesto ${rank} de ${teams}`,
+    ghost: "Fantasma",
+  },
   teams: {
     division: "División",
     category: "Categoría",

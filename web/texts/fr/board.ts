@@ -60,6 +60,11 @@ export const board: Translation<typeof boardTexts> = {
   penalty: "Pénalité",
   frozenSince: (time) =>
     `Le classement a été gelé à ${time}. Les résultats suivants restent masqués jusqu’à ce que les organisateurs les dévoilent.`,
+  ghosts: {
+    show: (name) => `Afficher les équipes de ${name}`,
+    place: (rank, teams) => `Avec elles : rang ${rank} sur ${teams}`,
+    ghost: "Fantôme",
+  },
   teams: {
     division: "Division",
     category: "Catégorie",

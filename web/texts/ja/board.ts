@@ -53,6 +53,11 @@ export const board: Translation<typeof boardTexts> = {
   proof: "証明",
   penalty: "ペナルティ",
   frozenSince: (time) => `順位表は ${time} に凍結されました。以降の結果は運営が公開するまで表示されません。`,
+  ghosts: {
+    show: (name) => `${name} のチームを表示`,
+    place: (rank, teams) => `ゴーストを含めて ${teams} チーム中 ${rank} 位`,
+    ghost: "ゴースト",
+  },
   teams: {
     division: "ディビジョン",
     category: "部門",

@@ -59,6 +59,11 @@ export const board: Translation<typeof boardTexts> = {
   penalty: "Penalidade",
   frozenSince: (time) =>
     `O placar foi congelado em ${time}. Os resultados seguintes ficam ocultos até a organização revelá-los.`,
+  ghosts: {
+    show: (name) => `Mostrar as equipes de ${name}`,
+    place: (rank, teams) => `Com elas: ${rank}º de ${teams}`,
+    ghost: "Fantasma",
+  },
   teams: {
     division: "Divisão",
     category: "Categoria",

@@ -58,6 +58,11 @@ export const board: Translation<typeof boardTexts> = {
   penalty: "Штраф",
   frozenSince: (time) =>
     `Таблица заморожена на ${time}. Дальнейшие результаты скрыты, пока организаторы их не откроют.`,
+  ghosts: {
+    show: (name) => `Показать команды из «${name}»`,
+    place: (rank, teams) => `С ними: ${rank}-е место из ${teams}`,
+    ghost: "Призрак",
+  },
   teams: {
     division: "Дивизион",
     category: "Категория",

@@ -53,6 +53,11 @@ export const board: Translation<typeof boardTexts> = {
   proof: "凭证",
   penalty: "罚时",
   frozenSince: (time) => `已于 ${time} 封榜。之后的结果在主办方公布前不会显示。`,
+  ghosts: {
+    show: (name) => `显示 ${name} 的队伍`,
+    place: (rank, teams) => `计入他们后：第 ${rank} 名，共 ${teams} 队`,
+    ghost: "幽灵队",
+  },
   teams: {
     division: "分组",
     category: "组别",

@@ -188,4 +188,14 @@ export const CONTEST = {
     isErasedWithPerson: false,
     affectsGrades: false,
   },
+  /** The parts of one compressed text by their number, and its `digest`. A replacement reads its folder again. */
+  ghosts: {
+    key: "ghosts/",
+    shape: words,
+    merge: "latest",
+    isEscrowed: true,
+    survivesReplacement: false,
+    isErasedWithPerson: false,
+    affectsGrades: false,
+  },
 } as const satisfies Record<string, Declaration>;
