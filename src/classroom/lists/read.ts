@@ -7,6 +7,7 @@ import { COLUMNS_MAX, delimitedLines, type Line, decodeList } from "./delimited.
 import { type DomjudgeFile, domjudgeFileOf, domjudgeRows } from "./domjudge.ts";
 import { RosterError } from "./errors.ts";
 import { countHeadings } from "./headings.ts";
+import { quoted } from "./rows.ts";
 import { NAMESAKES_MAX } from "./teams.ts";
 import { sheetsOf } from "./workbook.ts";
 
@@ -20,6 +21,8 @@ export interface RosterOptions extends Layout {
   readonly sheet?: string | undefined;
   /** The code page of a file that is not Unicode. */
   readonly encoding?: string | undefined;
+  /** For a file that need not fit into a request. */
+  readonly bytesMax?: number;
 }
 
 export interface ReadRoster {
@@ -50,7 +53,7 @@ export async function readRoster(files: readonly RosterFile[], options: RosterOp
     table ??= { ...layout, sheets, sheet };
   };
   for (const { name, bytes } of files) {
-    assertReadable(name, bytes);
+    assertReadable(name, bytes, options.bytesMax);
     if (startsWith(bytes, "504b")) {
       const sheets = (await sheetsOf(name, bytes)).filter(({ lines }) => lines.length > 0);
       const names = sheets.map((each) => each.name);
@@ -73,17 +76,22 @@ export async function readRoster(files: readonly RosterFile[], options: RosterOp
   }
   if (domjudge.length > 0) rows = [...rows, ...domjudgeRows(domjudge, notes)];
   assertImportable(rows);
+  const bounded = boundedLists(rows);
+  const cut = rows.findIndex((row, index) => row !== bounded[index]);
+  const first = rows[cut]?.listed?.headings[bounded[cut]?.listed?.headings.length ?? 0];
+  if (first !== undefined)
+    notes.unshift(`The list is too wide to keep whole, so grades and exports lack its columns from ${quoted(first)} on.`);
   const more = notes.length > NOTES_MAX ? [`There are ${notes.length - NOTES_MAX} more notes.`] : [];
-  return { rows: boundedLists(rows), notes: [...notes.slice(0, NOTES_MAX), ...more], table, encoding };
+  return { rows: bounded, notes: [...notes.slice(0, NOTES_MAX), ...more], table, encoding };
 }
 
 function startsWith(bytes: Uint8Array, hex: string): boolean {
   return Buffer.from(bytes.subarray(0, hex.length / 2)).toString("hex") === hex;
 }
 
-function assertReadable(name: string, bytes: Uint8Array): void {
-  if (bytes.length > ROSTER_FILE_BYTES_MAX)
-    throw new RosterError(`${name} is larger than ${ROSTER_FILE_BYTES_MAX / 1e6} MB; save only the list as CSV`);
+function assertReadable(name: string, bytes: Uint8Array, bytesMax = ROSTER_FILE_BYTES_MAX): void {
+  if (bytes.length > bytesMax)
+    throw new RosterError(`${name} is larger than ${bytesMax / 1e6} MB; save only the list as CSV`);
   // Old workbooks and encrypted new ones share this container.
   if (startsWith(bytes, "d0cf11e0"))
     throw new RosterError(`${name} is an old or password-protected Excel file; save it as xlsx or CSV, unprotected`);

@@ -1,4 +1,5 @@
 /** The handlers for classes. The home page and the process's socket offer them, and commands run them directly. */
+import { filledFieldsOf, PRIVATE_PERSON_FIELDS } from "../rules/roster/index.ts";
 import { combinedAge } from "../../../protocol/model/results-age.ts";
 import { CLASS_OPERATIONS } from "../../api/operations/classes.ts";
 import { implement, route, type Routes } from "../../api/operations/router.ts";
@@ -218,12 +219,13 @@ function classView(
   return { id, name, kind, best, members: membersOf(registry, id).length, contests };
 }
 
-function personView({ id, name, username, password, listed, hasNode }: Person, hasLeft: boolean): PersonView {
+function personView({ id, name, username, password, listed, hasNode, ...details }: Person, hasLeft: boolean): PersonView {
   return {
     id,
     name,
     username,
     password: readablePassword(password),
+    ...filledFieldsOf(details, PRIVATE_PERSON_FIELDS),
     listed: listed ?? null,
     hasLeft,
     ...(hasNode && { hasNode }),

@@ -10,6 +10,9 @@ import type { ImportPlan } from "./editing/index.ts";
 import type { TeamRecord } from "./records.ts";
 import { prepareVerifiers, withVerifiers } from "./verifiers.ts";
 
+/** The export of the largest roster is larger than an upload may be. */
+const FOLDER_FILE_BYTES_MAX = 8_000_000;
+
 const row = v.custom<RosterRow>((value) => v.is(v.object({ name: v.string() }), value));
 /** The rows of the contest folder's roster, until the new sage has imported them. */
 const INITIAL_FILE = stateFile("initial-roster.json", v.array(row));
@@ -43,7 +46,7 @@ export async function readFolderRoster(
   const name = names.includes(ROSTER_FILE) ? ROSTER_FILE : names.find((each) => each.toLowerCase() === ROSTER_FILE);
   if (name === undefined) return undefined;
   const { readRoster, RosterError } = await import("../../classroom/lists/index.ts");
-  const { rows, notes } = await readRoster([{ name, bytes: await readFile(path.join(folder, name)) }]);
+  const { rows, notes } = await readRoster([{ name, bytes: await readFile(path.join(folder, name)) }], { bytesMax: FOLDER_FILE_BYTES_MAX });
   if (rows.length === 0) throw new RosterError(`${name} has no column of names; give it the heading "Name"`);
   return { rows, notes: [...notes, ...(await planNewRoster(rows)).notes.map((note) => `${name}: ${note}`)] };
 }

@@ -1,7 +1,7 @@
 /** The dialogs that add, edit, reset, move, merge and erase a person. */
 import { useState } from "preact/hooks";
 import type { ClassView, PersonView } from "../../../src/api/operations/index.ts";
-import type { ListedRows } from "../../../src/classroom/rules/roster/index.ts";
+import { cellOf, charactersMaxOf, type FieldName, FIELDS, type ListedRows, PRIVATE_PERSON_FIELDS } from "../../../src/classroom/rules/roster/index.ts";
 import { call } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { groupTexts } from "../../texts/en/organizer/members.ts";
@@ -76,6 +76,14 @@ function columnsOf({ people }: ClassProps, person: PersonView | undefined): read
   });
 }
 
+/** A field that the list has a column for is edited there. */
+function fieldsOf(person: PersonView): readonly FieldName[] {
+  const { headings = [], rows = [] } = person.listed ?? {};
+  const hasColumn = (name: FieldName): boolean =>
+    headings.includes(FIELDS[name].heading) || rows.flat().some((cell) => cell !== "" && cell === person[name]);
+  return PRIVATE_PERSON_FIELDS.filter((name) => rows.length > 1 || !hasColumn(name));
+}
+
 /** Returns the person if they have a new login to hand out. */
 async function carryOut(props: ClassProps, task: Task, field: Field): Promise<PersonView | undefined> {
   const cellsOf = (person?: PersonView): Record<string, string> =>
@@ -93,6 +101,7 @@ async function carryOut(props: ClassProps, task: Task, field: Field): Promise<Pe
       person,
       name: field("name"),
       username: field("username"),
+      ...Object.fromEntries(fieldsOf(task.person).flatMap((name) => (field(name) === cellOf(task.person, name) ? [] : [[name, field(name)]]))),
       cells: cellsOf(task.person),
     });
   else if (task.type === "move") {
@@ -122,6 +131,9 @@ function Fields(props: ClassProps & { readonly task: Task }) {
           {columnsOf(props, task.person).map(([heading, value], index) => (
             <Input key={heading} label={heading} name={`cell${index}`} value={value} />
           ))}
+          {task.person && fieldsOf(task.person).map((name) => (
+            <Input key={name} label={roster[name]} name={name} value={cellOf(task.person ?? {}, name)} lengthMax={charactersMaxOf(FIELDS[name])} />
+          ))}
         </>
       );
     case "reset":
@@ -145,16 +157,18 @@ function Input({
   name,
   value,
   isRequired = false,
+  lengthMax = 100,
 }: {
   readonly label: string;
   readonly name: string;
   readonly value: string;
   readonly isRequired?: boolean;
+  readonly lengthMax?: number;
 }) {
   return (
     <label class="field">
       {label}
-      <input class="input" name={name} defaultValue={value} required={isRequired} maxLength={100} autocomplete="off" />
+      <input class="input" name={name} defaultValue={value} required={isRequired} maxLength={lengthMax} autocomplete="off" />
     </label>
   );
 }

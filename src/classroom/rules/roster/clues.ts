@@ -86,13 +86,17 @@ interface Column {
   readonly kind: ColumnKind;
 }
 
-const knownColumns = new WeakMap<readonly string[], readonly Column[]>();
+/** Each stored person has her own copy of the headings, but a list's people all have the same ones. */
+const knownColumns = new Map<string, readonly Column[]>();
+const LISTS_REMEMBERED = 1_000;
 
 function columnsOf({ headings }: ListedRows): readonly Column[] {
+  const id = headings.join("\n");
   const columns =
-    knownColumns.get(headings) ??
+    knownColumns.get(id) ??
     headings.map((heading) => ({ heading, key: headingKey(heading), kind: kindOfColumn(heading) }));
-  knownColumns.set(headings, columns);
+  if (knownColumns.size >= LISTS_REMEMBERED) knownColumns.clear();
+  knownColumns.set(id, columns);
   return columns;
 }
 
@@ -152,8 +156,9 @@ export function fingerprintOf({
   readonly name: string;
   readonly listed?: ListedRows | undefined;
 }): string {
+  const columns = listed === undefined ? [] : columnsOf(listed);
   const cells =
-    listed?.rows.flatMap((row) => row.filter((_, index) => columnsOf(listed)[index]?.kind !== "mark")) ?? [];
+    listed?.rows.flatMap((row) => row.filter((_, index) => columns[index]?.kind !== "mark")) ?? [];
   const keys = cells.map((cell) => nameKey(cell).replace(/^0+/, "")).filter(Boolean);
   return hashOfText(JSON.stringify([nameKey(name), keys.sort()])).slice(0, 12);
 }

@@ -19,17 +19,20 @@ const ROSTER_HEADINGS = [
   ...fieldsWhere(({ isAlways }) => isAlways).map((name) => FIELDS[name].heading),
 ];
 
-/** A team's whole record must fit into one entry of the organizers' shared map, and all of them into one roster.csv. */
+/** A team's whole record must fit into one entry of the organizers' shared map. */
 const TEAM_CHARACTERS_MAX = 1_200;
-const ALL_CHARACTERS_MAX = 600_000;
+/** Enough for the names, an ID and an address in the largest list. */
+const STORED_CHARACTERS_MAX = 5_000_000;
+/** A roster.csv should stay small enough to be uploaded. */
+const EXPORTED_CHARACTERS_MAX = 600_000;
 const COLUMNS_MAX = 80;
 /** In roster.csv, the list's columns follow the roster's own under this prefix. */
 const PREFIX = "List:";
 const BETWEEN_ROWS = " ¦ ";
 
 /** Drops the last columns of a list that is too large to keep. The names and ids are at its left. */
-export function boundedLists<T extends Row>(teams: readonly T[]): readonly T[] {
-  const charactersMax = Math.min(TEAM_CHARACTERS_MAX, ALL_CHARACTERS_MAX / teams.length);
+export function boundedLists<T extends Row>(teams: readonly T[], totalMax = STORED_CHARACTERS_MAX): readonly T[] {
+  const charactersMax = Math.min(TEAM_CHARACTERS_MAX, totalMax / teams.length);
   return teams.map((team) => {
     if (team.listed === undefined) return team;
     const { headings, rows } = team.listed;
@@ -47,7 +50,7 @@ export function boundedLists<T extends Row>(teams: readonly T[]): readonly T[] {
 /** The further columns of roster.csv: their headings, and then each team's cells. */
 export function listColumnsOf(teams: readonly Row[]): readonly (readonly string[])[] {
   const columns = new Map<string, string>();
-  const cellsOfTeams = boundedLists(teams).map(({ listed }) => {
+  const cellsOfTeams = boundedLists(teams, EXPORTED_CHARACTERS_MAX).map(({ listed }) => {
     const cells = new Map<string, string>();
     for (const [index, heading] of listed?.headings.entries() ?? []) {
       // Headings may repeat or be empty.

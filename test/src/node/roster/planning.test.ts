@@ -292,9 +292,9 @@ const rowWith = (length) => rowOf("Al", { listed: { headings: ["a", "b"], rows: 
 
 const keptOf = (length, count = 1) => rules.boundedLists(Array(count).fill(rowWith(length)))[0].listed?.rows[0].length;
 
-test("roster.csv: a list loses its last columns beyond 1200 characters, its share of 600,000, or 80 columns", () => {
+test("roster.csv: a list loses its last columns beyond 1200 characters, its share of 5 million, or 80 columns", () => {
   assert.deepEqual([keptOf(1184), keptOf(1185), keptOf(1192), keptOf(1193)], [2, 1, 1, undefined]);
-  assert.deepEqual([keptOf(584, 1000), keptOf(585, 1000)], [2, 1]);
+  assert.deepEqual([keptOf(184, 25_000), keptOf(185, 25_000)], [2, 1]);
   const headings = Array.from({ length: 81 }, (_, index) => `${index}`);
   assert.match(linesOf([rowOf("Al", { listed: { headings, rows: [headings] } })])[0], /,List: 79$/);
 });
