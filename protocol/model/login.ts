@@ -1,5 +1,5 @@
 /**
- * Logins of a roster (docs/guides/rosters.md). A login unlocks a team's random keys, in one of two ways:
+ * Logins of a roster (docs/guides/people.md). A login unlocks a team's random keys, in one of two ways:
  *
  * - An organizer's machine checks the password and counts wrong guesses. This works for every password.
  * - For a generated password, the log also has a **vault**, so that any host can sign the team in. A generated password

@@ -18,7 +18,7 @@ const CONTESTANT = {
 const ORGANIZER = {
   usual: "running.md",
   make: "organizers.md",
-  people: "rosters.md",
+  people: "people.md",
   problems: "writing-problems.md",
   submissions: "jury.md",
   jury: "jury.md",
@@ -34,7 +34,7 @@ const ORGANIZER = {
 
 /** The guide to a lesson, homework or an exam also covers setting it up. */
 function teacherWith(guide: string): Parts {
-  return { ...ORGANIZER, usual: guide, make: guide, people: "classes.md", results: "grades.md" };
+  return { ...ORGANIZER, usual: guide, make: guide, results: "grades.md" };
 }
 
 /** The parts by role, relative to `docs/guides/`. With the last two roles, the page has no contest of its own. */
@@ -45,7 +45,7 @@ export const SCREENS: Readonly<Record<string, Parts>> = {
   examiner: teacherWith("exams.md"),
   homework: teacherWith("homework.md"),
   helper: { usual: "jury.md" },
-  "first-page": { usual: "../../README.md#documentation", make: "organizers.md", classes: "classes.md" },
+  "first-page": { usual: "../../README.md#documentation", make: "organizers.md", classes: "people.md" },
 };
 
 /** Such as `docs/guides/running.md#rejudging`. An unknown role is a contestant's. */

@@ -1,4 +1,4 @@
-/** Operations on the classes of a data directory (docs/guides/classes.md). */
+/** Operations on the classes of a data directory (docs/guides/people.md). */
 import * as v from "valibot";
 import type { Spreadsheet } from "../../archive/index.ts";
 import type { GradeBook } from "../../classroom/rules/grades/index.ts";

@@ -1,4 +1,4 @@
-/** Operations on the roster: teams, their logins, categories and organizations (docs/guides/rosters.md). */
+/** Operations on the roster: teams, their logins, categories and organizations (docs/guides/people.md). */
 import * as v from "valibot";
 import type { MandateStatus } from "../../../sessions/index.ts";
 import {

@@ -1,5 +1,5 @@
 /** Classes, their people and their marks. */
-import type { ListedRows } from "../../classroom/rules/roster/index.ts";
+import type { ListedRows, SomeDetails } from "../../classroom/rules/roster/index.ts";
 import type { RosterPreview } from "./roster.ts";
 
 export interface ClassView {
@@ -11,7 +11,7 @@ export interface ClassView {
   readonly contests: readonly string[];
 }
 
-export interface PersonView {
+export interface PersonView extends SomeDetails {
   readonly id: string;
   readonly name: string;
   readonly username: string;

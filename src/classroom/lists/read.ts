@@ -80,7 +80,9 @@ export async function readRoster(files: readonly RosterFile[], options: RosterOp
   const cut = rows.findIndex((row, index) => row !== bounded[index]);
   const first = rows[cut]?.listed?.headings[bounded[cut]?.listed?.headings.length ?? 0];
   if (first !== undefined)
-    notes.unshift(`The list is too wide to keep whole, so grades and exports lack its columns from ${quoted(first)} on.`);
+    notes.unshift(
+      `The list is too wide to keep whole, so grades and exports lack its columns from ${quoted(first)} on.`,
+    );
   const more = notes.length > NOTES_MAX ? [`There are ${notes.length - NOTES_MAX} more notes.`] : [];
   return { rows: bounded, notes: [...notes.slice(0, NOTES_MAX), ...more], table, encoding };
 }

@@ -219,7 +219,10 @@ function classView(
   return { id, name, kind, best, members: membersOf(registry, id).length, contests };
 }
 
-function personView({ id, name, username, password, listed, hasNode, ...details }: Person, hasLeft: boolean): PersonView {
+function personView(
+  { id, name, username, password, listed, hasNode, ...details }: Person,
+  hasLeft: boolean,
+): PersonView {
   return {
     id,
     name,

@@ -1,4 +1,4 @@
-/** Classes and clubs: lasting lists of people, each with one login for all contests (docs/guides/classes.md). */
+/** Classes and clubs: lasting lists of people, each with one login for all contests (docs/guides/people.md). */
 export { bookOf, contestsForBook, GRADES_FILE, type SavedGrades } from "./book.ts";
 export { editRegistry, markForErasing, readRegistry, saveEdit } from "./file.ts";
 export { ClassLink, classOfFolder, keepInitialClass } from "./link.ts";

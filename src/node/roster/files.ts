@@ -46,7 +46,9 @@ export async function readFolderRoster(
   const name = names.includes(ROSTER_FILE) ? ROSTER_FILE : names.find((each) => each.toLowerCase() === ROSTER_FILE);
   if (name === undefined) return undefined;
   const { readRoster, RosterError } = await import("../../classroom/lists/index.ts");
-  const { rows, notes } = await readRoster([{ name, bytes: await readFile(path.join(folder, name)) }], { bytesMax: FOLDER_FILE_BYTES_MAX });
+  const { rows, notes } = await readRoster([{ name, bytes: await readFile(path.join(folder, name)) }], {
+    bytesMax: FOLDER_FILE_BYTES_MAX,
+  });
   if (rows.length === 0) throw new RosterError(`${name} has no column of names; give it the heading "Name"`);
   return { rows, notes: [...notes, ...(await planNewRoster(rows)).notes.map((note) => `${name}: ${note}`)] };
 }

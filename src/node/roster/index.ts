@@ -1,5 +1,5 @@
 /**
- * The organizer's roster: teams with logins, and the details of all teams (rosters.md). It is stored in the map
+ * The organizer's roster: teams with logins, and the details of all teams (docs/guides/people.md). It is stored in the map
  * that organizers' machines share. `Roster` edits it, and carries every change to the sage and into the log.
  */
 export { type LoginAnswer, Logins } from "./logins.ts";

@@ -1,4 +1,4 @@
-/** Follows docs/guides/rosters.md in Chromium with the real command: from a dropped class list to a reset login. */
+/** Follows docs/guides/people.md in Chromium with the real command: from a dropped class list to a reset login. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";

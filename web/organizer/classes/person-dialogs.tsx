@@ -1,7 +1,14 @@
 /** The dialogs that add, edit, reset, move, merge and erase a person. */
 import { useState } from "preact/hooks";
 import type { ClassView, PersonView } from "../../../src/api/operations/index.ts";
-import { cellOf, charactersMaxOf, type FieldName, FIELDS, type ListedRows, PRIVATE_PERSON_FIELDS } from "../../../src/classroom/rules/roster/index.ts";
+import {
+  cellOf,
+  charactersMaxOf,
+  type FieldName,
+  FIELDS,
+  type ListedRows,
+  PRIVATE_PERSON_FIELDS,
+} from "../../../src/classroom/rules/roster/index.ts";
 import { call } from "../../node.ts";
 import { Dialog } from "../../parts/dialog.tsx";
 import { groupTexts } from "../../texts/en/organizer/members.ts";
@@ -101,7 +108,11 @@ async function carryOut(props: ClassProps, task: Task, field: Field): Promise<Pe
       person,
       name: field("name"),
       username: field("username"),
-      ...Object.fromEntries(fieldsOf(task.person).flatMap((name) => (field(name) === cellOf(task.person, name) ? [] : [[name, field(name)]]))),
+      ...Object.fromEntries(
+        fieldsOf(task.person).flatMap((name) =>
+          field(name) === cellOf(task.person, name) ? [] : [[name, field(name)]],
+        ),
+      ),
       cells: cellsOf(task.person),
     });
   else if (task.type === "move") {
@@ -131,9 +142,16 @@ function Fields(props: ClassProps & { readonly task: Task }) {
           {columnsOf(props, task.person).map(([heading, value], index) => (
             <Input key={heading} label={heading} name={`cell${index}`} value={value} />
           ))}
-          {task.person && fieldsOf(task.person).map((name) => (
-            <Input key={name} label={roster[name]} name={name} value={cellOf(task.person ?? {}, name)} lengthMax={charactersMaxOf(FIELDS[name])} />
-          ))}
+          {task.person &&
+            fieldsOf(task.person).map((name) => (
+              <Input
+                key={name}
+                label={roster[name]}
+                name={name}
+                value={cellOf(task.person ?? {}, name)}
+                lengthMax={charactersMaxOf(FIELDS[name])}
+              />
+            ))}
         </>
       );
     case "reset":
@@ -168,7 +186,14 @@ function Input({
   return (
     <label class="field">
       {label}
-      <input class="input" name={name} defaultValue={value} required={isRequired} maxLength={lengthMax} autocomplete="off" />
+      <input
+        class="input"
+        name={name}
+        defaultValue={value}
+        required={isRequired}
+        maxLength={lengthMax}
+        autocomplete="off"
+      />
     </label>
   );
 }

@@ -157,8 +157,7 @@ export function fingerprintOf({
   readonly listed?: ListedRows | undefined;
 }): string {
   const columns = listed === undefined ? [] : columnsOf(listed);
-  const cells =
-    listed?.rows.flatMap((row) => row.filter((_, index) => columns[index]?.kind !== "mark")) ?? [];
+  const cells = listed?.rows.flatMap((row) => row.filter((_, index) => columns[index]?.kind !== "mark")) ?? [];
   const keys = cells.map((cell) => nameKey(cell).replace(/^0+/, "")).filter(Boolean);
   return hashOfText(JSON.stringify([nameKey(name), keys.sort()])).slice(0, 12);
 }

@@ -206,7 +206,10 @@ export const PERSON_FIELDS = fieldsWhere(({ of }) => of === "person");
 export const PARTICIPATION_FIELDS = fieldsWhere(({ of }) => of === "participation");
 export const PUBLIC_FIELDS = fieldsWhere(({ audience }) => audience !== "organizers");
 /** Those that the form of a class has beside the list's own columns. */
-export const PRIVATE_PERSON_FIELDS = fieldsWhere(({ of, audience, kind }) => of === "person" && audience === "organizers" && !["mailboxes", "names", "flag"].includes(kind));
+export const PRIVATE_PERSON_FIELDS = fieldsWhere(
+  ({ of, audience, kind }) =>
+    of === "person" && audience === "organizers" && !["mailboxes", "names", "flag"].includes(kind),
+);
 /** Those that a table of teams shows. How to reach a team is left out, because others may see the screen. */
 export const SHOWN_FIELDS = fieldsWhere(({ kind }) => !["addresses", "language", "mailboxes"].includes(kind));
 

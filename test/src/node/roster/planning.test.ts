@@ -2,9 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as rules from "../../../../src/classroom/rules/roster/index.ts";
+import { classList } from "../../../../src/classroom/store/editing/list.ts";
+import { planImport as planList } from "../../../../src/node/roster/editing/index.ts";
 import { assertAnswered, choicesIn, withAnswers } from "../../../../src/node/roster/editing/questions.ts";
 import { isCalled, lookAlikesAmong, newUsername } from "../../../../src/node/roster/names.ts";
-import { rowOf, rowsOf } from "../../classroom/store/school.ts";
+import { rowOf, rowsOf, school } from "../../classroom/store/school.ts";
 import { planImport } from "./plans.ts";
 
 /** Its id is its username. */
@@ -155,6 +157,17 @@ test("planning an import: a username that contradicts an ID or a name is a quest
   const rows = [rowOf("Cy", { username: "t2" }), rowOf("Bo", { ID: "S2" })];
   assert.deepEqual(outcomeOf(planImport(teams, rows, { 1: "t2" })), ["Cy, t2, t2", "Bo, bo, new"]);
   assert.deepEqual(outcomeOf(planImport(teams, rows, { 1: "new" })), ["Cy, t2, new", "Bo, bo, t2"]);
+});
+
+test("planning an import: an ID with a new surname is suggested as the same person, and with a new first name is not", () => {
+  const teams = [teamOf("Al Lee", "t1", { ID: "S100" }), teamOf("Ray, Bo", "t2", { ID: "S200" })];
+  const rows = [rowOf("Al King", { ID: "S100" }), rowOf("Fox, Bo", { ID: "S200" })];
+  const { registry, a } = school(teams.map(({ name, listed }) => rowOf(name, { listed })));
+  const suggested = (plan) =>
+    plan.questions.map(({ candidates, suggestion }) => candidates.find(({ id }) => id === suggestion)?.name);
+  assert.deepEqual(suggested(planImport(teams, rows)), ["Al Lee", "Ray, Bo"]);
+  assert.deepEqual(suggested(planList(classList(registry, a), rows)), ["Al Lee", "Ray, Bo"]);
+  assert.deepEqual(suggested(planList(classList(registry, a), [rowOf("Cy Lee", { ID: "S100" })])), [undefined]);
 });
 
 const notesFor = (count) => planImport([], Array(count + 1).fill(rowOf("Al"))).notes;
