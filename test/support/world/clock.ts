@@ -89,7 +89,11 @@ export class Clock {
   /** How far it may be ahead of the real time. */
   #aheadMs = Infinity;
   /** What this clock has shown since each real time. */
-  #history = [{ realMs: REAL.now(), shownMs: REAL.now() }];
+  #history;
+
+  constructor(startMs) {
+    this.#history = [{ realMs: REAL.now(), shownMs: startMs }];
+  }
 
   install(patches) {
     const [dateMs, monotonicMs, uptime] = [this.#history[0].shownMs, Math.ceil(performance.now()), os.uptime()];

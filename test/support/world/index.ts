@@ -30,6 +30,7 @@ import { installFastCurve } from "./curve.ts";
 import { fetchOverHttp } from "./fetch.ts";
 import { Patches } from "./patches.ts";
 import { installProcesses, WorldProcess } from "./processes.ts";
+import { installRandom, SEEDED_START_MS } from "./random.ts";
 import { Sockets } from "./sockets.ts";
 import { installStorage } from "./storage.ts";
 
@@ -42,8 +43,11 @@ const UNTIL_MS = { limit: 120_000, overshoot: 400 };
 /** A world has no sandbox processes, and its nodes do not mind the real machine's battery. */
 const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_LOW_BATTERY: "0" };
 
-/** Call this first in a test. Until the test ends, `start` from `command.ts` starts its processes here. */
-export async function openWorld(t) {
+/**
+ * Call this first in a test. Until the test ends, `start` from `command.ts` starts its processes here. With a `seed`,
+ * the date, keys, ids and jitter are the same in each run.
+ */
+export async function openWorld(t, { seed } = {}) {
   assert.equal(currentWorld(), undefined, "tests with a world cannot run concurrently");
   // The test's other clean-ups may still need the world's time and sockets.
   const cleanUps = [];
@@ -51,7 +55,7 @@ export async function openWorld(t) {
   t.after(async () => await world?.close(cleanUps));
   const after = t.after.bind(t);
   t.after = (cleanUp) => void cleanUps.push(cleanUp);
-  world = new World(await temporaryDirectory({ after }));
+  world = new World(await temporaryDirectory({ after }), seed);
   return world;
 }
 
@@ -74,7 +78,6 @@ function abandon() {
 }
 
 class World {
-  clock = new Clock();
   sockets = new Sockets((one, other) => this.#delayBetween(one?.machine, other?.machine));
   #background = new Background();
   #patches = new Patches();
@@ -86,8 +89,10 @@ class World {
   #hangsAtMs = HANG_MS;
   #context = new AsyncResource("World");
 
-  constructor(directory) {
+  constructor(directory, seed) {
     this.directory = directory;
+    this.clock = new Clock(seed === undefined ? REAL.now() : SEEDED_START_MS);
+    if (seed !== undefined) installRandom(this.#patches, seed);
     setCurrentWorld(this);
     for (const part of [this.clock, this.sockets, this.#background]) part.install(this.#patches);
     installProcesses(this.#patches, this.#processes);
