@@ -1,0 +1,174 @@
+/** One organizer's month in a world: her machines, her rounds, and what she and her guests were told. */
+import { currentProcess } from "../support/world/current.ts";
+import { guestAt, newStorage } from "../src/host/machine.ts";
+import { MailServer } from "./mail-server.ts";
+import { Told } from "./told.ts";
+
+/** The product has broken a promise. Failures of one `kind` are counted together, and shrinking keeps the kind. */
+export class Failure extends Error {
+  constructor(kind, message) {
+    super(message);
+    this.kind = kind;
+  }
+}
+
+/** The product has said no, with a reason. That breaks no promise. */
+export class Refusal extends Error {
+  constructor({ code, message }) {
+    super(message);
+    this.code = code;
+  }
+}
+
+/** Errors that mean a fault of the product or of the campaign, and no decision. */
+const FAULTS = new Set(["DIKAST_USAGE", "DIKAST_INTERNAL", "DIKAST_FAILURE", "DIKAST_INVARIANT"]);
+const isRefusal = ({ code }) => /^DIKAST_/.test(code ?? "") && !FAULTS.has(code);
+
+/** The names of those who join by name begin with this. */
+export const NEWCOMER = "Newcomer";
+
+export class Month {
+  told = new Told();
+  mailServer = new MailServer();
+  /** The organizer's machines. A replacement takes the place, and so the addresses, of the one that was lost. */
+  places = [];
+  rounds = [];
+  isSplit = false;
+  #count = 0;
+
+  /** `onLine` gets the story of what happens. */
+  constructor(world, plan, onLine) {
+    [this.world, this.plan, this.onLine] = [world, plan, onLine];
+  }
+
+  get round() {
+    return this.rounds.at(-1);
+  }
+
+  get machines() {
+    return this.places.filter(Boolean);
+  }
+
+  /** Makes each value different from all earlier ones, so that a value tells which write it comes from. */
+  unique() {
+    return (this.#count += 1);
+  }
+
+  say(text) {
+    this.onLine(`${(this.world.clock.elapsedMs / 1000).toFixed(1).padStart(10)}  ${text}`);
+  }
+
+  newMachine(name, place) {
+    const machine = this.world.machine(name);
+    const guests = `127.0.0.1:${8080 + place}`;
+    const options = ["--guests", guests, "--listen", `/ip4/127.0.0.1/tcp/${9000 + place}`];
+    return Object.assign(machine, { name, place, address: `http://${guests}`, options });
+  }
+
+  /** The machine at which a step happens. The organizer turns it on if it is off. */
+  async machineAt(drawn) {
+    const machine = this.machines[drawn % this.machines.length];
+    await this.turnOn(machine);
+    return machine;
+  }
+
+  isOn(machine) {
+    return machine.parts.length > 0;
+  }
+
+  async turnOn(machine) {
+    if (this.isOn(machine)) return;
+    const [ended] = machine.processes;
+    if (ended !== undefined) throw new Failure("a process has ended", `${machine.name}: ${ended.stderr()}`);
+    const { contest } = this.round;
+    if (machine.known(contest) === undefined) await this.start(machine, ["web"], "page");
+    else await this.start(machine, ["sage", "--contest", contest]);
+  }
+
+  /** Starts a command that keeps running. */
+  async start(machine, args, type = "ready") {
+    this.say(`${machine.name}: ${this.#shown(args)}`);
+    const started = await machine.start([...args, ...machine.options], type).catch((error) => {
+      const said = JSON.parse(/^\{"type":"error".*$/m.exec(machine.processes.pop().stdout())?.[0] ?? "{}");
+      throw isRefusal(said)
+        ? new Refusal(said)
+        : new Failure(`${args[0]} does not start`, said.message ?? error.message);
+    });
+    this.noteContact();
+    return started;
+  }
+
+  noteContact() {
+    if (!this.isSplit && this.machines.every((machine) => this.isOn(machine))) this.told.noteContact();
+  }
+
+  /** Runs a command that ends, and returns its lines. @throws Refusal */
+  async read(machine, args, input = "") {
+    const { lines, stderr, code } = await machine.command([...args, "--json"], input);
+    const error = lines.find(({ type }) => type === "error");
+    if (error !== undefined && isRefusal(error)) throw new Refusal(error);
+    if (code !== 0) throw new Failure(`${args[0]} has failed`, `${this.#shown(args)}: ${error?.message ?? stderr}`);
+    return lines;
+  }
+
+  /** The same for a command that changes something. It returns the last line. */
+  async run(machine, args, input = "") {
+    this.say(`${machine.name}: ${this.#shown(args)}`);
+    return (await this.read(machine, args, input)).at(-1);
+  }
+
+  async runInRound(machine, ...args) {
+    return await this.run(machine, [...args, "--contest", this.round.contest]);
+  }
+
+  async readRound(machine, round, ...args) {
+    return await this.read(machine, [...args, "--contest", round.contest]);
+  }
+
+  /** The current round's teams, by username. */
+  async teamsAt(machine) {
+    const [{ teams }] = await this.readRound(machine, this.round, "team", "list", "--passwords");
+    const named = teams.map((team) => (team.name.startsWith(NEWCOMER) ? { ...team, username: team.name } : team));
+    return new Map(named.map((team) => [team.username, team]));
+  }
+
+  async visit(machine, { username, password }, use) {
+    return await this.browse(machine, async (guest) => {
+      await guest.signIn(username, password);
+      return await use(guest);
+    });
+  }
+
+  /** Opens a new browser on that machine's network, and closes it after `use`. @throws Refusal */
+  async browse(machine, use) {
+    let browser;
+    const visiting = async () => {
+      browser = currentProcess();
+      return await use(await guestAt(machine.address, this.round.contest, newStorage()));
+    };
+    try {
+      return await this.world.on(machine, visiting);
+    } catch (error) {
+      throw isRefusal(error) ? new Refusal(error) : error;
+    } finally {
+      browser.kill("SIGKILL");
+    }
+  }
+
+  /** Returns the first truthy result of `look`, or undefined after that time. */
+  async within(ms, look) {
+    for (let [waitedMs, pauseMs] = [0, 200]; ; pauseMs = Math.max(pauseMs, Math.round(waitedMs / 3))) {
+      const value = await look();
+      if (value || waitedMs >= ms) return value || undefined;
+      await this.world.pass(pauseMs);
+      waitedMs += pauseMs;
+    }
+  }
+
+  #shown(args) {
+    const words = args
+      .filter((word, index) => word !== "--contest" && args[index - 1] !== "--contest")
+      .map((word) => word.replace(`${this.world.directory}/`, "").replace(/^(\S{14})\S{40,}$/, "$1…"));
+    return words.map((word) => (/^\S+$/.test(word) ? word : `"${word}"`)).join(" ");
+  }
+}
