@@ -65,6 +65,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     grades: ["list or export each contestant's points", async () => (await import("./grades.ts")).registerGrades],
     mark: ["give a mark, or count late work", async () => (await import("./mark.ts")).registerMark],
     class: ["keep a class or club across contests", async () => (await import("./class.ts")).registerClass],
+    bank: ["keep your problems, and clubs' practice lists", async () => (await import("./bank.ts")).registerBank],
     gradebook: ["list a class's points in all its contests", async () => (await import("./grades.ts")).registerGradeBook],
     combine: ["add up the standings of several contests", async () => (await import("./grades.ts")).registerCombine],
     audit: ["verify a contest archive offline", async () => (await import("./audit.ts")).registerAudit],

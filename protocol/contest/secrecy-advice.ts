@@ -15,10 +15,10 @@ export function solversNeeded(clusterSize: number): number {
   return SOLVERS_PER_PANEL_MEMBER * clusterSize;
 }
 
-/** A few sentences for the organizer. */
-export function describeLevel(level: Level, clusterSize = DEFAULT_CLUSTER_SIZE): string {
+/** A few sentences for the organizer. With `hasKnownTests`, contestants have had some of the tests before. */
+export function describeLevel(level: Level, clusterSize = DEFAULT_CLUSTER_SIZE, hasKnownTests = false): string {
   if (level === "organizers")
-    return "Only trusted judges see the hidden tests and the sources. Keep one online: without one, submissions wait.";
+    return `Only trusted judges see ${hasKnownTests ? "" : "the hidden tests and "}the sources. Keep one online: without one, submissions wait.`;
   if (level === "solvers")
     return `Trusted judges take every submission until ${solversNeeded(clusterSize)} contestants with their own nodes have solved a problem, so in a smaller round, or one of browsers, they judge everything. Keep one online. A contestant's machine judges only problems that its owner has solved.`;
   return `"evaluators: ${level}" keeps nothing secret: every machine can read the hidden tests, and contestants' machines receive other contestants' sources. "evaluators: solvers" prevents that. Your machines still confirm every verdict, and judge everything if fewer than three contestants run dikast.`;

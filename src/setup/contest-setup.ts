@@ -3,10 +3,10 @@
  * and a package for each problem. One folder is open at a time, and changes to it run one after the other. After each
  * change the folder is read again (the `reading`), and its problems pass the gate in the background.
  *
- * The library has the problems of the organizer's other contests. A rehearsal runs the contest with simulated teams.
+ * The library has the organizer's other problems. A rehearsal runs the contest with simulated teams.
  * A finding is an error or a warning about the folder, and the `verifier` is what judges the reference solutions.
  */
-import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import Mutex from "p-mutex";
 import { setTimeout } from "../../system/clock/index.ts";
@@ -25,7 +25,8 @@ import type { FixInput } from "./fixes.ts";
 import { copiedFolder, deleteDraft, draftsIn, existingFolder, newFolder } from "./folders.ts";
 import { findPackages, type Found, placeOf, placePackages } from "./import-packages.ts";
 import { LanguageChoice } from "./languages.ts";
-import { libraryOf, type LibraryProblem, shippedProblems } from "./library.ts";
+import { absentFrom, Library, notInLibrary, type PackageSource } from "./library.ts";
+import { shippedProblems } from "./shipped-problems.ts";
 import { saveBasics } from "./problem-basics.ts";
 import { ProblemEditor, type SavedProblem } from "./problem-editor.ts";
 import { FolderReader, type Reading } from "./reading.ts";
@@ -34,7 +35,7 @@ import { applyTests, planTests } from "./replace-tests.ts";
 import { editSettings, withSetting } from "./settings.ts";
 import { SolutionVerifier } from "./solution-checks.ts";
 import type { SetupTools } from "./tools.ts";
-import { removeLeftUploads, Uploads } from "./uploads.ts";
+import { BANK_UPLOAD_LIMITS, removeLeftUploads, Uploads } from "./uploads.ts";
 import { viewOf } from "./view.ts";
 import { freeId } from "./write-problem.ts";
 import { contestIgnoresPrompts, readPackage } from "../../problems/packages/index.ts";
@@ -42,10 +43,9 @@ import { packagePage } from "./package-page.ts";
 import type { Preset } from "../../protocol/contest/settings/index.ts";
 import { requireUsableCheckers } from "../../problems/packages/check/index.ts";
 import { fixAll, fixOne } from "./apply-fixes.ts";
-import { addUpload, editProblemList, idsOf } from "./folder-edits.ts";
-
-/** Short names are public from registration on, so they must not repeat the titles. */
-const NEUTRAL_NAME = "problem";
+import { addCopies, addUpload, editProblemList, idsOf, NEUTRAL_NAME } from "./folder-edits.ts";
+import { cacheFolder, currentBank, knownTestsIn, withWorkFolder } from "../classroom/bank/index.ts";
+import type { KnownTests } from "../api/views/index.ts";
 
 /** Pages are notified at most this often. */
 const NOTIFY_INTERVAL_MS = 250;
@@ -53,6 +53,8 @@ const NOTIFY_INTERVAL_MS = 250;
 interface OpenFolder {
   readonly folder: string;
   readonly reading: Reading;
+  /** By the packages' folders. */
+  readonly knownTests: ReadonlyMap<string, KnownTests>;
 }
 
 type ShownFiles = Awaited<ReturnType<typeof shownFiles>>;
@@ -65,6 +67,8 @@ export class ContestSetup implements EditorTarget {
   #libraryFiles: ShownFiles = [];
   /** Files that the page has sent, and that are not part of the contest yet. */
   readonly uploads = new Uploads(() => this.#open?.folder ?? this.#tools.home);
+  readonly bankUploads = new Uploads(() => cacheFolder(this.home), BANK_UPLOAD_LIMITS);
+  readonly library: Library;
   readonly editor: ProblemEditor;
   readonly #tools: SetupTools;
   #reader: FolderReader;
@@ -80,6 +84,7 @@ export class ContestSetup implements EditorTarget {
 
   constructor(tools: SetupTools) {
     this.#tools = tools;
+    this.library = new Library(tools.home);
     this.#reader = new FolderReader(tools.rules);
     this.#verifier = new SolutionVerifier(tools, () => this.#notify());
     this.#rehearsal = new RehearsalRun(tools, () => this.#notify());
@@ -220,51 +225,48 @@ export class ContestSetup implements EditorTarget {
     return { problem: id, changesVerdicts: false };
   }
 
-  /** The problems of all other contests and drafts. */
-  async library(): Promise<readonly LibraryProblem[]> {
-    return await libraryOf(await this.drafts(), this.#tools.hostedSources?.() ?? [], this.#open?.folder);
+  /** The open draft's folder. */
+  get folder(): string | undefined {
+    return this.#open?.folder;
   }
 
-  async #findInLibrary(directory: string): Promise<LibraryProblem> {
-    const all = [...(await this.library()), ...(await shippedProblems())];
-    const problem = all.find((candidate) => candidate.directory === directory);
-    if (problem === undefined)
-      throw new SetupError("DIKAST_MAKING_PROBLEM", "this problem is no longer in the library");
-    return problem;
+  async sandbox(): ReturnType<SolutionVerifier["sandbox"]> {
+    return await this.#verifier.sandbox();
+  }
+
+  async #findInLibrary(directory: string): Promise<PackageSource & { readonly name: string }> {
+    const isWanted = (candidate: PackageSource): boolean => candidate.directory === directory;
+    return (
+      (await shippedProblems()).find(isWanted) ?? (await this.library.read()).problems.find(isWanted) ?? notInLibrary()
+    );
   }
 
   /** Shows a problem of the library without adding it. */
   async previewFromLibrary(directory: string): Promise<ProblemPage> {
     const { name, unpack } = await this.#findInLibrary(directory);
-    // A problem with `unpack` is not a plain folder, and is first written to a temporary one.
-    const scratch = unpack && (await mkdtemp(path.join(this.#requireOpen().folder, ".work-")));
-    try {
-      const packageFolder = scratch === undefined ? directory : path.join(scratch, LIBRARY_PREVIEW);
+    return await withWorkFolder(this.home, async (work) => {
+      // A problem with `unpack` is not a plain folder.
+      const packageFolder = unpack === undefined ? directory : path.join(work, LIBRARY_PREVIEW);
       await unpack?.(packageFolder);
       const problemPackage = await readPackage(packageFolder);
       const files = await shownFiles(problemPackage.directory, problemPackage.problem);
       this.#libraryFiles = files;
       return this.#pageOf({ id: LIBRARY_PREVIEW, label: "", name }, problemPackage, files);
-    } finally {
-      if (scratch !== undefined) await rm(scratch, { recursive: true, force: true });
-    }
+    });
   }
 
-  /** Copies a package, so that later changes do not reach the earlier contest. */
   async takeFromLibrary(directory: string): Promise<void> {
+    // Reading the library takes a while, and registration must not open meanwhile.
+    await this.#change(
+      async ({ folder, reading }) => await addCopies(folder, reading, [await this.#findInLibrary(directory)]),
+    );
+  }
+
+  /** Adds those that the draft does not have yet. */
+  async takeFromBank(ids: readonly string[]): Promise<void> {
     await this.#change(async ({ folder, reading }) => {
-      // Reading the library takes a while, and registration must not open meanwhile.
-      const problem = await this.#findInLibrary(directory);
-      const id = freeId(NEUTRAL_NAME, [...idsOf(reading), ...(await readdir(folder))]);
-      const scratch = await mkdtemp(path.join(folder, ".work-"));
-      try {
-        if (problem.unpack !== undefined) await problem.unpack(path.join(scratch, id));
-        else await cp(directory, path.join(scratch, id), { recursive: true, dereference: true });
-        await placePackages({ packages: new Map([[id, path.join(scratch, id)]]) }, folder);
-      } finally {
-        await rm(scratch, { recursive: true, force: true });
-      }
-      await editProblemList(folder, reading, (list) => list.add(id));
+      const present = reading.packages.filter(({ directory }) => idsOf(reading).includes(path.basename(directory)));
+      await addCopies(folder, reading, await absentFrom(present, await this.library.find(ids)));
     });
   }
 
@@ -339,7 +341,7 @@ export class ContestSetup implements EditorTarget {
     problemPackage: ProblemPackage,
     files: ShownFiles,
   ): ProblemPage {
-    return packagePage(heading, problemPackage, files, this.#requireOpen().reading.contest?.languages ?? undefined);
+    return packagePage(heading, problemPackage, files, this.#open?.reading.contest?.languages ?? undefined);
   }
 
   /** An image or attachment of a preview. */
@@ -427,7 +429,8 @@ export class ContestSetup implements EditorTarget {
 
   async #read(folder: string): Promise<void> {
     const reading = await this.#reader.read(folder);
-    this.#open = { folder, reading };
+    const knownTests = await knownTestsIn(await currentBank(this.home), reading.packages);
+    this.#open = { folder, reading, knownTests };
     this.#verifier.judge(
       reading.packages.map((problemPackage) => ({
         read: problemPackage,

@@ -1,12 +1,19 @@
 /** Changes to a contest's folder that several steps of the setup need. `reading` is what was last read from it. */
+import { mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { adoptRoster, adoptSettings, type Found, placePackages } from "./import-packages.ts";
 import { namedProblems, type ProblemList, statedProblems, withProblems } from "./problem-list.ts";
 import type { Reading } from "./reading.ts";
 import { editSettings } from "./settings.ts";
-import { lostLabels } from "../../problems/packages/index.ts";
+import { CONTEST_PROBLEMS_MAX, lostLabels } from "../../problems/packages/index.ts";
 import { presetOf } from "../../protocol/contest/settings/index.ts";
 import { settingsIn } from "./settings.ts";
+import { SetupError } from "./errors.ts";
+import { type PackageSource, writePackage } from "./library.ts";
+import { freeId } from "./write-problem.ts";
+
+/** Short names are public from registration on, so they must not repeat the titles. */
+export const NEUTRAL_NAME = "problem";
 
 /** The ids of the problems, even if contest.yaml lists none or has errors. */
 export function idsOf({ text, packages, contest }: Reading): readonly string[] {
@@ -25,6 +32,28 @@ export async function editProblemList(
   const ids = idsOf(reading);
   const stated = await statedProblems(folder);
   await editSettings(folder, (text) => withProblems(text, ids, edit, stated));
+}
+
+/** Adds copies of the library's packages to the contest. @throws SetupError */
+export async function addCopies(folder: string, reading: Reading, sources: readonly PackageSource[]): Promise<void> {
+  if (idsOf(reading).length + sources.length > CONTEST_PROBLEMS_MAX)
+    throw new SetupError("DIKAST_TOO_MANY", `a contest has at most ${CONTEST_PROBLEMS_MAX} problems`);
+  const taken = [...idsOf(reading), ...(await readdir(folder))];
+  const packages = new Map<string, string>();
+  const scratch = await mkdtemp(path.join(folder, ".work-"));
+  try {
+    for (const source of sources) {
+      const id = freeId(NEUTRAL_NAME, [...taken, ...packages.keys()]);
+      await writePackage(source, path.join(scratch, id));
+      packages.set(id, path.join(scratch, id));
+    }
+    await placePackages({ packages }, folder);
+  } finally {
+    await rm(scratch, { recursive: true, force: true });
+  }
+  await editProblemList(folder, reading, (list) => {
+    for (const id of packages.keys()) list.add(id);
+  });
 }
 
 /** Moves an upload's packages into the contest, with its settings if the contest is new. Returns remarks. */

@@ -29,5 +29,8 @@ export type {
   RehearsalHooks,
   RehearsalEvent,
 } from "./tools.ts";
-export type { HostedSource } from "./library.ts";
+export { clubNamed, removeFromBank, searchBank } from "./bank-operations.ts";
+export { absentFrom, Library, type LibraryProblem, writePackage } from "./library.ts";
+export { freeId } from "./write-problem.ts";
+export { addToBank } from "./library-import.ts";
 export { saveOmitted, saveSetting } from "./settings.ts";

@@ -1,4 +1,5 @@
 /** The handlers of a draft. The home page offers them to its owner, who is the draft's organizer. */
+import path from "node:path";
 import { readContest } from "../../problems/packages/index.ts";
 import { DRAFT_OPERATIONS } from "../api/operations/draft.ts";
 import type { TypesOf } from "../api/operations/operation.ts";
@@ -9,23 +10,23 @@ import type { ContestSetup } from "./contest-setup.ts";
 import { EDITOR_HANDLERS, type EditorTarget, UPLOAD_HANDLERS } from "./editor-operations.ts";
 import { ghostsIn, ghostsOfFolder, saveGhosts } from "./ghosts.ts";
 import { draftRosterOf, folderOf, previewDraftRoster, removeDraftRoster, saveDraftRoster } from "./roster.ts";
-import { shippedProblems } from "./library.ts";
+import { LIBRARY_PAGE_ROWS } from "../api/views/index.ts";
+import { BANK_HANDLERS } from "./bank-operations.ts";
+import { EVERYONE, searchLibrary } from "./library-search.ts";
+import { shippedProblems } from "./shipped-problems.ts";
 
 const ROUTES: Routes<{ setup: ContestSetup; folder: EditorTarget }> = implement(DRAFT_OPERATIONS, {
   ...UPLOAD_HANDLERS,
   ...EDITOR_HANDLERS,
+  ...BANK_HANDLERS,
   drafts: async ({ setup }) => ({ type: "drafts", drafts: await setup.drafts() }),
   "delete-draft": ({ setup }, { folder }) => setup.deleteDraft(folder),
-  library: async ({ setup }) => ({
-    type: "library",
-    problems: (await setup.library()).map(({ directory, name, contest }) => ({ directory, name, contest })),
-    shipped: (await shippedProblems()).map(({ directory, name, contest, keywords = [] }) => ({
-      directory,
-      name,
-      keywords,
-      isExercise: contest === "exercises",
-    })),
-  }),
+  library: async ({ setup }, { search, isRefining }) => {
+    const shelf = await setup.library.read(isRefining);
+    const among = shelf.problems.flatMap(({ id, directory }) => (path.dirname(directory) === setup.folder ? [] : id));
+    const { rows, matching } = searchLibrary(shelf, { search, among, count: LIBRARY_PAGE_ROWS }, EVERYONE);
+    return { type: "library", problems: rows, matching, shipped: await shippedProblems() };
+  },
   "take-from-library": ({ setup }, { directory }) => setup.takeFromLibrary(directory),
   make: ({ setup }, request) => setup.make(request),
   "copy-contest": ({ setup }, { folder, ...options }) => setup.copy(folder, options),

@@ -4,7 +4,6 @@ import type { Language } from "../../protocol/model/language-table.ts";
 import type { CheckOptions, Finding } from "../../problems/packages/check/index.ts";
 import type { ProblemPackage } from "../../problems/packages/index.ts";
 import type { GatedProblem } from "../verification/index.ts";
-import type { HostedSource } from "./library.ts";
 
 export interface Registration {
   readonly folder: string;
@@ -62,8 +61,6 @@ export interface SetupTools {
   readonly servedFrom: (folder: string) => Promise<string | null> | string | null;
   /** Whether opening registration replaces the folder's contest. */
   readonly isRedrafted?: (folder: string) => boolean;
-  /** The contests that this data directory has hosted. */
-  readonly hostedSources?: () => readonly HostedSource[];
   /** The latest roster.csv of the contest that was hosted from the folder. Undefined if there is none. */
   readonly rosterOf: (folder: string) => Promise<string | undefined>;
   readonly openRegistration: (registration: Registration) => void;

@@ -13,6 +13,9 @@ import { SetupError } from "./errors.ts";
 /** These are also the limits of a package's files and of an unpacked ZIP file. */
 export const UPLOAD_FILES_MAX = 20_000;
 export const UPLOAD_BYTES_MAX = 1024 * 1024 * 1024;
+/** A few thousand packages. Only the owner can upload them. */
+export const BANK_UPLOAD_LIMITS = { files: 500_000, bytes: 64 * UPLOAD_BYTES_MAX };
+const USUAL_LIMITS = { files: UPLOAD_FILES_MAX, bytes: UPLOAD_BYTES_MAX };
 /** In one request, which can have 2 MiB. */
 const PIECES_MAX = 2_000;
 const FOLDER = ".upload-";
@@ -26,11 +29,11 @@ export class Upload {
   readonly #names = new PathSet();
   #got = 0;
 
-  constructor(contest: string, files: number, bytes: number) {
-    if (!isCount(files, UPLOAD_FILES_MAX) || files === 0)
-      throw refused(`the upload has ${files} files; at most ${UPLOAD_FILES_MAX} can be added at once`);
-    if (!isCount(bytes, UPLOAD_BYTES_MAX))
-      throw refused(`this is more than ${UPLOAD_BYTES_MAX / 2 ** 30} GiB; add fewer packages at once`);
+  constructor(contest: string, files: number, bytes: number, limits = USUAL_LIMITS) {
+    if (!isCount(files, limits.files) || files === 0)
+      throw refused(`the upload has ${files} files; at most ${limits.files} can be added at once`);
+    if (!isCount(bytes, limits.bytes))
+      throw refused(`this is more than ${limits.bytes / 2 ** 30} GiB; add fewer packages at once`);
     this.directory = path.join(contest, `${FOLDER}${this.id}`);
     this.#files = files;
     this.#bytes = bytes;
@@ -96,10 +99,12 @@ export class Upload {
 /** Holds one upload at a time. */
 export class Uploads {
   readonly #parent: () => string;
+  readonly #limits: typeof USUAL_LIMITS;
   #current: Upload | undefined;
 
   /** `parent` gives the folder in which an upload's own folder is created. */
-  constructor(parent: () => string) {
+  constructor(parent: () => string, limits = USUAL_LIMITS) {
+    this.#limits = limits;
     this.#parent = parent;
   }
 
@@ -107,7 +112,7 @@ export class Uploads {
   async begin(files: number, bytes: number): Promise<string> {
     await this.clear();
     await removeLeftUploads(this.#parent());
-    this.#current = new Upload(this.#parent(), files, bytes);
+    this.#current = new Upload(this.#parent(), files, bytes, this.#limits);
     return this.#current.id;
   }
 

@@ -18,7 +18,7 @@ import { editorNamesOf, shownFinding, withoutId } from "./shown-findings.ts";
 import { settingsIn } from "./settings.ts";
 import { writtenIn } from "./yaml-edit.ts";
 import { CONTEST_SETTINGS, presetOf, withDefaults, type Setting } from "../../protocol/contest/settings/index.ts";
-import { effectiveSettings } from "../api/views/index.ts";
+import { effectiveSettings, type KnownTests } from "../api/views/index.ts";
 import { contestLoadOf } from "../../problems/packages/load/index.ts";
 
 const NOT_READ: Judged = { state: "done", text: "", findings: [], proposal: null };
@@ -28,6 +28,8 @@ const OF_AN_EMPTY_FOLDER = new Set(["no-problems"]);
 export interface Seen {
   readonly folder: string;
   readonly reading: Reading;
+  /** By the packages' folders. */
+  readonly knownTests?: ReadonlyMap<string, KnownTests>;
   readonly verifier: Pick<SolutionVerifier, "of" | "isBusy">;
   readonly rehearsal: Rehearsal | null;
   readonly served: string | null;
@@ -38,6 +40,7 @@ export interface Seen {
 export function viewOf({
   folder,
   reading,
+  knownTests,
   verifier,
   rehearsal,
   served,
@@ -73,7 +76,8 @@ export function viewOf({
         ? NOT_READ
         : verifier.of({ read, fingerprint: reading.fingerprints.get(read.directory) ?? "" });
     if (read !== undefined && judged.proposal !== null) measured.set(read.directory, judged.proposal.slowestMs);
-    return problemOf({
+    const known = read && knownTests?.get(read.directory);
+    const problem = problemOf({
       entry,
       index,
       read,
@@ -82,6 +86,7 @@ export function viewOf({
       findings,
       isEditable: read !== undefined && reading.editable.has(read.directory),
     });
+    return { ...problem, ...(known && { knownTests: known }) };
   });
   const ids = new Set(problems.map(({ id }) => id));
   return {

@@ -50,7 +50,7 @@ const LEFT_OUT = {
     languages add|remove, evaluator stop, mail setup|send|rate|cancel|off`,
   "it keeps running, or runs programs": "web, demo, join, tui, sage, forum serve, test, run, stress, verify, doctor",
   "it asks no node": `contest new|copy|check|fix|pack|import, sage card, directory list, forum list|site, combine, audit, log,
-    contest list, similar,
+    contest list, similar, bank list|add|edit|copy|assign|remove,
     languages list, completion, token list, evaluator list, version, sim new|keys|check|run|report|rerun|explain|test|replay`,
   "only a whole process can answer its one request": "backup, helpers list, recovery-key",
 };

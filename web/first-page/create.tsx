@@ -4,7 +4,7 @@ import type { Preset } from "../../protocol/contest/settings/index.ts";
 import { ActionButton } from "../organizer/action-button.tsx";
 import { homeTexts } from "../texts/en/home.ts";
 import { openNextRound } from "./contests.tsx";
-import { hasNextRound, listingOf } from "./state.ts";
+import { lastRoundOf } from "./state.ts";
 
 export function CreateButtons({ of }: { readonly of?: ClassView }) {
   const words = homeTexts();
@@ -13,9 +13,7 @@ export function CreateButtons({ of }: { readonly of?: ClassView }) {
     await beginDraft(preset, preset === undefined && of?.kind === "class" ? undefined : of);
   };
   const isClass = of?.kind === "class";
-  const [lastRound] = (of?.kind === "club" ? listingOf(of).contests : [])
-    .filter(hasNextRound)
-    .toSorted((a, b) => (b.startsAt ?? 0) - (a.startsAt ?? 0));
+  const lastRound = of?.kind === "club" ? lastRoundOf(of) : undefined;
   const contest = (
     <ActionButton
       class={isClass ? "plain" : lastRound === undefined ? "primary" : ""}

@@ -57,6 +57,12 @@ export function listingOf(of?: ClassView): Listing {
   };
 }
 
+/** The round whose rules a club's next one gets. */
+export function lastRoundOf(club: ClassView): Contest | undefined {
+  const rounds = listingOf(club).contests.filter(hasNextRound);
+  return rounds.toSorted((a, b) => (b.startsAt ?? 0) - (a.startsAt ?? 0))[0];
+}
+
 export function hasNextRound({ stage, organizes, source, isReadOnly }: Contest): boolean {
   const isOwnContest = organizes && source != null && !schoolFolders.value.includes(source);
   return isOwnContest && stage === "finished" && isReadOnly !== true;

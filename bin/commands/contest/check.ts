@@ -24,7 +24,9 @@ import { jobsFor, jobsOption, Workers } from "../judging/workers.ts";
 import { printDistribution } from "./distribution.ts";
 import { checkRules } from "./rules.ts";
 import { rememberingJudge, verifyPackage } from "../../../src/verification/index.ts";
-import { secrecyReport } from "./secrecy.ts";
+import { knownProblemsIn, secrecyReport } from "./secrecy.ts";
+import { knownTestsLine } from "../../support/known-tests.ts";
+import { rootDirectory } from "../../support/options.ts";
 import { rulesSummary } from "../../support/rules-summary.ts";
 import { LANGUAGES } from "../../../protocol/model/language.ts";
 import { type Distribution, effectiveSettings } from "../../../src/api/views/index.ts";
@@ -35,6 +37,7 @@ interface Options {
   readonly verbose?: true;
   readonly jobs?: number;
   readonly teams: number;
+  readonly dataDir?: string;
   readonly json?: true;
   readonly sandbox: SandboxKind;
 }
@@ -61,6 +64,10 @@ means that contestants would notice; anything else is advice. The exit code is 1
     )
     .addOption(sandboxOption())
     .addOption(jobsOption())
+    .option(
+      "--data-dir <directory>",
+      "the data directory that knows which tests are no longer secret (default: ~/.dikast)",
+    )
     .option("--json", "print JSON Lines: one object per finding, then a summary")
     .action(async (directory: string, given: Options, command: Command) => {
       // `dikast sage` would obey the variable.
@@ -95,7 +102,8 @@ async function check(directory: string, options: Options): Promise<void> {
   const warnings = all.length - errors;
   const advice = all.filter(isAdvice).length;
   const isContest = contest !== undefined && !isLonePackage(contest);
-  const secrecy = isContest ? secrecyReport(contest, options.teams, verified?.measured ?? new Map()) : undefined;
+  const known = isContest ? await knownProblemsIn(contest, rootDirectory(options)) : [];
+  const secrecy = isContest ? secrecyReport(contest, options.teams, verified?.measured ?? new Map(), known) : undefined;
   const available = options.sandbox === "docker" ? LANGUAGES : (checkRules().embeddedLanguages ?? LANGUAGES);
   const effective = isContest ? effectiveSettings(contest, available) : undefined;
   if (options.json === true)
@@ -118,6 +126,7 @@ async function check(directory: string, options: Options): Promise<void> {
     if (ghosts !== undefined) printGhosts(ghosts);
     if (effective !== undefined) print(rulesSummary(effective));
     for (const note of secrecy?.notes ?? []) print(`note: ${note}`);
+    for (const problem of known) print(styled("yellow", `note: ${knownTestsLine(problem)}`));
     if (advice > 0 && !showsAll)
       print(`${counted(advice, "piece")} of advice, which contestants would not notice; --verbose shows all.`);
     const name = contest === undefined ? "the contest cannot be read" : counted(packages.length, "problem");

@@ -4,7 +4,7 @@ import { capacitiesFor, coresNeeded, describeCapacity, describeLevel } from "../
 import { fromHex } from "../../../protocol/model/index.ts";
 import type { Contest, ContestProblem } from "../../../problems/packages/index.ts";
 import { counted } from "../../../protocol/model/words.ts";
-import { guessedProblems } from "../../../src/api/views/index.ts";
+import { guessedProblems, type KnownProblem } from "../../../src/api/views/index.ts";
 import { withApi } from "../../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../../support/options.ts";
 import { FORCE_HELP, sendIrreversibleCommand } from "../../support/admin-commands.ts";
@@ -17,11 +17,17 @@ export interface SecrecyReport {
   /** An estimate for the trusted judges together, if every team has a node. */
   readonly cores: number;
   readonly capacity: ReturnType<typeof capacitiesFor>;
+  readonly knownTests: readonly KnownProblem[];
   readonly notes: readonly string[];
 }
 
 /** `measured` has the time of the slowest accepted reference solution, by package folder. */
-export function secrecyReport(contest: Contest, teams: number, measured: ReadonlyMap<string, number>): SecrecyReport {
+export function secrecyReport(
+  contest: Contest,
+  teams: number,
+  measured: ReadonlyMap<string, number>,
+  knownTests: readonly KnownProblem[] = [],
+): SecrecyReport {
   const { problems } = contest;
   const load = contestLoadOf(contest, measured);
   const { level } = load;
@@ -33,7 +39,7 @@ export function secrecyReport(contest: Contest, teams: number, measured: Readonl
     level === "solvers" ? labels((problem) => !load.problems[problems.indexOf(problem)]?.hasPanels) : "";
   const guessed = guessedProblems(load, capacity.browsers.cores);
   const notes = [
-    describeLevel(level, load.clusterSize),
+    describeLevel(level, load.clusterSize, knownTests.length > 0),
     final === "" ? "" : `The final tests of ${final} stay encrypted until the end. A sage must be online then.`,
     trustedOnly === "" ? "" : `Only trusted judges take ${trustedOnly}, because a full score there is not final.`,
     ...Object.values(capacity).map(describeCapacity),
@@ -41,7 +47,20 @@ export function secrecyReport(contest: Contest, teams: number, measured: Readonl
       ? `The cores are a high guess for ${counted(guessed, "problem")}. Timing a problem takes --verify and an accepted solution.`
       : "",
   ];
-  return { level, teams, cores, capacity, notes: notes.filter((note) => note !== "") };
+  return { level, teams, cores, capacity, knownTests, notes: notes.filter((note) => note !== "") };
+}
+
+/** `root` is the data directory, which knows the earlier contests. */
+export async function knownProblemsIn({ problems }: Contest, root: string): Promise<readonly KnownProblem[]> {
+  const { currentBank, knownTestsIn } = await import("../../../src/classroom/bank/index.ts");
+  const known = await knownTestsIn(
+    await currentBank(root),
+    problems.map((problem) => problem.package),
+  );
+  return problems.flatMap(({ label, package: { directory } }) => {
+    const tests = known.get(directory);
+    return tests === undefined ? [] : { ...tests, label };
+  });
 }
 
 export function registerKeys(contest: Command): void {

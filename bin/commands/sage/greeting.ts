@@ -3,6 +3,7 @@ import { describeLevel } from "../../../protocol/contest/index.ts";
 import { type Manifest, openManifest } from "../../../protocol/model/index.ts";
 import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
 import { inviteOf, precautionsOf } from "../../../src/api/service/index.ts";
+import type { KnownProblem } from "../../../src/api/views/index.ts";
 import type { Served } from "../../../src/host/contest-run.ts";
 import { rootOf } from "../../../src/node/config/index.ts";
 import { fastVerifier } from "../../../src/node/identity/index.ts";
@@ -11,6 +12,7 @@ import { commandLine } from "../../../system/platform/index.ts";
 import { hinted } from "../../support/command-scope.ts";
 import { labelOf } from "../../support/contests.ts";
 import { printGuests } from "../../support/guests-address.ts";
+import { knownTestsLine } from "../../support/known-tests.ts";
 import { rootDirectory } from "../../support/options.ts";
 import { forTerminal, isTerminal, print, printable, styled } from "../../support/output.ts";
 import { keepsBackup } from "../../support/survival.ts";
@@ -31,12 +33,15 @@ export function printGreeting(
   { page, api, guests, link }: Served,
   isNew: boolean,
   isFromPage = false,
+  known: readonly KnownProblem[] = [],
 ): void {
   const manifest = node.organized && openManifest(fastVerifier, node.contest, node.organized.manifest);
   print(styled("bold", printable(manifest?.name ?? "contest")));
   if (manifest !== undefined) {
     if (!isNew || !isTerminal()) print(printable(problemsText(node.named(manifest.problems))));
-    if (!isNew || isSecretLevel(manifest)) print(describeLevel(manifest.evaluators, manifest.clusterSize));
+    if (!isNew || isSecretLevel(manifest))
+      print(describeLevel(manifest.evaluators, manifest.clusterSize, known.length > 0));
+    for (const problem of known) print(styled("yellow", knownTestsLine(problem)));
   }
   const isStandby = node.state.joining.seats?.standbys().includes(node.id) === true;
   if (isStandby) print("This machine is a standby. It judges, and takes over automatically if the others fail.");

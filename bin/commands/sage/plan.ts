@@ -35,6 +35,9 @@ import { CommandError, print, printable, printJson, printNoticeJson, printNote }
 import { askAsNewcomer } from "../../../src/node/sages/index.ts";
 import { forumText } from "../../support/forum-text.ts";
 import { assertJoinable, openInvite } from "../../support/invites.ts";
+import type { KnownProblem } from "../../../src/api/views/index.ts";
+import { type ContestPlace, currentBank, knownProblemsOf } from "../../../src/classroom/bank/index.ts";
+import { warnUnknown } from "../../support/unknown.ts";
 import { reportExposures } from "./exposures.ts";
 import { sageFolder } from "./place.ts";
 import { withRequestedAddresses, reportChanges } from "./restart.ts";
@@ -72,6 +75,7 @@ export async function planSage(options: SageOptions, settings: Settings): Promis
 
   // `prepare` sets this for `onReady`. It stays undefined unless the contest is resumed.
   let organized: OrganizedContest | undefined;
+  let known: readonly KnownProblem[] = [];
   return {
     settings: { ...settings, ...sharedPort?.settings, name, dataDirectory: directory },
     mayJudgeAlone: true,
@@ -88,14 +92,20 @@ export async function planSage(options: SageOptions, settings: Settings): Promis
           `sharing the port of ${printable(sharedPort.name)}: ${portOptions} (--port gives a contest its own)\n`,
         );
       }
-      return {
+      const prepared = {
         ...(await prepare(context, options, invite, organized)),
         source: source ?? membership?.source ?? null,
+      };
+      known = await knownProblems(context.root, { ...prepared, directory }, isNew).catch(
+        (error: unknown) => warnUnknown("which tests are still secret")(error) ?? [],
+      );
+      return {
+        ...prepared,
         stamp: source === null ? membership?.stamp : await stampOf(context.root, source, membership?.stamp),
       };
     },
     onReady: (node, _end, served, follow) => {
-      startPrinting(node, options, isNew, served, follow);
+      startPrinting(node, options, { isNew, known }, served, follow);
       const replacedContest = replacedBy(options, rootOf(directory));
       if (replacedContest !== undefined) void deleteReplaced(replacedContest, options.unusedAt);
       void reportExposures(served.service, json);
@@ -107,6 +117,12 @@ export async function planSage(options: SageOptions, settings: Settings): Promis
       void reportChanges(node, compared, json);
     },
   };
+}
+
+/** A resumed contest may be urgent, so it does not wait for the bank to read the other contests. */
+async function knownProblems(root: string, place: ContestPlace, isNew: boolean): Promise<readonly KnownProblem[]> {
+  if (isNew) await currentBank(root);
+  return await knownProblemsOf(place);
 }
 
 async function postToForum({ service }: Served, url: string, json: boolean): Promise<void> {
@@ -190,7 +206,7 @@ async function joinSages(
 function startPrinting(
   node: RunningNode,
   { json, verbose, isFromPage }: SageOptions,
-  isNew: boolean,
+  { isNew, known }: { readonly isNew: boolean; readonly known: readonly KnownProblem[] },
   served: Served,
   follow: Follow,
 ): void {
@@ -215,7 +231,7 @@ function startPrinting(
     return;
   }
 
-  printGreeting(node, served, isNew, isFromPage);
+  printGreeting(node, served, isNew, isFromPage, known);
   const names = new NodeNames(node);
   const output = new NodeConsole({
     node,

@@ -5,7 +5,6 @@ import type { Settings } from "../../../src/node/config/index.ts";
 import { openSandbox } from "../../../src/node/runtime/index.ts";
 import type { SetupPage } from "../../../src/servers/page/index.ts";
 import { rosterOfFolder } from "../../../src/host/hosted-roster.ts";
-import { hostedSourcesIn } from "../../../src/host/hosted-sources.ts";
 import { checkRules } from "../contest/rules.ts";
 import { gateDraft } from "./draft-gate.ts";
 import { languageTools } from "./languages.ts";
@@ -30,7 +29,6 @@ function setupFor(
       return served === undefined ? null : (served.name ?? path.basename(folder));
     },
     isRedrafted,
-    hostedSources: () => hostedSourcesIn(root),
     rosterOf: async (folder) => await rosterOfFolder(root, folder),
     openRegistration,
   });

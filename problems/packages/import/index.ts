@@ -19,7 +19,7 @@ import { contestIgnoresPrompts } from "../ignored-prompts.ts";
 export { listed } from "../leftovers.ts";
 export { adviceOf } from "./advice.ts";
 export { Draft, type DraftTest } from "./draft.ts";
-export { findProblems, type Found, type FoundProblem, ImportError } from "./search.ts";
+export { findProblems, type Found, type FoundProblem, ImportError, type SearchOptions } from "./search.ts";
 export { shortName } from "./short-name.ts";
 export { plainTestData, writeDraft } from "./write.ts";
 

@@ -46,6 +46,8 @@ export interface SearchOptions {
   readonly ignore?: readonly string[];
   /** Without it, a source that has generators instead of tests is left out, and no checker is compiled. */
   readonly generation?: GenerationOptions;
+  /** Keeps problems with the same short name, as an archive of many contests has them. */
+  readonly keepsNamesakes?: boolean;
 }
 
 /** A folder or file of the source. */
@@ -74,12 +76,12 @@ export async function findProblems(
   source: string,
   work: string,
   name = basename(source),
-  { ignore = [], generation }: SearchOptions = {},
+  { ignore = [], generation, keepsNamesakes = false }: SearchOptions = {},
 ): Promise<Found> {
   const info = await statOf(source);
   if (info === undefined) throw new ImportError("DIKAST_PACKAGE_MISSING", `${source} does not exist`);
 
-  const search = new Search(new Converter(await realpath(work), ignore, generation));
+  const search = new Search(new Converter(await realpath(work), ignore, generation), keepsNamesakes);
   const place = { path: source, shown: info.isDirectory() ? "" : basename(source), depth: 0 };
   try {
     await search.converter.executables.lookBeside(source);
@@ -117,8 +119,10 @@ class Search implements Found {
   contest: string | undefined;
   /** The original folder of each problem, by its `source`. */
   readonly #homes = new Map<string, string>();
+  readonly #keepsNamesakes: boolean;
 
-  constructor(converter: Converter) {
+  constructor(converter: Converter, keepsNamesakes: boolean) {
+    this.#keepsNamesakes = keepsNamesakes;
     this.converter = converter;
   }
 
@@ -279,8 +283,9 @@ class Search implements Found {
   #add(problem: FoundProblem): void {
     const at = this.problems.findIndex(({ id }) => id.toLowerCase() === problem.id.toLowerCase());
     const earlier = this.problems[at];
-    if (earlier !== undefined) {
-      // A plain folder with a task's name is usually the contestants' attachment.
+    // A plain folder with a task's name is usually the contestants' attachment.
+    const isAttachment = (earlier?.format === "plain") !== (problem.format === "plain");
+    if (earlier !== undefined && (isAttachment || !this.#keepsNamesakes)) {
       const isBetter = earlier.format === "plain" && problem.format !== "plain";
       const [kept, dropped] = isBetter ? [problem, earlier] : [earlier, problem];
       this.problems[at] = kept;

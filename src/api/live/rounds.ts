@@ -1,5 +1,6 @@
 /** Handlers for a public round. */
 import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
+import { membershipIn } from "../../node/config/index.ts";
 import { malformed } from "../client/errors.ts";
 import { exposuresOf } from "../handlers/exposures.ts";
 import { ghostBoardFor } from "../handlers/ghost-board.ts";
@@ -29,6 +30,12 @@ export const ROUND_HANDLERS: Handlers<typeof ROUND_OPERATIONS, Context> = {
   },
   "directory-entry": ({ node }) => ({ type: "directory-entry", entry: node.forum.entry() }),
   exposures: async ({ node }) => ({ type: "exposures", problems: await exposuresOf(node) }),
+  "known-tests": async ({ node: { contest, settings } }) => {
+    const { knownProblemsOf } = await import("../../classroom/bank/index.ts");
+    const directory = settings.dataDirectory;
+    const place = { contest, directory, source: membershipIn(directory)?.source ?? null };
+    return { type: "known-tests", problems: await knownProblemsOf(place) };
+  },
   successors: async (context) => {
     const { node, state } = context;
     const manifest = node.manifest();

@@ -3,7 +3,8 @@ import * as v from "valibot";
 import { LANGUAGES } from "../../../protocol/model/language-table.ts";
 import { TIME_LIMIT_MS_MAX } from "../../../protocol/model/problem.ts";
 import type { GhostsReport } from "../../ghosts/index.ts";
-import type { Distribution, ProblemPage, RosterPreview } from "../views/index.ts";
+import type { Distribution, LibraryRow, ProblemPage, RosterPreview } from "../views/index.ts";
+import { BANK_OPERATIONS, librarySearch } from "./bank.ts";
 import { CORRECTION_OPERATIONS, decision, EDITOR_OPERATIONS, line, UPLOAD_OPERATIONS, whole } from "./editor.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { rosterUpload } from "./roster.ts";
@@ -40,6 +41,7 @@ const problemChange = v.variant("type", [
 export const DRAFT_OPERATIONS = {
   ...UPLOAD_OPERATIONS,
   ...EDITOR_OPERATIONS,
+  ...BANK_OPERATIONS,
   /** Lists the contests that were created in this data directory, newest first. */
   drafts: {
     reply: typed<{
@@ -59,11 +61,13 @@ export const DRAFT_OPERATIONS = {
   },
   /** Deletes a draft that was created in the page. A folder that the user has opened is only taken off the list. */
   "delete-draft": { request: v.object({ folder: line }), allow: ["owner"] },
-  /** Lists the problems of all other contests and drafts, and those that come with dikast. */
+  /** The first of the organizer's other problems that match the search, and all that come with dikast. */
   library: {
+    request: v.object(librarySearch),
     reply: typed<{
       type: "library";
-      problems: readonly { directory: string; name: string; contest: string }[];
+      problems: readonly LibraryRow[];
+      matching: number;
       shipped: readonly { directory: string; name: string; keywords: readonly string[]; isExercise: boolean }[];
     }>(),
     allow: ["owner"],

@@ -4,8 +4,8 @@ import { type BoardPart, PART_ROWS_MAX } from "../../../protocol/contest/index.t
 import type { NodeId } from "../../../protocol/model/index.ts";
 import type { DirectoryEntry } from "../../node/directory/index.ts";
 import type { ForumStatus } from "../../node/runtime/index.ts";
-import type { Exposure, Season } from "../views/index.ts";
 import { rowFilter } from "./contest.ts";
+import type { Exposure, KnownProblem, Season } from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { flag, integer, text } from "./schemas.ts";
 
@@ -67,6 +67,8 @@ export const ROUND_OPERATIONS = {
   "directory-entry": { reply: typed<{ type: "directory-entry"; entry: DirectoryEntry | string }>(), allow: ["owner"] },
   /** What the bundles give away, if an earlier release packed them. */
   exposures: { reply: typed<{ type: "exposures"; problems: readonly Exposure[] }>(), allow: ["organizer"] },
+  /** The problems whose hidden tests contestants have had from another contest, or for practice. */
+  "known-tests": { reply: typed<{ type: "known-tests"; problems: readonly KnownProblem[] }>(), allow: ["organizer"] },
   successors: {
     reply: typed<SuccessorsReply>(),
     allow: ["organizer"],

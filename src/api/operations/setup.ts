@@ -9,7 +9,7 @@ import type { Verdict } from "../../../protocol/model/verdict.ts";
 import type { ImportSummary } from "../../../protocol/model/problem-summary.ts";
 import type { Language } from "../../../protocol/model/index.ts";
 import type { ResultOrder } from "../../../protocol/model/functions/comparison.ts";
-import type { EffectiveSettings } from "../views/index.ts";
+import type { EffectiveSettings, KnownTests } from "../views/index.ts";
 import type { ContestLoad } from "../../../protocol/contest/index.ts";
 
 /** How a finding can be fixed on the page. */
@@ -57,6 +57,8 @@ export interface SetupProblem {
   /** The points for a full solution and the submission limit. Each is null unless contest.yaml sets it. */
   readonly points: number | null;
   readonly submissionsMax: number | null;
+  /** Present if contestants have had its hidden tests, which are then not secret at any level. */
+  readonly knownTests?: KnownTests;
   /** Null if the package cannot be read; the findings say why. */
   readonly package: {
     readonly timeMs: number;

@@ -3,6 +3,7 @@
 export const DIFFICULTIES = ["easy", "medium", "hard"] as const;
 export type Difficulty = (typeof DIFFICULTIES)[number];
 
+export const LIBRARY_PAGE_ROWS = 50;
 export const TOPICS_MAX = 12;
 export const TOPIC_CHARACTERS_MAX = 40;
 
@@ -17,6 +18,10 @@ export interface KnownTests {
   readonly how: GivenOut | "practice";
   /** The name of the contest or of the practice list. It is empty if that list no longer has the problem. */
   readonly where: string;
+}
+
+export interface KnownProblem extends KnownTests {
+  readonly label: string;
 }
 
 export interface ProblemUse {

@@ -20,6 +20,8 @@ import { isSameProblem, summaryIn } from "./summary.ts";
 type Signed = Awaited<ReturnType<typeof hostedProblems>>[number];
 type Replacements = NonNullable<ReturnType<typeof REPLACED_FILE.read>>;
 
+export type ContestPlace = Pick<KnownContest, "contest" | "directory" | "source">;
+
 export interface Round {
   readonly contest: string;
   readonly name: string;
@@ -135,8 +137,18 @@ function givenOutBy({ testsGivenOut, isFinal }: Schedule, signed: readonly Signe
   return testsGivenOut ?? (isFinal ? all("published") : {});
 }
 
+/** The problems of a contest that the bank has not recorded yet. */
+export async function signedVersions(root: string, known: ContestPlace): Promise<readonly HostedProblem[]> {
+  const versions: HostedProblem[] = [];
+  for (const entry of await hostedProblems(known.directory)) {
+    const version = await readVersion(root, { known, entry, revision: "", replaced: {} }, false);
+    if (version !== undefined) versions.push(version);
+  }
+  return versions;
+}
+
 interface Version {
-  readonly known: KnownContest;
+  readonly known: ContestPlace;
   readonly entry: Signed;
   readonly revision: string;
   readonly replaced: Replacements;

@@ -7,7 +7,7 @@
  * for (const { problems } of roundsOf(bank, club)) problems.map(({ id }) => packageFolder(root, problemIn(bank, id)));
  * ```
  */
-export { latestVersions, type Round, roundsOf, updateBank } from "./contests.ts";
+export { type ContestPlace, latestVersions, type Round, roundsOf, updateBank } from "./contests.ts";
 export {
   type Bank,
   BankError,
@@ -21,10 +21,11 @@ export {
   withWorkFolder,
 } from "./file.ts";
 export { problemsInFolders, reservedIn } from "./folders.ts";
-export { type Appearance, appearancesOf, hasGivenOutTests, knownTestsOf } from "./history.ts";
+export { type Appearance, appearancesOf, knownTestsOf } from "./history.ts";
+export { currentBank, knownProblemsOf, knownTestsIn } from "./known-tests.ts";
 export {
   copyPackage,
-  editProblem,
+  editProblems,
   freeId,
   placePackages,
   type ProblemEdit,
@@ -42,5 +43,6 @@ export {
   practiceListNamed,
   practiceListsOf,
   sentTo,
+  unknownList,
 } from "./practice-lists.ts";
-export { type Fingerprint, fingerprintOf, stampOf, type Summary, summaryIn, summarySchema } from "./summary.ts";
+export { type Fingerprint, fingerprintOf, type Summary, summaryIn, TestIndex } from "./summary.ts";

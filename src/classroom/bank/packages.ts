@@ -9,7 +9,7 @@ import { currentTime } from "../../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../../system/errors/index.ts";
 import { exists, ifMissing, move } from "../../../system/files/index.ts";
 import { keepCopy } from "../../../system/files/replaced/index.ts";
-import type { Difficulty } from "../../api/views/index.ts";
+import { type Difficulty, TOPICS_MAX } from "../../api/views/index.ts";
 import {
   type Bank,
   BANK_PROBLEMS_MAX,
@@ -177,17 +177,20 @@ export async function rereadPackages(root: string): Promise<ReadonlySet<string>>
 
 export interface ProblemEdit {
   readonly topics?: readonly string[] | undefined;
+  readonly addedTopics?: readonly string[] | undefined;
   readonly difficulty?: Difficulty | null | undefined;
 }
 
 /** @throws BankError */
-export async function editProblem(root: string, id: string, edit: ProblemEdit): Promise<void> {
+export async function editProblems(root: string, ids: readonly string[], edit: ProblemEdit): Promise<void> {
   await editBank(root, (bank) => {
-    const problem = problemIn(bank, id);
-    const { topics = problem.topics, difficulty = problem.difficulty } = edit;
-    if (topicsOf(topics, Infinity).length > topicsOf(topics).length)
-      throw new BankError("DIKAST_TOO_MANY", `a problem can have at most ${topicsOf(topics).length} topics`);
-    bank.problems.set(id, { ...problem, topics: topicsOf(topics), difficulty, isEdited: true });
+    for (const problem of ids.map((id) => problemIn(bank, id))) {
+      const { topics: kept = problem.topics, addedTopics = [], difficulty = problem.difficulty } = edit;
+      const topics = topicsOf([...kept, ...addedTopics]);
+      if (topics.length > TOPICS_MAX)
+        throw new BankError("DIKAST_TOO_MANY", `"${problem.name}" can have at most ${TOPICS_MAX} topics`);
+      bank.problems.set(problem.id, { ...problem, topics, difficulty, isEdited: true });
+    }
   });
 }
 

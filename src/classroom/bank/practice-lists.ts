@@ -59,7 +59,7 @@ export async function deletePracticeList(root: string, club: string, list: strin
   });
 }
 
-function unknownList(list: string): BankError {
+export function unknownList(list: string): BankError {
   return new BankError("DIKAST_NOT_FOUND", `there is no practice list "${list}"`);
 }
 

@@ -45,7 +45,7 @@ export async function summaryIn(directory: string): Promise<Summary> {
   const read = await readPackage(directory);
   const yaml = await readFile(path.join(directory, "problem.yaml"), "utf8").catch(ifMissing(""));
   const stated = String(parseYamlText(yaml).document.get("difficulty")).toLowerCase();
-  const keywords = topicsOf(read.keywords, Infinity);
+  const keywords = topicsOf(read.keywords);
   return {
     ...(await fingerprintOf(read)),
     topics: keywords.filter((word) => difficultyOf(word) === undefined).slice(0, TOPICS_MAX),
@@ -54,11 +54,11 @@ export async function summaryIn(directory: string): Promise<Summary> {
 }
 
 /** One spelling for each topic, so that "Graphs" and "graphs" are one filter. */
-export function topicsOf(keywords: readonly string[], countMax = TOPICS_MAX): readonly string[] {
+export function topicsOf(keywords: readonly string[]): readonly string[] {
   const topics = keywords
     .flatMap((keyword) => keyword.split(/[,;]/))
     .map((topic) => nameKey(topic).trim().slice(0, TOPIC_CHARACTERS_MAX).toWellFormed().trim());
-  return [...new Set(topics)].filter((topic) => topic !== "").slice(0, countMax);
+  return [...new Set(topics)].filter((topic) => topic !== "");
 }
 
 function difficultyOf(word: string): Difficulty | undefined {

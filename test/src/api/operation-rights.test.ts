@@ -42,6 +42,8 @@ const RIGHTS = {
     jury-test jury-tests`,
   owner: `accept-loss add-language add-person ask back-to-draft backup backup-folder backup-generations backup-piece
     backup-key confirm-backup-key
+    bank bank-upload-begin bank-upload-end bank-upload-pieces delete-practice-list edit-bank-problems
+    edit-practice-list remove-from-bank take-from-bank
     change-problem class-people classes confirm-original contest-losses contests continue continue-restored
     copy-contest create-class delete-class delete-contest delete-draft demo demo-control demo-create demo-restart directory
     directory-entry dispute download draft-roster draft-roster-preview draft-roster-remove drafts edit-class
@@ -67,6 +69,7 @@ const RIGHTS = {
     publish-solutions publish-tests set-venue
     correct-test decide-change read-test replace-package run-progress run-solutions try-checker
     save-problem send-message set-login-addresses show-failed-tests standby-invite standbys start-conditions
+    known-tests
     exposures results-review successors team-times time-records trust-clock upload-begin upload-pieces weight write-website`,
   "organizer socket": `ban confirmations open-contest`,
   socket: `backup export export-contest-package export-feed export-tests invite-until page readiness registrations

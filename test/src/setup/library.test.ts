@@ -4,7 +4,6 @@ import { existsSync } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { hostedSourcesIn } from "../../../src/host/hosted-sources.ts";
 import { hashOf } from "../../../protocol/model/index.ts";
 import { testsOf } from "../../../protocol/model/problem.ts";
 import { BundleFiles } from "../../../src/node/bundles/index.ts";
@@ -66,9 +65,9 @@ for (const [source, settings] of [
       source: path.join(root, source),
     });
 
-    const rig = await setupRig(t, { hostedSources: () => hostedSourcesIn(root) });
-    const [{ directory, ...listed }, ...others] = (await rig.ask("library", {})).problems;
-    assert.deepEqual([listed, others], [{ name: "Sum", contest: "Spring" }, []]);
+    const rig = await setupRig(t, { home: root });
+    const [{ directory, name, uses }, ...others] = (await rig.ask("library", {})).problems;
+    assert.deepEqual([name, uses, others], ["Sum", [{ type: "planned", name: "Spring" }], []]);
     await rig.ask("take-from-library", { directory });
     const [{ package: taken }] = (await readContest((await rig.making()).folder)).problems;
     assert.deepEqual(

@@ -2,6 +2,7 @@
 import { useEffect } from "preact/hooks";
 import type { ClassView } from "../../../src/api/operations/index.ts";
 import { call } from "../../node.ts";
+import { lazy } from "../../parts/lazy.tsx";
 import { go, route } from "../../router.ts";
 import { groupTexts, memberTexts } from "../../texts/en/organizer/members.ts";
 import { useResource } from "../../use-resource.ts";
@@ -17,6 +18,8 @@ import { listingOf } from "../../first-page/state.ts";
 import { stored } from "../../state/settings.ts";
 import { ClassButtons } from "./card.tsx";
 import { Pending } from "../parts.tsx";
+
+const BankView = lazy(async () => (await import("../bank/view.tsx")).BankView);
 
 const lastClass = stored("last-class", "", (value) => typeof value === "string");
 
@@ -34,15 +37,22 @@ export function ClassPage() {
 function OneClass({ id, tab }: { readonly id: string; readonly tab: string }) {
   const reply = useResource("class-people", { class: id });
   const reload = async (): Promise<void> => void (await Promise.all([reply.reload(), classesReply.reload()]));
+  // The people are requested only when they are read, because there can be thousands.
+  const showsPeople = tab === "people" || tab === "book";
   // The home page stays open for long, and a command or another tab may have changed the people.
-  useEffect(() => void (reply.isKnown && reply.reload()), [tab]);
-  if (reply.value === null) return <Pending fault={reply.fault} />;
-  const { people } = reply.value;
-  const of = classNamed(id) ?? reply.value.class;
+  useEffect(() => void (showsPeople && reply.isKnown && reply.reload()), [tab]);
+  const of = classNamed(id) ?? reply.value?.class;
+  const people = showsPeople ? reply.value?.people : [];
+  if (of === undefined || people === undefined) return <Pending fault={reply.fault} />;
   const others = classesReply.value?.classes.filter((each) => each.id !== of.id) ?? [];
   const words = groupTexts(of.kind);
   const assignments = of.kind === "club" ? memberTexts().rounds : teachingTexts().assignments;
-  const tabs = { assignments, people: words.people, book: words.book[of.kind] };
+  const tabs = {
+    assignments,
+    ...(of.kind === "club" && { problems: memberTexts().problems }),
+    people: words.people,
+    book: words.book[of.kind],
+  };
   return (
     <div class="class-view">
       <header class="classes-bar">
@@ -66,6 +76,7 @@ function OneClass({ id, tab }: { readonly id: string; readonly tab: string }) {
         ))}
       </nav>
       {tab === "assignments" && <Assignments of={of} />}
+      {tab === "problems" && <BankView of={of} />}
       {tab === "book" && <Book of={of} people={people} reload={reload} />}
       {tab === "people" && (
         <>

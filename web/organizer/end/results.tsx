@@ -35,6 +35,7 @@ import { Standings } from "./standings.tsx";
 import { Files } from "./files.tsx";
 import { mergeTexts } from "../../texts/en/organizer/merges.ts";
 import { doubtsText } from "../doubts.ts";
+import { KnownTests, useKnownProblems } from "../known-tests.tsx";
 import { finalizingPublishes } from "./publishing.ts";
 import { PublishSolutions, publishSolutions, PublishTests } from "./solutions.tsx";
 import { toastError } from "../../error-text.ts";
@@ -141,6 +142,7 @@ function Finalize() {
   const canRevise = timeRecords.value?.records != null;
 
   // The organizer's choices.
+  const known = useKnownProblems();
   const [wantsSecrecy, setWantsSecrecy] = useState(false);
   const [skipConfirmations, setSkipConfirmations] = useState(false);
   const [wantsSolutions, setWantsSolutions] = useState(true);
@@ -199,7 +201,7 @@ function Finalize() {
   const consequences = [
     isRevision ? reviewTexts().finalizeAgainMore : canRevise ? reviewTexts().finalizeMore : words.more,
     status.value?.isExam === true ? gradeTexts().noLaterSitting : "",
-    isRevision ? "" : finalizingPublishes(wantsSecrecy || !offersChoices),
+    isRevision ? "" : finalizingPublishes(wantsSecrecy || !offersChoices, known),
     publishesSolutions ? endTexts().solutions.withResults : "",
   ];
   return (
@@ -215,6 +217,7 @@ function Finalize() {
           {secrecyTexts().withhold}
         </label>
       )}
+      {wantsSecrecy && <KnownTests problems={known} />}
       {offersSolutions && (
         <label>
           <input

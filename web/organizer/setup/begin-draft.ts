@@ -14,8 +14,8 @@ import { withToast } from "./state.ts";
 const DUE_IN_DAYS = 7;
 const DUE_HOUR = 18;
 
-/** Without a preset, it is a contest. */
-export async function beginDraft(preset?: Preset, of?: ClassView): Promise<void> {
+/** Without a preset, it is a contest. `fill` runs before the draft is shown. */
+export async function beginDraft(preset?: Preset, of?: ClassView, fill?: () => Promise<unknown>): Promise<void> {
   await Promise.all([loadListing(), loadTexts()]);
   // Someone who only looks at the form must not leave another draft behind each time.
   const unused = listingOf(of).drafts.find(
@@ -26,6 +26,7 @@ export async function beginDraft(preset?: Preset, of?: ClassView): Promise<void>
     await call("make", unused === undefined ? fresh : { folder: unused.folder });
     if (of !== undefined) await call("set-setting", { key: "class", value: of.id });
     if (preset === "homework") await call("set-setting", { key: "due_date", value: usualDueDate() });
+    await fill?.();
   });
   if (isOpen) go("/make");
 }

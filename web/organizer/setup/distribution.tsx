@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
 import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
 import { useResource } from "../../use-resource.ts";
+import { KnownTests, knownProblemsOf } from "../known-tests.tsx";
 import { Pending } from "../parts.tsx";
 
 export function DraftDistribution({ setup }: { readonly setup: Setup }) {
@@ -28,6 +29,7 @@ function Lists({ setup }: { readonly setup: Setup }) {
           <h3>
             {label} {problem}
           </h3>
+          <KnownTests problems={knownProblemsOf(setup).filter((known) => known.label === label)} />
           <dl>
             {groups.map(({ to, paths }) => (
               <Files key={to} heading={text.destinations[to]} paths={paths} />

@@ -1,10 +1,12 @@
 /** Adds shipped problems, and those of earlier contests and drafts, to the draft. */
 import { useState } from "preact/hooks";
 import type { Setup } from "../../../src/api/operations/index.ts";
+import type { LibraryRow } from "../../../src/api/views/index.ts";
 import { call, type ReplyOf } from "../../node.ts";
 import { libraryTexts } from "../../texts/en/organizer/library.ts";
 import { useResource } from "../../use-resource.ts";
 import { ActionButton } from "../action-button.tsx";
+import { useLatest, usesText } from "./library-rows.ts";
 import { preset, withToast } from "./state.ts";
 import { Preview } from "./problem-dialogs.tsx";
 import { Pending } from "../parts.tsx";
@@ -19,23 +21,32 @@ interface Entry {
   readonly note: string;
 }
 
-function entriesOf({ problems, shipped }: ReplyOf<"library">): readonly Entry[] {
+/** The host has searched the organizer's own problems, which can be thousands. */
+function entriesOf({ problems, shipped }: ReplyOf<"library">, search: string): readonly Entry[] {
+  const examples = shipped.map(
+    (each): Entry => ({ ...each, group: each.isExercise ? "exercises" : "examples", note: each.keywords.join(", ") }),
+  );
   return [
-    ...problems.map((each): Entry => ({ ...each, group: "earlier", note: each.contest })),
-    ...shipped.map(
-      (each): Entry => ({ ...each, group: each.isExercise ? "exercises" : "examples", note: each.keywords.join(", ") }),
-    ),
+    ...problems.map((each): Entry => ({ ...each, group: "earlier", note: noteOf(each) })),
+    ...examples.filter(({ name, note }) => `${name} ${note}`.toLowerCase().includes(search)),
   ];
+}
+
+function noteOf(row: LibraryRow): string {
+  const keywords = [...(row.difficulty === null ? [] : [row.difficulty]), ...row.topics].join(", ");
+  return [keywords, usesText(row), row.hasKnownTests && libraryTexts().knownTests].filter(Boolean).join(" · ");
 }
 
 export function Picker({ setup }: { readonly setup: Setup }) {
   const text = libraryTexts();
-  const { value, fault } = useResource("library", {});
-  const [search, setSearch] = useState("");
+  const [search, setSearch] = useState<string | null>(null);
+  const { value: reply, fault } = useResource("library", { search: search ?? "", isRefining: search !== null });
+  const value = useLatest(reply);
   const [taken, setTaken] = useState<readonly string[]>([]);
   const [previewed, setPreviewed] = useState<string | null>(null);
   if (value === null) return <Pending fault={fault} />;
-  const found = entriesOf(value).filter(({ name, note }) => `${name} ${note}`.toLowerCase().includes(search));
+  const found = entriesOf(value, search ?? "");
+  const more = value.matching - value.problems.length;
   const groups = preset.value === undefined ? GROUPS.toReversed() : GROUPS;
   const add = async ({ directory }: Entry): Promise<void> => {
     if (await withToast(async () => await call("take-from-library", { directory })))
@@ -49,6 +60,7 @@ export function Picker({ setup }: { readonly setup: Setup }) {
       <input
         class="input"
         type="search"
+        maxLength={200}
         aria-label={text.search}
         placeholder={text.search}
         onInput={(event) => setSearch(event.currentTarget.value.trim().toLowerCase())}
@@ -79,6 +91,7 @@ export function Picker({ setup }: { readonly setup: Setup }) {
                     </li>
                   ))}
               </ul>
+              {group === "earlier" && more > 0 && <p class="muted small">{text.more(more)}</p>}
             </section>
           ))}
       </div>

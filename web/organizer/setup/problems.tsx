@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { Setup, SetupProblem } from "../../../src/api/operations/index.ts";
 import { Icon, type IconName } from "../../parts/icon.tsx";
 import { bytes, milliseconds } from "../../parts/quantity.ts";
+import { KnownTests, knownProblemsOf } from "../known-tests.tsx";
 import { Drop } from "./drop.tsx";
 import { BasicsDialog } from "./editor/basics.tsx";
 import { ClassCapacity } from "./capacity.tsx";
@@ -155,6 +156,7 @@ function Problem({
         </span>
       </div>
       <Facts problem={problem} />
+      <KnownTests problems={knownProblemsOf({ problems: [problem] })} />
       {errors.length > 0 && <Findings problem={id} findings={errors} />}
       <div class="setup-checks">
         {problem.package !== null && (

@@ -4,6 +4,8 @@ import { formatDuration } from "../../../protocol/model/format.ts";
 import type { Setup } from "../../../src/api/operations/index.ts";
 import { setupTexts } from "../../texts/en/organizer/setup.ts";
 import { t } from "../../texts/index.ts";
+import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
+import { knownProblemsOf } from "../known-tests.tsx";
 import { ListOptions } from "../roster/setup-card.tsx";
 import { SecrecyChoice } from "./secrecy.tsx";
 import { Settings } from "./settings.tsx";
@@ -51,7 +53,7 @@ export function Rules({ setup, without }: RulesProps) {
 }
 
 /** What opening registration would sign. */
-function summaryOf({ effective, settings, durations }: Setup): readonly string[] {
+function summaryOf({ effective, settings, durations, problems }: Setup): readonly string[] {
   const text = setupTexts().rules;
   if (effective === null) return [text.title];
   const { ranking, languages, evaluators, admission } = effective;
@@ -61,10 +63,18 @@ function summaryOf({ effective, settings, durations }: Setup): readonly string[]
   const parts = [
     text.ranking[givesPoints ? "score" : ranking],
     languages.map((language) => t().editor.languages[language]).join(", "),
-    text.tests[evaluators === "solvers" || evaluators === "organizers" ? evaluators : "all"],
+    secrecyOf(evaluators, problems),
     text.admission[admission],
   ];
   if (settings["hide_scoreboard"] === "true") parts.push(text.hidden);
   else if (freezeMs > 0) parts.push(text.frozen(formatDuration(freezeMs)));
   return parts;
+}
+
+function secrecyOf(level: string, problems: Setup["problems"]): string {
+  const { tests } = setupTexts().rules;
+  if (level !== "solvers" && level !== "organizers") return tests.all;
+  const labels = knownProblemsOf({ problems }).map(({ label }) => label);
+  if (labels.length === 0) return tests[level];
+  return labels.length === problems.length ? tests.all : secrecyTexts().known.except(tests[level], labels.join(", "));
 }

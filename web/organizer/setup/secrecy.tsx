@@ -4,6 +4,7 @@ import { DEFAULT_CLUSTER_SIZE, solversNeeded } from "../../../protocol/contest/i
 import type { Setup } from "../../../src/api/operations/index.ts";
 import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
 import { saveSetting, withUnsaved } from "./state.ts";
+import { KnownTests, knownProblemsOf } from "../known-tests.tsx";
 import { ErrorMessage } from "../parts.tsx";
 import { Choice } from "./choice.tsx";
 
@@ -27,6 +28,7 @@ export function SecrecyChoice({ setup }: { readonly setup: Setup }) {
         />
       ))}
       {(chosen === "solvers" || chosen === "organizers") && <p class="muted">{text.stayOnline}</p>}
+      {chosen !== "all" && <KnownTests problems={knownProblemsOf(setup)} />}
       <ErrorMessage text={error} />
     </div>
   );

@@ -46,15 +46,19 @@ async function filesBelow(entry: FileSystemEntry, parent: string): Promise<reado
 }
 
 /** `onSent` receives the progress from 0 to 1. @throws NodeError */
-export async function upload(files: readonly Dropped[], onSent: (part: number) => void): Promise<string> {
+export async function upload(
+  files: readonly Dropped[],
+  onSent: (part: number) => void,
+  to: "upload" | "bank-upload" = "upload",
+): Promise<string> {
   const bytes = files.reduce((sum, { file }) => sum + file.size, 0);
-  const { upload: id } = await call("upload-begin", { files: files.length, bytes });
+  const { upload: id } = await call(`${to}-begin`, { files: files.length, bytes });
   let pieces: UploadPiece[] = [];
   let waiting = 0;
   let sent = 0;
   const send = async (): Promise<void> => {
     if (pieces.length === 0) return;
-    await call("upload-pieces", { upload: id, pieces });
+    await call(`${to}-pieces`, { upload: id, pieces });
     sent += waiting;
     [pieces, waiting] = [[], 0];
     onSent(bytes === 0 ? 1 : sent / bytes);

@@ -38,6 +38,7 @@ export const gradeTexts = translated("organizer/grades", {
   publishesNow: "This also publishes the hidden tests and every contestant's programs to all contestants.",
   publishesLater:
     "Once the scoreboard is revealed, the hidden tests and every contestant's programs are published to all contestants.",
+  publishesNothing: "No tests or programs are published.",
   staysSecret: "The hidden tests and the programs stay secret.",
   reveal: "Show the scoreboard",
   revealMore: "Everyone will see everyone's points. This cannot be undone.",

@@ -8,5 +8,10 @@ export const libraryTexts = translated("organizer/library", {
   added: "Added",
   nothingFound: "No problem matches the search.",
   search: "Search by name or topic",
+  more: (count: number) => `${count} more. Search to find them.`,
+  difficulties: { easy: "Easy", medium: "Medium", hard: "Hard" },
+  uses: { planned: (contest: string) => `${contest} (planned)`, list: (list: string) => `${list} (practice)` },
+  moreUses: (count: number) => `${count} more`,
+  knownTests: "Tests not secret",
   groups: { earlier: "Your earlier problems", exercises: "Exercises for beginners", examples: "Contest problems" },
 });

@@ -6,6 +6,7 @@ import { peopleTexts } from "./people.ts";
 export const memberTexts = translated("organizer/members", {
   count: (count: number) => counted(count, "member"),
   rounds: "Rounds",
+  problems: "Problems",
   round: (number: number) => `Round ${number}`,
   noRounds: "This club has no rounds yet.",
   hasNode: "joins with a node",

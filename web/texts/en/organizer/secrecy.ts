@@ -33,6 +33,19 @@ export const secrecyTexts = translated("organizer/secrecy", {
     },
     redacted: "Comments and metadata are removed from",
   },
+  known: {
+    all: (label: string) => `The tests of ${label} are not secret.`,
+    some: (label: string, count: number, total: number) =>
+      `The tests of ${label} are not all secret: contestants have had ${count} of ${total}.`,
+    how: {
+      public: (contest: string) => `They were public in “${contest}”.`,
+      published: (contest: string) => `They were published after “${contest}”.`,
+      solvers: (contest: string) => `Solvers' machines received them in “${contest}”.`,
+      practice: (list: string) => `They are on the practice list “${list}”.`,
+    },
+    sent: "Members have received them for practice.",
+    except: (promise: string, labels: string) => `${promise}, except for ${labels}`,
+  },
   exposures: {
     title: "An earlier version packed this contest with more than contestants need.",
     unused: (files: string) => `Unused files: ${files}.`,

@@ -5,6 +5,7 @@ import type { Translation } from "../../translated.ts";
 export const members: Translation<typeof memberTexts> = {
   count: (count) => counted(count, "miembro"),
   rounds: "Rondas",
+  problems: "Problemas",
   round: (number) => `Ronda ${number}`,
   noRounds: "Este club aún no tiene rondas.",
   hasNode: "participa con un nodo",
