@@ -42,12 +42,14 @@ export async function addToBank(root: string, source: string, options: BankImpor
 
 /** Copies the package into `work` if that is given. Returns the reason if it cannot be used. */
 async function prepare(problem: FoundProblem, work: string | undefined): Promise<ReadyPackage | string> {
-  if (problem.errors.length > 0) return problem.errors.join("; ");
   try {
-    if (work === undefined) return { directory: problem.directory, summary: await summaryIn(problem.directory) };
+    // If the package cannot be read, the reader's error says more than the import's.
+    const summary = await summaryIn(problem.directory);
+    if (problem.errors.length > 0) return problem.errors.join("; ");
+    if (work === undefined) return { directory: problem.directory, summary };
     const directory = path.join(await mkdtemp(path.join(work, "copy-")), problem.id);
     await cp(problem.directory, directory, { recursive: true, verbatimSymlinks: true });
-    return { directory, summary: await summaryIn(directory) };
+    return { directory, summary };
   } catch (error) {
     if (!isError(error, FILE_ERRORS)) throw error;
     return (error as Error).message;

@@ -12,6 +12,8 @@ import { ActionButton } from "../action-button.tsx";
 import { type Field, FormButton } from "../jury/form-dialog.tsx";
 
 const UNCHANGED = "unchanged";
+/** The style sheet is part of every contestant's first view, so this is not in it. */
+const STICKY = { position: "sticky", bottom: 0, boxShadow: "0 0 1rem var(--shadow)" };
 
 interface TickedProps {
   readonly of: ClassView;
@@ -34,7 +36,7 @@ export function TickedActions({ of, ticked, lists, list, untick, reload }: Ticke
     await finish();
   };
   return (
-    <div class="card padded classes-bar" style={{ position: "sticky", bottom: 0 }}>
+    <div class="card padded classes-bar" style={STICKY}>
       <span class={ticked.length === 0 ? "muted" : ""} role="status" title={ticked.map(({ name }) => name).join(", ")}>
         {ticked.length === 0 ? text.tick : text.ticked(ticked.length)}
       </span>

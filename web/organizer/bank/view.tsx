@@ -42,7 +42,7 @@ export function BankView({ of }: { readonly of: ClassView }) {
   const showList = (id: string): void => change({ ...NO_FILTERS, list: id });
   return (
     <>
-      <div class="classes-bar">
+      <div class="classes-bar" hidden={page.total === 0}>
         <nav class="setup-buttons" aria-label={text.lists}>
           {[{ id: "", name: text.all, count: page.total }, ...page.lists].map(({ id, name, count }) => (
             <button
@@ -58,7 +58,7 @@ export function BankView({ of }: { readonly of: ClassView }) {
           ))}
         </nav>
         {list !== undefined && <ListButtons of={of} list={list} onRenamed={reload} onDeleted={() => showList("")} />}
-        {list === undefined && page.total > 0 && (
+        {list === undefined && (
           <button type="button" class="button" aria-expanded={isAdding} onClick={() => setAdding(!isAdding)}>
             {text.addProblems}
           </button>
