@@ -60,25 +60,10 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
     "test/src/servers/forum.test.ts",
     "test/src/api/if-stopped.test.ts",
   ],
-  "test/src/node/failures/departures.long.test.ts": [
-    "test/sim/proving/recovery.test.ts",
-    "test/sim/proving/outages.test.ts",
-    "test/sim/proving/ban.test.ts",
-    "test/src/host/revised-results.long.test.ts",
-  ],
-  "test/src/node/failures/final-fork.long.test.ts": [
-    "test/sim/forks/facts.test.ts",
-    "test/src/host/revised-results.long.test.ts",
-  ],
-  "test/src/node/failures/merge.long.test.ts": [
-    "test/src/node/failures/two-rooms.long.test.ts",
-    "test/sim/forks/facts.test.ts",
-    "test/src/api/open-items/answers.test.ts",
-  ],
   "test/src/node/failures/slow-lines.long.test.ts": [
     "test/sim/rules/thin-lines.long.test.ts",
     "test/sessions/sending/uplink.test.ts",
-    "test/src/node/network/long-running.long.test.ts",
+    "test/src/node/network/long-running.test.ts",
   ],
 
   // The sandbox, problems and the simulator

@@ -68,6 +68,7 @@ async function runTests(): Promise<void> {
   for (const event of ["SIGINT", "SIGTERM", "disconnect"]) process.on(event, () => process.exit(130));
   process.channel?.unref();
   Object.assign(process.env, TEST_ENVIRONMENT, options.record && { UPDATE_GOLDEN: "1" });
+  if (!files.some(isLong)) process.env["DIKAST_TEST_QUICK"] = "1";
   if (options.full) process.env["DIKAST_TEST_FULL"] = "1";
   console.log(`Running ${files.length} test ${files.length === 1 ? "file" : "files"}.`);
 

@@ -1,6 +1,6 @@
 /**
  * The one clock that the running program reads. A test can replace it, and so move the program's time while sockets,
- * libraries and the test's own deadlines keep the real time (`test/support/clock.ts`).
+ * libraries and the test's own deadlines keep the real time.
  */
 
 /** A promise's `resolve` is one too. */

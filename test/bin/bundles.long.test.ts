@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
+import { execFile, spawnSync } from "node:child_process";
 import { copyFileSync, readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { test } from "node:test";
+import { promisify } from "node:util";
 import { Command } from "commander";
 import { registerRunning } from "../../bin/commands/contest/running.ts";
 import { BUNDLED, bundleFor, CONTEST_SUBCOMMANDS, isPortable, PORTABLE, runBundle } from "../../bin/launch/bundles.cjs";
@@ -13,6 +15,8 @@ import { eventually } from "../support/eventually.ts";
 import { publicYaml } from "../support/public-settings.ts";
 import { RELEASED_COMMITS, releasedSample } from "../support/released.ts";
 import { PACKAGE, writeTree } from "../support/trees.ts";
+import { isNewEnough } from "../../bin/launch/runtime.cjs";
+import { BOARD, nodeIn, SLOW } from "./scripted-node.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 const POSIX = { skip: process.platform === "win32" && "a signal ends a process at once on Windows" };
@@ -169,4 +173,37 @@ test("launcher: in a clone, V8 accepts the code cache that a node has left", POS
   await sage.ended;
   const { stdout, stderr } = await start([], {}, undefined, [], path.join(bundle, "check.cjs")).ended;
   assert.equal(stdout, "false\n", stderr);
+});
+
+const OLDER_NODE = (process.env["PATH"] ?? "")
+  .split(path.delimiter)
+  .map((folder) => path.join(folder, "node"))
+  .find((binary) => {
+    const version = spawnSync(binary, ["--version"], { encoding: "utf8" }).stdout?.trim().slice(1);
+    return version && !isNewEnough(version) && isPortable([], version);
+  });
+
+test("status, board, submit: an older Node runs them in one process, with the same output", {
+  skip: OLDER_NODE === undefined && "there is no Node between 20.12 and 24.11 on the PATH",
+}, async (t) => {
+  const directory = await temporaryDirectory(t);
+  await nodeIn(t, directory, BOARD, SLOW);
+  await writeTree(directory, {
+    "sum.py": "print(1)\n",
+    "alone.cjs": 'require("node:child_process").spawn = () => { throw new Error("a second process"); };',
+  });
+  const outcomeOf = async (binary: string, args: string[]) => {
+    const launch = ["--require", "./alone.cjs", path.join(ROOT, "bin/dikast"), ...args, "--data-dir", directory];
+    const options = { cwd: directory };
+    const { code, stdout, stderr } = await promisify(execFile)(binary, launch, options).catch((error) => error);
+    return { code, stdout, stderr };
+  };
+  // A checkout that has only been used with a newer Node fetches its own one first, which does take a second process.
+  await promisify(execFile)(OLDER_NODE, [path.join(ROOT, "bin/dikast"), "--help"]);
+  for (const args of [["status"], ["board"], ["submit", "sum.py", "--problem", "sum", "--watch"]]) {
+    await cachedBundle(ROOT, args[0]);
+    const expected = await outcomeOf(process.execPath, args);
+    assert.notEqual(expected.stdout, "", expected.stderr);
+    assert.deepEqual(await outcomeOf(OLDER_NODE, args), expected);
+  }
 });

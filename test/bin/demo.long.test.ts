@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { type TestContext, test } from "node:test";
-import { isAlive, type Running, start } from "../support/command.ts";
+import { isAlive, type Running, run, start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
 import { sized } from "../support/forms.ts";
@@ -148,4 +149,14 @@ test("demo --once: the output tells the story in two screens of 80 columns, and 
   assert.match(stdout, /killed the central leader, .* was elected in .*; nothing was lost .*\nthe archive is valid/s);
   const story = stdout.replace(/^not as expected:.*?(?=^\d+ of 30)/ms, "");
   assert.ok(story.split("\n").length <= 59, story);
+});
+
+test("dikast demo: a port that is taken: exit code 1, the address, no process left", async (context) => {
+  const server = createServer();
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  context.after(() => server.close());
+  const { port } = server.address() as { port: number };
+  const { code, stderr } = await run("demo", "--once", "--nodes", "3", "--sandbox", "fake", "--port", `${port}`);
+  assert.equal(code, 1);
+  assert.match(stderr, /the network did not start: the address .* is already in use/);
 });

@@ -10,6 +10,7 @@ import { eventually } from "../support/eventually.ts";
 import { dikast as inProcess } from "../support/in-process.ts";
 import { publicYaml } from "../support/public-settings.ts";
 import { writeTree } from "../support/trees.ts";
+import { writeFolder } from "../support/folders.ts";
 
 const PACKAGE = {
   "problem.yaml": "name: Any maximum\nvalidation: custom\n",
@@ -114,4 +115,28 @@ test("explanations in a contest whose organizer has turned checked runs off", as
   assert.match(checked.stderr, /^AC: .*\nThe organizer has turned off/);
   const stressed = await run("ada", "stress crash.py --brute first.py --generator gen.py --problem A");
   assert.match(stressed.stdout, /^RE with seed \d+[^]*at <module>, crash\.py:2/);
+});
+
+test("test --jury: the user plays the interactor, from a file or by hand", async () => {
+  await using folder = await writeFolder({
+    "double.py": "for _ in range(2):\n    print(2 * int(input()), flush=True)\n",
+    "talk.txt": "<4\r\n>\r\n<21\r\n>\r\n",
+  });
+  for (const [args, input] of [
+    [[path.join(folder.directory, "talk.txt")], ""],
+    [[], "4\n21\n"],
+  ] as const) {
+    const running = start([
+      "test",
+      path.join(folder.directory, "double.py"),
+      "--data-dir",
+      folder.directory,
+      "--jury",
+      ...args,
+    ]);
+    running.process.stdin.end(input);
+    const { code, stdout, stderr } = await running.ended;
+    assert.equal(code, 0, stderr);
+    assert.match(stdout, /< 4\s+> 8\s+< 21\s+> 42\n/);
+  }
 });

@@ -7,10 +7,11 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { contestFolder, SOURCES, until } from "../src/host/machine.ts";
 import { start } from "../support/command.ts";
-import { temporaryDirectory } from "../support/directories.ts";
 import { dikast } from "../support/in-process.ts";
 import { writeTree } from "../support/trees.ts";
 import { sized } from "../support/forms.ts";
+import { openWorld } from "../support/world/index.ts";
+import { temporaryDirectory } from "../support/directories.ts";
 
 const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_WEB: "off" };
 const AS_TERMINAL = {
@@ -64,23 +65,19 @@ class Person {
     return (await promisify(execFile)("git", [...identity, ...args], { cwd: this.folder })).stderr;
   }
 
+  /** Git cannot start a process in a world, so this runs the hook. `hook/hook.long.test.ts` lets Git do that. */
   async commit(files) {
     await writeTree(this.folder, files);
     await this.git("add", "-A");
-    return await this.git("commit", "-qm", "work");
+    await this.git("-c", "core.hooksPath=none", "commit", "-qm", "work");
+    const { stdout, stderr } = await this.spawn(["hook", "run", "--repository", this.folder]).ended;
+    return stdout + stderr;
   }
 }
 
 async function peopleOf(t, ...names) {
-  const people = [];
-  t.after(async () => {
-    const all = people.flatMap(({ processes }) => processes);
-    for (const each of all) each.process.kill("SIGKILL");
-    for (const each of all) await each.ended;
-  });
-  const work = await temporaryDirectory(t);
-  people.push(...names.map((name) => new Person(work, name)));
-  return people;
+  const { directory } = await openWorld(t);
+  return names.map((name) => new Person(directory, name));
 }
 
 async function solves(team) {
@@ -152,7 +149,7 @@ for (const [kind, settings, options] of [
     assert.match((await login.ended).stdout, /signed in as Bo/);
     await until("Bo's node has the seat", async () => /"holder"/.test(await bo.run("status", "--json")));
 
-    // A login differs in each kind of contest. A node's own window is in test/src/node/secrecy/homework.long.test.ts.
+    // A login differs in each kind of contest. A node's own window is in test/src/node/secrecy/homework.test.ts.
     const players = settings === "" ? [ada, bo] : sized([bo], [ada, bo]);
     for (const team of players) {
       if (settings !== "") assert.match(await team.run("begin"), /your time has started, and ends/);
@@ -189,7 +186,14 @@ for (const [kind, settings, options] of [
   });
 
 test("terminal: the README's steps print no warning, and a redirected command gets no colours from a shared process", async (t) => {
-  const [jury, ada] = await peopleOf(t, "jury", "Ada");
+  // These are real processes, because those of a world share what their modules know about the terminal.
+  t.after(async () => {
+    const all = [jury, ada].flatMap(({ processes }) => processes);
+    for (const each of all) each.process.kill("SIGKILL");
+    for (const each of all) await each.ended;
+  });
+  const work = await temporaryDirectory(t);
+  const [jury, ada] = [new Person(work, "jury"), new Person(work, "Ada")];
   assert.equal((await dikast(["contest", "new", jury.folder])).stderr, "");
   jury.node = jury.spawn(["sage", "--contest", jury.folder, "--guests", "127.0.0.1:0"], AS_TERMINAL);
   const [invite] = await jury.sees(/dikast:\/\/\S+/);
@@ -261,18 +265,11 @@ test("terminal: two contests, a login and a lost connection", async (t) => {
     assert.match(said, /already submitted/);
   });
 
-  await t.test(
-    "while the organizer is silent, submit --watch says why it waits",
-    { skip: process.platform === "win32" && "Windows has no SIGSTOP" },
-    async () => {
-      jury.processes[0].process.kill("SIGSTOP");
-      const watching = ["Club", "Open"].map((name) =>
-        bo.spawn(["submit", starter, "-p", "A", "-w", "--contest", name]),
-      );
-      for (const each of watching)
-        await until("the reason", async () => /^submitted[^]*^waiting: /m.test(each.stdout()));
-    },
-  );
+  await t.test("while the organizer is silent, submit --watch says why it waits", async () => {
+    jury.processes[0].process.kill("SIGSTOP");
+    const watching = ["Club", "Open"].map((name) => bo.spawn(["submit", starter, "-p", "A", "-w", "--contest", name]));
+    for (const each of watching) await until("the reason", async () => /^submitted[^]*^waiting: /m.test(each.stdout()));
+  });
 
   await t.test("after a restart, the lines of the shared terminal name their contest", async () => {
     await bo.runNoting(/^(warning: .* not been delivered yet; .*\n)+$/, "stop", "--all");

@@ -32,10 +32,13 @@ test("tiers: CI runs the tests of the promises, and whatever a full form repeats
 });
 
 test("tiers: no quick file imports the helpers that start a browser or a dikast process", () => {
-  const helpers = /^import (?!type).*(\bstartBrowser\b|support\/(command|dikast|main)\.ts)/m;
+  const helpers = /^import (?!type).*(\b(startBrowser|openWorldWithBrowser)\b|support\/(dikast|main)\.ts)/m;
+  // In a world, `command.ts` starts no real process.
+  const isSlow = (text) =>
+    helpers.test(text) || (/^import (?!type).*support\/command\.ts/m.test(text) && !/openWorld\(/.test(text));
   const files = globSync("test/**/*.test.ts", { cwd: ROOT }).filter((file) => !isLong(file));
-  const slow = files.filter((file) => helpers.test(readFileSync(path.join(ROOT, file), "utf8")));
-  assert.deepEqual(slow, [], "use support/in-process.ts, or name the file *.long.test.ts");
+  const slow = files.filter((file) => isSlow(readFileSync(path.join(ROOT, file), "utf8")));
+  assert.deepEqual(slow, [], "use a world or support/in-process.ts, or name the file *.long.test.ts");
 });
 
 test("tiers: a long file has its own process if it imports a module that declares tests or hooks", () => {

@@ -1,6 +1,6 @@
 /**
- * A contest's network of real processes, for tests that hurt it. The sandbox is the fake one: what is tested is the
- * network.
+ * A contest of peers, for tests that hurt its network. Its processes are those of the test's world, or else real ones.
+ * The sandbox is the fake one.
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
@@ -23,22 +23,15 @@ export interface Line {
 
 export interface ContestNetworkOptions {
   readonly participants: readonly string[];
-  /**
-   * A command that runs a node's process where it belongs, and the address it listens on. Default: here, on loopback.
-   */
-  readonly place?: (name: string) => { readonly through: readonly string[]; readonly listen: string };
   /** More arguments for a node's command. */
   readonly args?: (name: string) => readonly string[];
   /** The timeouts that the test would otherwise wait out. */
   readonly timing?: Partial<Timing>;
 }
 
-const HERE = { through: [], listen: "/ip4/127.0.0.1/tcp/0" };
-
 export class ContestNetwork {
   readonly names: readonly string[];
   readonly #root: string;
-  readonly #place: NonNullable<ContestNetworkOptions["place"]>;
   readonly #timing: Partial<Timing>;
   readonly #running = new Map<string, Running>();
   readonly ids = new Map<string, string>();
@@ -46,7 +39,6 @@ export class ContestNetwork {
   private constructor(t: TestContext, root: string, options: ContestNetworkOptions) {
     this.#root = root;
     this.names = options.participants;
-    this.#place = options.place ?? (() => HERE);
     this.#timing = options.timing ?? {};
     t.after(async () => {
       for (const running of this.#running.values()) running.process.kill("SIGKILL");
@@ -86,13 +78,12 @@ export class ContestNetwork {
   }
 
   start(name: string, ...args: readonly string[]): void {
-    const { through, listen } = this.#place(name);
     const environment = {
       DIKAST_SANDBOX: "fake",
-      DIKAST_LISTEN: listen,
+      DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
       DIKAST_TEST_TIMING: JSON.stringify(this.#timing),
     };
-    this.#running.set(name, start([...args, "--json", "--data-dir", this.at(name)], environment, 900_000, through));
+    this.#running.set(name, start([...args, "--json", "--data-dir", this.at(name)], environment, 900_000));
   }
 
   lines(name: string): readonly Line[] {

@@ -9,6 +9,6 @@ const IS_BUNDLED = !process.env["NODE_V8_COVERAGE"];
 
 export const MAIN = path.join(ROOT, "bin", IS_BUNDLED ? "dikast.cjs" : "main.ts");
 
-// Nodes that start together would each bundle the program.
-if (IS_BUNDLED && currentBuild(ROOT, PROGRAM) === undefined)
+// Nodes that start together would each bundle the program. Quick tests start theirs in a world, which needs no bundle.
+if (IS_BUNDLED && process.env["DIKAST_TEST_QUICK"] === undefined && currentBuild(ROOT, PROGRAM) === undefined)
   await (await import("../../bin/launch/checkout/make-bundle.ts")).cachedProgram(ROOT);

@@ -1,8 +1,4 @@
-/**
- * Hosts of a test's own on this machine: Linux network namespaces with addresses of their own, joined by bridges that
- * the test can part and join again. Packets between parted hosts vanish, as they do when a cable is cut; nothing is
- * told to either end.
- */
+/** Hosts of a test's own on this machine: Linux network namespaces with addresses of their own, joined by a bridge. */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,13 +7,11 @@ import process from "node:process";
 import { eventually } from "./eventually.ts";
 
 const SUBNET = "10.213.7";
-const BRIDGES = ["west", "east"] as const;
 
 function ip(...args: readonly string[]): void {
   execFileSync("ip", args, { stdio: ["ignore", "ignore", "pipe"] });
 }
 
-/** All in one process: a hundred hosts are parted at one moment. */
 function ipAll(space: string, commands: readonly string[]): void {
   execFileSync("ip", ["-n", space, "-batch", "-"], { input: commands.join("\n"), stdio: ["pipe", "ignore", "pipe"] });
 }
@@ -59,19 +53,16 @@ export class TestHosts {
   constructor(t: { after(cleanUp: () => void): unknown }, names: readonly string[]) {
     this.#names = names;
     t.after(() => this.#remove());
-    // The bridges are in a namespace as well: nothing of this shows outside.
+    // The bridge is in a namespace as well: nothing of this shows outside.
     ip("netns", "add", this.#switch);
-    ipAll(
-      this.#switch,
-      BRIDGES.flatMap((bridge) => [`link add ${bridge} type bridge`, `link set ${bridge} up`]),
-    );
+    ipAll(this.#switch, ["link add lan type bridge", "link set lan up"]);
     names.forEach((name, index) => {
       const space = this.#space(name);
       ip("netns", "add", space);
       const port = this.#port(name);
       ipAll(this.#switch, [
         `link add ${port} type veth peer name eth0 netns ${space}`,
-        `link set ${port} master west up`,
+        `link set ${port} master lan up`,
       ]);
       ipAll(space, [`addr add ${SUBNET}.${index + 1}/24 dev eth0`, "link set lo up", "link set eth0 up"]);
     });
@@ -87,7 +78,7 @@ export class TestHosts {
   }
 
   /**
-   * Gives these hosts a home line, whose router queues 200 ms. A delay can be added once; `part` bypasses it.
+   * Gives these hosts a home line, whose router queues 200 ms. A delay can be added once.
    * The queue is on the host's own interface. If hundreds of connections keep it full, Linux aborts some of them,
    * which it does not do when the same queue is one hop away.
    */
@@ -118,7 +109,7 @@ export class TestHosts {
       `tuntap add ${far} mode tap`,
       `link set ${port} master ${home}`,
       `link set ${near} master ${home} up`,
-      `link set ${far} master west up`,
+      `link set ${far} master lan up`,
     ]);
     this.#sockets ??= mkdtempSync(path.join(tmpdir(), "dikast-wires-"));
     const socket = path.join(this.#sockets, port);
@@ -133,22 +124,6 @@ export class TestHosts {
     run("wirefilter", "-v", `${socket}:tap://${far}`, "-d", String(delayMs));
     const isPlugged = (): boolean => execFileSync("ip", ["-n", this.#switch, "link", "show", far]).includes("LOWER_UP");
     await eventually("wirefilter has opened its device", isPlugged);
-  }
-
-  /** Cuts these off from all others. */
-  part(names: readonly string[]): void {
-    this.#plug((name) => (names.includes(name) ? "east" : "west"));
-  }
-
-  join(): void {
-    this.#plug(() => "west");
-  }
-
-  #plug(bridgeOf: (name: string) => (typeof BRIDGES)[number]): void {
-    ipAll(
-      this.#switch,
-      this.#names.map((name) => `link set ${this.#port(name)} master ${bridgeOf(name)}`),
-    );
   }
 
   get #switch(): string {

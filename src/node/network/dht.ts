@@ -38,7 +38,7 @@ interface Part {
   stop(): Promise<void>;
 }
 
-/** Parts that kad-dht's types leave out; `test/src/node/network/table.long.test.ts` fails if they change. */
+/** Parts that kad-dht's types leave out; `test/src/node/network/table.test.ts` fails if they change. */
 interface Table extends KadDHT {
   readonly routingTable: {
     closestPeers(key: Uint8Array, options?: { readonly exclude?: readonly PeerId[] }): PeerId[];

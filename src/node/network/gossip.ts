@@ -222,7 +222,7 @@ export class Gossip {
 
   /**
    * Gossipsub drops anything that it has seen in the last two minutes, even if a busy node ignored it, and has no API
-   * to undo that. So this edits its cache; `test/src/node/network/long-running.long.test.ts` fails if that changes.
+   * to undo that. So this edits its cache; `test/src/node/network/long-running.test.ts` fails if that changes.
    */
   #forget(data: Uint8Array): void {
     this.#internals.seenCache?.entries.delete(Buffer.from(messageIdOf(data)).toString("base64").replace(/=+$/, ""));

@@ -1,4 +1,4 @@
-/** A static website shows no more than the organizer has released, on real nodes. */
+/** A static website shows no more than the organizer has released, in a world. */
 import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
@@ -6,9 +6,11 @@ import { checkSignatures, statementOf } from "../../../src/archive/rerun/index.t
 import { publishArchive } from "../../../src/site/index.ts";
 import { ANSWERS, RIGHT, startContest, WRONG } from "../node/secrecy/contest.ts";
 import { written } from "./published.ts";
+import { openWorld } from "../../support/world/index.ts";
 
 for (const level of ["all", "organizers"])
   test(`site: evaluators: ${level}: a freeze hides results and sources until it is lifted`, async (t) => {
+    await openWorld(t);
     const contest = await startContest(t, `evaluators: ${level}\n`, 3);
     const { network, order, until, judged, ledger } = contest;
     let count = 0;

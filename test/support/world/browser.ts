@@ -17,7 +17,7 @@ export async function openWorldWithBrowser(t) {
   });
   await once(proxy.listen(0, "127.0.0.1"), "listening");
   const server = `socks5://127.0.0.1:${proxy.address().port}`;
-  const world = await openWorld(t);
+  const world = await openWorld(t, { buildsPage: true });
 
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => {

@@ -14,8 +14,14 @@ export async function fetchOverHttp(address, options = {}) {
   const { method = "GET", signal, redirect = "follow" } = options;
   const url = new URL(address);
   const isPlain = options.body == null || typeof options.body === "string";
-  const body = isPlain ? (options.body ?? undefined) : Buffer.from(await new Response(options.body).arrayBuffer());
-  const headers = { "accept-encoding": "gzip", ...Object.fromEntries(new Headers(options.headers)) };
+  // A form's type names the boundary between its parts.
+  const encoded = isPlain ? undefined : new Response(options.body);
+  const body = isPlain ? (options.body ?? undefined) : Buffer.from(await encoded.arrayBuffer());
+  const headers = Object.fromEntries([
+    ["accept-encoding", "gzip"],
+    ...(encoded?.headers ?? []),
+    ...new Headers(options.headers),
+  ]);
   signal?.throwIfAborted();
 
   const { promise, resolve, reject } = Promise.withResolvers();

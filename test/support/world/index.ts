@@ -15,9 +15,11 @@
 import assert from "node:assert/strict";
 import { AsyncResource } from "node:async_hooks";
 import { once } from "node:events";
+import { mkdir } from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import path from "node:path";
 import { setImmediate } from "node:timers/promises";
+import { writeClientManifest } from "../../../src/servers/page/client-build.ts";
 import { delay } from "../../../system/clock/index.ts";
 import { logToConsole, setFailureLog } from "../../../system/errors/index.ts";
 import { Machine } from "../../src/host/machine.ts";
@@ -44,19 +46,32 @@ const UNTIL_MS = { limit: 120_000, overshoot: 400 };
 const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_LOW_BATTERY: "0" };
 
 /**
- * Call this first in a test. Until the test ends, `start` from `command.ts` starts its processes here. With a `seed`,
- * the date, keys, ids and jitter are the same in each run.
+ * Call this first in a test. Until the test ends, `start` from `command.ts` starts its processes here. A suite calls it
+ * without `t`, and closes the world itself. With a `seed`, the date, keys, ids and jitter are the same in each run.
+ * Without `buildsPage`, the servers send the page's HTML but no script.
  */
-export async function openWorld(t, { seed } = {}) {
+export async function openWorld(t, { seed, buildsPage = false } = {}) {
   assert.equal(currentWorld(), undefined, "tests with a world cannot run concurrently");
+  let removeDirectory;
+  const directory = await temporaryDirectory({ after: (remove) => (removeDirectory = remove) });
+  const page = buildsPage ? undefined : await emptyPageIn(directory);
+  const world = new World(directory, { seed, page, removeDirectory });
+  if (t === undefined) return world;
+
   // The test's other clean-ups may still need the world's time and sockets.
   const cleanUps = [];
-  let world;
-  t.after(async () => await world?.close(cleanUps));
-  const after = t.after.bind(t);
+  // A mock of something that the world has replaced must end first, or it would bring the replacement back.
+  t.after(async () => await world.close([...cleanUps, () => t.mock?.reset()]));
   t.after = (cleanUp) => void cleanUps.push(cleanUp);
-  world = new World(await temporaryDirectory({ after }), seed);
   return world;
+}
+
+/** Building the real one takes longer than most tests. */
+async function emptyPageIn(directory) {
+  const folder = path.join(directory, ".page");
+  await mkdir(folder);
+  await writeClientManifest(folder, { script: "", imports: [], styles: [], files: [] });
+  return folder;
 }
 
 /** A `Machine` is named by its data directory, and any other place by a string. */
@@ -86,13 +101,16 @@ class World {
   /** The machines that are cut off, each with the group that it can still reach. */
   #groups = new Map();
   #delays = new Map();
+  #removeDirectory;
   #hangsAtMs = HANG_MS;
   #context = new AsyncResource("World");
 
-  constructor(directory, seed) {
+  constructor(directory, { seed, page, removeDirectory }) {
     this.directory = directory;
+    this.#removeDirectory = removeDirectory;
     this.clock = new Clock(seed === undefined ? REAL.now() : SEEDED_START_MS);
     if (seed !== undefined) installRandom(this.#patches, seed);
+    if (page !== undefined) this.#patches.setVariable("DIKAST_DEV_PAGE", page);
     setCurrentWorld(this);
     for (const part of [this.clock, this.sockets, this.#background]) part.install(this.#patches);
     installProcesses(this.#patches, this.#processes);
@@ -205,7 +223,7 @@ class World {
     this.#idleActions.push(AsyncResource.bind(action));
   }
 
-  async close(cleanUps) {
+  async close(cleanUps = []) {
     try {
       this.#expect(0);
       const living = [...this.#processes.values()];
@@ -218,6 +236,7 @@ class World {
       setCurrentWorld(undefined);
       this.#patches.undo();
       setFailureLog(logToConsole);
+      await this.#removeDirectory();
     }
   }
 

@@ -13,6 +13,10 @@ export class Patches {
     this.define(object, name, { value, writable: true });
   }
 
+  setVariable(name, value) {
+    this.define(process.env, name, { value, writable: true, enumerable: true });
+  }
+
   /** `around` gets the original function, already bound, and then the arguments. */
   wrap(object, name, around) {
     const original = object[name];

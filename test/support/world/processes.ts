@@ -109,8 +109,12 @@ export function installProcesses(patches, processes) {
   ownOr(globalThis, WORK, () => ofTest);
 
   // libp2p finds the lock on a peer's record by name, so a process that dies with one would block all the others.
+  // The same holds for the test's own nodes, whose keys return in the next world.
+  const ofWorld = nextPid++;
   for (const name of ["getLock", "maybeRemoveLock"])
-    patches.wrap(PersistentStore.prototype, name, (call, peer, ...args) => call(`${process.pid}/${peer}`, ...args));
+    patches.wrap(PersistentStore.prototype, name, (call, peer, ...args) =>
+      call(`${ofWorld}/${process.pid}/${peer}`, ...args),
+    );
 
   for (const name of ["on", "once", "off", "removeListener", "emit"])
     patches.wrap(process, name, (shared, event, ...args) => {

@@ -10,6 +10,7 @@ import { build, stop } from "esbuild";
 import { GlobalWindow } from "happy-dom";
 import { clientBuildOptions } from "../../../src/servers/page/client-build.ts";
 import { eventually } from "../../support/eventually.ts";
+import { currentWorld } from "../../support/world/current.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../../..");
 /** From this path, `npm test -- FILE` learns that these tests load the page's files. */
@@ -126,6 +127,12 @@ export async function pageModules(t, ...files) {
   return window.exported;
 }
 
+/** happy-dom keeps the real timers, which a world's time would outrun. */
+function timersUntil(closed) {
+  const whileOpen = (start) => (work, ms) => start(() => closed.aborted || work(), ms);
+  return { setTimeout: whileOpen(setTimeout), setInterval: whileOpen(setInterval), clearTimeout, clearInterval };
+}
+
 /** The requests whose address matches `held` get no reply, as on a slow link. */
 export async function openWindow(link, { held } = {}) {
   const run = await (compiled ??= compile({ entryPoints: [path.join(import.meta.dirname, ENTRY)] }));
@@ -146,6 +153,7 @@ export async function openWindow(link, { held } = {}) {
     fetch: async (address, init) => await (held?.test(address) ? new Promise(() => {}) : request(address, init)),
     globalThis: window,
     reportError: (error) => errors.push(error),
+    ...(currentWorld() && timersUntil(closing.signal)),
   });
   await run(window);
 

@@ -21,6 +21,7 @@ import { sized } from "../../../support/forms.ts";
 import { RIGHT, startContest } from "./contest.ts";
 import { FOLDER, HOST_NAME, markersFor, markersIn, PACKAGES, REASON, ROSTER, STUDENT_NUMBER } from "./marked.ts";
 import { filesBelow, snoop } from "./snoop.ts";
+import { openWorld } from "../../../support/world/index.ts";
 
 const FILES = Object.entries(PACKAGES).flatMap(([problem, files]) =>
   Object.entries(files).map(([file, text]) => ({ problem, file, text })),
@@ -122,6 +123,7 @@ async function archiveText(file, root) {
 // The first level allows the least. test/src/node/packing/audiences.test.ts searches the bundles of an open contest.
 for (const level of sized(["organizers"], ["organizers", "solvers", "all"])) {
   test(`audiences: evaluators: ${level}: each marker appears exactly where the tables allow it`, async (t) => {
+    await openWorld(t);
     t.mock.method(os, "hostname", () => HOST_NAME);
     syncBuiltinESMExports();
     const files = Object.fromEntries(FILES.map(({ problem, file, text }) => [`contest/${problem}/${file}`, text]));

@@ -1,4 +1,4 @@
-/** A contest of real nodes in one process, with the fake sandbox and secrets that are easy to search for. */
+/** A contest of nodes in one process, with the fake sandbox and secrets that are easy to search for. */
 import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
 import path from "node:path";
@@ -25,6 +25,8 @@ export const ANSWERS = { a: "918273646", b: "564738292", final: "135792469" };
 export const RIGHT = "# @FAKE@ sum\n";
 export const WRONG = "# @FAKE@ print 3\n";
 const WAIT_MS = 90_000;
+/** No time passes in a world while a guest asks, and a refusal for the rate would hide what a search looks for. */
+const LIMITS = { ofGuest: { burst: 10_000, perSecond: 1_000 } };
 
 async function until(what: string, isMet: () => boolean | Promise<boolean>): Promise<void> {
   await eventually(what, isMet, WAIT_MS);
@@ -135,7 +137,7 @@ export async function startContest(
       const dataDirectory = path.join(root, host);
       const desk = new GuestService({ node: network.node(host), dataDirectory, version: "1" });
       const files = async () => ({ directory: dataDirectory, script: "", imports: [], styles: [], files: [] });
-      const server = await serveGuests({ address: "127.0.0.1", port: 0, client: { files }, desk });
+      const server = await serveGuests({ address: "127.0.0.1", port: 0, client: { files }, desk, limits: LIMITS });
       closers.push(async () => await server.close());
       const address = `http://127.0.0.1:${server.port}`;
       desk.open([address]);

@@ -107,7 +107,7 @@ test("rest: the OpenAPI file and the server agree on every request, answer and f
     Object.entries(methods).map(([method, { security }]) => `${method.toUpperCase()} ${path} ${security[0]?.token[0]}`),
   );
   assert.deepEqual(served_.toSorted(), described.toSorted());
-  // The jury's routes need a real node: test/src/api/jury.long.test.ts.
+  // The jury's routes need a real node: test/src/api/jury.test.ts.
   for (const { method, path } of ROUTES.filter(({ scope }) => scope !== "jury")) {
     const operation = `${method} ${path}`;
     const seen = new Set<string>();
