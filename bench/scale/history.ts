@@ -35,6 +35,7 @@ import {
 } from "../../protocol/model/index.ts";
 import { passwordOfKey } from "../../protocol/model/login.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
+import { type Login, TeamStore } from "../../src/node/roster/index.ts";
 import { LwwMap } from "../../src/node/desk/index.ts";
 import { fastSigner, fastVerifier } from "../../src/node/identity/index.ts";
 import { KEY_END, openStore, section, type Store } from "../../src/node/store/index.ts";
@@ -108,6 +109,7 @@ class History {
   readonly #contest: ContestId;
   readonly #manifest: Manifest;
   readonly #writes: StoreWrite[] = [];
+  readonly #logins = new Map<Signer["id"], Login>();
   readonly #deskEntries = new Map<string, string>();
   #head = { index: 0, term: 0, at: 0, hash: "" as Hash };
   #lastStamp: Hash | null = null;
@@ -141,8 +143,8 @@ class History {
     this.#writes.push({ key: `machine/sage/admission/${id}`, value: encodeMessage(message) });
 
     const password = passwordOfKey(this.#contest, key);
-    const login = { username: name, password, isGenerated: true, key: toHex(key), loginKey: null, isSelfMade: true };
-    this.#deskEntries.set(`joined/${id}`, JSON.stringify(login));
+    const login = { username: name, password, isGenerated: true, key: toHex(key), loginKey: null };
+    this.#logins.set(id, login);
     return message;
   }
 
@@ -191,7 +193,10 @@ class History {
 
   async close(): Promise<void> {
     await this.#store.write(this.#writes);
-    await new LwwMap(section(this.#store, "desk/"), () => {}).writeAll(this.#deskEntries, "");
+    const desk = new LwwMap(section(this.#store, "desk/"), () => {});
+    await desk.writeAll(this.#deskEntries, "");
+    const teams = new TeamStore(desk);
+    await Promise.all(Array.from(this.#logins, async ([id, login]) => await teams.writeSelfMadeLogin(id, login)));
     await this.#store.close();
   }
 

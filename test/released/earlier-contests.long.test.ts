@@ -177,13 +177,13 @@ test("released 55a38c2: a pupil's browser: it signs in and reads its results, an
 
 test("released 55a38c2: a class: reading leaves the imported passwords as 0.11.0 needs them", async (t) => {
   const { file, succeed } = inSample(t, releasedSample("55a38c2", "class"), "class");
-  const stored = () => ["classes.json", "roster.csv"].map((name) => readFileSync(file(`sage/${name}`), "utf8"));
+  const stored = (registry) => [registry, "roster.csv"].map((name) => readFileSync(file(`sage/${name}`), "utf8"));
   await succeed("sage", "board");
-  for (const text of stored()) assert.match(text, /sample-password-One/);
+  for (const text of stored("classes.json")) assert.match(text, /sample-password-One/);
   // The contest rebuilds the class.
   rmSync(file("sage/classes.json"));
   await succeed("sage", "board");
-  for (const text of stored()) assert.match(text, /sample-password-One/);
+  for (const text of stored("people.jsonl")) assert.match(text, /sample-password-One/);
 });
 
 test("released 55a38c2: a class: it takes a mark, and continues with a new lesson", async (t) => {
@@ -194,7 +194,7 @@ test("released 55a38c2: a class: it takes a mark, and continues with a new lesso
   await using lesson = await hosted("sage", file("sage"), { ...FAKE, contest: file("week2") });
   assert.equal(lesson.parts[0].isReadOnly, false);
   assert.match((await succeed("sage", "team", "list", "--contest", lesson.contest)).stdout, /Pupil One\s+one\b/);
-  assert.doesNotMatch(readFileSync(file("sage/classes.json"), "utf8"), /sample-password/);
+  assert.doesNotMatch(readFileSync(file("sage/people.jsonl"), "utf8"), /sample-password/);
 });
 
 for (const release of EARLIER_COMMITS.slice(4))

@@ -21,8 +21,6 @@ const REBUILDING_NOTICES: ReadonlySet<string> = new Set([
   "log-replaced",
   "authority-passed",
 ]);
-/** The sections of the desk that hold the teams' records. */
-const RECORD_SECTIONS = ["team/", "reset/"];
 /** For more changes, as after an import, sorting everyone is faster. */
 const CHANGES_MAX = 2_000;
 const COLLATOR = new Intl.Collator(undefined, { numeric: true });
@@ -142,7 +140,7 @@ class ListKeeper {
   /** Those who were admitted since the last call. */
   readonly #admitted = new Set<NodeId>();
   /** The desk's revision that the list reflects. */
-  #deskRevision = 0;
+  #revision = 0;
   /** The standings' table of teams, and how many of its changes the list has. */
   #table: { readonly teams: unknown; readonly changes: number } = { teams: undefined, changes: 0 };
 
@@ -170,21 +168,17 @@ class ListKeeper {
 
   /** Who has changed since the last call. Undefined if it may be anyone. */
   #takeChanges(): readonly NodeId[] | undefined {
-    const { desk } = this.#node.organizing;
     const teams = this.#node.state.live?.ledger.standings.teams;
     const loggedChanges = teams === undefined ? [] : teamChangesIn(teams);
     const isStale = this.#isStale || teams !== this.#table.teams;
 
     const changed = new Set([...this.#admitted, ...loggedChanges.slice(this.#table.changes)]);
-    // A record's key is its section, followed by the team's id.
-    if (!isStale && desk.revisionOf(RECORD_SECTIONS) > this.#deskRevision)
-      for (const { key } of desk.changesSince(this.#deskRevision))
-        if (RECORD_SECTIONS.some((section) => key.startsWith(section)))
-          changed.add(key.slice(key.indexOf("/") + 1) as NodeId);
+    const edits = this.#node.organizing.roster.changesSince(this.#revision);
+    for (const id of isStale ? [] : edits.teams) changed.add(id);
 
     this.#isStale = false;
     this.#admitted.clear();
-    this.#deskRevision = desk.revision;
+    this.#revision = edits.revision;
     this.#table = { teams, changes: loggedChanges.length };
     return isStale || changed.size > CHANGES_MAX ? undefined : [...changed];
   }

@@ -30,10 +30,10 @@ import {
   classNamed,
   type ClassRecord,
   contestsForBook,
+  draftRegistry,
   editRegistry,
   everyoneIn,
   isMember,
-  membersOf,
   peopleOf,
   type Person,
   personBehind,
@@ -173,7 +173,7 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
 
     // A club has just admitted those who joined by name.
     const latest = readRegistry(host.options.root);
-    const sizes = new Map(Array.from(latest.classes.values(), ({ id, name }) => [name, membersOf(latest, id).length]));
+    const sizes = new Map(Array.from(latest.classes.values(), ({ id, name }) => [name, latest.people.countIn(id)]));
     const counted = groups.map((group) => ({ ...group, members: sizes.get(group.name) ?? group.members }));
     return { type: "groups", groups: counted, warnings: faults };
   },
@@ -200,7 +200,7 @@ const UNUSED_COLUMNS = /: columns? .* not used\.$/;
 
 /** A preview works on a copy that is not saved. */
 async function edit<T>({ options }: ClassHost, work: (registry: Registry) => T, isPreview = false): Promise<T> {
-  return isPreview ? work(readRegistry(options.root)) : await editRegistry(options.root, work);
+  return isPreview ? work(draftRegistry(options.root)) : await editRegistry(options.root, work);
 }
 
 async function editPerson(
@@ -216,7 +216,7 @@ function classView(
   known: readonly { readonly contest: string }[],
 ): ClassView {
   const contests = known.flatMap(({ contest }) => (registry.contests.get(contest) === id ? [contest] : []));
-  return { id, name, kind, best, members: membersOf(registry, id).length, contests };
+  return { id, name, kind, best, members: registry.people.countIn(id), contests };
 }
 
 function personView(

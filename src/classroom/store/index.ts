@@ -1,6 +1,14 @@
 /** Classes and clubs: lasting lists of people, each with one login for all contests (docs/guides/people.md). */
 export { bookOf, contestsForBook, GRADES_FILE, type SavedGrades } from "./book.ts";
-export { editRegistry, markForErasing, readRegistry, saveEdit } from "./file.ts";
+export {
+  draftRegistry,
+  editRegistry,
+  isIntactJournal,
+  markForErasing,
+  readRegistry,
+  saveEdit,
+  withRegistryLocked,
+} from "./file.ts";
 export { ClassLink, classOfFolder, keepInitialClass } from "./link.ts";
 export { isPseudonym } from "./pseudonyms.ts";
 export { createMemberFinder, type TeamMember } from "./team-members.ts";
@@ -9,6 +17,7 @@ export {
   CLASS_PEOPLE_MAX,
   classNamed,
   type ClassRecord,
+  emptyRegistry,
   everyoneIn,
   isErased,
   isMember,

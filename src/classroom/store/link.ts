@@ -1,69 +1,66 @@
 /**
- * Keeps one contest's roster equal to its class. The class and its people are also copied into the organizers' shared
- * map, so that a standby or a recovered machine rebuilds them from its contests.
+ * Ties a contest to its class. The class's people are on the contest's desk too, so that a standby or a recovered
+ * machine has them, and each member has a participation. Only what has changed since the last time is looked at.
  */
 import Mutex from "p-mutex";
 import * as v from "valibot";
 import { currentTime, setTimeout } from "../../../system/clock/index.ts";
 import { isOver } from "../../../protocol/contest/index.ts";
+import { describedTeamOf } from "../../../protocol/ledger/administration/teams.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { stateFile } from "../../../system/files/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { isEarlierProtocol } from "../../../protocol/model/protocol-versions.ts";
 import { contestsIn, rootOf } from "../../node/config/index.ts";
 import type { LwwMap } from "../../node/desk/index.ts";
 import {
-  needsVerifier,
-  prepareVerifiers,
+  outlastsContest,
+  RETIRED,
   type Roster,
   type RosterNode,
   type TeamRecord,
   type TeamStore,
 } from "../../node/roster/index.ts";
-import { followRegistry, notifyFollowers, readRegistry, saveEdit } from "./file.ts";
-import { admitNewcomers, namesOfNodes } from "./newcomers.ts";
+import { admit, isNewcomer, namesOfNodes, type Newcomer, withStanding } from "./club.ts";
+import { followRegistry, hasPlainPasswords, notifyFollowers, readRegistry, saveEdit } from "./file.ts";
+import { type Due, fitParticipations } from "./fitting.ts";
+import type { Situation } from "./participations.ts";
 import { withNames } from "./pseudonyms.ts";
 import {
-  adoptPerson,
   classNamed,
   type ClassRecord,
-  everyoneIn,
   isErased,
   isPerson,
-  mergesOf,
   type Person,
+  personBehind,
+  put,
   refuse,
   type Registry,
-  type Tombstone,
 } from "./records.ts";
-import { teamsFor } from "./teams.ts";
+import { newerOnDesk, putOnDesk, takeOver } from "./replication.ts";
 
-const CLASS_KEY = "class";
-/**
- * Present once the contest has started, with the time at which its end was last moved. A new standby gets the shared
- * map before the log, and must not take a running contest for an upcoming one, or an ended one for a running one.
- */
-const PROGRESS_KEY = "class-progress";
-const PERSON_PREFIX = "person/";
-const FOLLOWED_SECTIONS = [CLASS_KEY, PROGRESS_KEY, PERSON_PREFIX, "team/"];
 /** The class of contest.yaml, until the new sage has taken it over. */
 const INITIAL_FILE = stateFile("initial-class.json", v.object({ id: v.string() }));
 const GATHER_MS = 200;
 const RETRY_MS = 3_000;
-const FOLLOW_AFTER: ReadonlySet<string> = new Set([
-  "repair",
-  "desk-changed",
-  "roster",
-  "latecomer",
-  "caught-up",
-  "authority-passed",
-  "contest-changed",
-  "contest-ended",
-]);
+/** After these notices, anyone may need another look. */
+const FOLLOW_ALL_AFTER: ReadonlySet<string> = new Set(["repair", "roster", "authority-passed"]);
+const FOLLOW_TEAM_AFTER: ReadonlySet<string> = new Set(["admitted", "latecomer", "removed"]);
+const FOLLOW_AFTER: ReadonlySet<string> = new Set(["caught-up", "contest-changed", "contest-ended"]);
 
 interface Link {
   readonly record: ClassRecord;
   /** False for a club, and for a contest that had logged names before it joined the class. */
   readonly hidesNames: boolean;
+}
+
+/** How far the link has followed. If one of the circumstances changes, it starts again. */
+interface Progress {
+  readonly circumstances: readonly unknown[];
+  readonly desk: number;
+  readonly people: number;
+  readonly teams: number;
+  readonly disqualified: ReadonlySet<NodeId>;
 }
 
 export interface LinkOptions {
@@ -75,6 +72,7 @@ export interface LinkOptions {
   readonly roster: Roster;
   readonly command: RosterNode["command"];
   readonly isOrganizer: () => boolean;
+  readonly hasStandby: () => boolean;
   /** Reading a contest leaves plain passwords as they are, because 0.11.0 may still have to finish it. */
   readonly isReadOnly: boolean;
   readonly onError: (error: unknown) => void;
@@ -98,10 +96,14 @@ export function classOfFolder(root: string, folder: string): string | undefined 
 export class ClassLink {
   readonly root: string;
   readonly #options: LinkOptions;
-  #names: ReadonlyMap<string, string> | undefined;
   /** An event goes to many pages, and is encoded once if it stays the same object. */
-  #named = new WeakMap<object, unknown>();
-  #deskRevision = -1;
+  #named = { revision: -1, values: new WeakMap<object, unknown>() };
+  #progress: Progress | undefined;
+  /** The teams that have come or gone since the last time. */
+  readonly #dueTeams = new Set<NodeId>();
+  #noticedRevision = -1;
+  /** The people whose names were last reserved for their nodes. */
+  #nodes: ReadonlySet<string> = new Set();
   readonly #followLock = new Mutex();
   #unfollow: (() => void) | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -127,7 +129,6 @@ export class ClassLink {
   }
 
   async start(): Promise<void> {
-    this.#names = undefined;
     this.#unfollow = followRegistry(this.root, async () => await this.#tryToFollow());
     await this.#tryToFollow();
   }
@@ -138,28 +139,36 @@ export class ClassLink {
     clearTimeout(this.#timer);
   }
 
-  onNotice({ type }: { readonly type: string }): void {
+  onNotice({ type, node }: { readonly type: string; readonly node?: NodeId }): void {
+    if (this.#link() === undefined) return;
     if (type === "desk-changed") {
-      // Most changes are visits, which concern neither the names nor the class.
-      const revision = this.#options.desk.revisionOf(FOLLOWED_SECTIONS);
-      if (revision === this.#deskRevision) return;
-      [this.#deskRevision, this.#names, this.#named] = [revision, undefined, new WeakMap()];
-    }
-    if (FOLLOW_AFTER.has(type) && this.#link() !== undefined) this.#followSoon(GATHER_MS);
+      // Most changes are visits, which concern neither the people nor the class.
+      const { desk } = this.#options;
+      const sections = [desk.section("person"), desk.section("participation")];
+      const times = ["class", "class-progress"].map((key) => desk.get(key)?.at ?? 0);
+      const revision = [...sections.map((each) => each.revision), ...times].reduce((sum, each) => sum + each);
+      if (revision === this.#noticedRevision) return;
+      this.#noticedRevision = revision;
+    } else if (FOLLOW_ALL_AFTER.has(type)) this.#progress = undefined;
+    else if (FOLLOW_TEAM_AFTER.has(type) && node !== undefined) this.#dueTeams.add(node);
+    else if (!FOLLOW_AFTER.has(type)) return;
+    this.#followSoon(GATHER_MS);
   }
 
   /** Puts the names in place of the log's pseudonyms, in a reply or an event. */
   named<T>(value: T): T {
-    this.#names ??= this.#options.store.namesBehindPseudonyms();
-    if (this.#names.size === 0 || typeof value !== "object" || value === null) return withNames(value, this.#names);
-    if (!this.#named.has(value)) this.#named.set(value, withNames(value, this.#names));
-    return this.#named.get(value) as T;
+    const { store } = this.#options;
+    const names = store.namesBehindPseudonyms();
+    if (names.size === 0 || typeof value !== "object" || value === null) return withNames(value, names);
+    if (this.#named.revision !== store.revision) this.#named = { revision: store.revision, values: new WeakMap() };
+    const { values } = this.#named;
+    if (!values.has(value)) values.set(value, withNames(value, names));
+    return values.get(value) as T;
   }
 
   /** Undefined for a member of the class, and for someone who has never been one. */
   departureOf(person: string): "left" | "undone" | undefined {
-    const text = this.#options.desk.get(PERSON_PREFIX + person)?.value;
-    const entry = text === undefined ? undefined : (JSON.parse(text) as Person | Tombstone);
+    const entry = this.#options.store.personOf(person);
     const place = isPerson(entry) ? entry.places[this.record?.id ?? ""] : undefined;
     if (place?.hasLeft !== true) return undefined;
     return place.isUndone === true ? "undone" : "left";
@@ -186,35 +195,109 @@ export class ClassLink {
   }
 
   #link(): Link | undefined {
-    const text = this.#options.desk.get(CLASS_KEY)?.value;
-    return text === undefined ? undefined : (JSON.parse(text) as Link);
+    return this.#options.desk.setting("class").get() as Link | undefined;
   }
 
   async #follow(): Promise<void> {
-    const { contest, dataDirectory, machine, roster, command, isOrganizer, isReadOnly } = this.#options;
+    const { contest, dataDirectory, machine, desk, store, roster, command, isOrganizer, hasStandby } = this.#options;
+    const [last, dueTeams] = [this.#progress, [...this.#dueTeams]];
+    // If this fails, the next time looks at everyone.
+    this.#progress = undefined;
+    this.#dueTeams.clear();
     if (!isOrganizer()) return;
     const initial = INITIAL_FILE.read(dataDirectory)?.id;
-    let registry = readRegistry(this.root);
-    // Saving replaces the passwords that 0.11.0 and earlier stored as they were imported.
-    const hasPlainPasswords = !isReadOnly && everyoneIn(registry).some((person) => needsVerifier(person.password));
-    if (hasPlainPasswords) await prepareVerifiers(everyoneIn(registry));
-    if (this.#adopt(registry, initial) || hasPlainPasswords) {
-      await this.#save((latest) => this.#adopt(latest, initial));
-      void notifyFollowers(this.root);
-      registry = readRegistry(this.root);
+    const link = await this.#followClass(initial);
+    if (link === undefined) return;
+    const { id: classId, kind } = link.record;
+
+    const ledger = machine.participant.live?.ledger;
+    const isFinal = ledger?.administration.finalized != null;
+    const isOpen = (await this.#noteProgress()) && !isFinal && !this.#hasEnded;
+    const circumstances = [
+      readRegistry(this.root),
+      ledger,
+      isOpen,
+      isFinal,
+      this.#hasEnded,
+      hasStandby(),
+      machine.sage() == null,
+    ];
+    const since = circumstances.every((each, index) => each === last?.circumstances[index]) ? last : undefined;
+    const deskRevision = desk.revision;
+    const onDesk = desk.section("person").changedSince(since?.desk ?? 0);
+    const disqualified = new Set(ledger?.administration.disqualified.keys());
+    const teams = await roster.teams(
+      since && [
+        ...new Set([
+          ...dueTeams,
+          ...(desk.section("participation").changedSince(since.desk) as readonly NodeId[]),
+          ...[...disqualified].filter((id) => !since.disqualified.has(id)),
+          ...[...since.disqualified].filter((id) => !disqualified.has(id)),
+        ]),
+      ],
+    );
+
+    const versions = newerOnDesk(readRegistry(this.root), desk, store, onDesk);
+    if (versions.length > 0) await this.#save((registry) => takeOver(registry, contest, versions));
+    if (kind === "club") await this.#followNewcomers(classId, teams, since && dueTeams, disqualified);
+
+    const registry = readRegistry(this.root);
+    const reached = { people: registry.people.revision, teams: registry.teams.revision };
+    const changed = since === undefined ? [...registry.people.keys()] : registry.people.changedSince(since.people);
+    // Someone who takes no part here is copied only for a standby, so that erasing her need not open this contest.
+    const isShared = (id: string): boolean => {
+      const entry = registry.people.get(id);
+      if (entry === undefined || outlastsContest(store.personOf(id))) return entry !== undefined;
+      return hasStandby() && (!isPerson(entry) || entry.places[classId] !== undefined);
+    };
+    const moved = since === undefined ? [] : (registry.teams.changedSince(since.teams) as readonly NodeId[]);
+    const due: Due = { people: [...changed, ...onDesk], teams: [...teams, ...(await roster.teams(moved))] };
+    // After damage, and on a new standby, the records of some teams are missing. Their people are no newcomers.
+    const logged = since === undefined ? [...(ledger?.administration.teams.values() ?? [])] : [];
+    const isComplete = logged.every(({ id, enrolled }) => !enrolled || desk.section("participation").has(id));
+    await roster.rewrite(async (hasStarted) => {
+      await putOnDesk(registry, desk, changed.filter(isShared));
+      const situation = this.#situation(link, hasStarted, isOpen && isComplete);
+      await fitParticipations({ registry, desk, store, roster }, due, situation);
+      return { erases: due.people.some((id) => isErased(registry.people.get(id))) };
+    });
+
+    const hasNode = (id: string): boolean => [registry.people.get(id)].find(isPerson)?.hasNode === true;
+    const concernsNodes = since === undefined || changed.some((id) => hasNode(id) || this.#nodes.has(id));
+    if (kind === "club" && machine.sage() != null && concernsNodes) {
+      this.#nodes = new Set([...registry.people.keys()].filter(hasNode));
+      await command({ type: "reserve-names", names: namesOfNodes(registry, classId) });
     }
-    const record = registry.classes.get(registry.contests.get(contest) ?? "");
-    if (record === undefined) return;
-    if (record.kind === "club" && this.#hasEnded) registry = await this.#admitNewcomers(registry, record.id);
-    if (record.kind === "club" && machine.sage() != null)
-      await command({ type: "reserve-names", names: namesOfNodes(registry, record.id) });
-    const link = { record, hidesNames: this.#link()?.hidesNames ?? (initial !== undefined && record.kind === "class") };
-    await roster.rewrite(async (teams, hasStarted) => await this.#update(registry, link, teams, hasStarted));
     if (initial !== undefined) INITIAL_FILE.remove(dataDirectory);
+    if (isComplete || !isOpen) this.#progress = { circumstances, desk: deskRevision, ...reached, disqualified };
+  }
+
+  /** The later of the registry's and the desk's record of the class wins. Undefined if the contest has no class. */
+  async #followClass(initial: string | undefined): Promise<Link | undefined> {
+    const { contest, desk, isReadOnly } = this.#options;
+    const before = this.#link();
+    const isNewer = ({ classes }: Registry): boolean =>
+      before !== undefined && before.record.revision > (classes.get(before.record.id)?.revision ?? 0);
+    const known = readRegistry(this.root);
+    const added = known.contests.has(contest) ? undefined : (before?.record.id ?? initial);
+    if (added !== undefined || isNewer(known) || (!isReadOnly && hasPlainPasswords(this.root)))
+      await this.#save((latest) => {
+        if (added !== undefined && !latest.contests.has(contest)) latest.contests.set(contest, added);
+        if (before !== undefined && isNewer(latest)) latest.classes.set(before.record.id, before.record);
+      });
+
+    const { classes, contests } = readRegistry(this.root);
+    const record = classes.get(contests.get(contest) ?? "");
+    if (record === undefined) return undefined;
+    const link = { record, hidesNames: before?.hidesNames ?? (initial !== undefined && record.kind === "class") };
+    // Another machine's newer record may have arrived meanwhile.
+    if (record.revision > (this.record?.revision ?? -1)) await desk.setting("class").set({ ...link });
+    return link;
   }
 
   async #save(work: (registry: Registry) => unknown): Promise<void> {
     await saveEdit(this.root, work, { keepsPasswords: this.#options.isReadOnly });
+    void notifyFollowers(this.root);
   }
 
   get #hasEnded(): boolean {
@@ -222,107 +305,78 @@ export class ClassLink {
     return live !== null && isOver(live.ledger.administration.timeline, Math.max(now, currentTime() + clock.offsetMs));
   }
 
-  /** Returns the registry with them. A disqualified team has no row, and neither has one that only came to practise. */
-  async #admitNewcomers(registry: Registry, club: string): Promise<Registry> {
-    const { machine, roster, store } = this.#options;
-    const teams = await roster.teams();
-    const ledger = machine.participant.live?.ledger;
-    if (ledger === undefined) return registry;
-    const entrants = teams
-      .filter(({ id, person }) => person === undefined && ledger.standings.teams.has(id))
-      .filter(({ id }) => !ledger.administration.disqualified.has(id))
-      .map((team) => ({
+  /** `teams` still compete, and `noticed` may have been banned. Someone who only came to practise has no row. */
+  async #followNewcomers(
+    club: string,
+    teams: readonly TeamRecord[],
+    noticed: readonly NodeId[] | undefined,
+    disqualified: ReadonlySet<NodeId>,
+  ): Promise<void> {
+    const { contest, machine, desk, store, roster } = this.#options;
+    const [registry, ledger] = [readRegistry(this.root), machine.participant.live?.ledger];
+    const isExcluded = (id: NodeId): boolean => disqualified.has(id) || roster.isShutOut(id);
+    const newcomers: Newcomer[] = [];
+    for (const team of teams) {
+      const { id, login } = team;
+      const person = store.participationOf(id)?.person ?? id;
+      const hasRow = ledger === undefined || ledger.standings.teams.has(id);
+      if (!hasRow || isExcluded(id) || team.isErased || login?.issue === RETIRED) continue;
+      if (!isNewcomer(registry, club, id, person)) continue;
+      const isNode = login === null && (await roster.guestNameOf(id)) === undefined;
+      newcomers.push({
         team,
-        login: team.login ?? store.selfMadeLoginOf(team.id),
-        isNode: ledger.maps.members.has(team.id),
-      }));
-    if (!admitNewcomers(registry, club, entrants)) return registry;
-
-    await this.#save((latest) => admitNewcomers(latest, club, entrants));
-    void notifyFollowers(this.root);
-    return readRegistry(this.root);
-  }
-
-  /** Takes over what another organizer's machine has changed. Returns whether there was anything. */
-  #adopt({ classes, people, contests, erasing }: Registry, initial: string | undefined): boolean {
-    const { contest, desk } = this.#options;
-    const { record } = this;
-    const classId = record?.id ?? initial;
-    if (classId === undefined) return false;
-    let isChanged = !contests.has(contest);
-    if (isChanged) contests.set(contest, classId);
-    if (record !== undefined && record.revision > (classes.get(classId)?.revision ?? 0)) {
-      classes.set(classId, record);
-      isChanged = true;
+        person,
+        version: store.personOf(person) && desk.section("person").versioned(person),
+        isNode,
+      });
     }
-    for (const { value } of desk.entries().filter(({ key }) => key.startsWith(PERSON_PREFIX))) {
-      const theirs = JSON.parse(value) as Person | Tombstone;
-      const ours = people.get(theirs.id);
-      // An erasure is final, whatever was edited elsewhere meanwhile.
-      if (isErased(ours) || !(isErased(theirs) || theirs.revision > (ours?.revision ?? 0))) continue;
-      adoptPerson(people, theirs);
-      if (isErased(theirs)) for (const each of contests.keys()) erasing.add(each);
-      isChanged = true;
-    }
-    return isChanged;
+    const standingOf = (latest: Registry, id: NodeId): Person | undefined => {
+      const person = personBehind(latest, id, store.participationOf(id)?.person);
+      return isPerson(person) && person.firstTeam === id
+        ? withStanding(person, club, contest, isExcluded(id))
+        : undefined;
+    };
+    // After the end she has become a member for good.
+    const judged = this.#hasEnded ? [] : [...teams.map(({ id }) => id), ...(noticed ?? store.all().keys())];
+    const changing = judged.filter((id) => standingOf(registry, id) !== undefined);
+    if (newcomers.length + changing.length === 0) return;
+    await this.#save((latest) => {
+      for (const newcomer of newcomers) admit(latest, club, contest, newcomer);
+      for (const person of changing.flatMap((id) => standingOf(latest, id) ?? [])) put(latest.people, person);
+    });
   }
 
   /** Returns whether this machine knows the contest's end. @throws TeamError if it has missed the start */
   async #noteProgress(): Promise<boolean> {
     const { machine, desk } = this.#options;
     const ledger = machine.participant.live?.ledger;
-    const noted = Number(desk.get(PROGRESS_KEY)?.value ?? -1);
+    const progress = desk.setting("class-progress");
+    const noted = progress.get() ?? -1;
     if (ledger === undefined) {
       if (noted >= 0) throw refuse("DIKAST_STARTING", "this machine has not received the contest's log yet");
       return true;
     }
     const movedAt = ledger.administration.orders.findLast(({ action }) => action.type === "extend")?.at ?? 0;
-    if (movedAt > noted) await desk.write(PROGRESS_KEY, String(movedAt), "");
+    if (movedAt > noted) await progress.set(movedAt);
     return ledger.blockAt >= noted;
   }
 
-  async #update(
-    registry: Registry,
-    link: Link,
-    teams: readonly TeamRecord[],
-    hasStarted: boolean,
-  ): Promise<ReturnType<typeof teamsFor>> {
-    const { contest, machine, desk, store } = this.#options;
-    const administration = machine.participant.live?.ledger.administration;
-    const isCaughtUp = await this.#noteProgress();
-    const isFinal = administration?.finalized != null;
-    // After damage, the records of some teams are missing until they are repaired. Their people are no newcomers.
-    const isComplete = teams.every(({ id, login }) => login !== null || !administration?.teams.get(id)?.enrolled);
-    const wanted = teamsFor(registry, teams, {
+  #situation({ record, hidesNames }: Link, hasStarted: boolean, takesNewcomers: boolean): Situation {
+    const { contest, machine, store } = this.#options;
+    const ledger = machine.participant.live?.ledger;
+    const isFinal = ledger?.administration.finalized != null;
+    return {
       contest,
-      classId: link.record.id,
-      hidesNames: link.hidesNames,
+      classId: record.id,
+      hidesNames,
       hasStarted,
-      takesNewcomers: isCaughtUp && isComplete && !isFinal && !this.#hasEnded,
+      hasEnded: this.#hasEnded,
+      takesNewcomers,
       // The log of a contest that can only be read learns no new login.
       canSignOut: !isEarlierProtocol(machine.manifest() ?? {}),
       hasDropped: (id) => store.hasDropped(id),
-      selfMadeLoginOf: (id) => store.selfMadeLoginOf(id),
-      isFinalWithoutLogin: (id) => isFinal && administration.teams.get(id)?.enrolled !== true,
-    });
-    const shared = desk
-      .entries()
-      .flatMap(({ key }) => (key.startsWith(PERSON_PREFIX) ? [key.slice(PERSON_PREFIX.length)] : []));
-    const values = new Map([[CLASS_KEY, JSON.stringify(link)]]);
-    for (const id of new Set([...shared, ...wanted.records.map(({ person }) => person)]))
-      for (const entry of mergesOf(registry, id)) values.set(PERSON_PREFIX + entry.id, JSON.stringify(entry));
-    const isNewer = ([key, value]: readonly [string, string]): boolean => {
-      const present = desk.get(key)?.value;
-      return present === undefined || rankOf(value) > rankOf(present);
+      isUnofficial: (id) => ledger !== undefined && describedTeamOf(ledger, id)?.unofficial === true,
+      isFinalWithoutLogin: (id) => isFinal && ledger.administration.teams.get(id)?.enrolled !== true,
     };
-    await desk.writeAll(new Map([...values].filter(isNewer)), "");
-    return wanted;
   }
-}
-
-/** Another machine's newer entry may arrive at any moment, and must not be overwritten before it is adopted. */
-function rankOf(text: string): number {
-  const entry = JSON.parse(text) as Link | Person | Tombstone;
-  if ("record" in entry) return entry.record.revision;
-  return isErased(entry) ? Number.MAX_SAFE_INTEGER : entry.revision;
 }

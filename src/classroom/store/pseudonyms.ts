@@ -2,11 +2,15 @@
  * A signed log can never be edited, so a class's contests log pseudonyms, and only the organizers' machines have the
  * names. Erasing a person then leaves the log as it is.
  */
+import { hashOfText } from "../../../protocol/model/index.ts";
+
 const PSEUDONYM = /^Pupil [0-9A-F]{12}$/;
 
 /** The same in all of a person's contests, so that their archives can be combined on any machine. */
 export function pseudonymOf(person: string): string {
-  return `Pupil ${person.slice(0, 12).toUpperCase()}`;
+  // Someone who first joined a club has a team's key as her id.
+  const digits = /^[\da-f]+$/.test(person) ? person : hashOfText(person);
+  return `Pupil ${digits.slice(0, 12).toUpperCase()}`;
 }
 
 export function isPseudonym(name: string): boolean {

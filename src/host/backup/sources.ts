@@ -6,8 +6,8 @@ import { ApiError } from "../../api/client/index.ts";
 import { attempt, decodeState, ifUnreadable, readStateText, SPARE } from "../../../system/files/index.ts";
 import { type Hash, parseHash } from "../../../protocol/model/index.ts";
 import { BundleFiles } from "../../node/bundles/index.ts";
-import { readRegistry } from "../../classroom/store/index.ts";
-import { contestsIn, type KnownContest } from "../../node/config/index.ts";
+import { isIntactJournal, readRegistry } from "../../classroom/store/index.ts";
+import { contestsIn, type KnownContest, PEOPLE_FILE } from "../../node/config/index.ts";
 import { loadKey } from "../../node/identity/index.ts";
 import { FINDINGS_FILE } from "../../node/runtime/index.ts";
 import { PROGRESS_FILE, type Store } from "../../node/store/index.ts";
@@ -65,7 +65,9 @@ const OWN_PART = /^(?:made\/[^/]+|bank\/problems\/[^/])/u;
 
 /** @throws ApiError */
 export function assertHasData(root: string): void {
-  const hasFiles = ["key", "made.json", "classes.json", "bank"].some((name) => existsSync(path.join(root, name)));
+  const hasFiles = ["key", "made.json", PEOPLE_FILE, "classes.json", "bank"].some((name) =>
+    existsSync(path.join(root, name)),
+  );
   if (!hasFiles && contestsIn(root).length === 0)
     throw new ApiError("DIKAST_NO_CONTEST", `there is nothing to back up in ${root}`);
 }
@@ -218,6 +220,10 @@ const isIntact = (file: string): boolean =>
 
 /** One intact copy of a state file is enough, because a restored machine reads either. */
 function damagedStateFile(files: readonly FoundFile[]): string | undefined {
+  const journals = files.filter(({ name }) => name === PEOPLE_FILE || name === PEOPLE_FILE + SPARE);
+  const isIntactCopy = ({ file }: FoundFile): boolean =>
+    attempt(() => isIntactJournal(file), ifUnreadable(false)) ?? true;
+  if (journals.length > 0 && !journals.some(isIntactCopy)) return `${PEOPLE_FILE} is damaged`;
   for (const { file } of files.filter(({ name }) => STATE_FILE.test(name))) {
     const main = file.endsWith(SPARE) ? file.slice(0, -SPARE.length) : file;
     if (!isIntact(main) && !isIntact(main + SPARE) && existsSync(file)) return `${path.basename(main)} is damaged`;

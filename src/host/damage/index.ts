@@ -10,7 +10,7 @@ import type { Follow } from "../follow.ts";
 import { checkBundles } from "./bundles.ts";
 import { type BackupSource, Checkup } from "./checkup.ts";
 import { confirmOriginal, markIfCopied } from "./origin.ts";
-import { checkKey, checkStateFiles } from "./state-files.ts";
+import { checkKey, checkPeople, checkStateFiles } from "./state-files.ts";
 import { fillFromBackup, forgottenIn, openRepairedStore, setForgotten } from "./store.ts";
 
 export { forgottenIn } from "./store.ts";
@@ -33,6 +33,7 @@ export async function openCheckedStore(
     throw new ApiError("DIKAST_BACKUP", `${backup.file} is not this machine's backup of this contest`);
   await checkKey(checkup);
   await checkStateFiles(checkup);
+  await checkPeople(checkup);
   if (!isReadOnly) await checkBundles(checkup);
   const store = await openRepairedStore(checkup);
   try {

@@ -1,8 +1,11 @@
 /** Repairs the key and the state files from their spare copies, or from the backup. */
-import { readdir } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { decodeState, encodeState, ifMissing, readStateText, SPARE, writeAtomic } from "../../../system/files/index.ts";
 import { toHex } from "../../../protocol/model/index.ts";
+import { isIntactJournal, withRegistryLocked } from "../../classroom/store/index.ts";
+import { PEOPLE_FILE } from "../../node/config/index.ts";
 import { loadKey } from "../../node/identity/index.ts";
 import type { Checkup } from "./checkup.ts";
 
@@ -35,6 +38,25 @@ export async function checkStateFiles(checkup: Checkup): Promise<void> {
     for (const name of new Set([...withSpare, ...released]))
       if (!isShared || OF_ROOT.test(name)) await checkFile(checkup, path.join(folder, name));
   }
+}
+
+/** A copy that only lacks the last edit is left from a crash, and the next edit mends it. */
+export async function checkPeople(checkup: Checkup): Promise<void> {
+  const file = path.join(checkup.root, PEOPLE_FILE);
+  const spare = file + SPARE;
+  const isSound = (): boolean => isIntactJournal(file) ?? !existsSync(spare);
+  if (isSound()) return;
+  await withRegistryLocked(checkup.root, async () => {
+    if (isSound()) return;
+    const problem = problemWith(readStateText(file));
+    const copies = isIntactJournal(spare) ? [spare] : [await checkup.inBackup(file), await checkup.inBackup(spare)];
+    const source = copies.find((copy) => copy !== undefined && isIntactJournal(copy));
+    const content = source === undefined ? undefined : await readFile(source);
+    await checkup.keep(file);
+    if (source !== spare) await checkup.keep(spare);
+    if (content !== undefined) for (const copy of [file, spare]) await writeAtomic(copy, content, { mode: 0o600 });
+    await checkup.report({ file, problem, outcome: source === spare ? "repaired" : source ? "from-backup" : "lost" });
+  });
 }
 
 async function checkFile(checkup: Checkup, file: string): Promise<void> {

@@ -6,6 +6,8 @@ import { attempt, ifUnreadable, stateFile } from "../../../system/files/index.ts
 import { formatTime } from "../../../system/platform/index.ts";
 import { contestsIn } from "./contests.ts";
 
+/** The registry of classes. 0.11.0 and earlier kept it in `classes.json`. */
+export const PEOPLE_FILE = "people.jsonl";
 export const LATEST_BACKUP = "latest.dikast-backup";
 
 /** It also has that backup's state file. */
@@ -17,7 +19,7 @@ export function localBackupFolder(root: string): string {
 export function needsLocalBackup(root: string): boolean {
   const files = [
     localBackupFolder(root),
-    ...["classes.json", "made.json", "bank"].map((name) => path.join(root, name)),
+    ...[PEOPLE_FILE, "classes.json", "made.json", "bank"].map((name) => path.join(root, name)),
   ];
   return files.some((file) => existsSync(file)) || contestsIn(root).some(({ role }) => role === "sage");
 }

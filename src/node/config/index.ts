@@ -65,6 +65,7 @@ export {
   localBackupIn,
   missingDrive,
   needsLocalBackup,
+  PEOPLE_FILE,
   type KeptBackup,
   keptBackupIn,
   keptBackupText,

@@ -9,7 +9,17 @@
 export { Follower } from "./follower.ts";
 export type { Presence } from "./presence.ts";
 export { AUTHOR_CHARACTERS_MAX, type Change, type LwwEntry, VALUE_CHARACTERS_MAX } from "./entry.ts";
-export { conflictsOf, edited, erased, type History, historySchema, merged, type Versioned } from "./fields.ts";
+export {
+  type Author,
+  conflictsOf,
+  edited,
+  erased,
+  type History,
+  historySchema,
+  merged,
+  type Versioned,
+} from "./fields.ts";
+export { Journal } from "./journal.ts";
 export { LwwMap } from "./lww-map.ts";
 export type { Conflict, Section } from "./section.ts";
 export { sectionOfKey, type ValueOf } from "./sections/index.ts";

@@ -140,11 +140,6 @@ export class LwwMap {
     return this.#journal.revision;
   }
 
-  /** The revision of the last change in these sections. A section is a key up to its first slash, such as `team/`. */
-  revisionOf(sections: readonly string[]): number {
-    return Math.max(0, ...sections.map((section) => this.#indexOf(section).revision));
-  }
-
   /** Oldest first, and each key once. */
   changesSince(revision: number): Iterable<Noted> {
     return this.#journal.since(revision);

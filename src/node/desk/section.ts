@@ -49,7 +49,7 @@ export class Section<T> {
 
   /** It is the same object until the entry changes, so never modify it. */
   get(id: string): T | undefined {
-    const entry = this.#entryOf(id);
+    const entry = this.entryOf(id);
     if (entry === undefined) return undefined;
     if (!this.#parsed.has(entry)) this.#parsed.set(entry, this.#declaration.shape.read(entry.value));
     return this.#parsed.get(entry);
@@ -57,7 +57,7 @@ export class Section<T> {
 
   /** True even if the value has been removed since. */
   has(id: string): boolean {
-    return this.#entryOf(id) !== undefined;
+    return this.entryOf(id) !== undefined;
   }
 
   /** With those whose value has been removed. */
@@ -74,11 +74,11 @@ export class Section<T> {
 
   /** The time of the last change, or 0. It grows with every change and every merge, whatever the clocks say. */
   changedAt(id: string): number {
-    return this.#entryOf(id)?.at ?? 0;
+    return this.entryOf(id)?.at ?? 0;
   }
 
   changedBy(id: string): string {
-    return this.#entryOf(id)?.by ?? "";
+    return this.entryOf(id)?.by ?? "";
   }
 
   /** The desk's revision at this section's last change, or 0. */
@@ -137,7 +137,7 @@ export class Section<T> {
 
   /** The record with its history, for another store that merges by field. */
   versioned(id: string): Versioned | undefined {
-    const entry = this.#entryOf(id);
+    const entry = this.entryOf(id);
     return entry && versionedOf(entry);
   }
 
@@ -149,7 +149,8 @@ export class Section<T> {
     await this.#entries.merge(entries);
   }
 
-  #entryOf(id: string): LwwEntry | undefined {
+  /** As it is stored, for copying it to another desk. */
+  entryOf(id: string): LwwEntry | undefined {
     return this.#entries.get(this.#declaration.key + id);
   }
 

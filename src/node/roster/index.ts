@@ -22,7 +22,24 @@ export type { RosterNode } from "./publisher.ts";
 export { externalIdsIn, TeamStore } from "./store.ts";
 export { Roster } from "./roster.ts";
 export { inheritFiles, inheritPeople } from "./inheritance.ts";
-export { replacePlainPasswords } from "./plain-passwords.ts";
+export { Lookup } from "./lookup.ts";
+export { given, type Keys, numbered, type Participation } from "./participations.ts";
+export {
+  amended,
+  derived,
+  earlierVersionOf,
+  isErased,
+  isPerson,
+  issueOf,
+  outlastsContest,
+  type Person,
+  personIn,
+  type Revised,
+  revisionOf,
+  type Tombstone,
+  UNPLACED,
+  versionAfter,
+} from "./people.ts";
 export {
   derivingInBackground,
   isSamePassword,

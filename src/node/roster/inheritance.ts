@@ -13,7 +13,7 @@ import {
 import { ifMissing } from "../../../system/files/index.ts";
 import { LwwMap } from "../desk/index.ts";
 import { KEY_END, lockSoon, MACHINE, openStore, section, type Store } from "../store/index.ts";
-import { TeamStore } from "./store.ts";
+import { teamsIn } from "./store.ts";
 
 const LOCK_WAIT_MS = 30_000;
 /** The guests' address, a team's login on a node, and the repositories whose commits are submitted. */
@@ -38,8 +38,8 @@ export async function inheritPeople(from: string, heir: Heir): Promise<void> {
 }
 
 async function copyPeople(old: Store, { contest, signer, store, keepsRoster, by }: Heir): Promise<void> {
-  const [before, after] = await Promise.all([deskIn(old), deskIn(store)]);
-  const teams = new TeamStore(before);
+  const after = new LwwMap(section(store, "desk/"), () => {});
+  const [teams] = await Promise.all([teamsIn(old, { keepsPasswords: false }), after.load()]);
   const listed = teams.records().filter(({ login }) => login !== null && login.isSelfMade !== true);
   const dropped = new Set(keepsRoster ? [] : listed.map(({ id }) => id));
   await after.merge(teams.entriesExcept(dropped));
@@ -55,10 +55,4 @@ async function copyPeople(old: Store, { contest, signer, store, keepsRoster, by 
 
 export async function inheritFiles(from: string, to: string): Promise<void> {
   for (const name of KEPT_FILES) await copyFile(path.join(from, name), path.join(to, name)).catch(ifMissing(undefined));
-}
-
-async function deskIn(store: Store): Promise<LwwMap> {
-  const desk = new LwwMap(section(store, "desk/"), () => {});
-  await desk.load();
-  return desk;
 }

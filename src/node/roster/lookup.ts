@@ -1,20 +1,20 @@
 /** Finds teams by something that several of them may share, such as a username. */
 import type { NodeId } from "../../../protocol/model/index.ts";
 
-export class Lookup {
+export class Lookup<Id extends string = NodeId> {
   /** The teams that have each key. */
-  readonly #teams = new Map<string, readonly NodeId[]>();
+  readonly #teams = new Map<string, readonly Id[]>();
   /** The keys of each team. */
-  readonly #keys = new Map<NodeId, readonly string[]>();
+  readonly #keys = new Map<Id, readonly string[]>();
 
   /** Undefined takes the team out. */
-  set(team: NodeId, key: string | undefined): void {
+  set(team: Id, key: string | undefined): void {
     this.setAll(team, key === undefined ? [] : [key]);
   }
 
   /** Replaces the team's keys. */
-  setAll(team: NodeId, keys: readonly string[]): void {
-    const before = this.#keys.get(team) ?? [];
+  setAll(team: Id, keys: readonly string[]): void {
+    const before = this.keysOf(team);
     for (const key of before.filter((old) => !keys.includes(old))) {
       const others = this.get(key).filter((id) => id !== team);
       if (others.length === 0) this.#teams.delete(key);
@@ -26,7 +26,11 @@ export class Lookup {
     else this.#keys.set(team, keys);
   }
 
-  get(key: string): readonly NodeId[] {
+  keysOf(team: Id): readonly string[] {
+    return this.#keys.get(team) ?? [];
+  }
+
+  get(key: string): readonly Id[] {
     return this.#teams.get(key) ?? [];
   }
 }

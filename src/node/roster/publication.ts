@@ -32,6 +32,8 @@ const LOG_WAIT_MS = 3_000;
 /** Changes that arrive within this time are published together. */
 const GATHER_MS = 200;
 const RETRY_MS = 10_000;
+/** Writing `roster.csv` reads every team, so after an edit it waits the longer the more there are. */
+const COPY_MS_PER_TEAM = 4;
 /** After these notices, any team may be missing from the sage or the log. `roster` announces the member list. */
 const PUBLISH_ALL_AFTER: ReadonlySet<string> = new Set(["repair", "roster", "authority-passed"]);
 
@@ -46,6 +48,8 @@ export class Publication {
   #awaited = this.#edits;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
+  readonly #copyLock = new Mutex();
+  #copyTimer: NodeJS.Timeout | undefined;
   /** What was last written to `roster.csv`. Undefined before the first write. */
   #fileText: string | null | undefined;
   /** The circumstances of the last publication. Undefined if the next one must cover all teams. */
@@ -80,6 +84,7 @@ export class Publication {
   stop(): void {
     this.#isStopped = true;
     clearTimeout(this.#timer);
+    clearTimeout(this.#copyTimer);
   }
 
   onNotice({ type, node }: RosterNotice): void {
@@ -122,20 +127,39 @@ export class Publication {
   }
 
   async #publishToSageAndFile(only?: readonly NodeId[]): Promise<void> {
-    const { store, dataDirectory } = this.#options;
+    const { store, onError } = this.#options;
     if (store.all().size === 0) return;
-    if (!this.#isStopped) await store.restoreResets(only);
     if (!this.#isStopped) await publishToSage(this.#options, store, only);
+    const waitMs = store.listedCount * COPY_MS_PER_TEAM;
+    // The file leaves out banned teams, which the store does not know.
+    if (only === undefined) this.#copiedChanges = -1;
+    if (only === undefined || waitMs < GATHER_MS) await this.saveCopy();
+    else if (!this.#isStopped && store.listedChanges !== this.#copiedChanges)
+      this.#copyTimer ??= setTimeout(() => void this.saveCopy().catch(onError), waitMs).unref();
+  }
 
-    if (only !== undefined && store.listedChanges === this.#copiedChanges) return;
-    this.#copiedChanges = store.listedChanges;
-    const text = await this.#renderFile();
-    if (text === this.#fileText) return;
-    await writeIn(dataDirectory, async () => {
-      await keepUsersRoster(dataDirectory, this.#fileText);
-      await keepRosterCopy(dataDirectory, text);
+  /** Does nothing if `roster.csv` has every change that has been published. */
+  async saveCopy(): Promise<void> {
+    const { store, dataDirectory } = this.#options;
+    await this.#copyLock.withLock(async () => {
+      clearTimeout(this.#copyTimer);
+      this.#copyTimer = undefined;
+      const changes = store.listedChanges;
+      const isCurrent = changes === this.#copiedChanges && this.#fileText !== undefined;
+      if (isCurrent || store.all().size === 0) return;
+      const text = await this.#renderFile();
+      if (text !== this.#fileText)
+        await writeIn(dataDirectory, async () => {
+          await keepUsersRoster(dataDirectory, this.#fileText);
+          await keepRosterCopy(dataDirectory, text);
+        });
+      [this.#fileText, this.#copiedChanges] = [text, changes];
     });
-    this.#fileText = text;
+  }
+
+  /** Call this before stopping. */
+  async saveDueCopy(): Promise<void> {
+    if (this.#copyTimer !== undefined) await this.saveCopy();
   }
 
   async #updateLog(): Promise<void> {

@@ -52,7 +52,10 @@ export class Roster {
 
   /** A new sage imports the roster of its contest folder. */
   async start(): Promise<void> {
-    const { dataDirectory } = this.#options;
+    const { dataDirectory, store } = this.#options;
+    const lastImport = store.earlier.hadPlainPasswords ? LAST_IMPORT_FILE.read(dataDirectory) : undefined;
+    if (lastImport !== undefined)
+      await writeIn(dataDirectory, async () => await LAST_IMPORT_FILE.write(dataDirectory, withVerifiers(lastImport)));
     const rows = await initialRoster(dataDirectory);
     if (rows !== undefined) {
       await this.import(rows);
@@ -60,6 +63,11 @@ export class Roster {
       await dropInitialRoster(dataDirectory);
     }
     this.#publication.start();
+  }
+
+  /** Call this before `stop`, while the sage still answers. */
+  async finish(): Promise<void> {
+    await this.#publication.saveDueCopy();
   }
 
   stop(): void {
@@ -76,6 +84,7 @@ export class Roster {
 
   /** All competing teams, or `only` these, whether they have a login or registered themselves. */
   async teams(only?: readonly NodeId[]): Promise<readonly TeamRecord[]> {
+    if (only?.length === 0) return [];
     const { machine, store } = this.#options;
     const registrations = await registrationsAt(this.#options, only);
     const appearance = await this.#options.appearance();
@@ -111,6 +120,17 @@ export class Roster {
   /** Null unless the organizers have imported or edited this team. */
   recordOf(id: NodeId): TeamRecord | null {
     return this.#options.store.recordOf(id);
+  }
+
+  /** The teams of one of a class's people. */
+  teamsOf(person: string): readonly TeamRecord[] {
+    return this.#options.store.teamsOfPerson(person).flatMap((id) => this.recordOf(id) ?? []);
+  }
+
+  /** The teams that have changed after a revision of the records, and the present revision. */
+  changesSince(revision: number): { readonly teams: readonly NodeId[]; readonly revision: number } {
+    const { store } = this.#options;
+    return { teams: store.changedSince(revision), revision: store.revision };
   }
 
   /** The name under which a guest has registered. */
@@ -341,22 +361,25 @@ export class Roster {
     );
   }
 
-  /** Lets a class replace the teams' records, even in a contest that is final or open only for reading. */
-  async rewrite(
-    work: (
-      teams: readonly TeamRecord[],
-      hasStarted: boolean,
-    ) => Promise<{ readonly records: readonly TeamRecord[]; readonly removed: readonly NodeId[] }>,
-  ): Promise<void> {
+  /** Lets a class change the participations, even in a contest that is final or open only for reading. */
+  async rewrite(work: (hasStarted: boolean) => Promise<{ readonly erases: boolean }>): Promise<void> {
+    const { store, dataDirectory } = this.#options;
     const isChanged = await this.#editLock.withLock(async () => {
-      const { records, removed } = await work(await this.teams(), this.#hasStarted());
-      if (!(await this.#options.store.write(records, removed))) return false;
-      // A class has its own undo, and an erased person must not stay in this file.
-      LAST_IMPORT_FILE.remove(this.#options.dataDirectory);
-      await this.#publication.publishLocally();
+      const { revision } = store;
+      const { erases } = await work(this.#hasStarted());
+      if (store.revision === revision) return false;
+      // A class has its own undo, and an erased person must stay neither in this file nor in the roster's copy.
+      LAST_IMPORT_FILE.remove(dataDirectory);
+      await this.#publication.publishIfChanged();
+      if (erases || this.#publication.isStopped) await this.saveCopy();
       return true;
     });
     if (isChanged && !this.#publication.isStopped) await this.untilLogged();
+  }
+
+  /** Brings `roster.csv` in the contest's folder up to date, which otherwise follows single edits after a while. */
+  async saveCopy(): Promise<void> {
+    await this.#publication.saveCopy();
   }
 
   /** Returns the changes as they are stored. A new password before the start gives a team a new id. */

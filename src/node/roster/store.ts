@@ -1,111 +1,81 @@
-/** The team records in the organizers' shared map. */
+/** A contest's people and their participations on the desk. Most readers want the two together, as a team. */
 import type { ExternalIdOf } from "../../../protocol/contest/export/index.ts";
-import { hashOfText, type NodeId } from "../../../protocol/model/index.ts";
-import { asGeneratedPassword, usernameKey } from "../../../protocol/model/login.ts";
-import { addressesOf } from "../../classroom/rules/roster/index.ts";
-import { type LwwEntry, LwwMap } from "../desk/index.ts";
+import { lookAlikeKeys, nameKey, type NodeId } from "../../../protocol/model/index.ts";
+import { usernameKey } from "../../../protocol/model/login.ts";
+import { type Change, type LwwEntry, LwwMap, type Section, type Versioned } from "../desk/index.ts";
 import { section, type Store } from "../store/index.ts";
-import { Lookup } from "./lookup.ts";
+import { EarlierRecords } from "./earlier-records.ts";
 import { mailboxOf } from "./mailbox.ts";
-import { type Login, RETIRED, type TeamRecord } from "./records.ts";
+import { type Participation, recordsOf } from "./participations.ts";
+import {
+  derived,
+  fieldsOf,
+  isPerson,
+  issueOf,
+  outlastsContest,
+  type Person,
+  personIn,
+  type Tombstone,
+} from "./people.ts";
+import { defaultDetails, type Login, type TeamRecord } from "./records.ts";
+import { isOwnTeam, passwordKey, type StoredTeam, TeamIndex } from "./team-index.ts";
 import { withVerifiers } from "./verifiers.ts";
 
-const PREFIX = "team/";
-const JOINED_PREFIX = "joined/";
-const RESET_PREFIX = "reset/";
-/** Far more resets of one team than a partition will see, and few enough to fit into one entry. */
-const REPLACED_KEYS_MAX = 16;
+export type { StoredTeam };
 
-/** A team's current login after a reset. It has its own entry, which edits of the team's details leave alone. */
-interface Reset {
-  readonly login: Login;
-  readonly replacedKeys: readonly Login["loginKey"][];
-}
-
-export interface StoredTeam {
-  /** Null if the team was removed, or replaced by a reset before the start. */
-  readonly record: TeamRecord | null;
-  /** Grows with every change, on all organizers' machines. */
-  readonly revision: number;
-}
-
-/** What finds a team without reading all of them. It follows the map's changes when it is next used. */
-class TeamIndex {
-  readonly teams = new Map<NodeId, StoredTeam>();
-  readonly byUsername = new Lookup();
-  readonly byPerson = new Lookup();
-  readonly byMailbox = new Lookup();
-  /** The real name behind each team's pseudonym. */
-  readonly pseudonyms = new Map<NodeId, readonly [pseudonym: string, name: string]>();
-  /** The teams whose login the organizers have made. */
-  readonly listed = new Set<NodeId>();
-  listedChanges = 0;
-  readonly selfMadeByUsername = new Lookup();
-  readonly selfMadeByPassword = new Lookup();
-  revision = 0;
-
-  setTeam(id: NodeId, { value, at }: LwwEntry): void {
-    const record = JSON.parse(value) as TeamRecord | null;
-    const login = record?.login ?? undefined;
-    this.teams.set(id, { record, revision: at });
-    this.byUsername.set(id, login && usernameKey(login.username));
-    this.byPerson.set(id, record?.person);
-    this.byMailbox.setAll(id, addressesOf(record ?? {}).map(mailboxOf));
-    if (record?.pseudonym) this.pseudonyms.set(id, [record.pseudonym, record.name]);
-    else this.pseudonyms.delete(id);
-
-    const isListed = login !== undefined && !login.isSelfMade;
-    if (isListed || this.listed.has(id)) this.listedChanges += 1;
-    if (isListed) this.listed.add(id);
-    else this.listed.delete(id);
-  }
-
-  setSelfMadeLogin(id: NodeId, { value }: LwwEntry): void {
-    const login = (JSON.parse(value) as Login | null) ?? undefined;
-    this.selfMadeByUsername.set(id, login && usernameKey(login.username));
-    this.selfMadeByPassword.set(id, login && passwordKey(login.password));
-  }
-}
-
-/** A hash, so that the time of a lookup says nothing about the stored passwords. */
-function passwordKey(password: string): string {
-  return hashOfText(asGeneratedPassword(password) ?? "");
-}
+type Fields = Versioned["value"];
 
 export class TeamStore {
+  /** The records of 0.11.0 and earlier that the desk still has. */
+  readonly earlier: EarlierRecords;
   readonly #desk: LwwMap;
+  readonly #people: Section<Fields>;
+  readonly #participations: Section<Fields>;
   readonly #followed = new TeamIndex();
+  #followedRevision = 0;
   readonly #keepsPasswords: boolean;
 
   /** `keepsPasswords` leaves the plain passwords of an earlier release as they are, for a contest that is only read. */
   constructor(desk: LwwMap, { keepsPasswords = false } = {}) {
     this.#desk = desk;
+    this.#people = desk.section("person");
+    this.#participations = desk.section("participation");
     this.#keepsPasswords = keepsPasswords;
+    this.earlier = new EarlierRecords(desk, this, keepsPasswords);
   }
 
+  /** The index follows the desk's changes when it is next used. */
   get #index(): TeamIndex {
-    const index = this.#followed;
-    for (const { key } of this.#desk.changesSince(index.revision)) {
-      const [id, entry] = [key.slice(key.indexOf("/") + 1) as NodeId, this.#desk.get(key) as LwwEntry];
-      if (key.startsWith(PREFIX)) index.setTeam(id, entry);
-      else if (key.startsWith(JOINED_PREFIX)) index.setSelfMadeLogin(id, entry);
+    const [index, since] = [this.#followed, this.#followedRevision];
+    if (since === this.#desk.revision) return index;
+    this.#followedRevision = this.#desk.revision;
+    const changed = new Set(this.#participations.changedSince(since) as readonly NodeId[]);
+    for (const person of this.#people.changedSince(since)) for (const id of index.byPerson.get(person)) changed.add(id);
+    for (const id of changed) {
+      const held = this.participationOf(id);
+      // The later of the two times would stay the same if an earlier edit of the other record arrived.
+      const revision = this.#participations.changedAt(id) + this.#people.changedAt(held?.person ?? "");
+      index.set(id, held, held && this.personOf(held.person), revision);
     }
-    index.revision = this.#desk.revision;
     return index;
   }
 
-  /** Grows when a record or a reset changes, but not when a guest makes her own login. */
-  get revision(): number {
-    return this.#desk.revisionOf([PREFIX, RESET_PREFIX]);
+  personOf(id: string): Person | Tombstone | undefined {
+    return personIn(id, this.#people.changedAt(id), this.#people.get(id) ?? {});
   }
 
-  /** The teams whose record or reset has changed after this revision of the map. */
+  participationOf(id: NodeId): Participation | undefined {
+    return this.#participations.get(id) as Participation | undefined;
+  }
+
+  /** Grows when a team changes, but not when a guest makes her own login. */
+  get revision(): number {
+    return this.#index.journal.revision;
+  }
+
+  /** The teams that have changed after this revision of the store. */
   changedSince(revision: number): readonly NodeId[] {
-    return Array.from(this.#desk.changesSince(revision)).flatMap(({ key }) => {
-      const prefix = [PREFIX, RESET_PREFIX].find((section) => key.startsWith(section));
-      const id = key.slice(prefix?.length) as NodeId;
-      return prefix === undefined ? [] : [id];
-    });
+    return Array.from(this.#index.journal.since(revision), ({ key }) => key as NodeId);
   }
 
   /** Grows when a team changes whose login the organizers have made. */
@@ -113,9 +83,18 @@ export class TeamStore {
     return this.#index.listedChanges;
   }
 
-  /** The real names, by pseudonym. */
+  /** The number of teams whose login the organizers have made. */
+  get listedCount(): number {
+    return this.#index.listed.size;
+  }
+
+  get hasListedLogins(): boolean {
+    return this.listedCount > 0;
+  }
+
+  /** The real names, by pseudonym. Later changes show in this map. */
   namesBehindPseudonyms(): ReadonlyMap<string, string> {
-    return new Map(this.#index.pseudonyms.values());
+    return this.#index.names;
   }
 
   /** Later changes show in this map, so copy it before you wait for anything. */
@@ -123,14 +102,29 @@ export class TeamStore {
     return this.#index.teams;
   }
 
-  /** Whether the organizers have made any login. */
-  get hasListedLogins(): boolean {
-    return this.#index.listed.size > 0;
-  }
-
   /** Letter case and surrounding spaces do not matter. */
   withUsername(username: string): readonly TeamRecord[] {
     return this.#index.byUsername.get(usernameKey(username)).flatMap((id) => this.recordOf(id) ?? []);
+  }
+
+  /** The teams whose name looks like this one. It lacks those that only the sage or the log knows. */
+  withName(name: string): readonly NodeId[] {
+    const { byName } = this.#index;
+    return [...new Set(lookAlikeKeys(name).flatMap((key) => byName.get(key)))];
+  }
+
+  /** One of the teams in this division, however it is spelled, that passes the test. */
+  findInDivision(name: string, isWanted: (id: NodeId) => boolean): TeamRecord | null {
+    for (const id of this.#index.byDivision.get(nameKey(name)) ?? []) if (isWanted(id)) return this.recordOf(id);
+    return null;
+  }
+
+  /** The groups of teams whose people have one name, if any of them has come, gone or changed since the last call. */
+  takeNamesakes(): readonly (readonly NodeId[])[] {
+    const { changedNames, byPersonName } = this.#index;
+    const groups = Array.from(changedNames, (key) => byPersonName.get(key));
+    changedNames.clear();
+    return groups;
   }
 
   /** The teams that have this address, in any of its spellings. */
@@ -142,25 +136,25 @@ export class TeamStore {
     return this.#index.byPerson.get(person);
   }
 
-  /** The teams' records, logins and resets as the map stores them. */
+  /** The participations and their people as the desk stores them. */
   entriesExcept(teams: ReadonlySet<NodeId>): readonly LwwEntry[] {
-    return this.#desk.entries().filter(({ key }) => {
-      const prefix = [PREFIX, JOINED_PREFIX, RESET_PREFIX].find((each) => key.startsWith(each));
-      return prefix !== undefined && !teams.has(key.slice(prefix.length) as NodeId);
-    });
+    return (this.#participations.ids() as readonly NodeId[])
+      .filter((id) => !teams.has(id))
+      .flatMap((id) => [this.#participations.entryOf(id), this.#people.entryOf(this.participationOf(id)?.person ?? "")])
+      .filter((entry) => entry !== undefined);
   }
 
   /** 0 if there is no record. */
   revisionOf(id: NodeId): number {
-    return this.#desk.get(PREFIX + id)?.at ?? 0;
+    return this.all().get(id)?.revision ?? 0;
   }
 
   recordOf(id: NodeId): TeamRecord | null {
-    return JSON.parse(this.#desk.get(PREFIX + id)?.value ?? "null") as TeamRecord | null;
+    return this.all().get(id)?.record ?? null;
   }
 
   hasDropped(id: NodeId): boolean {
-    return this.#desk.get(PREFIX + id)?.value === "null";
+    return this.#participations.has(id) && this.participationOf(id) === undefined;
   }
 
   records(): readonly TeamRecord[] {
@@ -169,84 +163,102 @@ export class TeamStore {
 
   /** The login of a guest who joined by name. It stays out of the record, and so out of the log, until a reset. */
   selfMadeLoginOf(id: NodeId): Login | null {
-    const login = JSON.parse(this.#desk.get(JOINED_PREFIX + id)?.value ?? "null") as Login | null;
-    return login !== null && this.mayMakeLogin(id) ? login : null;
+    return this.#index.selfMade.get(id) ?? null;
   }
 
   mayMakeLogin(id: NodeId): boolean {
-    const record = this.recordOf(id);
-    return record === null ? !this.hasDropped(id) : record.login === null && record.isErased !== true;
+    const held = this.participationOf(id);
+    if (held === undefined) return !this.hasDropped(id);
+    if (held.keys !== undefined) return this.selfMadeLoginOf(id) !== null;
+    const person = this.personOf(held.person);
+    return isPerson(person) && isOwnTeam(person, id) && person.resets === undefined;
   }
 
   /** The logins of those who joined by name that have this username or this password. */
   selfMadeLoginsLike(username: string, password: string): readonly { readonly id: NodeId; readonly login: Login }[] {
-    const { selfMadeByPassword, selfMadeByUsername } = this.#index;
+    const { selfMadeByPassword, selfMadeByUsername, selfMade } = this.#index;
     const ids = [...selfMadeByPassword.get(passwordKey(password)), ...selfMadeByUsername.get(usernameKey(username))];
-    return [...new Set(ids)].flatMap((id) => {
-      const login = this.selfMadeLoginOf(id);
-      return login === null ? [] : [{ id, login }];
-    });
+    return Array.from(new Set(ids), (id) => ({ id, login: selfMade.get(id) as Login }));
   }
 
   async writeSelfMadeLogin(id: NodeId, login: Login): Promise<void> {
-    await this.#desk.writeAll(new Map([[JOINED_PREFIX + id, JSON.stringify(login)]]), "");
+    const { participation, person } = this.selfMadeRecords(id, login);
+    await this.commit(new Map([[id, participation]]), [person]);
   }
 
-  /** Records that are unchanged keep their revision. Returns whether anything changed. */
+  /** What the two records become when a guest who joined by name hands over her key. */
+  selfMadeRecords(
+    id: NodeId,
+    { username, password, isGenerated, key }: Login,
+    held: Participation = this.participationOf(id) ?? { person: id, isUnedited: true },
+    known: Person | Tombstone | undefined = this.personOf(held.person),
+  ): { readonly participation: Participation; readonly person: Person } {
+    const blank = { id, revision: 0, name: username, ...defaultDetails(username, null), places: {} };
+    const secret = derived(key, "secret");
+    const person = { ...(isPerson(known) ? known : blank), username, password, isGenerated, secret };
+    const keys = { key, loginKey: null, issue: issueOf(person), isSelfMade: true, isUnlogged: true } as const;
+    return { participation: { ...held, keys }, person };
+  }
+
+  /** Stores each team as a person and a participation. Returns whether anything changed. */
   async write(given: readonly TeamRecord[], removed: readonly NodeId[] = []): Promise<boolean> {
-    const records = this.#keepsPasswords ? given : withVerifiers(given);
-    const superseded = [
-      ...removed,
-      ...records.filter(({ login, isErased }) => login !== null || isErased).map(({ id }) => id),
-    ];
-    const values = [
-      ...superseded
-        .filter((id) => this.#desk.get(JOINED_PREFIX + id) !== undefined)
-        .map((id) => [JOINED_PREFIX + id, "null"] as const),
-      ...removed.map((id) => [PREFIX + id, "null"] as const),
-      ...records.map((record) => [PREFIX + record.id, JSON.stringify(record)] as const),
-      ...removed.filter((id) => this.#resetOf(id) !== null).map((id) => [RESET_PREFIX + id, "null"] as const),
-      ...records.flatMap((record) => {
-        const reset = this.#resetAfter(record);
-        return reset === null ? [] : [[RESET_PREFIX + record.id, JSON.stringify(reset)] as const];
-      }),
-    ];
-    const changed = new Map(values.filter(([key, value]) => this.#desk.get(key)?.value !== value));
-    await this.#desk.writeAll(changed, "");
-    return changed.size > 0;
+    // A reset before the start gives a person a new team in place of the one that is removed.
+    const replaced = new Map(
+      removed.map((id) => [(this.recordOf(id)?.login ?? this.selfMadeLoginOf(id))?.username, this.participationOf(id)]),
+    );
+    replaced.delete(undefined);
+    const participations = new Map<NodeId, Participation | undefined>(removed.map((id) => [id, undefined]));
+    const people: Person[] = [];
+    for (const team of this.#keepsPasswords ? given : withVerifiers(given)) {
+      const before = this.participationOf(team.id) ?? replaced.get(team.login?.username);
+      const known = this.personOf(before?.person ?? team.person ?? team.id);
+      const { participation, person } = recordsOf(team, before, isPerson(known) ? known : undefined);
+      participations.set(team.id, participation);
+      // Someone who was merged or erased meanwhile stays so.
+      if (person !== undefined && (known === undefined || isPerson(known))) people.push(person);
+    }
+    return await this.commit(participations, people);
   }
 
-  /** A machine that had not heard of a reset may have edited the team later, and so brought the old login back. */
-  async restoreResets(only?: readonly NodeId[]): Promise<void> {
-    const records = only?.flatMap((id) => this.recordOf(id) ?? []) ?? this.records();
-    const restored = records.flatMap((record) => {
-      const [reset, { login }] = [this.#resetOf(record.id), record];
-      if (reset === null || login === null || login.issue === RETIRED) return [];
-      return reset.replacedKeys.includes(login.loginKey) ? [{ ...record, login: reset.login }] : [];
-    });
-    await this.write(restored);
-  }
-
-  #resetOf(id: NodeId): Reset | null {
-    return JSON.parse(this.#desk.get(RESET_PREFIX + id)?.value ?? "null") as Reset | null;
-  }
-
-  /** Null if writing this record leaves the team's reset as it is. */
-  #resetAfter({ id, login }: TeamRecord): Reset | null {
-    const before = (JSON.parse(this.#desk.get(PREFIX + id)?.value ?? "null") as TeamRecord | null)?.login;
-    if (login === null || before == null) return null;
-    const reset = this.#resetOf(id);
-    if (reset?.login.loginKey === login.loginKey) return { ...reset, login };
-    if (login.loginKey === before.loginKey) return null;
-    const keys = [...(reset?.replacedKeys ?? []), before.loginKey].filter((key) => key !== login.loginKey);
-    return { login, replacedKeys: keys.slice(-REPLACED_KEYS_MAX) };
+  /** Writes all of it or nothing. Undefined removes a participation. Returns whether anything changed. */
+  async commit(
+    participations: ReadonlyMap<NodeId, Participation | undefined>,
+    people: readonly Person[] = [],
+  ): Promise<boolean> {
+    const changes: Change[] = people.map((person) => this.#people.change(person.id, fieldsOf(person)));
+    const kept = new Set(Array.from(participations.values(), (held) => held?.person));
+    for (const [id, held] of participations) {
+      const before = this.participationOf(id);
+      const isErasure = held?.erased !== undefined && before?.erased === undefined;
+      changes.push(this.#participations[isErasure ? "erasure" : "change"](id, held as Fields | undefined));
+      if (before === undefined || before.person === held?.person) continue;
+      // Someone who was known only as this team goes with it.
+      if (!kept.has(before.person) && !before.isOfClass && !outlastsContest(this.personOf(before.person)))
+        changes.push(this.#people.change(before.person, undefined));
+      // The team's revision must grow, although its new person may have been edited less recently.
+      const heir = held && this.#people.get(held.person);
+      if (held !== undefined && heir !== undefined)
+        changes.push({ ...this.#people.change(held.person, heir), settles: ["team"] });
+    }
+    const { revision } = this.#desk;
+    const committed = this.#desk.commit(changes);
+    const isChanged = this.#desk.revision !== revision;
+    await committed;
+    await this.earlier.follow();
+    return isChanged;
   }
 }
 
-/** Reads them from a node's whole store, so that a stopped node can export them too. */
-export async function externalIdsIn(store: Store): Promise<ExternalIdOf> {
-  const desk = new LwwMap(section(store, "desk/"), () => {});
+/** The teams in a stopped node's store, which stays as it is. */
+export async function teamsIn(store: Store, options = { keepsPasswords: true }): Promise<TeamStore> {
+  const desk = new LwwMap({ read: section(store, "desk/").read, write: async () => {} }, () => {});
   await desk.load();
-  const teams = new TeamStore(desk);
+  const teams = new TeamStore(desk, options);
+  await teams.earlier.follow();
+  return teams;
+}
+
+export async function externalIdsIn(store: Store): Promise<ExternalIdOf> {
+  const teams = await teamsIn(store);
   return (team) => teams.recordOf(team)?.externalId || undefined;
 }

@@ -1,4 +1,5 @@
 /** The order in which a node's parts start and stop, and what they do when the contest changes. */
+import { logFailure } from "../../../system/errors/index.ts";
 import type { ParticipantState } from "../../../sessions/index.ts";
 import { Driver } from "../driver/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
@@ -88,7 +89,7 @@ export async function startParts(node: AssembledNode, parts: NodeParts, sages: N
 
 async function startReading({ organizing, solutions }: AssembledNode, { driver, content }: NodeParts): Promise<void> {
   organizing.roster.stop();
-  await organizing.desk.load();
+  await organizing.load();
   await solutions.load();
   driver.start();
   content.expect();
@@ -119,6 +120,7 @@ export async function stopParts(node: AssembledNode, parts: NodeParts): Promise<
   node.solutions.stop();
   await node.forum.stop();
   await node.organizing.mail.stop();
+  await node.organizing.roster.finish().catch(logFailure("save the roster's copy"));
   await content.practice.submissions.stop();
   await content.problems.stop();
   parts.authority.stop();

@@ -23,15 +23,7 @@ import type { Store } from "../store/index.ts";
 import { speaksForContest } from "./authority.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { appearanceIn, divisionChoicesIn } from "../organizer/appearance.ts";
-import {
-  DivisionChoices,
-  Logins,
-  Roster,
-  type RosterNode,
-  type TeamRecord,
-  TeamStore,
-  replacePlainPasswords,
-} from "../roster/index.ts";
+import { DivisionChoices, Logins, Roster, type RosterNode, type TeamRecord, TeamStore } from "../roster/index.ts";
 import { ClassLink } from "../../classroom/store/index.ts";
 import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
 import { takeMoveToDueDate } from "../organizer/due-date.ts";
@@ -87,6 +79,7 @@ export class Organizing {
   readonly seasons: Seasons;
   readonly ghosts: RoundGhosts;
   readonly #options: OrganizingOptions;
+  readonly #teams: TeamStore;
   readonly #deskSync: LwwMapSync;
   readonly #machines: OtherMachines;
   /** Other machines have no desk, so they ask the organizer's for their names. Empty if there is none. */
@@ -104,6 +97,7 @@ export class Organizing {
     this.desk = new LwwMap(options.store, options.onNotesChanged);
     const { dataDirectory, command, isReadOnly, onError, now } = options;
     const store = new TeamStore(this.desk, { keepsPasswords: isReadOnly });
+    this.#teams = store;
     const appearance = async (): ReturnType<typeof appearanceIn> => await appearanceIn(dataDirectory);
     const isOrganizer = (): boolean => this.isOrganizer;
     this.roster = new Roster({ machine, store, dataDirectory, command, appearance, isOrganizer, onError, now });
@@ -118,6 +112,7 @@ export class Organizing {
       roster,
       command,
       isOrganizer,
+      hasStandby: () => this.organizers().length > 1,
       isReadOnly,
       onError,
     });
@@ -252,8 +247,14 @@ export class Organizing {
     return speaksForContest(this.#options.machine, this.#options.network.id);
   }
 
-  async start(): Promise<void> {
+  /** All that a contest needs for being read. */
+  async load(): Promise<void> {
     await this.desk.load();
+    await this.#teams.earlier.follow();
+  }
+
+  async start(): Promise<void> {
+    await this.load();
     await this.logins.serve();
     await this.venue.start();
     await this.accountRouter.serve();
@@ -276,7 +277,11 @@ export class Organizing {
   async resume(): Promise<void> {
     await this.divisionChoices.start();
     await this.ghosts.share();
-    if (await replacePlainPasswords(this.desk, this.#options.dataDirectory)) await this.#options.store.purge?.();
+    const { earlier } = this.#teams;
+    // A standby that still runs 0.11.0 needs the earlier records, and their removal would reach it.
+    const isFinal = this.#options.machine.participant.live?.ledger.administration.finalized != null;
+    if (this.isOrganizer && (isFinal || this.organizers().length === 1)) await earlier.remove();
+    if (earlier.hadPlainPasswords) await this.#options.store.purge?.();
     await this.roster.start();
     await this.classLink.start();
     this.#isOnline = true;
@@ -284,6 +289,7 @@ export class Organizing {
   }
 
   onNotice(notice: { readonly type: string }): void {
+    if (notice.type === "desk-changed") this.#teams.earlier.follow().catch(this.#options.onError);
     this.roster.onNotice(notice);
     this.classLink.onNotice(notice);
     if (this.#isOnline && (notice.type === "desk-changed" || notice.type === "authority-passed"))

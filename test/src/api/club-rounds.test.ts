@@ -13,16 +13,17 @@ import {
   editRegistry,
   everyoneIn,
   GRADES_FILE,
+  membersOf,
   personNamed,
   readRegistry,
+  saveEdit,
 } from "../../../src/classroom/store/index.ts";
-import { admitNewcomers } from "../../../src/classroom/store/newcomers.ts";
-import { teamsFor } from "../../../src/classroom/store/teams.ts";
+import { admit } from "../../../src/classroom/store/club.ts";
+import { contestIn, registered } from "../classroom/store/school.ts";
 import { newKey, secretBytes } from "../../../src/guest-client/key.ts";
 import { depositKey, unlockKey } from "../../../src/guest-client/login.ts";
 import { inheritChoices } from "../../../src/host/round-choices.ts";
 import { placeOfContest, saveMembership, SCHEDULE_FILE } from "../../../src/node/config/index.ts";
-import { defaultDetails } from "../../../src/node/roster/index.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
 const YAML = "name: Round\nproblems: [sum]\nevaluators: organizers\nduration: 1m\n";
@@ -131,17 +132,52 @@ test("club: a reset: her first round takes only the new password, and she can st
   await room.judged(await room.ada.submit("// @FAKE@ sum\n// again\n"));
 });
 
-test("club: a round ends with a frozen scoreboard: it admits its newcomers, and counts once it is revealed", async (t) => {
+test("club: a round ends with a frozen scoreboard: it counts once it is revealed", async (t) => {
   const room = await roundOf(t, "scoreboard_freeze_duration: 0:00:20\n");
   await room.joinClass("club");
-  assert.deepEqual([room.logins(), (await room.season()).rows], [[], []]);
+  assert.deepEqual([room.logins().length, (await room.season()).rows], [2, []]);
   await room.passTo(70_000);
-  await room.until("they are members", () => room.logins().length === 2, 100);
   const { rows, hiddenRounds } = await room.season();
   assert.deepEqual([rows, hiddenRounds], [[], ["Round"]]);
   await finalize(room);
   await room.call("order", { wish: { type: "unfreeze" } });
   assert.equal((await room.season()).rows.length, 2);
+});
+
+test("club: someone joins by name: she is a member at once, with her own login, unless she is thrown out", async (t) => {
+  const room = await memoryNode(t, YAML);
+  const { node, dataDirectory: root, settle } = room;
+  const club = await settle(saveEdit(root, (registry) => createClass(registry, "Tuesday", "club").id));
+  await settle(editRegistry(root, ({ contests }) => contests.set(node.contest, club)));
+  const sealed = (bytes) => toBase64(sealPayload(node.id, bytes, secretBytes));
+  const { call } = await room.browserOf(guestNamed("visitor"));
+  const host = { contest: { id: node.contest }, readers: () => [node.id], sealed, ask: call };
+  const members = () => membersOf(readRegistry(root), club).map(({ name, password }) => [name, password]);
+  async function join(name, waitMs) {
+    const key = newKey();
+    await (await room.browserOf({ ...key.signer, secret: key.secret })).register(name);
+    await room.pass(waitMs);
+    await depositKey(host, key);
+    const password = passwordOfKey(node.contest, key.secret);
+    await room.until(`${name} is a member`, () => members().some((each) => each[1] === password), 100);
+    return { id: key.signer.id, login: [name, password] };
+  }
+
+  const [ada, bo, spam] = [await join("Ada", 0), await join("Bo", 1_000), await join("Spam", 0)];
+  await room.call("ban", { node: spam.id, reason: "spam" });
+  await room.until("the ban counts", () => members().length === 2, 100);
+  await room.start();
+  const cy = await join("Cy", 0);
+  assert.deepEqual(members(), [ada.login, bo.login, cy.login]);
+  assert.equal((await unlockKey(host, newKey(), ...bo.login)).key.signer.id, bo.id);
+  assert.deepEqual(
+    (await room.call("roster")).teams.map(({ id }) => id),
+    [ada.id, bo.id, cy.id],
+  );
+
+  await settle(editRegistry(root, (registry) => resetPerson(registry, personNamed(registry, "Cy"), "pear-lamp-7")));
+  await assert.rejects(unlockKey(host, newKey(), ...cy.login), { code: "DIKAST_WRONG_LOGIN" });
+  assert.equal((await unlockKey(host, newKey(), "Cy", "pear-lamp-7")).key.signer.id, cy.id);
 });
 
 test("club: a class's contest admits no one, and shows no standings", async (t) => {
@@ -158,16 +194,11 @@ test("club: a member with a node: no login takes her name in the next round, unt
   const registry = readRegistry(room.dataDirectory);
   const ada = { ...personNamed(registry, "Ada"), hasNode: true };
   registry.people.set(ada.id, ada);
-  const next = {
-    contest: "next",
-    classId: [...registry.classes.keys()][0],
-    takesNewcomers: true,
-    hasDropped: () => false,
-  };
-  const names = () => teamsFor(registry, [], next).records.map(({ name }) => name);
-  assert.deepEqual(names(), ["Bo"]);
+  const { follow } = contestIn(registry, [...registry.classes.keys()][0]);
+  const names = async () => (await follow()).map(({ name }) => name);
+  assert.deepEqual(await names(), ["Bo"]);
   resetPerson(registry, ada, "");
-  assert.deepEqual(names(), ["Ada", "Bo"]);
+  assert.deepEqual(await names(), ["Ada", "Bo"]);
 });
 
 test("club: a member with a node: her name waits for her key, until she is given a password", async (t) => {
@@ -177,13 +208,8 @@ test("club: a member with a node: her name waits for her key, until she is given
   await edit((registry) => {
     const { id } = createClass(registry, "Tuesday", "club");
     registry.contests.set(room.node.contest, id);
-    const nodes = Object.entries({ Bob: bob, Eve: eve }).map(([name, key]) => ({ id: key.id, name }));
-    const entrants = nodes.map((team) => ({
-      team: { ...defaultDetails(team.name, null), ...team },
-      login: null,
-      isNode: true,
-    }));
-    admitNewcomers(registry, id, entrants);
+    for (const [name, { id: person }] of Object.entries({ Bob: bob, Eve: eve }))
+      admit(registry, id, "earlier", { team: registered(person, name), person, isNode: true });
   });
   const stranger = await room.browserOf(guestNamed("stranger"));
   for (const name of ["Bob", "bob"])
@@ -255,9 +281,10 @@ test("club: a member's node registers for another club's round: it stays, and th
   await room.joinClass("club");
   const registry = readRegistry(room.dataDirectory);
   const other = createClass(registry, "Friday", "club");
-  const team = { id: room.adaId, name: "Ada", login: null };
-  const round = { contest: "other", classId: other.id, takesNewcomers: true, hasDropped: () => false };
-  assert.deepEqual(teamsFor(registry, [team], round), { records: [], removed: [] });
-  admitNewcomers(registry, other.id, [{ team, login: null, isNode: true }]);
-  assert.deepEqual(Object.keys(personNamed(registry, "Ada").places), [...registry.classes.keys()]);
+  const team = registered(room.adaId, "Ada");
+  const round = contestIn(registry, other.id, { hasStarted: false });
+  round.strangers.push(team);
+  assert.deepEqual([await round.follow(), round.store.hasDropped(team.id)], [[], false]);
+  admit(registry, other.id, "other", { team, person: team.id, isNode: true });
+  assert.deepEqual(Object.keys(personNamed(registry, "Ada").places), [...registry.classes.keys()].sort());
 });

@@ -1,6 +1,8 @@
 /** A guest who joined by name gets back in with a password. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { createClass } from "../../../src/classroom/store/editing/index.ts";
+import { editRegistry, put } from "../../../src/classroom/store/index.ts";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { sealPayload } from "../../../protocol/model/index.ts";
 import { passwordOfKey } from "../../../protocol/model/login.ts";
@@ -64,11 +66,18 @@ for (const hasStarted of [true, false])
   });
 
 test("guest's password: the guest is erased: the key and the password go too", async (t) => {
-  const { room, signIn, password } = await joined(t);
-  const { roster, desk } = room.node.organizing;
-  await roster.rewrite(async ([team]) => ({ records: [{ ...team, isErased: true }], removed: [] }));
+  const { room, signIn, signer, password } = await joined(t);
+  const { desk } = room.node.organizing;
+  await room.start();
+  await room.settle(
+    editRegistry(room.dataDirectory, (registry) => {
+      registry.contests.set(room.node.contest, createClass(registry, "9A", "class").id);
+      registry.teams.set(signer.id, "erased");
+      put(registry.people, { id: "erased", revision: 0, mergedInto: null });
+    }),
+  );
   await assert.rejects(signIn("Team Red", password), WRONG);
-  assert.ok(!JSON.stringify(desk.entries()).includes(password));
+  assert.doesNotMatch(JSON.stringify(desk.entries()), new RegExp(`${password}|Team Red`));
 });
 
 test("guest's password: all logins are reset after a lock-out: the copy that a standby held no longer works", async (t) => {

@@ -8,7 +8,7 @@ import path from "node:path";
 import { text as bodyOf } from "node:stream/consumers";
 import { test } from "node:test";
 import { erasePerson } from "../../../src/classroom/operations/erasing.ts";
-import { createClass } from "../../../src/classroom/store/editing/people.ts";
+import { createClass } from "../../../src/classroom/store/editing/index.ts";
 import { everyoneIn, keepInitialClass, readRegistry, saveEdit } from "../../../src/classroom/store/index.ts";
 import { saveMembership } from "../../../src/node/config/index.ts";
 import { LwwMap } from "../../../src/node/desk/index.ts";

@@ -12,7 +12,7 @@ import {
   undoLastChange,
 } from "../../../src/classroom/store/editing/index.ts";
 import { everyoneIn, membersOf, peopleOf } from "../../../src/classroom/store/index.ts";
-import { teamsFor } from "../../../src/classroom/store/teams.ts";
+import { contestIn, copyOf, emptyRegistry } from "../classroom/store/school.ts";
 import { planImport } from "./roster/plans.ts";
 import { readRoster } from "../../../src/classroom/lists/index.ts";
 import { dice } from "../../support/dice.ts";
@@ -23,11 +23,11 @@ const rowsOf = async (text) => (await read(text)).rows;
 const recordsOf = (people) => people.map((person) => ({ ...person, revision: 0 }));
 
 function school() {
-  const registry = { classes: new Map(), people: new Map(), contests: new Map(), teams: new Map(), erasing: new Set() };
+  const registry = emptyRegistry();
   const [a, b] = ["9A", "9B"].map((name) => createClass(registry, name, "class"));
   const save = async (record, text, answers) =>
     importUndoably(registry, record, await rowsOf(text), "replace", answers);
-  const preview = async (record, text) => importList(structuredClone(registry), record, await rowsOf(text), "replace");
+  const preview = async (record, text) => importList(copyOf(registry), record, await rowsOf(text), "replace");
   return { registry, a, b, save, preview };
 }
 
@@ -153,7 +153,7 @@ test("who is who: random schools: no one changes hands unasked, and an unchanged
         [[], [], people.map(({ id }) => id)],
         context,
       );
-      const undone = structuredClone(registry);
+      const undone = copyOf(registry);
       undoLastChange(undone);
       if (changes.length > 0) assert.deepEqual(recordsOf(everyoneIn(undone)), untouched, context);
       lists.set(record, pupils);
@@ -244,19 +244,12 @@ test("undo: a later reset stays, and a deleted class comes back", async () => {
 test("undo: merged people get their teams and logins back", async () => {
   const { registry, a, save } = school();
   const [al, bo] = (await save(a, "Name|Al Lee|Bo Ray")).people;
-  const situation = {
-    contest: "c",
-    classId: a.id,
-    hasStarted: true,
-    takesNewcomers: true,
-    canSignOut: true,
-    hasDropped: () => false,
-  };
-  const before = teamsFor(registry, [], situation).records;
+  const { follow } = contestIn(registry, a.id);
+  const before = await follow();
   mergePeople(registry, al, bo, [before[0].id]);
-  const merged = teamsFor(registry, before, situation).records;
+  await follow();
   undoLastChange(registry);
-  const after = teamsFor(registry, merged, situation).records;
+  const after = await follow();
   assert.deepEqual(
     after.map((team) => ({ ...team, login: { ...team.login, loginKey: null } })),
     before,

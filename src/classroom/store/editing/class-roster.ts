@@ -18,13 +18,10 @@ export type RosterEditor = Pick<Roster, "plan" | "import" | "add" | "change" | "
 
 export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord): RosterEditor {
   const edit = async <T>(work: (registry: Registry) => T): Promise<T> => await editRegistry(link.root, work);
-  const personOf = async (id: NodeId): Promise<string | undefined> =>
-    (await roster.teams()).find((team) => team.id === id)?.person;
+  const personOf = (id: NodeId): string | undefined => roster.recordOf(id)?.person;
   const teamOf = async ({ id, name }: Person): Promise<NodeId> => {
     await link.follow();
-    const team = (await roster.teams()).find(
-      ({ person, login }) => person === id && login !== null && login.issue !== RETIRED,
-    );
+    const team = roster.teamsOf(id).find(({ login }) => login !== null && login.issue !== RETIRED);
     if (team !== undefined) return team.id;
     throw refuse("DIKAST_OVER", `${name} is in ${record.name} now, but not in this contest, which is over`);
   };
@@ -46,8 +43,7 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
     change: async (ids, change) => {
       if (ids.length > 1 && (change.name ?? change.username) !== undefined)
         throw refuse("DIKAST_NAME_TAKEN", "several teams cannot have the same name or username");
-      const teams = new Map((await roster.teams()).map((team) => [team.id, team]));
-      const unlisted = ids.filter((id) => teams.get(id)?.person === undefined);
+      const unlisted = ids.filter((id) => personOf(id) === undefined);
       if (unlisted.length > 0) await roster.change(unlisted, change);
       // Seats, divisions and the like belong to this contest alone.
       const official = Object.entries(change).filter(
@@ -55,7 +51,7 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
       );
       if (official.length > 0) await roster.change(ids, Object.fromEntries(official));
       await edit((registry) => {
-        for (const team of ids.map((id) => teams.get(id))) {
+        for (const team of ids.map((id) => roster.recordOf(id))) {
           if (team?.person === undefined) continue;
           // The "(2)" of a namesake belongs to this contest alone.
           const name = change.name === team.name ? undefined : change.name;
@@ -64,12 +60,12 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
       });
     },
     reset: async (id, password) => {
-      const person = await personOf(id);
+      const person = personOf(id);
       if (person === undefined) return await roster.reset(id, password);
       return await teamOf(await edit((registry) => resetPerson(registry, personNamed(registry, person), password)));
     },
     resetAll: async (ids) => {
-      const people = new Map((await roster.teams()).map(({ id, person }) => [id, person]));
+      const people = new Map(ids.map((id) => [id, personOf(id)]));
       await edit((registry) => {
         for (const person of ids.flatMap((id) => people.get(id) ?? []))
           resetPerson(registry, personNamed(registry, person), "");
@@ -79,7 +75,7 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
       if (unlisted.length > 0) await roster.resetAll(unlisted);
     },
     remove: async (id) => {
-      const person = await personOf(id);
+      const person = personOf(id);
       if (person === undefined || link.hasStarted) return await roster.remove(id);
       await edit((registry) => movePerson(registry, personNamed(registry, person), record));
     },

@@ -1,8 +1,6 @@
 /** A class or a club as a list for the editor, and the storing of the editor's changes. */
 import { currentTime } from "../../../../system/clock/index.ts";
 import { personFieldsOf } from "../../rules/roster/index.ts";
-import { nameKey } from "../../../../protocol/model/index.ts";
-import { usernameKey } from "../../../../protocol/model/login.ts";
 import type { Change, PeopleList } from "../../../node/roster/editing/index.ts";
 import { newSecretKey, passwordFields } from "../../../node/roster/index.ts";
 import {
@@ -11,9 +9,7 @@ import {
   everyoneIn,
   isPerson,
   type LastChange,
-  membersOf,
   newId,
-  peopleOf,
   type Person,
   PERSON_CHARACTERS_MAX,
   put,
@@ -30,21 +26,17 @@ export function classList(
   { id, name, kind }: Pick<ClassRecord, "id" | "name" | "kind"> = NO_CLASS,
 ): PeopleList<Person> {
   const { people } = registry;
-  let byUsername: Map<string, Person[]> | undefined;
   return {
     id,
     name,
     kind,
     lists: registry.classes,
     sizeMax: CLASS_PEOPLE_MAX,
-    size: () => membersOf(registry, id).length,
-    nextPosition: () => (peopleOf(registry, id).at(-1)?.places[id]?.position ?? -1) + 1,
+    size: () => people.countIn(id),
+    nextPosition: () => people.nextPositionIn(id),
     get: (person) => [people.get(person)].find(isPerson),
-    withUsername: (text) =>
-      (byUsername ??= Map.groupBy(everyoneIn(registry), ({ username }) => usernameKey(username))).get(
-        usernameKey(text),
-      ) ?? [],
-    withName: (text) => everyoneIn(registry).filter((each) => nameKey(each.name) === nameKey(text)),
+    withUsername: (text) => people.withUsername(text),
+    withName: (text) => people.withName(text),
     all: () => everyoneIn(registry),
     create: (own, username, password) => ({
       id: newId(),

@@ -1,62 +1,26 @@
-/** The desk's sections for a contest's people. */
+/** The desk's sections for a contest's people (docs/internals/people.md). `src/node/roster` has their types. */
 import * as v from "valibot";
-import { type Declaration, json } from "./declaration.ts";
+import { type Declaration, json, words } from "./declaration.ts";
 
 const record = json(v.looseObject({}));
+/** An erasure leaves a tombstone and a nameless participation, which the class's link writes. */
+const KEPT = { isEscrowed: true, isErasedWithPerson: false } as const;
+const OF_CLASS = { ...KEPT, merge: "latest", survivesReplacement: false, affectsGrades: false } as const;
+const OF_TEAM = { ...KEPT, merge: "fields", survivesReplacement: "with-person", affectsGrades: true } as const;
+/** The records of 0.11.0 and earlier, which only `src/node/roster/earlier-records.ts` reads. */
+const EARLIER = { ...OF_CLASS, shape: words } as const;
 
 export const PEOPLE = {
-  team: {
-    key: "team/",
-    shape: record,
-    merge: "latest",
-    isEscrowed: true,
-    survivesReplacement: "with-person",
-    isErasedWithPerson: false,
-    affectsGrades: true,
-  },
-  joined: {
-    key: "joined/",
-    shape: record,
-    merge: "latest",
-    isEscrowed: true,
-    survivesReplacement: "with-person",
-    isErasedWithPerson: false,
-    affectsGrades: false,
-  },
-  reset: {
-    key: "reset/",
-    shape: record,
-    merge: "latest",
-    isEscrowed: true,
-    survivesReplacement: "with-person",
-    isErasedWithPerson: false,
-    affectsGrades: false,
-  },
-  person: {
-    key: "person/",
-    shape: record,
-    merge: "latest",
-    isEscrowed: true,
-    survivesReplacement: false,
-    isErasedWithPerson: false,
-    affectsGrades: false,
-  },
-  class: {
-    key: "class",
-    shape: record,
-    merge: "latest",
-    isEscrowed: true,
-    survivesReplacement: false,
-    isErasedWithPerson: false,
-    affectsGrades: false,
-  },
-  "class-progress": {
-    key: "class-progress",
-    shape: json(v.number()),
-    merge: "latest",
-    isEscrowed: true,
-    survivesReplacement: false,
-    isErasedWithPerson: false,
-    affectsGrades: false,
-  },
+  person: { ...OF_TEAM, key: "people/", shape: record, secretFields: ["login"] },
+  participation: { ...OF_TEAM, key: "participation/", shape: record, secretFields: ["keys"] },
+  class: { ...OF_CLASS, key: "class", shape: record },
+  /**
+   * Present once the contest has started, with the time at which its end was last moved. A new standby gets the desk
+   * before the log, and must not take a running contest for an upcoming one, or an ended one for a running one.
+   */
+  "class-progress": { ...OF_CLASS, key: "class-progress", shape: json(v.number()) },
+  "earlier-person": { ...EARLIER, key: "person/" },
+  "earlier-team": { ...EARLIER, key: "team/" },
+  "earlier-joined": { ...EARLIER, key: "joined/" },
+  "earlier-reset": { ...EARLIER, key: "reset/" },
 } as const satisfies Record<string, Declaration>;

@@ -2,19 +2,10 @@
 import type { Details, ListedRows } from "../../../classroom/rules/roster/index.ts";
 import { usernameKey } from "../../../../protocol/model/login.ts";
 import { newUsername } from "../names.ts";
+import { type Place, UNPLACED } from "../people.ts";
 import { TeamError } from "../records.ts";
 
-export interface Place {
-  readonly position: number;
-  readonly hasLeft: boolean;
-  /** The fingerprint of the person's row in the last import. */
-  readonly row?: string;
-  /** True if the import or merge that gave this place was undone. */
-  readonly isUndone?: true;
-}
-
-/** The position of someone who was never on an imported list. */
-export const UNPLACED = Number.MAX_SAFE_INTEGER;
+export { type Place, UNPLACED };
 
 /** A person or a team. The editor keeps any further properties as they are. */
 export interface Entry extends Details {

@@ -196,7 +196,7 @@ test("classes: a term follows its people", async (t) => {
 
   await t.test("archives combine to the grade book, and the contests can rebuild the classes", async () => {
     const whole = await book();
-    for (const name of ["classes.json", "classes.json.spare"]) await rm(path.join(teacher.root, name));
+    for (const name of ["people.jsonl", "people.jsonl.spare"]) await rm(path.join(teacher.root, name));
     for (const contest of [lesson, other, homework]) await run("grades", "--contest", contest);
     for (const contest of [lesson, other, homework])
       await run("export", "--archive", at(contest), "--contest", contest);

@@ -1,31 +1,22 @@
 /** Who is who in a new list, the teams that a class gives a contest, and the grade book's arithmetic. */
 import assert from "node:assert/strict";
-import { createHmac } from "node:crypto";
 import { test } from "node:test";
 import { cardsHtml } from "../../../../bin/commands/roster/cards.ts";
 import { bookSheet, contestantsIn } from "../../../../src/classroom/rules/grades/index.ts";
-import {
-  changePerson,
-  classLike,
-  createClass,
-  importList,
-  mergePeople,
-  resetPerson,
-} from "../../../../src/classroom/store/editing/index.ts";
+import { changePerson, classLike, createClass, importList } from "../../../../src/classroom/store/editing/index.ts";
 import { bookOf } from "../../../../src/classroom/store/index.ts";
-import { teamsFor } from "../../../../src/classroom/store/teams.ts";
 import { readRoster } from "../../../../src/classroom/lists/index.ts";
 import { ClassLink } from "../../../../src/classroom/store/link.ts";
 import { TeamStore } from "../../../../src/node/roster/index.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
-import { MemoryStore } from "../../../support/memory-store.ts";
+import { emptyRegistry, registered } from "./school.ts";
 
 async function rowsOf(text) {
   return (await readRoster([{ name: "list.csv", bytes: Buffer.from(text.replaceAll("|", "\n")) }])).rows;
 }
 
 async function classWith(list, kind = "class") {
-  const registry = { classes: new Map(), people: new Map(), contests: new Map(), teams: new Map(), erasing: new Set() };
+  const registry = emptyRegistry();
   const record = createClass(registry, "9A", kind);
   return { registry, record, ...importList(registry, record, await rowsOf(list), "replace") };
 }
@@ -100,72 +91,15 @@ test("renaming: the list's columns follow", async () => {
   ]);
 });
 
-test("teams: two machines derive the same keys, and a second pass changes nothing", async () => {
-  const { registry, record, people } = await classWith("Name|Ann Lee|Bo Ray|Anne Lee");
-  const situation = { contest: "c", classId: record.id, hidesNames: true, takesNewcomers: true, canSignOut: true };
-  const follow = (teams, hasStarted = true) =>
-    teamsFor(registry, teams, { ...situation, hasStarted, hasDropped: () => false });
-  const { records } = follow([]);
-  resetPerson(registry, people[1], people[1].password);
-  mergePeople(registry, people[0], people[2]);
-  const after = follow(records);
-  assert.deepEqual([follow(records), follow(after.records)], [after, after]);
-  const [merged, kept, reset] = records.map(({ id }) => after.records.find((team) => team.id === id).login);
-  assert.deepEqual([merged.password, kept], ["", records[1].login]);
-  assert.ok(merged.loginKey && reset.loginKey, "their devices are signed out");
-  assert.deepEqual(follow(records, false).removed, [records[0].id, records[2].id]);
-});
-
-test("teams: erasing a hidden or unofficial pupil changes no one else's rank, and drops her seat", async () => {
-  const { registry, record, people } = await classWith("Name|Ann Lee");
-  const situation = {
-    contest: "c",
-    classId: record.id,
-    takesNewcomers: true,
-    hasStarted: true,
-    hasDropped: () => false,
-  };
-  const [team] = teamsFor(registry, [], situation).records;
-  registry.people.set(people[0].id, { id: people[0].id, revision: 1, mergedInto: null });
-  const given = { ...team, hidden: true, unofficial: true, division: "Juniors", seat: "14", externalId: "S1" };
-  const [{ hidden, unofficial, division, seat, externalId }] = teamsFor(registry, [given], situation).records;
-  assert.deepEqual([hidden, unofficial, division, seat, externalId], [true, true, "Juniors", undefined, undefined]);
-});
-
-test("teams: a person's key is derived as in earlier releases, and differs in each contest", async () => {
-  const { registry, record, people } = await classWith("Name|Ann Lee");
-  for (const contest of ["first", "second"]) {
-    const situation = { contest, classId: record.id, takesNewcomers: true, hasDropped: () => false };
-    const expected = createHmac("sha256", people[0].secret).update(`dikast/class/team/${contest}`).digest("hex");
-    assert.equal(teamsFor(registry, [], situation).records[0].login.key, expected);
-  }
-});
-
 test("pseudonyms: a pupil is renamed: a reply that was shown before has the new name", async () => {
-  const team = { pseudonym: "Pupil 3F9A61C07B2E", name: "Ann" };
-  const desk = new LwwMap(new MemoryStore(), () => link.onNotice({ type: "desk-changed" }));
-  const link = new ClassLink({ dataDirectory: "unused", store: new TeamStore(desk), desk });
-  await desk.write("team/1", JSON.stringify(team), "");
+  const store = new TeamStore(LwwMap.unstored());
+  const link = new ClassLink({ dataDirectory: "unused", store });
+  const team = registered("1", "Ann", { pseudonym: "Pupil 3F9A61C07B2E" });
   const reply = { displayName: team.pseudonym };
-  assert.deepEqual(link.named(reply), { displayName: "Ann" });
-  team.name = "Anne";
-  await desk.write("team/1", JSON.stringify(team), "");
-  assert.deepEqual(link.named(reply), { displayName: "Anne" });
-});
-
-test("teams: namesakes keep their numbers in any order, and a visitor cannot take their name", async () => {
-  const { registry, record } = await classWith("Name,ID|Sam Elm,S1|Sam Elm,S2");
-  importList(registry, record, await rowsOf("Name,ID|Sam Elm,S2|Sam Elm,S1"), "replace");
-  const situation = { contest: "c", classId: record.id, takesNewcomers: true, hasDropped: () => false };
-  const { records } = teamsFor(registry, [{ id: "visitor", name: "Sam Elm", login: null }], situation);
-  assert.deepEqual(
-    records.map(({ name, listed }) => [name, listed?.rows[0][1]]),
-    [
-      ["Sam Elm", "S1"],
-      ["Sam Elm (2)", "S2"],
-      ["Sam Elm (3)", undefined],
-    ],
-  );
+  for (const name of ["Ann", "Anne"]) {
+    await store.write([{ ...team, name }]);
+    assert.deepEqual(link.named(reply), { displayName: name });
+  }
 });
 
 test("grade book: a class counts the best percentage, and a club ranks by the best points", async () => {

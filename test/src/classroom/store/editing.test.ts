@@ -26,8 +26,8 @@ import {
   personBehind,
   put,
 } from "../../../../src/classroom/store/index.ts";
-import { adoptPerson, mergesOf } from "../../../../src/classroom/store/records.ts";
-import { emptyRegistry, rowOf, rowsOf, school } from "./school.ts";
+import { mergesOf } from "../../../../src/classroom/store/records.ts";
+import { copyOf, emptyRegistry, rowOf, rowsOf, school } from "./school.ts";
 
 const DETAILS = { members: ["Al"], category: "9a", organization: "Elm School", country: "DEU", unofficial: true };
 const linesOf = ({ summary }) => summary.map((change) => Object.values(change).join(" "));
@@ -149,13 +149,13 @@ test("import: a username that the list gives to someone else is a question, and 
   const { a, b, save, person, registry } = school([rowOf("Al Lee", { ID: "S1", username: "pc1" })]);
   save(b, [rowOf("Cy Fox", { username: "pc1" })]);
   const rows = [rowOf("Bo Ray", { ID: "S2", username: "PC1", category: "9a" })];
-  const [{ candidates, ...question }] = importList(structuredClone(registry), a, rows, "add").questions;
+  const [{ candidates, ...question }] = importList(copyOf(registry), a, rows, "add").questions;
   assert.partialDeepStrictEqual(question, { row: 1, name: "Bo Ray", details: "ID S2, PC1, 9a", reason: "username" });
   assert.deepEqual(
     [candidates.map(({ name }) => name), question.suggestion, question.answer],
     [["Al Lee"], "new", null],
   );
-  const past = structuredClone(registry);
+  const past = copyOf(registry);
   assert.deepEqual(importList(past, a, rows, "past").notes, []);
   assert.deepEqual(save(a, rows, "add", { 1: "new" }).notes, [
     "Al Lee gets the username al.lee, because the list gives theirs to someone else.",
@@ -228,16 +228,16 @@ test("import: a login identifies a pupil of another class only with his name, an
 test("import: a former member is a question that says where he was, and it must be answered", () => {
   const { registry, a, save, namesIn } = school(["Al", "Bo"]);
   save(a, ["Bo"]);
-  const [{ reason, candidates }] = importList(structuredClone(registry), a, rowsOf(["Al"]), "add").questions;
+  const [{ reason, candidates }] = importList(copyOf(registry), a, rowsOf(["Al"]), "add").questions;
   assert.deepEqual([reason, candidates.map(({ details }) => details)], ["unclear", ["al, 9A (left)"]]);
   assert.deepEqual([linesOf(save(a, ["Al"], "add", { 1: "AL" })), namesIn(a)], [["joined Al"], ["Al", "Bo"]]);
 });
 
-test("limits: a class has at most 5000 people, and a person's record must fit into the shared map", () => {
+test("limits: a class has at most 25000 people, and a person's record must fit into the shared map", (t) => {
   const { registry, a, person } = school(["Al"]);
-  const tooMany = { code: "DIKAST_TOO_MANY", message: "a class can have at most 5000 people" };
-  assert.throws(() => importList(registry, a, Array(5001).fill(rowOf("Bo")), "replace"), tooMany);
-  assert.throws(() => importList(registry, a, Array(5000).fill(rowOf("Bo")), "add"), tooMany);
+  const tooMany = { code: "DIKAST_TOO_MANY", message: "a class can have at most 25000 people" };
+  assert.throws(() => importList(registry, a, Array(25_001).fill(rowOf("Bo")), "replace"), tooMany);
+  assert.throws(() => importList(registry, a, Array(25_000).fill(rowOf("Bo")), "add"), tooMany);
   const al = person("Al");
   const withLength = (length) => ({ country: "x".repeat(length - JSON.stringify(al).length) });
   changePerson(registry, al, withLength(2900));
@@ -245,7 +245,7 @@ test("limits: a class has at most 5000 people, and a person's record must fit in
     code: "DIKAST_TOO_MANY",
     message: /^Al has too many columns/,
   });
-  for (let index = 1; index < 5000; index += 1) registry.people.set(`${index}`, { ...al, id: `${index}` });
+  t.mock.method(registry.people, "countIn", () => 25_000);
   assert.throws(() => movePerson(registry, { ...al, places: {} }, undefined, a), tooMany);
 });
 
@@ -330,8 +330,9 @@ test("records: a revision grows with each change, also on a slow clock, and oppo
   t.mock.method(Date, "now", () => 100);
   const registry = emptyRegistry();
   const revisionAfter = (record) => (put(registry.people, record), registry.people.get(record.id).revision);
-  const one = { id: "1", revision: 0, mergedInto: "2" };
-  assert.deepEqual([revisionAfter(one), revisionAfter({ ...one, revision: 100 }), revisionAfter(one)], [100, 100, 101]);
+  const one = { ...school(["Al"]).person("Al"), id: "1" };
+  assert.deepEqual([one, one, { ...one, name: "Ali" }].map(revisionAfter), [100, 100, 101]);
+  put(registry.people, { id: "1", revision: 0, mergedInto: "2" });
   put(registry.people, { id: "2", revision: 0, mergedInto: "1" });
   assert.deepEqual(
     mergesOf(registry, "1").map(({ id }) => id),
@@ -339,28 +340,13 @@ test("records: a revision grows with each change, also on a slow clock, and oppo
   );
 });
 
-test("records: another machine's later edit is adopted, but does not undo a reset that it has not heard of", () => {
-  const { registry, person } = school(["Al"]);
-  const first = person("Al");
-  const { password, secret } = resetPerson(registry, first, "pear");
-  assert.notEqual(secret, first.secret);
-  adoptPerson(registry.people, { ...first, name: "Ali" });
-  assert.partialDeepStrictEqual(person("Ali"), { password, secret, isGenerated: false, resets: 1 });
-  const theirs = { ...first, password: "plum", resets: 1 };
-  adoptPerson(registry.people, theirs);
-  assert.equal(person("Al"), theirs);
-  const erased = { id: first.id, revision: 1, mergedInto: null };
-  adoptPerson(registry.people, erased);
-  assert.equal(registry.people.get(first.id), erased);
-});
-
 test("undoing: its effects are told beforehand, and telling them changes nothing", () => {
   const same = ["Fay", rowOf("Gus", { category: "a" })];
   const { registry, a, save, namesIn } = school(["Al", rowOf("Bo Ray", { ID: "S2" }), "Cy", "Di", ...same]);
   save(a, [rowOf("Bob Ray", { ID: "S2" }), rowOf("Cy", { username: "c" }), rowOf("Di", { ID: "S4" }), "Ed", ...same]);
-  const before = structuredClone(registry);
+  const before = [registry.people.revision, structuredClone(registry.lastChange)];
   assert.deepEqual(undoEffects(registry), { leave: ["Ed"], return: ["Al"], revert: ["Bob Ray → Bo Ray", "Cy", "Di"] });
-  assert.deepEqual(registry, before);
+  assert.deepEqual([registry.people.revision, registry.lastChange], before);
   assert.partialDeepStrictEqual(undoLastChange(registry), { type: "import", name: "9A" });
   assert.deepEqual([namesIn(a), everyoneIn(registry).length], [["Al", "Bo Ray", "Cy", "Di", "Fay", "Gus"], 6]);
   assert.throws(() => undoEffects(registry), { code: "DIKAST_NOT_FOUND" });

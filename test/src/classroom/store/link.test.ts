@@ -1,6 +1,6 @@
 /** A contest follows its class, and the organizers' machines exchange the class through the contest. */
 import assert from "node:assert/strict";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { isSamePassword } from "../../../../src/node/roster/verifiers.ts";
@@ -17,9 +17,9 @@ import {
   ClassLink,
   classOfFolder,
   editRegistry,
+  everyoneIn,
   isPseudonym,
   keepInitialClass,
-  markForErasing,
   personNamed,
   put,
   readRegistry,
@@ -32,14 +32,17 @@ import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { TeamStore } from "../../../../src/node/roster/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
-import { emptyRegistry, rowOf, school } from "./school.ts";
+import { emptyRegistry, rowOf, school, teamsIn } from "./school.ts";
 
 const erase = (registry, id) => put(registry.people, { id, revision: 0, mergedInto: null });
 
 /** What a machine knows of a contest that has started. By default it has an hour left. */
 function liveWith({ durationMs = 3_600_000, finalized = null, orders = [], teams = [], blockAt = 0 } = {}) {
   const timeline = { startsAt: Date.now() - 1000, durationMs };
-  return { ledger: { blockAt, administration: { timeline, finalized, orders, teams: new Map(teams) } } };
+  const logged = new Map(teams.map(([id, entry]) => [id, { id, ...entry }]));
+  return {
+    ledger: { blockAt, administration: { timeline, finalized, orders, teams: logged, disqualified: new Map() } },
+  };
 }
 
 /** An organizer's machine with one contest. `own` is what the test can change about it. */
@@ -52,6 +55,7 @@ async function machineOf(t, desk = new LwwMap(new MemoryStore(), () => {})) {
     clock: { offsetMs: 0 },
     protocol: 7,
     isOrganizer: true,
+    hasStandby: true,
     errors: [],
     calls: [],
     rewrites: 0,
@@ -61,11 +65,13 @@ async function machineOf(t, desk = new LwwMap(new MemoryStore(), () => {})) {
     async (...args) =>
       own.calls.push([name, ...args]) && "from the roster";
   const roster = {
-    teams: async () => store.records(),
+    teams: teamsIn(store, []),
+    recordOf: (id) => store.recordOf(id),
+    teamsOf: (person) => store.teamsOfPerson(person).map((id) => store.recordOf(id)),
+    isShutOut: () => false,
     async rewrite(work) {
       own.rewrites += 1;
-      const { records, removed } = await work(store.records(), own.live !== null);
-      await store.write(records, removed);
+      await work(own.live !== null);
     },
     change: record("change"),
     reset: record("reset"),
@@ -80,6 +86,7 @@ async function machineOf(t, desk = new LwwMap(new MemoryStore(), () => {})) {
     store,
     roster,
     isOrganizer: () => own.isOrganizer,
+    hasStandby: () => own.hasStandby,
     onError: (error) => own.errors.push(error.code),
   });
   t.after(() => link.stop());
@@ -89,7 +96,11 @@ async function machineOf(t, desk = new LwwMap(new MemoryStore(), () => {})) {
     store,
     roster,
     link,
-    names: () => store.records().map(({ name }) => name),
+    names: () =>
+      store
+        .records()
+        .map(({ name }) => name)
+        .sort(),
     teamOf: (name) => store.records().find((team) => team.name === name),
     personOf: (name) => personNamed(readRegistry(root), name),
     edit: (name, work) => editRegistry(root, (registry) => work(registry, personNamed(registry, name))),
@@ -119,11 +130,8 @@ test("class link: a class's contest gets its people under pseudonyms, and the de
     [["Al", "Bo"], record, false, [["quiz", a.id]]],
   );
   assert.deepEqual(
-    ["class", `person/${al.id}`].map((key) => [JSON.parse(desk.get(key).value), desk.get(key).by]),
-    [
-      [{ record, hidesNames: true }, ""],
-      [al, ""],
-    ],
+    [desk.setting("class").get(), desk.section("person").versioned(al.id)],
+    [{ record, hidesNames: true }, registry.people.versionOf(al.id)],
   );
   const { pseudonym } = teamOf("Al");
   assert.deepEqual(
@@ -206,8 +214,9 @@ test("class link: a standby rebuilds the class from the desk, and both machines 
     [[...classes.values()], [...contests.keys()], standby.personOf("Bo")],
     [[laptop.link.record], ["quiz"], laptop.personOf("Bo")],
   );
+  const saves = notified.mock.callCount();
   await standby.link.follow();
-  assert.equal(notified.mock.callCount(), 1, "nothing is saved while nothing has changed");
+  assert.equal(notified.mock.callCount(), saves, "nothing is saved while nothing has changed");
 
   await saveEdit(standby.root, (registry) => saveClass(registry, { ...laptop.link.record, best: 2 }));
   for (const { link } of [standby, laptop]) await link.follow();
@@ -222,37 +231,36 @@ test("class link: an erasure wins over any later edit, and marks every contest o
   const standby = await machineOf(t, laptop.desk);
   await standby.link.follow();
   const al = laptop.personOf("Al");
-  const edited = { ...al, name: "Ali", revision: al.revision + 1e9 };
+  const edited = { ...al, name: "Ali" };
   await saveEdit(standby.root, ({ people, contests }) => [people.set(al.id, edited), contests.set("exam", "other")]);
   await standby.link.follow();
   await saveEdit(laptop.root, (registry) => erase(registry, al.id));
   for (const { link } of [laptop, standby]) await link.follow();
   const { people, erasing } = readRegistry(standby.root);
   assert.deepEqual([people.get(al.id).mergedInto, [...erasing], laptop.names()], [null, ["quiz", "exam"], ["Bo"]]);
-  assert.deepEqual(JSON.parse(laptop.desk.get(`person/${al.id}`).value), people.get(al.id));
+  assert.doesNotMatch(JSON.stringify(laptop.desk.entries()), /"Ali?\\"/);
 });
 
 test("class link: a newcomer joins a running contest, unless it is over, final, damaged or behind", async (t) => {
   const laptop = await laptopOf(t);
-  const { link, desk, store, names, a } = laptop;
+  const { link, desk, names, a } = laptop;
   const orders = [
     { at: 5, action: { type: "extend" } },
     { at: 7, action: { type: "extend" } },
     { at: 9, action: { type: "notice" } },
   ];
   laptop.live = liveWith({ orders });
-  await store.write([{ id: "visitor", name: "Visitor", login: null }]);
   await saveEdit(laptop.root, (registry) => movePerson(registry, personNamed(registry, "Cy"), undefined, a));
   for (const [live, now = 0] of [
     [{ orders, blockAt: 7, durationMs: 1000 }],
     [{ blockAt: 6 }],
     [{ blockAt: 7 }, Date.now() + 7_200_000],
     [{ blockAt: 7, finalized: {} }],
-    [{ blockAt: 7, teams: [["visitor", { enrolled: true }]] }],
+    [{ blockAt: 7, teams: [["lost", { enrolled: true }]] }],
   ]) {
     Object.assign(laptop, { live: liveWith(live), now });
     await link.follow();
-    assert.deepEqual([names(), desk.get("class-progress").value], [["Al", "Bo", "Visitor"], "7"], JSON.stringify(live));
+    assert.deepEqual([names(), desk.get("class-progress").value], [["Al", "Bo"], "7"], JSON.stringify(live));
   }
   laptop.live = liveWith({ blockAt: 7, teams: [[laptop.teamOf("Al").id, { enrolled: true }]] });
   await link.follow();
@@ -284,6 +292,7 @@ test("class link: notices make it follow after 200 ms, and a machine without the
     return laptop.rewrites - rewrites;
   }
   laptop.live = liveWith();
+  await link.follow();
   for (const type of [
     "repair",
     "desk-changed",
@@ -293,8 +302,8 @@ test("class link: notices make it follow after 200 ms, and a machine without the
     "authority-passed",
     "contest-changed",
   ]) {
-    link.onNotice({ type });
-    link.onNotice({ type });
+    link.onNotice({ type, node: "someone" });
+    link.onNotice({ type, node: "someone" });
     assert.deepEqual([await followsAfter(199), await followsAfter(1)], [0, 1], type);
   }
   link.onNotice({ type: "progress" });
@@ -303,7 +312,7 @@ test("class link: notices make it follow after 200 ms, and a machine without the
   laptop.live = null;
   await assert.rejects(link.follow(), { code: "DIKAST_STARTING", message: /not received the contest's log/ });
   link.onNotice({ type: "roster" });
-  assert.deepEqual([await followsAfter(200), await followsAfter(2999), await followsAfter(1)], [1, 0, 1]);
+  assert.deepEqual([await followsAfter(200), await followsAfter(2999), await followsAfter(1)], [0, 0, 0]);
   link.stop();
   assert.deepEqual([await followsAfter(3000), errors], [0, ["DIKAST_STARTING", "DIKAST_STARTING"]]);
 });
@@ -381,57 +390,6 @@ test("a class's roster: resets and removals reach the class, but after the start
   });
 });
 
-test("classes.json: it has the format of earlier releases, a failed edit saves nothing, and damage is explained", async (t) => {
-  const root = await temporaryDirectory(t);
-  const file = path.join(root, "classes.json");
-  const saved = {
-    classes: [{ id: "c", revision: 1 }],
-    people: [{ id: "p", revision: 2, mergedInto: null }],
-    contests: [["quiz", "c"]],
-    teams: [["t", "p"]],
-    erasing: ["quiz"],
-  };
-  writeFileSync(file, JSON.stringify(saved));
-  await markForErasing(root, "exam");
-  await assert.rejects(
-    saveEdit(root, ({ people }) => [people.clear(), assert.fail("refused")]),
-    /refused/,
-  );
-  assert.partialDeepStrictEqual(JSON.parse(readFileSync(file, "utf8")), { ...saved, erasing: ["quiz", "exam"] });
-  for (const damage of [
-    { classes: [{ id: "c" }] },
-    { people: [{ revision: 1 }] },
-    { teams: [["t"]] },
-    { lastChange: {} },
-  ]) {
-    const other = await temporaryDirectory(t);
-    writeFileSync(path.join(other, "classes.json"), JSON.stringify({ ...saved, ...damage }));
-    await markForErasing(path.join(other, "empty"), "exam");
-    assert.deepEqual(readRegistry(path.join(other, "empty")).erasing, new Set());
-    assert.throws(() => readRegistry(other), { code: "DIKAST_DAMAGED", message: /classes.json is damaged; delete it/ });
-  }
-});
-
-test("classes.json: the last change forgets an erased person, and a merge into one can no longer be undone", async (t) => {
-  const root = await temporaryDirectory(t);
-  const [al, bo] = ["al", "bo"].map((id) => ({ id, revision: 1, name: id }));
-  const changed = [al, bo].map((after) => ({ before: null, after }));
-  const savedAs = async (lastChange) => {
-    await saveEdit(root, (registry) => {
-      erase(registry, "al");
-      registry.lastChange = { at: 1, ...lastChange };
-    });
-    return readRegistry(root).lastChange;
-  };
-  const merge = (mergedInto) => ({ before: bo, after: { id: "bo", revision: 2, mergedInto } });
-  assert.deepEqual(await savedAs({ people: [...changed, merge("cy")] }), { at: 1, people: [changed[1], merge("cy")] });
-  assert.deepEqual((await savedAs({ people: [], deleted: { record: "9A", people: [al, bo] } })).deleted, {
-    record: "9A",
-    people: [bo],
-  });
-  assert.equal(await savedAs({ people: [changed[1], merge("al")] }), undefined);
-});
-
 test("pseudonyms: only whole ones are replaced, and what has none is not copied", () => {
   const pseudonym = pseudonymOf("3f9a61c07b2e99");
   assert.equal(pseudonym, "Pupil 3F9A61C07B2E");
@@ -448,16 +406,53 @@ test("pseudonyms: only whole ones are replaced, and what has none is not copied"
   assert.equal(named.rest, rest);
 });
 
-test("class link: a newer entry that arrives while the roster is being updated is not overwritten", async (t) => {
-  const { link, desk, roster, personOf } = await laptopOf(t);
-  const al = personOf("Al");
-  const newer = { ...al, name: "Ali", revision: al.revision + 1 };
-  const { mock } = t.mock.method(roster, "rewrite");
-  mock.mockImplementationOnce(async (work) => {
-    await desk.write(`person/${al.id}`, JSON.stringify(newer), "");
-    await work([], false);
+test("class link: two machines edit one person while apart: both edits count, and one field is a conflict", async (t) => {
+  const laptop = await laptopOf(t);
+  const standby = await machineOf(t);
+  async function meet() {
+    await standby.desk.merge(laptop.desk.entries());
+    await laptop.desk.merge(standby.desk.entries());
+    for (const { link } of [laptop, standby]) await link.follow();
+  }
+  await meet();
+  await laptop.edit("al", (registry, al) => resetPerson(registry, changePerson(registry, al, { country: "DEU" }), ""));
+  const { password } = laptop.personOf("al");
+  await standby.edit("al", (registry, al) => changePerson(registry, al, { name: "Ali", country: "FRA" }));
+  await standby.link.follow();
+  await meet();
+  for (const { personOf, teamOf, desk } of [laptop, standby]) {
+    assert.deepEqual(
+      [personOf("al").name, personOf("al").password, teamOf("Ali").login.password],
+      ["Ali", password, password],
+    );
+    assert.deepEqual(
+      desk.sections().flatMap(({ section }) => section.conflicts().map(({ field }) => field)),
+      ["country"],
+    );
+  }
+});
+
+test("class link: those who have left are on the desk only for a standby, which then has everyone", async (t) => {
+  const laptop = await machineOf(t);
+  laptop.hasStandby = false;
+  await saveEdit(laptop.root, (registry) => {
+    const { a, club, save } = school(["Al", "Bo"], registry);
+    save(a, ["Al"]);
+    save(club, ["Cy"]);
+    registry.contests.set("quiz", a.id);
   });
-  await link.follow();
-  await link.follow();
-  assert.deepEqual(personOf("Ali"), newer);
+  const standby = await machineOf(t, laptop.desk);
+  for (const [hasStandby, expected] of [
+    [false, ["Al"]],
+    [true, ["Al", "Bo"]],
+  ]) {
+    laptop.hasStandby = hasStandby;
+    for (const { link } of [laptop, standby]) await link.follow();
+    assert.deepEqual(
+      everyoneIn(readRegistry(standby.root))
+        .map(({ name }) => name)
+        .sort(),
+      expected,
+    );
+  }
 });

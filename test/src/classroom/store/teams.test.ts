@@ -4,28 +4,34 @@ import { createHmac } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { mergePeople, movePerson, personForTeam, resetPerson } from "../../../../src/classroom/store/editing/index.ts";
+import {
+  mergePeople,
+  movePerson,
+  personForTeam,
+  resetPerson,
+  changePerson,
+} from "../../../../src/classroom/store/editing/index.ts";
 import { bookOf, contestsForBook, GRADES_FILE, put } from "../../../../src/classroom/store/index.ts";
-import { teamsFor } from "../../../../src/classroom/store/teams.ts";
 import { defaultDetails, idOfKey } from "../../../../src/node/roster/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
-import { rowOf, school } from "./school.ts";
+import { contestIn, registered, rowOf, school } from "./school.ts";
 
 const derived = (secret, purpose) => createHmac("sha256", secret).update(`dikast/class/${purpose}`).digest("hex");
 const RETIRED_LOGIN = { username: "", password: "", isGenerated: false, issue: "retired" };
 
-function contestOf(rows) {
+async function contestOf(rows, usual) {
   const own = school(rows);
-  const usual = { contest: "quiz", classId: own.a.id, hidesNames: true, hasStarted: true, takesNewcomers: true };
-  const follow = (teams, situation) =>
-    teamsFor(own.registry, teams, { ...usual, canSignOut: true, hasDropped: () => false, ...situation });
+  const contest = contestIn(own.registry, own.a.id, usual);
   const erase = (name) => put(own.registry.people, { id: own.person(name).id, revision: 0, mergedInto: null });
-  return { ...own, follow, erase, teams: follow([]).records };
+  return { ...own, ...contest, erase, teams: await contest.follow() };
 }
 
-test("teams: a person's team has their details, a derived key and a pseudonym, and keeps the contest's own fields", () => {
+test("teams: a person's team has their details, a derived key and a pseudonym, and keeps the contest's own fields", async () => {
   const details = { members: ["A"], category: "9a", organization: "Elm", country: "DEU", unofficial: true };
-  const { teams, person, follow } = contestOf(["Bo", rowOf("Al", { ID: "S1", password: "pear", ...details })]);
+  const { teams, person, follow, store, registry, a } = await contestOf([
+    "Bo",
+    rowOf("Al", { ID: "S1", password: "pear", ...details }),
+  ]);
   const { id, secret, listed } = person("Al");
   const key = derived(secret, "team/quiz");
   const issue = derived(secret, "issue").slice(0, 16);
@@ -40,82 +46,126 @@ test("teams: a person's team has their details, a derived key and a pseudonym, a
   });
   assert.deepEqual(teams[1].listed, { headings: [], rows: [], position: 0 });
   const seated = [{ ...teams[0], seat: "4", pseudonym: "Pupil 1" }, teams[1]];
-  for (const hasStarted of [false, true])
-    assert.deepEqual(follow(seated, { hasStarted }), { records: seated, removed: [] });
-  assert.equal(follow([], { hasDropped: (team) => team === teams[0].id }).records[0].login.key, derived(secret, key));
-  assert.deepEqual(follow([], { takesNewcomers: false }), { records: [], removed: [] });
+  await store.write(seated);
+  const { revision } = store;
+  for (const hasStarted of [false, true]) assert.deepEqual(await follow({ hasStarted }), seated);
+  assert.equal(store.revision, revision, "a second pass changes nothing");
+
+  const other = contestIn(registry, a.id);
+  assert.deepEqual(await other.follow({ takesNewcomers: false }), []);
+  const [again] = await other.follow({ hasDropped: (team) => team === teams[0].id });
+  assert.equal(again.login.key, derived(secret, key));
+  const [next] = await contestIn(registry, a.id).follow({ contest: "exam" });
+  assert.equal(next.login.key, derived(secret, "team/exam"));
 });
 
-test("teams: a reset gives a new key before the start, and afterwards a new login key", () => {
-  const { teams, person, follow, registry } = contestOf([rowOf("Al", { password: "pear" })]);
-  const [{ id, login }] = teams;
-  const { secret, password } = resetPerson(registry, person("Al"), "");
-  const reset = { ...login, password, isGenerated: true, issue: derived(secret, "issue").slice(0, 16) };
-  assert.deepEqual(follow(teams).records[0].login, { ...reset, loginKey: derived(secret, `login/${id}`) });
-  assert.deepEqual(follow(teams, { canSignOut: false }).records[0].login, reset);
-  const { records, removed } = follow([{ ...teams[0], seat: "4" }], { hasStarted: false });
-  assert.deepEqual(
-    [records[0].login, records[0].seat, removed],
-    [{ ...reset, key: derived(secret, "team/quiz") }, "4", [id]],
-  );
+test("teams: a reset gives a new key before the start, and afterwards a new login key", async () => {
+  for (const situation of [{}, { canSignOut: false }, { hasStarted: false }]) {
+    const { teams, person, follow, registry, store } = await contestOf([rowOf("Al", { password: "pear" })]);
+    const [{ id, login }] = teams;
+    await store.write([{ ...teams[0], seat: "4" }]);
+    const { secret, password } = resetPerson(registry, person("Al"), "");
+    const reset = { ...login, password, isGenerated: true, issue: derived(secret, "issue").slice(0, 16) };
+    if (situation.hasStarted === false) reset.key = derived(secret, "team/quiz");
+    else if (situation.canSignOut !== false) reset.loginKey = derived(secret, `login/${id}`);
+    const after = await follow(situation);
+    assert.deepEqual(
+      [after.map((team) => [team.login, team.seat]), store.hasDropped(id)],
+      [[[reset, "4"]], situation.hasStarted === false],
+    );
+  }
 });
 
-test("teams: a login that is older than the class is kept with its vault, unless its password differs", () => {
-  const { teams, person, follow, registry } = contestOf([rowOf("Al", { password: "pear" })]);
+test("teams: a login that is older than the class is kept with its vault, unless its password differs", async () => {
+  const { teams, person, registry, a } = await contestOf([rowOf("Al", { password: "pear" })]);
   const login = { username: "old", password: "pear", isGenerated: true, key: "key", loginKey: null };
   registry.teams.set("old", person("Al").id);
-  const loginAfter = (password) => follow([{ id: "old", name: "Al", login: { ...login, password } }]).records[0].login;
-  assert.deepEqual(loginAfter("pear"), { ...login, username: "al", issue: teams[0].login.issue });
-  assert.equal(loginAfter("plum").loginKey, derived(person("Al").secret, "login/old"));
+  async function loginAfter(password) {
+    const { store, follow } = contestIn(registry, a.id);
+    await store.write([registered("old", "Alf", { login: { ...login, password } })]);
+    const revision = store.revisionOf("old");
+    const [team] = await follow();
+    assert.deepEqual([team.name, store.personOf("old"), store.revisionOf("old") > revision], ["Al", undefined, true]);
+    return team.login;
+  }
+  assert.deepEqual(await loginAfter("pear"), { ...login, username: "al", issue: teams[0].login.issue });
+  assert.equal((await loginAfter("plum")).loginKey, derived(person("Al").secret, "login/old"));
 });
 
-test("teams: someone who has left loses the team before the start, and keeps it afterwards", () => {
-  const { teams, person, follow, registry, a } = contestOf(["Al"]);
+test("teams: someone who has left loses the team before the start, and keeps it afterwards", async () => {
+  const { teams, person, follow, registry, a } = await contestOf(["Al"]);
   movePerson(registry, person("Al"), a);
-  assert.deepEqual(follow(teams, { hasStarted: false }), { records: [], removed: [teams[0].id] });
-  assert.deepEqual([follow(teams).records, follow([]).records], [teams, []]);
+  assert.deepEqual([await follow(), await contestIn(registry, a.id).follow()], [teams, []]);
+  assert.deepEqual(await follow({ hasStarted: false }), []);
 });
 
-test("teams: an erased person's team goes before the start, and afterwards keeps only its key and pseudonym", () => {
-  const { teams, follow, erase } = contestOf([rowOf("Al", { category: "9a", ID: "S1" })]);
-  const [{ id, login, person, pseudonym }] = teams;
-  erase("Al");
-  assert.deepEqual(follow(teams, { hasStarted: false }), { records: [], removed: [id] });
-  const name = `Erased ${id.slice(-6)}`;
-  const retired = { ...RETIRED_LOGIN, key: login.key, loginKey: derived(login.issue, login.key) };
-  const records = [{ id, name, ...defaultDetails(name, null), login: retired, person, pseudonym, isErased: true }];
-  for (const before of [teams, records]) assert.deepEqual(follow(before), { records, removed: [] });
-  assert.equal(follow(teams, { canSignOut: false }).records[0].login.loginKey, null);
-  const older = [{ ...teams[0], login: { ...login, issue: undefined } }];
-  assert.notEqual(
-    follow(older).records[0].login.loginKey,
-    follow(older).records[0].login.loginKey,
-    "no one can derive it",
-  );
+test("teams: an erased person's team goes before the start, and afterwards keeps only its key and its rank", async () => {
+  for (const situation of [{}, { canSignOut: false }, { hasStarted: false }]) {
+    const { teams, follow, erase, store } = await contestOf([rowOf("Al", { category: "9a", ID: "S1" })]);
+    const [{ id, login, person, pseudonym }] = teams;
+    const ranked = { hidden: true, unofficial: true, division: "Juniors" };
+    await store.write([{ ...teams[0], ...ranked, seat: "14", externalId: "S1" }]);
+    erase("Al");
+    const name = `Erased ${id.slice(-6)}`;
+    const loginKey = situation.canSignOut === false ? null : derived(login.issue, login.key);
+    const retired = { ...RETIRED_LOGIN, key: login.key, loginKey };
+    const left = {
+      id,
+      name,
+      ...defaultDetails(name, null),
+      ...ranked,
+      login: retired,
+      person,
+      pseudonym,
+      isErased: true,
+    };
+    for (const isUnofficial of [() => true, () => false])
+      assert.deepEqual(await follow({ ...situation, isUnofficial }), situation.hasStarted === false ? [] : [left]);
+  }
 });
 
-test("teams: a visitor who is merged into a pupil gets the pupil's name, but neither a login nor the pseudonym", () => {
-  const { teams, person, follow, registry } = contestOf(["Al"]);
-  const [visitor, stranger] = ["visitor", "stranger"].map((id) => ({ id, name: id, login: null, seat: id }));
-  mergePeople(registry, personForTeam(registry, "visitor", "Ali"), person("Al"));
-  const pseudonym = `Pupil ${derived("visitor", "pseudonym").slice(0, 12).toUpperCase()}`;
-  const merged = { ...teams[0], id: "visitor", name: "Al (2)", seat: "visitor", login: null, pseudonym };
-  for (const hasStarted of [false, true])
-    assert.deepEqual(follow([stranger, visitor, ...teams], { hasStarted }), {
-      records: [teams[0], merged],
-      removed: [],
-    });
-  assert.deepEqual(follow([visitor]).records, [teams[0], merged]);
-  assert.deepEqual(follow([visitor], { takesNewcomers: false }).records, [{ ...merged, name: "Al" }]);
+test("teams: a visitor who is merged into a pupil gets the pupil's name, but neither a login nor the pseudonym", async () => {
+  for (const hasStarted of [false, true]) {
+    const { teams, person, follow, registry, strangers } = await contestOf(["Al"]);
+    strangers.push(...["visitor", "stranger"].map((id) => registered(id, id, { seat: id })));
+    mergePeople(registry, personForTeam(registry, "visitor", "Ali"), person("Al"));
+    const pseudonym = `Pupil ${derived("visitor", "pseudonym").slice(0, 12).toUpperCase()}`;
+    const merged = { ...teams[0], id: "visitor", name: "Al (2)", seat: "visitor", login: null, pseudonym };
+    assert.deepEqual(await follow({ hasStarted }), [teams[0], merged]);
+  }
 });
 
-test("teams: of two merged teams, the remaining person's own one keeps the login, and else the one that still has one", () => {
-  const { teams, person, follow, registry } = contestOf(["Al", "Bo", "Cy"]);
-  const withLogin = (own) => follow(own).records.flatMap(({ id, login }) => (login.issue === "retired" ? [] : id));
-  const [al, bo, cy] = teams;
+test("teams: of merged teams, the remaining person's own one keeps the login, and the others are signed out", async () => {
+  const { teams, person, follow, registry } = await contestOf(["Al", "Bo", "Cy"]);
   for (const name of ["Al", "Bo"]) mergePeople(registry, person(name), person("Cy"));
-  assert.deepEqual(withLogin(teams), [cy.id]);
-  assert.deepEqual(withLogin([{ ...al, login: { ...al.login, issue: "retired" } }, bo]), [bo.id]);
+  const [kept, ...retired] = await follow();
+  assert.deepEqual(kept, teams[2]);
+  assert.deepEqual(
+    retired.map(({ name, login }) => [name, login.password, login.loginKey !== null]),
+    [
+      ["Cy (2)", "", true],
+      ["Cy (3)", "", true],
+    ],
+  );
+  assert.deepEqual(await follow({ hasStarted: false }), [kept]);
+});
+
+test("teams: namesakes keep their numbers in any order, and a visitor cannot take their name", async () => {
+  const [first, second] = ["S1", "S2"].map((ID) => rowOf("Sam Elm", { ID }));
+  const { follow, strangers, save, a, registry, person } = await contestOf([first, second]);
+  save(a, [second, first]);
+  strangers.push(registered("visitor", "Sam Elm"));
+  const names = async () => (await follow()).map(({ name, listed }) => [name, listed?.rows[0][1]]);
+  assert.deepEqual(await names(), [
+    ["Sam Elm", "S1"],
+    ["Sam Elm (2)", "S2"],
+    ["Sam Elm (3)", undefined],
+  ]);
+  changePerson(registry, person((await follow())[0].person), { name: "Al" });
+  assert.deepEqual((await names()).slice(0, 2), [
+    ["Al", "S1"],
+    ["Sam Elm", "S2"],
+  ]);
 });
 
 const gradeOf = (team, person, submissions = 1) => ({
@@ -135,8 +185,8 @@ const gradesOf = (contest, teams) => ({
 });
 const peopleIn = (book) => book.rows.map(({ name, status }) => `${name}: ${status}`);
 
-test("grade book: it lists members, those who have left and visitors with work, but no one who was erased", () => {
-  const { registry, a, b, person, save, erase } = contestOf(["Al", "Bo", "Cy"]);
+test("grade book: it lists members, those who have left and visitors with work, but no one who was erased", async () => {
+  const { registry, a, b, person, save, erase } = await contestOf(["Al", "Bo", "Cy"]);
   save(b, ["Di", "Ed"]);
   const teams = ["Al", "Bo", "Cy", "Di"].map((name) => gradeOf(`${name}'s team`, person(name).id));
   const contests = [

@@ -1,7 +1,6 @@
 /** Two organizers' machines edit one team while they cannot reach each other. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { adoptPerson, withNewLogin } from "../../../../src/classroom/store/records.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { defaultDetails } from "../../../../src/node/roster/records.ts";
 import { TeamStore } from "../../../../src/node/roster/store.ts";
@@ -27,7 +26,6 @@ async function twoMachines() {
   const stores = maps.map((map) => new TeamStore(map));
   const meet = async () => {
     await Promise.all([maps[0].merge(maps[1].entries()), maps[1].merge(maps[0].entries())]);
-    for (const store of stores) await store.restoreResets();
     return stores.map((store) => store.records().map((team) => `${team.name}: ${passwordOf(team)}`)[0]);
   };
   await stores[0].write([TEAM]);
@@ -48,29 +46,44 @@ test("a later edit on the other machine does not bring an old password back", as
   }
 });
 
-test("a later reset counts, also from a release that stores only the team", async () => {
-  const { maps, stores, meet } = await twoMachines();
+test("two resets: the later one counts on both machines, with its own login key", async () => {
+  const { stores, meet } = await twoMachines();
   await stores[0].write([withPassword("first")]);
   await stores[1].write([withPassword("second")]);
   assert.deepEqual(await meet(), ["Ada: second", "Ada: second"]);
-  await maps[0].write("team/ada", JSON.stringify(withPassword("third")), "");
-  assert.deepEqual(await meet(), ["Ada: third", "Ada: third"]);
+  assert.equal(stores[0].recordOf("ada").login.loginKey, "key of second");
+});
+
+test("an address is removed while the other machine gives a seat: both count, and the log gets a newer revision", async () => {
+  const { maps, stores, meet } = await twoMachines();
+  const edit = async (index, change) => await stores[index].write([{ ...stores[index].recordOf("ada"), ...change }]);
+  await edit(0, { email: "ada@example.org" });
+  await meet();
+  await edit(0, { email: "" });
+  await edit(1, { seat: "4" });
+  const logged = Math.max(...stores.map((store) => store.revisionOf("ada")));
+  await meet();
+  for (const [index, store] of stores.entries()) {
+    assert.partialDeepStrictEqual(store.recordOf("ada"), { email: "", seat: "4" });
+    assert.ok(store.revisionOf("ada") > logged);
+    assert.doesNotMatch(JSON.stringify(maps[index].entries()), /example\.org/);
+  }
+});
+
+test("a reset before the start gives the same person a new team, so an edit elsewhere still counts", async () => {
+  const { stores, meet } = await twoMachines();
+  await stores[0].write([{ ...TEAM, id: "new", login: { ...login, password: "first", key: "02" } }], ["ada"]);
+  await rename(stores[1], "Ada L.");
+  assert.deepEqual(await meet(), Array(2).fill("Ada L.: first"));
+  assert.deepEqual(
+    stores[1].records().map(({ id }) => id),
+    ["new"],
+  );
 });
 
 test("a removed team leaves no password behind", async () => {
   const { maps, stores } = await twoMachines();
-  await stores[0].write([withPassword("secret")]);
+  await stores[0].write([withPassword("k7mp-x2qa-9dne")]);
   await stores[0].write([], ["ada"]);
-  assert.doesNotMatch(JSON.stringify(maps[0].entries()), /secret/);
-});
-
-test("in a class, a later edit of a person keeps the reset, and goes back with a higher revision", () => {
-  const before = { id: "ada", revision: 1, name: "Ada", password: "leaked", secret: "01" };
-  const reset = withNewLogin(before, "new");
-  const people = new Map([["ada", { ...reset, revision: 2 }]]);
-  adoptPerson(people, { ...before, name: "Ada L.", revision: 3 });
-  const { name, password, secret, revision } = people.get("ada");
-  assert.deepEqual([name, password, secret, revision > 3], ["Ada L.", "new", reset.secret, true]);
-  adoptPerson(people, { ...withNewLogin(before, "later"), revision: revision + 1 });
-  assert.equal(people.get("ada").password, "later");
+  assert.doesNotMatch(JSON.stringify(maps[0].entries()), /k7mp|Ada/);
 });

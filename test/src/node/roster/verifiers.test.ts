@@ -1,6 +1,6 @@
 /** dikast keeps only a verifier of a password that it did not generate. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { codec } from "../../../../protocol/model/index.ts";
@@ -9,10 +9,10 @@ import { readRoster } from "../../../../src/classroom/lists/index.ts";
 import { rosterCsv } from "../../../../src/classroom/rules/roster/index.ts";
 import { planImport } from "./plans.ts";
 import { createClass, importList } from "../../../../src/classroom/store/editing/index.ts";
-import { everyoneIn, readRegistry, saveEdit } from "../../../../src/classroom/store/index.ts";
-import { teamsFor } from "../../../../src/classroom/store/teams.ts";
+import { emptyRegistry, everyoneIn, readRegistry, saveEdit } from "../../../../src/classroom/store/index.ts";
+import { contestIn } from "../../classroom/store/school.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
-import { defaultDetails, Logins, replacePlainPasswords, TeamStore } from "../../../../src/node/roster/index.ts";
+import { defaultDetails, Logins, TeamStore } from "../../../../src/node/roster/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 
 const OWN = "my mail password";
@@ -47,45 +47,43 @@ test("verifiers: the password signs in, its verifier does not, and neither reset
   );
 });
 
-test("upgrade: a desk has plain passwords: they still sign in, and a later edit elsewhere still wins", async (t) => {
-  const [desk, directory] = [LwwMap.unstored(), await temporaryDirectory(t)];
+test("upgrade: a desk has plain passwords: they still sign in, and a later edit elsewhere still wins", async () => {
+  const desk = LwwMap.unstored();
   const ada = teamOf("Ada", OWN);
-  const entries = { "team/Ada": ada, "reset/Ada": { login: ada.login, replacedKeys: [] }, "person/p": ada.login };
+  const person = { id: "p", revision: 1, name: "P", ...ada.login, secret: "01", places: {} };
+  const entries = { "team/Ada": ada, "reset/Ada": { login: ada.login, replacedKeys: [] }, "person/p": person };
   await desk.merge(
     Object.entries(entries).map(([key, value]) => ({ key, value: JSON.stringify(value), at: 5, by: "" })),
   );
+  const [reader, store, again] = [true, false, false].map((keepsPasswords) => new TeamStore(desk, { keepsPasswords }));
+  for (const each of [reader, store, again]) await each.earlier.follow();
   assert.deepEqual(
-    [await replacePlainPasswords(desk, directory), await replacePlainPasswords(desk, directory)],
-    [true, false],
+    [reader, store, again].map(({ earlier }) => earlier.hadPlainPasswords),
+    [false, true, false],
   );
-  const store = new TeamStore(desk);
   assert.deepEqual([JSON.stringify(desk.entries()).includes(OWN), await opens(store, OWN)], [false, true]);
   await desk.merge([{ key: "team/Ada", value: JSON.stringify(teamOf("Ada", GENERATED)), at: 10, by: "" }]);
+  await store.earlier.follow();
   assert.equal(await opens(store, GENERATED), true);
 });
 
 test("upgrade: a class gets verifiers: no one's keys change, and the same list changes nothing", async (t) => {
   const root = await temporaryDirectory(t);
   const rows = await rowsOf(`Name,Username,Password\nAda Quill,ada,${OWN}\n`);
-  const { target, situation, before } = await saveEdit(root, (registry) => {
-    const target = createClass(registry, "9A", "class");
-    importList(registry, target, rows, "replace");
-    const situation = {
-      contest: "c",
-      classId: target.id,
-      takesNewcomers: true,
-      canSignOut: true,
-      hasDropped: () => false,
-    };
-    return { target, situation, before: teamsFor(registry, [], situation).records };
-  });
+  const plain = emptyRegistry();
+  const target = createClass(plain, "9A", "class");
+  importList(plain, target, rows, "replace");
+  const saved = { classes: [...plain.classes.values()], people: [...plain.people.values()] };
+  writeFileSync(path.join(root, "classes.json"), JSON.stringify({ ...saved, contests: [], teams: [], erasing: [] }));
+  const { follow } = contestIn(readRegistry(root), target.id);
+  const [before] = await follow();
+  await saveEdit(root, () => {});
   assert.deepEqual(
-    [before[0].login.password, readFileSync(path.join(root, "classes.json"), "utf8").includes(OWN)],
+    [before.login.password, readFileSync(path.join(root, "people.jsonl"), "utf8").includes(OWN)],
     [OWN, false],
   );
   const [{ password }] = everyoneIn(readRegistry(root));
-  const after = teamsFor(readRegistry(root), before, { ...situation, hasStarted: true }).records;
-  assert.deepEqual(after[0].login, { ...before[0].login, password });
+  assert.deepEqual((await follow())[0].login, { ...before.login, password });
   const { changes, notes } = importList(readRegistry(root), target, rows, "replace");
   assert.deepEqual([changes, notes], [[], []]);
 });
