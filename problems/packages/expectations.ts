@@ -5,8 +5,9 @@
 import { lookUp } from "../../protocol/model/lookup.ts";
 import type { Verdict } from "../../protocol/model/verdict.ts";
 import type { Expectation } from "./model.ts";
+import { TEST_FAILURES, TEST_VERDICTS } from "./verdicts.ts";
 
-const REJECTED: readonly Verdict[] = ["WA", "TLE", "MLE", "OLE", "RE", "CE"];
+const REJECTED: readonly Verdict[] = [...TEST_FAILURES, "CE"];
 
 /**
  * Final verdicts by folder. The formats have no MLE, so a program that exceeds the memory limit belongs in
@@ -36,8 +37,6 @@ const FOLDERS: Readonly<Record<string, readonly Verdict[]>> = {
   rejected: REJECTED,
   brute_force: ["RE", "TLE", "MLE"],
 };
-
-const JUDGED: readonly Verdict[] = ["AC", "WA", "TLE", "MLE", "OLE", "RE"];
 
 const TAGS: Readonly<Record<string, readonly Verdict[]>> = {
   CORRECT: ["AC"],
@@ -92,7 +91,7 @@ export function expectationOfTag(source: string): Expectation | undefined {
   if (points === undefined) return verdicts.length === 0 ? undefined : { verdicts, source: "tag @EXPECTED_RESULTS@" };
   // DOMjudge gives points to a submission that fails a test, and reports the failure. Here it may be accepted with
   // fewer points.
-  const named = verdicts.length === 0 ? JUDGED : verdicts;
+  const named = verdicts.length === 0 ? TEST_VERDICTS : verdicts;
   return {
     verdicts: Number(points) > 0 ? [...new Set<Verdict>([...named, "AC"])] : named,
     source: "tag @EXPECTED_SCORE@",

@@ -59,3 +59,4 @@ export { problemYamlOf } from "./domjudge-ini.ts";
 export { intendedEntry, subjectOfEntry } from "./intended.ts";
 export { isUntouchedSample, SAMPLE_ID } from "./template/untouched.ts";
 export { FOLDER_ID_FILE, folderIdIn, writeFolderId } from "./folder-id.ts";
+export { TEST_FAILURES } from "./verdicts.ts";

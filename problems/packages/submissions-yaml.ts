@@ -10,6 +10,7 @@ import type { Warning } from "./errors.ts";
 import type { Expectation, TestRule, TimeBound } from "./model.ts";
 import { scoreMicros } from "./scoring.ts";
 import type { YamlMap, YamlValue } from "./yaml.ts";
+import { TEST_VERDICTS, verdictsBehind } from "./verdicts.ts";
 
 export interface SubmissionRule {
   readonly pattern: string;
@@ -39,13 +40,9 @@ export const NO_RULE: Omit<SubmissionRule, "pattern"> = {
   tests: [],
 };
 
+const [AC, WA, TLE, RTE] = [verdictsBehind("AC"), verdictsBehind("WA"), verdictsBehind("TLE"), verdictsBehind("RTE")];
 /** The format's four verdicts. Its RTE covers several of dikast's. */
-const VERDICTS: Readonly<Record<string, readonly Verdict[]>> = {
-  AC: ["AC"],
-  WA: ["WA"],
-  TLE: ["TLE"],
-  RTE: ["RE", "MLE", "OLE"],
-};
+const VERDICTS: Readonly<Record<string, readonly Verdict[]>> = { AC, WA, TLE, RTE };
 
 const KEYS = [
   "language",
@@ -135,12 +132,12 @@ function readTimeLimitUse(value: YamlValue | undefined): TimeLimitUse | undefine
 
 /** format 2025-09, "Default directories". */
 const FOLDERS: Readonly<Record<string, Pick<SubmissionRule, "permitted" | "required">>> = {
-  accepted: { permitted: ["AC"], required: undefined },
-  rejected: { permitted: undefined, required: ["RE", "MLE", "OLE", "TLE", "WA"] },
-  wrong_answer: { permitted: ["AC", "WA"], required: ["WA"] },
-  time_limit_exceeded: { permitted: ["AC", "TLE"], required: ["TLE"] },
-  run_time_error: { permitted: ["AC", "RE", "MLE", "OLE"], required: ["RE", "MLE", "OLE"] },
-  brute_force: { permitted: ["AC", "RE", "MLE", "OLE", "TLE"], required: ["RE", "MLE", "OLE", "TLE"] },
+  accepted: { permitted: AC, required: undefined },
+  rejected: { permitted: undefined, required: [...RTE, ...TLE, ...WA] },
+  wrong_answer: { permitted: [...AC, ...WA], required: WA },
+  time_limit_exceeded: { permitted: [...AC, ...TLE], required: TLE },
+  run_time_error: { permitted: [...AC, ...RTE], required: RTE },
+  brute_force: { permitted: [...AC, ...RTE, ...TLE], required: [...RTE, ...TLE] },
 };
 
 /** A rule named after a default folder overrides that folder's defaults, key by key. */
@@ -203,7 +200,7 @@ export function expectationOfRules(
   const score = rules.findLast((rule) => rule.scoreMicros !== undefined)?.scoreMicros;
   const tests = testRules(rules);
   // If the rules cover only single tests, any final verdict is possible.
-  if (allowed === undefined && tests.length > 0) allowed = ANY;
+  if (allowed === undefined && tests.length > 0) allowed = TEST_VERDICTS;
   if (allowed === undefined || allowed.length === 0) return folder;
   const source = rules.length === 0 ? (folder?.source ?? "submissions.yaml") : "submissions.yaml";
   return {
@@ -214,8 +211,6 @@ export function expectationOfRules(
     ...(tests.length === 0 ? {} : { tests }),
   };
 }
-
-const ANY: readonly Verdict[] = ["AC", "WA", "TLE", "MLE", "OLE", "RE"];
 
 /**
  * The rules that must be checked test by test. There are none if the final verdict implies them, which is when no test

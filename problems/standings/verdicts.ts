@@ -1,21 +1,23 @@
 /** The abbreviations of other judges, as dikast's verdicts. */
-import type { Verdict } from "../../protocol/model/verdict.ts";
+import { type Verdict, VERDICTS } from "../../protocol/model/verdict.ts";
 import { quoted } from "./contest.ts";
 
-const SPELLINGS: readonly (readonly [Verdict | null, string])[] = [
-  ["AC", "AC OK FB APE"],
+const SPELLINGS: Readonly<Record<Verdict, string>> = {
+  AC: "AC OK FB APE",
   // RJ is a rejection whose reason is not published.
-  ["WA", "WA RJ PE NO NOUT OFE IOF EO PT"],
-  ["TLE", "TLE TL WTL IL ILE IDLE"],
-  ["MLE", "MLE ML"],
-  ["OLE", "OLE OL"],
-  ["RE", "RE RT RTE SV IF"],
-  ["CE", "CE CTL"],
-  // These are still pending or frozen, or the judge failed.
-  [null, "? ?? FZ JE UKE FL CS SE"],
-];
+  WA: "WA RJ PE NO NOUT OFE IOF EO PT",
+  TLE: "TLE TL WTL IL ILE IDLE",
+  MLE: "MLE ML",
+  OLE: "OLE OL",
+  RE: "RE RT RTE SV IF",
+  CE: "CE CTL",
+  // These are still pending or frozen, or the judge failed. They are read as no verdict.
+  JE: "? ?? FZ JE UKE FL CS SE",
+};
 
-const VERDICT_OF = new Map(SPELLINGS.flatMap(([verdict, words]) => words.split(" ").map((word) => [word, verdict])));
+const VERDICT_OF = new Map(
+  VERDICTS.flatMap((verdict) => SPELLINGS[verdict].split(" ").map((word) => [word, verdict === "JE" ? null : verdict])),
+);
 /** A note names this many unknown words. */
 const UNKNOWN_MAX = 5;
 

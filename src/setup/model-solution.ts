@@ -4,6 +4,7 @@ import type { Sandbox, TestReport } from "../../sandbox/index.ts";
 import type { ModelSolution } from "../api/operations/types.ts";
 import { LANGUAGE_TABLE } from "../../protocol/model/language-table.ts";
 import { PASS_FAIL_SCORING, type Problem } from "../../protocol/model/problem.ts";
+import type { Verdict } from "../../protocol/model/verdict.ts";
 import { Generation, shellWords } from "../../problems/packages/generate/index.ts";
 import { plainTestData } from "../../problems/packages/import/index.ts";
 import { DEFAULT_LIMITS, PackageError } from "../../problems/packages/index.ts";
@@ -17,12 +18,15 @@ export const LIMITS = { timeLimitMs: 20_000, memoryLimitMiB: 2048, outputLimitMi
 /** A generated input travels to the page and back. */
 const INPUT_MIB_MAX = 32;
 const LOG_CHARACTERS_MAX = 2_000;
-const FAILURES: Readonly<Record<string, string>> = {
+const FAILURES: Readonly<Record<Verdict, string | undefined>> = {
   TLE: `ran for more than ${LIMITS.timeLimitMs / 1000} seconds`,
   MLE: "used too much memory",
   OLE: `printed more than ${LIMITS.outputLimitMiB} MiB`,
   RE: "crashed",
   WA: "gave no valid result",
+  AC: undefined,
+  CE: undefined,
+  JE: undefined,
 };
 
 /** `number` is the test's position in the form, for messages. @throws SetupError */

@@ -2,11 +2,10 @@
 import type { JudgeProfile, JudgeTask } from "../../sandbox/index.ts";
 import { groupOf, type Problem, type TestCase, testsOf } from "../../protocol/model/problem.ts";
 import type { JudgeResult, Verdict } from "../../protocol/model/verdict.ts";
-import { brokenTestRule, globMatches, type PackageSubmission } from "../../problems/packages/index.ts";
+import { brokenTestRule, globMatches, type PackageSubmission, TEST_FAILURES } from "../../problems/packages/index.ts";
 
 /** A submission that has used less virtual time than this runs on, because its score is worth more than the wait. */
 const QUICK_MS = 500;
-export const FAILURES: readonly Verdict[] = ["WA", "TLE", "MLE", "OLE", "RE"];
 
 type EarlyStop = NonNullable<JudgeTask["earlyStop"]>;
 type Rules = NonNullable<NonNullable<PackageSubmission["expectation"]>["tests"]>;
@@ -36,21 +35,21 @@ export function earlyStopFor(
       rules
         .filter(({ pattern }) => pattern === undefined || globMatches(pattern, id))
         .flatMap(({ permitted, required = [] }) =>
-          isAlone ? required : FAILURES.filter((verdict) => permitted?.includes(verdict) === false),
+          isAlone ? required : TEST_FAILURES.filter((verdict) => permitted?.includes(verdict) === false),
         );
     return { verdicts: byTest(tests, deciding), costMin };
   }
   // In the legacy format, a grader may turn any results into any verdict.
   const secret = groupOf(problem.root, "secret");
   if (secret?.scoring.type !== "points") return undefined;
-  if (expectation.partial !== true) return { ...stopAt(problem, FAILURES), costMin };
+  if (expectation.partial !== true) return { ...stopAt(problem, TEST_FAILURES), costMin };
   if (secret.scoring.aggregation !== "sum") return undefined;
   const worthPoints = secret.children.flatMap((child) =>
     child.type === "group" && child.group.scoring.type === "points" && child.group.scoring.maxScoreMicros !== 0
       ? testsOf(child.group)
       : [],
   );
-  return { verdicts: byTest(worthPoints, () => FAILURES), needsPoints: true, costMin };
+  return { verdicts: byTest(worthPoints, () => TEST_FAILURES), needsPoints: true, costMin };
 }
 
 /** Whether the rules only say which subtasks pass, so that no test after a failure in its subtask can break one. */

@@ -3,8 +3,8 @@ import { virtualMsMax } from "../../sandbox/judging/index.ts";
 import { type Language, LANGUAGE_TABLE } from "../../protocol/model/language-table.ts";
 import { TIME_FACTOR_MAX } from "../../protocol/model/problem.ts";
 import type { JudgeResult } from "../../protocol/model/verdict.ts";
-import type { PackageSubmission, ProblemPackage } from "../../problems/packages/index.ts";
-import { FAILURES, stopAt } from "./deciding-tests.ts";
+import { type PackageSubmission, type ProblemPackage, TEST_FAILURES } from "../../problems/packages/index.ts";
+import { stopAt } from "./deciding-tests.ts";
 import { type Outcome, taskOf } from "./submissions.ts";
 import { type Judge, mapInParallel } from "./judge.ts";
 
@@ -26,7 +26,7 @@ export async function proposeTimeFactors(
   const judge = async (submission: PackageSubmission, language: Language, factor: number): Promise<JudgeResult> => {
     const task = await taskOf(found, submission, language);
     // A legacy grader can accept a submission that fails a test.
-    const earlyStop = found.format === "legacy" ? undefined : stopAt(problem, FAILURES);
+    const earlyStop = found.format === "legacy" ? undefined : stopAt(problem, TEST_FAILURES);
     const relaxed = { ...problem, timeFactors: { [language]: factor } };
     return await sandbox.judge({ ...task, problem: relaxed, earlyStop }, { signal });
   };

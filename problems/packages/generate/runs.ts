@@ -23,12 +23,15 @@ const TIME_MS = 60_000;
 const MEMORY_MIB = 2048;
 const OUTPUT_MIB = 256;
 const LOG_CHARACTERS_MAX = 1_000;
-const FAILURES: Readonly<Partial<Record<Verdict, string>>> = {
+const FAILURES: Readonly<Record<Verdict, string | undefined>> = {
   TLE: `ran for more than ${TIME_MS / 1000} seconds`,
   MLE: `used more than ${MEMORY_MIB} MiB of memory`,
   OLE: `wrote more than ${OUTPUT_MIB} MiB`,
   RE: "failed",
   WA: "was rejected",
+  AC: undefined,
+  CE: undefined,
+  JE: undefined,
 };
 const TESTLIB_INCLUDE = /^#include "testlib\.h"/m;
 const PRIVATE_TESTLIB = "dikast-testlib.h";
