@@ -123,7 +123,8 @@ export type { PeerView, Phase, Status, SubmissionPhase, SubmissionView } from ".
 export { holdRecoverySecret, plannedJudges } from "./secrecy/approval.ts";
 export { holdRootKeys, lockedBundlesOf, type LockedBundleView } from "./secrecy/keyring.ts";
 export { finalTestsOrder } from "./secrecy/automatic-orders.ts";
-export { programOf } from "./secrecy/judging.ts";
+export { programOf, protectDetail } from "./secrecy/judging.ts";
+export { plainDetailOf } from "./evaluation/evaluator.ts";
 export type { SecrecyStatus } from "./secrecy/status.ts";
 export { problemsSharedWithSolvers } from "./secrecy/pool.ts";
 export { judgesView, type JudgesView, type JudgeView, secrecyStatus } from "./secrecy/view.ts";

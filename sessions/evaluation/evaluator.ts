@@ -46,6 +46,7 @@ import { mustAbstain, OTHER_SANDBOX } from "../upgrades/own-sandbox.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
 import { makeRoomForTask, stopIdleRun } from "./idle.ts";
 import { collect } from "../administration/collecting.ts";
+import type { Detail } from "../../protocol/model/secrecy.ts";
 import { keepForUnheardHosts } from "../guests/hosts.ts";
 import { sendSealedDetail } from "../guests/trimming.ts";
 import { conclude, sendResult, abstain, notifyFinished } from "./signing-results.ts";
@@ -361,22 +362,30 @@ export function onSettledAtEvaluator(
   startNext(m, live);
 }
 
-/** Sends the submitter each test's result and the compiler's output, which the verdict only summarizes. */
-export function sendDetail(
-  m: Machine,
-  live: Live,
-  logged: LedgerSubmission,
+export function plainDetailOf(
+  submission: Hash,
   attempt: number,
   { tests, compileLog }: Pick<JudgeResult, "tests" | "compileLog">,
-): void {
-  const detail = {
-    submission: logged.id,
+): Detail {
+  return {
+    submission,
     attempt,
     tests: tests
       .slice(0, TESTS_REPORTED_MAX)
       .map(({ id, verdict, cost, memoryBytes }) => ({ id, verdict, cost, memoryBytes })),
     compileLog: compileLog.toWellFormed().slice(0, 16_384),
   };
+}
+
+/** Sends the submitter each test's result and the compiler's output, which the verdict only summarizes. */
+export function sendDetail(
+  m: Machine,
+  live: Live,
+  logged: LedgerSubmission,
+  attempt: number,
+  result: Pick<JudgeResult, "tests" | "compileLog">,
+): void {
+  const detail = plainDetailOf(logged.id, attempt, result);
 
   // If the details must stay secret, they are encrypted (`sealed`).
   const body = protectDetail(m, live, logged, detail);

@@ -53,6 +53,7 @@ export type ServiceNode = Pick<
   | "isWarmingUp"
   | "testRun"
   | "escrow"
+  | "reports"
   | "forum"
   | "sageSource"
   | "successors"

@@ -17,6 +17,7 @@ import { requestPrint } from "../handlers/printing.ts";
 import { languagesOf, renderPage } from "../handlers/problem-page.ts";
 import { proofOf } from "../handlers/proof.ts";
 import { sourceOf } from "../handlers/source.ts";
+import { obtainReport } from "../handlers/missing-report.ts";
 import { allWithStoredDetails, withStoredDetails } from "../handlers/stored-details.ts";
 import type { TestDetailReply } from "../handlers/test-detail.ts";
 import { traceOf } from "../handlers/trace.ts";
@@ -75,6 +76,7 @@ export const SUBMISSION_HANDLERS: Handlers<typeof SUBMISSION_OPERATIONS, Context
         code: "unknown-submission",
         reason: "this node does not know that submission",
       });
+    if (guest !== null) await obtainReport(node, state, submission.submission);
     return explain({ type: "submission", submission: await withStoredDetails(node, state, submission) });
   },
   watch: async (context, request) => {

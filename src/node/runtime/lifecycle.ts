@@ -10,6 +10,7 @@ import { ProblemLibrary } from "./problem-library.ts";
 import { DiskWatch } from "../readiness/index.ts";
 import type { NodeNotice, NodeOptions } from "./options.ts";
 import { SuccessorSearch } from "./successor-search.ts";
+import type { MissingReports } from "./missing-reports.ts";
 import { StoredResults } from "./stored-results.ts";
 import type { StoredContest } from "./stored-contest.ts";
 import type { Escrow } from "../escrow/index.ts";
@@ -48,6 +49,7 @@ interface AssembledNode extends ConnectedNode {
   readonly forum: ForumPoster;
   readonly solutions: PublishedSolutions;
   readonly load: LoadWatch;
+  readonly reports: MissingReports;
   stateNow(): ParticipantState;
   emit(notice: NodeNotice): void;
 }
@@ -59,6 +61,7 @@ export async function startParts(node: AssembledNode, parts: NodeParts, sages: N
   if (node.isReadOnly) return await startReading(node, parts);
   await node.organizing.start();
   await node.escrow.start();
+  await node.reports.start();
   await node.solutions.start();
   await parts.copies.start();
   driver.start();
@@ -126,6 +129,7 @@ export async function stopParts(node: AssembledNode, parts: NodeParts): Promise<
   parts.authority.stop();
   node.organizing.stop();
   node.escrow.stop();
+  node.reports.stop();
   node.successors.stop();
   parts.copies.stop();
   content.damage.stop();

@@ -36,6 +36,7 @@ import { checkReadiness } from "./diagnostics.ts";
 import type { NodeCounters, NodeNotice, NodeOptions, NoticeListener } from "./options.ts";
 import { NoticeHub } from "./notice-hub.ts";
 import { SuccessorSearch } from "./successor-search.ts";
+import { MissingReports } from "./missing-reports.ts";
 import { StoredResults } from "./stored-results.ts";
 import { type StoredContest, storedContest } from "./stored-contest.ts";
 import { ProblemAccess, type TestsWanted, type TestsWork } from "./problem-access.ts";
@@ -85,6 +86,7 @@ export class RunningNode {
   /** Reports what falls behind under load. */
   readonly load = new LoadWatch();
   readonly damage: DamageReport;
+  readonly reports: MissingReports;
   readonly languages: LanguageLoader;
   readonly battery: BatteryWatch;
   readonly #parts: NodeParts;
@@ -144,6 +146,7 @@ export class RunningNode {
 
     // Judging, and the driver.
     const results = new StoredResults(machine);
+    this.reports = new MissingReports(machine, network.host, this.archived.store);
     this.#limits = new ResourceLimits(this, { ...options, network, sandbox });
     const judge = judgeWith(
       sandbox,

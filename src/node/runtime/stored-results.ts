@@ -58,24 +58,23 @@ export class StoredResults implements Machine {
     const unsaved = state.detailUsage.unsaved?.splice(0) ?? [];
     if (unsaved.length === 0) return result;
 
-    const writes = unsaved.map(({ id, isGuests, report }): StoreWrite => {
-      const { tests, compileLog, attempt } = report;
-      const stored: StoredResult = {
-        at: event.at,
-        isGuests,
-        tests,
-        compileLog,
-        attempt,
-        ...sealedFields(state, id, report),
-      };
-      return { key: `${RESULTS_PREFIX}${id}/${attempt}`, value: new TextEncoder().encode(JSON.stringify(stored)) };
-    });
+    const writes = unsaved.map((each) => resultWriteOf(state, event.at, each));
     return { ...result, effects: [{ type: "store", writes }, ...result.effects] };
   }
 
   checkInvariants(): void {
     this.#machine.checkInvariants();
   }
+}
+
+export function resultWriteOf(
+  state: State,
+  at: number,
+  { id, isGuests, report }: { readonly id: Hash; readonly isGuests: boolean; readonly report: DetailReport },
+): StoreWrite {
+  const { tests, compileLog, attempt } = report;
+  const stored: StoredResult = { at, isGuests, tests, compileLog, attempt, ...sealedFields(state, id, report) };
+  return { key: `${RESULTS_PREFIX}${id}/${attempt}`, value: new TextEncoder().encode(JSON.stringify(stored)) };
 }
 
 /** All of a submission's records: one for each attempt that was reported. */
