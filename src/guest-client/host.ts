@@ -198,11 +198,16 @@ export class HostConnection {
     return this.invitation.host.node;
   }
 
-  /** The nodes that may read questions: the sages and the organizer. */
-  readers(): readonly NodeId[] {
+  /** The sages and the organizer. What goes into the log is also for the recovery key, which a later machine has. */
+  readers(isLogged?: true): readonly NodeId[] {
     const { manifest, authorities, id } = this.contest;
     const seats = seatsOf(manifest, authorities, id);
-    return [...seats.holders(), ...(seats.seats.includes(manifest.organizer) ? [] : [manifest.organizer])];
+    return seats
+      .holders()
+      .concat(
+        seats.seats.includes(manifest.organizer) ? [] : manifest.organizer,
+        (isLogged && seats.recoveryKey) ?? [],
+      );
   }
 
   /** Encrypts for this host, in base64. */

@@ -191,7 +191,7 @@ export class GuestOutbox {
     const message =
       this.#undelivered?.wording === wording
         ? this.#undelivered.message
-        : questionOf(context, host.readers(), { problem: null, ...question });
+        : questionOf(context, host.readers(true), { problem: null, ...question });
     this.#undelivered = undefined;
     try {
       return await this.#send(message, onProgress, stop);

@@ -13,7 +13,7 @@ import { fastVerifier } from "../node/identity/index.ts";
 import { MailQueue } from "../node/mail/index.ts";
 import { inheritedOrders, type OrganizedContest } from "../node/organizer/index.ts";
 import { inheritFiles, inheritPeople } from "../node/roster/index.ts";
-import type { RunningNode } from "../node/runtime/index.ts";
+import { privateClarificationsOf, type RunningNode } from "../node/runtime/index.ts";
 import { MACHINE, section, type Store } from "../node/store/index.ts";
 import { inheritHelpers, SharedLinks } from "../servers/helpers/index.ts";
 import { whileReading } from "./reading.ts";
@@ -70,11 +70,23 @@ async function inheritDesk(
   const desk = new LwwMap(section(store, "desk/"), () => {});
   await desk.load();
   await desk.merge(old.organizing.desk.inheritance(keepsProblem));
+  // A correction of `login_addresses` gives way to a new value in contest.yaml.
+  const [correction, next] = [
+    desk.setting("login-addresses"),
+    openManifest(fastVerifier, organized.contest, organized.manifest),
+  ];
+  const hasNewAddresses = next?.registration.loginAddresses !== old.manifest()?.registration.loginAddresses;
+  if (hasNewAddresses && correction.get() !== undefined) await correction.set(undefined);
+
   // The mailings were meant for the old list's people, so with another list they are only shown, as cancelled.
   if (!keepsRoster) await new MailQueue(desk, signer.id).cancelAll();
 
   // The old contest's standbys may follow to the new one without an invite.
   const standbys = old.organizing.organizerMachines().current.filter((machine) => machine !== old.id);
   const followers = standbys.map((machine) => desk.section("may-follow").change(machine, true));
-  await desk.commit([...followers, ...old.forum.openingFor(organized.contest, signer)]);
+  await desk.commit([
+    ...followers,
+    ...old.forum.openingFor(organized.contest, signer),
+    ...privateClarificationsOf(old.state, desk),
+  ]);
 }

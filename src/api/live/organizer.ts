@@ -65,12 +65,12 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
   }),
   "open-contest": async (context, { inMs }) => await startContest(context, inMs),
   "trust-clock": async (context, { clock }) => await askMachine<"clock-noted">(context, { type: "trust-clock", clock }),
-  ban: async (context, { node, reason }) =>
-    await askMachine<"done">(context, {
-      type: "ban",
-      node,
-      reason: reason.slice(0, REASON_LENGTH_MAX).toWellFormed(),
-    }),
+  ban: async (context, { node, reason: given }) => {
+    const reason = given.slice(0, REASON_LENGTH_MAX).toWellFormed();
+    const reply = await askMachine<"done">(context, { type: "ban", node, reason });
+    await context.node.organizing.desk.section("ban").set(node, { reason });
+    return reply;
+  },
   order: async (context, { wish: requested, announcement, force, despite, leavesOpen }) => {
     const command = withProblemIds(context.node, requested);
     const reply = await issueCommand(context, command, { force, leavesOpen, ...(despite && { despite }) });

@@ -32,3 +32,4 @@ export { type ForecastStatus, isWorkExpected, servesOthers, WorkForecast } from 
 export type { LoadChanged } from "./load-watch.ts";
 export { type StatementSource, statementSourcesOf } from "./statement-sources.ts";
 export { ghostsTimeOf, keepInitialGhosts } from "./ghosts.ts";
+export { privateClarificationsOf } from "./carried-over.ts";

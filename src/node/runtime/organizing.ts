@@ -14,6 +14,7 @@ import { logFailure, logRoutine, NETWORK_ERRORS } from "../../../system/errors/i
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { AccountRouter, Accounts } from "../accounts/index.ts";
+import { CarriedOver } from "./carried-over.ts";
 import { LwwMap, LwwMapSync, type Presence } from "../desk/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import { Mail } from "../mail/index.ts";
@@ -66,6 +67,14 @@ const MAY_MEET_SAGE_AFTER: ReadonlySet<string> = new Set([
   "leader-elected",
 ]);
 
+const MAY_CARRY_OVER_AFTER: ReadonlySet<string> = new Set([
+  "admitted",
+  "desk-changed",
+  "sage-attached",
+  "authority-passed",
+  "block-committed",
+]);
+
 export class Organizing {
   readonly desk: LwwMap;
   readonly roster: Roster;
@@ -80,6 +89,7 @@ export class Organizing {
   readonly ghosts: RoundGhosts;
   readonly #options: OrganizingOptions;
   readonly #teams: TeamStore;
+  readonly #carriedOver: CarriedOver;
   readonly #deskSync: LwwMapSync;
   readonly #machines: OtherMachines;
   /** Other machines have no desk, so they ask the organizer's for their names. Empty if there is none. */
@@ -117,6 +127,7 @@ export class Organizing {
       onError,
     });
     this.divisionChoices = new DivisionChoices({ machine, command, desk, own: () => divisionChoicesIn(dataDirectory) });
+    this.#carriedOver = new CarriedOver({ machine, desk, command, isOrganizer });
     this.seasons = new Seasons({
       contest,
       machine,
@@ -285,11 +296,13 @@ export class Organizing {
     await this.roster.start();
     await this.classLink.start();
     this.#isOnline = true;
+    this.#carryOver();
     this.#moveToDueDate();
   }
 
-  onNotice(notice: { readonly type: string }): void {
+  onNotice(notice: { readonly type: string; readonly node?: NodeId }): void {
     if (notice.type === "desk-changed") this.#teams.earlier.follow().catch(this.#options.onError);
+    if (MAY_CARRY_OVER_AFTER.has(notice.type)) this.#carryOver(notice.type === "admitted" ? notice.node : undefined);
     this.roster.onNotice(notice);
     this.classLink.onNotice(notice);
     if (this.#isOnline && (notice.type === "desk-changed" || notice.type === "authority-passed"))
@@ -308,6 +321,12 @@ export class Organizing {
     if (record === undefined || person === undefined) return await roster.resetOwn(id);
     const { classRoster } = await import("../../classroom/store/editing/index.ts");
     return await classRoster(roster, classLink, record).reset(id, "");
+  }
+
+  /** Deferred, because the machine may be in the middle of a step. */
+  #carryOver(admitted?: NodeId): void {
+    if (this.#isOnline && this.#carriedOver.hasNotes)
+      setImmediate(() => void this.#carriedOver.update(admitted).catch(this.#options.onError));
   }
 
   /** A manifest has only a duration, so a contest with a due date that was started by hand moves its end once. */

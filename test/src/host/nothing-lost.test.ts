@@ -1,63 +1,161 @@
-/** Deletions touch only what they own, and what is called saved is on the drive. */
+/** What the organizer has decided, and what guests have seen, outlasts a change of problems and the loss of a machine. */
 import assert from "node:assert/strict";
-import { globSync } from "node:fs";
-import { mkdir, open, readdir, readFile, writeFile } from "node:fs/promises";
-import path from "node:path";
+import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
-import { removeDownloads } from "../../../src/api/handlers/downloads.ts";
-import { keepDueDate, takeMoveToDueDate } from "../../../src/node/organizer/due-date.ts";
-import { DamageReport, FINDINGS_FILE } from "../../../src/node/runtime/damage.ts";
-import { openStore, PROGRESS_FILE } from "../../../src/node/store/index.ts";
-import { removeDraftRoster } from "../../../src/setup/roster.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
+import { FakeSandbox } from "../../../sandbox/fake/fake-sandbox.ts";
+import { connectApi } from "../../../src/api/client/index.ts";
+import { deliverAll } from "../../../src/guest-client/courier.ts";
+import { GuestMemory } from "../../../src/guest-client/memory.ts";
+import { openWorld } from "../../support/world/index.ts";
+import { command, contestFolder, guestAt, newStorage, programOf, until } from "./machine.ts";
 
-test("erasing: a contest's exports go, and installers and backups stay", async (t) => {
-  const root = await temporaryDirectory(t);
-  const kept = ["dikast-0.5.0-linux-x64.deb", "dikast.dikast-backup"];
-  await mkdir(path.join(root, "downloads"));
-  for (const name of [...kept, "quiz-submissions.zip", "quiz-unfrozen-standings.csv", "quiz-website.zip"])
-    await writeFile(path.join(root, "downloads", name), "");
-  await removeDownloads(root, "quiz");
-  assert.deepEqual((await readdir(path.join(root, "downloads"))).sort(), kept);
+const [FIRST, SECOND] = ["127.0.0.1:8080", "127.0.0.1:8081"];
+
+async function hosting(t, settings = "") {
+  const world = await openWorld(t);
+  const [laptop, spare] = [world.machine("laptop"), world.machine("spare")];
+  const folder = await contestFolder(world.at("round"), "Round", `evaluators: organizers\n${settings}`);
+  const sage = ["sage", folder, "--guests", FIRST, "--lead", "0"];
+  const { contest, invite } = await laptop.start(sage);
+  await command(laptop, "team", "add", "Ada", "--username", "ada", "--password", "correct-horse");
+  const adaAt = async (address, at = contest, storage = newStorage()) => {
+    const ada = await guestAt(`http://${address}`, at, storage);
+    await until("Ada is signed in", () => ada.signIn("ada", "correct-horse"));
+    return ada;
+  };
+  const addStandby = async () => {
+    await spare.start(["join", (await laptop.call(contest, "standby-invite")).invite, "--guests", SECOND]);
+    await world.settled();
+  };
+  /** The spare takes over with the recovery key, from a contestant's node. */
+  const recoverFrom = async (node) => {
+    await writeFile(world.at("key.txt"), (await laptop.ok("recovery-key")).stdout);
+    const [, from] = /^address +(\S+)/m.exec((await node.ok("status", "--verbose")).stdout);
+    await world.pass(2_000);
+    await laptop.kill();
+    await spare.start(["recover", world.at("key.txt"), "--from", from, "--guests", SECOND]);
+  };
+  return { world, laptop, spare, sage, contest, invite, adaAt, addStandby, recoverFrom };
+}
+
+const compileLogOf = async (guest, submission) =>
+  (await guest.call("submission", { submission })).submission.compileLog;
+
+test("change of problems: corrected addresses, a weight and a private answer are kept", async (t) => {
+  const { world, laptop, sage, contest, adaAt } = await hosting(t, "login_addresses: [10.1.0.0/16]\n");
+  await command(laptop, "team", "devices", "--addresses", "127.0.0.0/8");
+  await command(laptop, "contest", "weight", "2");
+  const ada = await adaAt(FIRST);
+  for (const text of ["May I sit by the door?", "Is there lunch?"]) await ada.call("ask", { problem: null, text });
+  const [{ id }] = (await laptop.call(contest, "clarifications")).questions;
+  await laptop.ok("clarify", "answer", id, "Yes, seat 4.");
+
+  const replace = async (file, text) => {
+    await laptop.kill("SIGTERM");
+    await writeFile(world.at("round", file), text);
+    return (await laptop.start([...sage, "--replace"])).contest;
+  };
+  const second = await replace("sum/problem_statement/problem.en.tex", "\\problemname{Sum}\nAdd two integers.\n");
+  assert.equal((await laptop.call(second, "devices")).addresses, "127.0.0.0/8");
+  const yaml = "name: Round\nproblems: [sum]\nduration: 5h\nlogin_addresses: [127.0.0.0/16]\n";
+  const third = await replace("contest.yaml", yaml);
+  assert.equal((await laptop.call(third, "devices")).addresses, "127.0.0.0/16", "a new value in the file wins");
+
+  await laptop.open(third);
+  await world.settled();
+  assert.equal((await laptop.call(third, "marks", {})).grades.weight, 2);
+  const { notices } = await (await adaAt(FIRST, third)).call("clarifications");
+  const [lunch, door] = notices.map(({ text }) => text).sort();
+  assert.deepEqual([notices.length, door], [2, "May I sit by the door?\n\nYes, seat 4."]);
+  assert.match(lunch, /^Is there lunch\?.*ask again/s);
 });
 
-test("a draft's list is removed: a copy stays", async (t) => {
-  const cwd = await temporaryDirectory(t);
-  await writeFile(path.join(cwd, "roster.csv"), "Name\nAl Lee");
-  await removeDraftRoster(cwd);
-  assert.equal(await readFile(path.join(cwd, globSync(".replaced/*/roster.csv", { cwd })[0]), "utf8"), "Name\nAl Lee");
+test("reports: a standby was off while a guest submitted: it fetches her report before the sage is lost", async (t) => {
+  const { world, laptop, spare, contest, adaAt, addStandby } = await hosting(t);
+  await addStandby();
+  await laptop.open(contest);
+  await world.settled();
+  await spare.kill();
+  const { submission } = await (await adaAt(FIRST)).call("submit", programOf("CE"));
+  // By then the judge has dropped its own copy.
+  await world.settled();
+  await world.jump(70_000);
+
+  await spare.start(["sage", "--guests", SECOND]);
+  await world.settled();
+  await world.pass(6_000);
+  await laptop.kill();
+  const runs = t.mock.method(FakeSandbox.prototype, "judge").mock;
+  assert.deepEqual([await compileLogOf(await adaAt(SECOND), submission), runs.callCount()], ["fake: rejected", 0]);
 });
 
-test("a due date is remembered until the log has moved the end", async (t) => {
-  const root = await temporaryDirectory(t);
-  const timeline = { startsAt: Date.now(), durationMs: 60_000 };
-  await keepDueDate(timeline.startsAt + 3_660_000, { type: "manual" }, root);
-  const moves = [[], [], [{ action: { type: "extend" } }], []].map((orders) =>
-    takeMoveToDueDate({ administration: { timeline, orders } }, root),
-  );
-  assert.deepEqual(moves, [3_600_000, 3_600_000, 0, 0]);
+test("takeover with the recovery key: balloons, printouts and compiler messages are kept", async (t) => {
+  const { world, laptop, spare, contest, invite, adaAt, recoverFrom } = await hosting(t);
+  const bob = world.machine("bob");
+  await bob.start(["join", invite, "--name", "Bob"]);
+  await laptop.open(contest);
+  const storage = newStorage();
+  const ada = await adaAt(FIRST, contest, storage);
+  const { submission } = await ada.call("submit", programOf("CE"));
+  await ada.call("submit", programOf("AC"));
+  await ada.call("print", { title: "notes.txt", text: "a + b" });
+  await world.settled();
+  await laptop.call(contest, "tick-balloon", { team: ada.id, problem: "sum", isBrought: true, by: "Laura" });
+
+  await recoverFrom(bob);
+  await world.jump(70_000);
+  await world.settled();
+  assert.equal((await spare.call(contest, "balloons")).balloons[0].brought.by, "Laura");
+  assert.equal((await spare.call(contest, "prints")).prints[0].title, "notes.txt");
+  // Only the laptop had the report and the source. Ada's browser gives the source back.
+  const again = await adaAt(SECOND);
+  assert.equal(await compileLogOf(again, submission), null);
+  await deliverAll(`http://${SECOND}`, new GuestMemory(storage));
+  await world.settled();
+  assert.equal(await compileLogOf(again, submission), "fake: rejected");
 });
 
-test("store on macOS: a write counts only once the drive's cache is flushed", async (t) => {
-  const folder = await temporaryDirectory(t);
-  const store = await openStore(folder, "darwin");
-  await store.write([{ key: "a", value: new Uint8Array(1) }]);
-  await using handle = await open(import.meta.filename);
-  const failing = t.mock.method(Object.getPrototypeOf(handle), "sync", () =>
-    Promise.reject(new Error("the drive failed")),
-  );
-  await assert.rejects(store.write([{ key: "b", value: new Uint8Array(1) }]), { code: "DIKAST_STORE_WRITE" });
-  failing.mock.restore();
-  await store.close();
-  assert.equal(PROGRESS_FILE.read(folder).sequence, 1);
+test("takeover before the start: someone who was banned stays out", async (t) => {
+  const { world, laptop, spare, contest, invite, recoverFrom } = await hosting(t);
+  const [bob, eve] = [world.machine("bob"), world.machine("eve")];
+  await bob.start(["join", invite, "--name", "Bob"]);
+  await eve.start(["join", invite, "--name", "Eve"]);
+  await world.settled();
+  await eve.kill();
+  await laptop.ok("team", "ban", "Eve");
+
+  await recoverFrom(bob);
+  const { invite: later } = await spare.call(contest, "node");
+  await eve.start(["join", later, "--name", "Eve"]);
+  await world.pass(3_000);
+  const api = await connectApi(spare.known(contest).directory);
+  const { registrations } = await api.request({ type: "registrations" }).finally(() => api.close());
+  assert.deepEqual(registrations.map(({ displayName, removed }) => [displayName, removed]).sort(), [
+    ["Ada", false],
+    ["Bob", false],
+    ["Eve", true],
+  ]);
 });
 
-test("a store that lost records: missing sources are reported until they are collected again", async (t) => {
-  const folder = await temporaryDirectory(t);
-  await FINDINGS_FILE.write(folder, [{ file: "store", problem: "has lost its end", outcome: "records-lost" }]);
-  const uncollected = new Map(["a", "b"].map((id) => [id, 0]));
-  const report = new DamageReport(folder, { status: () => ({}), participant: { live: { uncollected } } }, () => {});
-  assert.match(report.view().findings.join(), /the source code of 2 submissions is missing/);
-  uncollected.clear();
-  assert.doesNotMatch(report.view().findings.join(), /source code/);
+test("two machines edit one team while apart: both edits stay, and a field that both changed is an open item", async (t) => {
+  const { world, laptop, spare, addStandby } = await hosting(t);
+  await command(laptop, "team", "edit", "Ada", "--email", "ada@example.org");
+  await addStandby();
+  world.cutOff(spare);
+  world.setClock(spare, -20_000);
+  await command(laptop, "team", "edit", "Ada", "--email", "", "--organization", "North");
+  await command(spare, "team", "edit", "Ada", "--seat", "77", "--organization", "South");
+  world.heal();
+  await world.settled();
+
+  const teamAt = async (machine) => JSON.stringify(await command(machine, "team", "list"));
+  assert.match(await teamAt(laptop), /"77"/);
+  assert.doesNotMatch(await teamAt(spare), /ada@example/);
+  const { items } = (await command(spare, "decide"))[0];
+  const { id, text } = items.find(({ kind }) => kind === "conflicts");
+  assert.match(text, /"organization" for Ada, and it is now "North" instead of "South"/);
+  await command(spare, "decide", "--accept", id);
+  await world.settled();
+  assert.match(await teamAt(laptop), /South/);
+  assert.doesNotMatch((await laptop.ok("decide")).stdout, /two machines/);
 });

@@ -1,6 +1,7 @@
 /** The desk's sections for the organizer's machines, her helpers, and her choices for the whole contest. */
 import * as v from "valibot";
-import { type Declaration, json, listOf, text, words } from "./declaration.ts";
+import type { NodeId } from "../../../../protocol/model/index.ts";
+import { type Declaration, json, listOf, nodeId, text, words } from "./declaration.ts";
 
 const helperLink = v.object({
   id: v.string(),
@@ -157,6 +158,27 @@ export const CONTEST = {
     survivesReplacement: true,
     isErasedWithPerson: false,
     affectsGrades: false,
+  },
+  /** By machine or guest. A ban before the start leaves no trace in the log. */
+  ban: {
+    key: "ban/",
+    shape: json(v.object({ reason: v.string() })),
+    merge: "latest",
+    isEscrowed: true,
+    survivesReplacement: true,
+    isErasedWithPerson: true,
+    affectsGrades: false,
+  },
+  /** A question from a contest that this one has replaced, with its answer, by its id and the number of the piece. */
+  "private-clarification": {
+    key: "clarification/",
+    shape: json(v.object({ team: nodeId, text: v.string() })),
+    merge: "latest",
+    isEscrowed: true,
+    survivesReplacement: true,
+    isErasedWithPerson: true,
+    affectsGrades: false,
+    teamOf: ({ team }: { readonly team: NodeId }): NodeId => team,
   },
   /** By machine: its helpers' links, and where it serves them. */
   "helper-host": {
