@@ -9,7 +9,7 @@
 import { pbkdf2 } from "@noble/hashes/pbkdf2.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { toHex } from "./bytes.ts";
-import { bytes, literal, nullable, struct, text } from "./codec.ts";
+import { bytes, literal, nullable, optional, struct, text } from "./codec.ts";
 import type { ContestId, Hash } from "./ids.ts";
 import type { SecretBytes } from "./sealed-box.ts";
 import { deriveKey } from "./secrecy.ts";
@@ -81,4 +81,10 @@ export const loginRequest = struct({ username: text(200), password: text(200), r
 export const keyDeposit = struct({ type: literal("deposit"), key: bytes(32, 32), replyKey: bytes(32, 32) });
 
 /** What a login unlocks. In a vault, these are the key and then the login key, without any framing. */
-export const teamSecrets = struct({ name: text(200), key: bytes(32, 32), loginKey: nullable(bytes(32, 32)) });
+export const teamSecrets = struct({
+  name: text(200),
+  key: bytes(32, 32),
+  loginKey: nullable(bytes(32, 32)),
+  /** Takes the place of a login key that the log cannot learn. It countersigns only a browser's sessions. */
+  pass: optional(bytes(32, 32)),
+});

@@ -42,6 +42,7 @@ export class Account {
   readonly #onNewKey: () => void;
   /** Repeats the registration from a contest that was replaced. */
   #returning: Promise<void> | undefined;
+  #signingIn: Promise<boolean> | undefined;
 
   constructor(hosts: Hosts, store: GuestStore, outbox: GuestOutbox, onNewKey: () => void) {
     this.#store = store;
@@ -182,19 +183,24 @@ export class Account {
   }
 
   async signInAgain(): Promise<boolean> {
+    return await (this.#signingIn ??= this.#tryKnownLogins().finally(() => (this.#signingIn = undefined)));
+  }
+
+  /** Only a refusal is remembered. The home page may be left in the middle of an attempt, for this very contest. */
+  async #tryKnownLogins(): Promise<boolean> {
     const remembered = this.#store.memory.login();
     // Someone who joined a club's round by name has become a member, with that name and password.
     const logins = remembered === null ? (this.hasClub.peek() ? this.#store.selfMadeLogins() : []) : [remembered];
-    if (logins[0] === undefined || !this.#store.isFirstTry(logins[0].username)) return false;
+    if (logins[0] === undefined || this.#store.wasRefused(logins[0].username)) return false;
     for (const login of logins) {
       try {
         await this.#signIn(login, remembered !== null);
-        this.#store.forgetTry();
         return true;
       } catch (error) {
-        if ((error as NodeError).code !== "DIKAST_WRONG_LOGIN") this.#store.forgetTry();
+        if ((error as NodeError).code !== "DIKAST_WRONG_LOGIN") return false;
       }
     }
+    this.#store.noteRefused(logins[0].username);
     return false;
   }
 

@@ -6,11 +6,13 @@ import { fromHex } from "../../protocol/model/bytes.ts";
 import { unlessMalformed } from "../../protocol/model/decoding.ts";
 
 export interface GuestKey {
-  /** The secret key in hex. After a reset, a dot and the login key follow. */
+  /** The secret key in hex. After a reset, a dot and the login key follow, or a tilde and the pass. */
   readonly text: string;
   readonly secret: Uint8Array;
   /** Countersigns all messages after the team's login was reset. */
   readonly login: Signer | undefined;
+  /** Countersigns only the entry to a host. */
+  readonly pass?: Signer | undefined;
   readonly signer: Signer;
   readonly box: SealingBox;
 }
@@ -29,7 +31,7 @@ export function newKey(): GuestKey {
 
 /** Finds a key in a file, a QR code or a URL, ignoring the surrounding text. */
 export function keyIn(text: string): GuestKey | undefined {
-  const hex = /(?:^|[^0-9a-f])([0-9a-f]{64}(?:\.[0-9a-f]{64})?)(?:[^0-9a-f]|$)/.exec(text.toLowerCase())?.[1];
+  const hex = /(?:^|[^0-9a-f])([0-9a-f]{64}(?:[.~][0-9a-f]{64})?)(?:[^0-9a-f]|$)/.exec(text.toLowerCase())?.[1];
   return hex === undefined ? undefined : keyFrom(hex);
 }
 
@@ -41,11 +43,13 @@ export function knownKey(text: string): GuestKey {
 }
 
 function keyFrom(text: string): GuestKey | undefined {
-  const [secret, login] = text.split(".").map(fromHex) as [Uint8Array, Uint8Array?];
+  const [secret, second] = text.split(/\W/).map(fromHex) as [Uint8Array, Uint8Array?];
+  const isPass = text.includes("~");
   return unlessMalformed(() => ({
     text,
     secret,
-    login: login && nobleSigner(login),
+    login: undefined,
+    [isPass ? "pass" : "login"]: second && nobleSigner(second),
     signer: nobleSigner(secret),
     box: sealedBox(secret, secretBytes),
   }));

@@ -29,13 +29,14 @@ export async function unlockKey(
   const sealed = host.sealed(new TextEncoder().encode(JSON.stringify({ locator: vault?.locator ?? null, box })));
   const reply = await host.ask("login", { sealed });
   const plain = decryptDeterministic(reply.from === "vault" && vault ? vault.key : replyKey, fromBase64(reply.box));
-  const secrets =
+  const secrets: { name: string | null; key: Uint8Array; loginKey: Uint8Array | null; pass?: Uint8Array } | undefined =
     plain && reply.from === "vault"
       ? { name: null, key: plain.subarray(0, 32), loginKey: plain.length > 32 ? plain.subarray(32) : null }
       : plain && decode(teamSecrets, plain, LOGIN_BYTES_MAX);
   if (secrets === undefined) throw new NodeError("DIKAST_GUEST_KEY", "the host's reply could not be decrypted");
-  const { name, key, loginKey } = secrets;
-  return { key: knownKey(toHex(key) + (loginKey === null ? "" : `.${toHex(loginKey)}`)), name };
+  const { name, key, loginKey, pass } = secrets;
+  const second = loginKey ?? pass;
+  return { key: knownKey(toHex(key) + (second ? (loginKey ? "." : "~") + toHex(second) : "")), name };
 }
 
 /** Leaves the key with the organizers, so that its name and password work as a login. @throws NodeError */

@@ -36,7 +36,8 @@ export interface SigningContext {
 }
 
 export function entryTo({ key, contest, at }: Omit<SigningContext, "manifest">, host: NodeId): SignedMessage {
-  return signMessage(key.signer, contest, GUEST_ENTRY_KIND, countersigned({ key, contest }, guestEntry, { host, at }));
+  const body = countersign(key.login ?? key.pass, contest, guestEntry, { host, at });
+  return signMessage(key.signer, contest, GUEST_ENTRY_KIND, encode(guestEntry, body));
 }
 
 export function registrationOf(

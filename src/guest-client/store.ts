@@ -126,16 +126,13 @@ export class GuestStore {
     return logins.reverse().slice(0, SELF_MADE_TRIED_MAX);
   }
 
-  /** True the first time for each login, and again after a while, because its owner may have been added since. */
-  isFirstTry(username: string): boolean {
-    const attempt = `${username} ${Math.floor(currentTime() / TRY_AGAIN_MS)}`;
-    const isFirst = this.memory.read(this.#name("tried")) !== attempt;
-    this.memory.write(this.#name("tried"), attempt);
-    return isFirst;
+  /** A login is tried again after a while, because its owner may have been added since. */
+  wasRefused(username: string): boolean {
+    return this.memory.read(this.#name("tried")) === attemptOf(username);
   }
 
-  forgetTry(): void {
-    this.memory.write(this.#name("tried"), null);
+  noteRefused(username: string): void {
+    this.memory.write(this.#name("tried"), attemptOf(username));
   }
 
   get hosts(): readonly GuestHost[] {
@@ -199,4 +196,8 @@ export class GuestStore {
   #name(field: Field): string {
     return nameIn(this.contest ?? "", field);
   }
+}
+
+function attemptOf(username: string): string {
+  return `${username} ${Math.floor(currentTime() / TRY_AGAIN_MS)}`;
 }

@@ -33,9 +33,9 @@ export function SeasonTable({ season, hasLinks }: { readonly season: Season; rea
               <th scope="col">{words.member}</th>
               <th scope="col">{hasPoints ? words.points : words.solved}</th>
               {!hasPoints && <th scope="col">{words.penalty}</th>}
-              {rounds.map(({ contest, name }) => (
+              {rounds.map(({ contest, name, isElsewhere }) => (
                 <th key={contest} scope="col">
-                  {hasLinks ? (
+                  {hasLinks && !isElsewhere ? (
                     <a href={urlAt(contestPath(contest), "/board")} data-leaves>
                       {name}
                     </a>

@@ -29,7 +29,7 @@ export async function takeKeyFile(of: Guest, file: File): Promise<void> {
   location.reload();
 }
 
-const KEY_IN_URL = /[#&]guest=([0-9a-f]{64}(?:\.[0-9a-f]{64})?)/;
+const KEY_IN_URL = /[#&]guest=([0-9a-f]{64}(?:[.~][0-9a-f]{64})?)/;
 
 /** Asks before a link replaces this browser's key. Call this before anything else reads the URL. */
 export async function askForKey(): Promise<void> {

@@ -29,7 +29,7 @@ export async function updateSeason(guest: Guest, listed: readonly ListedContest[
 
   const current = season.current?.contest;
   // The host lists only the private contests that the page names.
-  if (current !== undefined) noteContests([current]);
+  noteContests([...season.rounds.map(({ contest }) => contest), current ?? []].flat());
 
   // A visitor who has just arrived is taken to the current round, unless another contest is open too.
   const hasChoice = listed.some(({ contest, stage }) => stage !== "finished" && contest !== current);
@@ -38,6 +38,7 @@ export async function updateSeason(guest: Guest, listed: readonly ListedContest[
   mayForward = false;
 }
 
-export function isCurrentRound(contest: string): boolean {
-  return [...seasons.value.values()].some(({ current }) => current?.contest === contest);
+export function isOwnClubsRound(contest: string): boolean {
+  const all = [...seasons.value.values()].flatMap(({ rounds, current }) => [...rounds, current]);
+  return all.some((round) => round?.contest === contest);
 }

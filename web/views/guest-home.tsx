@@ -23,7 +23,7 @@ import {
 import { signOutGuest } from "../guest-views/leaving.tsx";
 import { StayChoice } from "../guest-views/staying.tsx";
 import { hasLogin } from "../guest-views/login.tsx";
-import { isCurrentRound, seasons } from "../guest-views/own-club.ts";
+import { isOwnClubsRound, seasons } from "../guest-views/own-club.ts";
 import type { Overview } from "../guest-views/overview.ts";
 import { Icon } from "../parts/icon.tsx";
 import { points } from "../parts/quantity.ts";
@@ -150,7 +150,7 @@ function signOut(): void {
 }
 
 function isOffered({ contest, hasLogins }: ListedContest): boolean {
-  return own.value.has(contest) || hasLogins === false || isCurrentRound(contest);
+  return own.value.has(contest) || hasLogins === false || isOwnClubsRound(contest);
 }
 
 function List({ contests: listed }: { readonly contests: readonly ListedContest[] }) {

@@ -2,6 +2,8 @@
 export { classOfFolder } from "../../classroom/store/index.ts";
 export { Devices } from "../handlers/devices.ts";
 export { gradesAt } from "../handlers/grades.ts";
+export { hasDrafts } from "../handlers/guest-drafts.ts";
+export { hasComments, maskName } from "../handlers/masks.ts";
 export { assertComplete } from "../handlers/machine.ts";
 export { gradesRevision } from "../handlers/marks.ts";
 export { eraseWork } from "../handlers/erase-work.ts";

@@ -7,6 +7,7 @@ import { type AdminCommand, type AdminCommandView, ordersOf } from "../../../ses
 import type { Hash } from "../../../protocol/model/index.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { askMachine, type MachineReply, type Sent } from "./machine.ts";
+import { masked } from "./masks.ts";
 import type { ServiceNode } from "./node-info.ts";
 
 export type AuditEntry = AdminCommandView & { readonly author?: string };
@@ -31,9 +32,10 @@ export async function orderAs(
   return reply;
 }
 
-export function auditLogOf({ state, organizing }: ServiceNode): readonly AuditEntry[] {
-  return ordersOf(state).map((entry) => {
-    const author = organizing.desk.section("author").get(entry.id);
+export function auditLogOf(node: ServiceNode): readonly AuditEntry[] {
+  return ordersOf(node.state).map((logged) => {
+    const entry = logged.text === undefined ? logged : { ...logged, text: masked(node, logged.text) };
+    const author = node.organizing.desk.section("author").get(entry.id);
     return author === undefined ? entry : { ...entry, author };
   });
 }

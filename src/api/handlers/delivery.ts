@@ -18,6 +18,7 @@ import { assertNotErased, isReplacedLogin } from "./logins.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
 import { deviceIdOf, recordVisit, visitsOf } from "./presence.ts";
+import { admitVisitor } from "./visitors.ts";
 
 /** More than a browser's storage can hold of either kind. */
 const ITEMS_MAX = 2_000;
@@ -34,6 +35,7 @@ const workFile = v.object({
 export async function presentForAuthor(node: ServiceNode, message: SignedMessage, signal: AbortSignal): Promise<void> {
   assertNotErased(node, message.signer);
   if (isNewWorkOfOldLogin(node, message)) throw new ApiError("DIKAST_LOGIN_RESET", LOGIN_RESET);
+  await admitVisitor(node, message, signal);
   await askMachine({ node, signal }, { type: "present", message });
 }
 

@@ -3,13 +3,13 @@ import { mkdir, readdir } from "node:fs/promises";
 import path from "node:path";
 import Mutex from "p-mutex";
 import * as v from "valibot";
-import { guestNameOf } from "../../../sessions/index.ts";
 import { ifMissing, stateFile, statOf, writeIn } from "../../../system/files/index.ts";
 import { isCurrentLogin, LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import { guestDraft, includesEdits, parseDraft } from "../../../protocol/model/guest-draft.ts";
 import { countersignatureHolds, type NodeId, verifyMessage } from "../../../protocol/model/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { ERASED, isReplacedLogin } from "./logins.ts";
+import { readerNameOf } from "./membership.ts";
 import type { ServiceNode } from "./node-info.ts";
 
 const FOLDER = "guest-drafts";
@@ -54,6 +54,10 @@ export function storedDraftsOf(directory: string, guest: NodeId): readonly Store
   return fileOf(guest).read(directory)?.drafts ?? [];
 }
 
+export function hasDrafts(directory: string, guest: NodeId): boolean {
+  return storedDraftsOf(directory, guest).length > 0;
+}
+
 /** Changes whenever this process writes the guest's drafts. */
 export function draftsVersionOf(directory: string, guest: NodeId): number {
   return writeCounts.get(path.join(directory, guest)) ?? 0;
@@ -64,7 +68,7 @@ export function authorOf(node: ServiceNode, drafts: readonly string[]): NodeId {
   const { state, contest } = node;
   const authors = drafts.map(parsed).map(({ message, body }) => {
     const { verifier } = state.config;
-    if (guestNameOf(state, message.signer) === undefined)
+    if (readerNameOf(node, message.signer) === undefined)
       throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you save drafts");
     if (!verifyMessage(verifier, contest, message) || !countersignatureHolds(verifier, contest, guestDraft, body))
       throw new ApiError("DIKAST_GUEST_FORGED", "this draft was not signed with the guest's key");

@@ -36,15 +36,17 @@ export async function ownGrades(
   team: NodeId,
 ): Promise<Record<string, OwnGrade>> {
   if (!node.organizing.isOrganizer || (node.state.live?.ledger.standings.teams.size ?? 0) > TEAMS_MAX) return {};
-  const record = (await node.organizing.roster.teams()).find(({ id }) => id === team);
+  const { roster, access } = node.organizing;
+  const record = roster.recordOf(team);
+  const person = record?.login == null ? access.visitorOf(team)?.person.id : record.person;
   // Relative points would show what the others have achieved during a freeze.
   const isSecret = node.status().frozen && node.manifest()?.problems.some((each) => each.optimization !== undefined);
   const here = isSecret === true ? null : await ownGrade(node, team);
   const grades: Record<string, OwnGrade> = {};
-  if (record?.person !== undefined && record.login !== null) {
+  if (person !== undefined) {
     const { registry, contests } = closedIn(rootOf(dataDirectory));
     for (const saved of contests) {
-      const own = saved.teams.find((each) => personBehind(registry, each.team, each.person)?.id === record.person);
+      const own = saved.teams.find((each) => personBehind(registry, each.team, each.person)?.id === person);
       const points = own && pointsIn(saved, own.team, node.stateNow().now);
       const ofClass = registry.classes.get(registry.contests.get(saved.contest) ?? "");
       if (points != null)

@@ -5,7 +5,6 @@ import {
   rankingOf,
   clarificationLedger,
   clarificationsFor,
-  guestNameOf,
   isClosed,
   announcementsFor,
   peersOf,
@@ -22,6 +21,8 @@ import {
   wholeBoardOf,
 } from "../../../protocol/contest/index.ts";
 import { sharedHistory } from "../handlers/board-history.ts";
+import { withMaskedAnswers } from "../handlers/masks.ts";
+import { readerNameOf } from "../handlers/membership.ts";
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
 import { guestFolderOf, languagesOf, problemFile, renderPage } from "../handlers/problem-page.ts";
 import { notesFor } from "../handlers/results-review.ts";
@@ -48,9 +49,13 @@ function problemsFor({
   }));
 }
 
-function ownClarifications(state: Context["state"]): Omit<MachineReply<"clarifications">, "type"> {
+function ownClarifications(
+  node: Context["node"],
+  state: Context["state"],
+): Omit<MachineReply<"clarifications">, "type"> {
   const live = { ledger: clarificationLedger(state) ?? startedContest(state).ledger };
-  return { notices: announcementsFor(state, live), questions: questionsOf(state, live) };
+  const questions = questionsOf(state, live).map((question) => withMaskedAnswers(node, question));
+  return { notices: announcementsFor(state, live), questions };
 }
 
 export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
@@ -62,7 +67,7 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
   },
   life: ({ node, state, guest }) => {
     const life = administrationView(state, startedContest(state));
-    return { type: "life", life: guest === null ? life : { ...life, guestName: guestNameOf(node.state, guest) } };
+    return { type: "life", life: guest === null ? life : { ...life, guestName: readerNameOf(node, guest) } };
   },
   problems: (context) => ({ type: "problems", problems: problemsFor(context) }),
   outline: ({ node }) => {
@@ -151,7 +156,7 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
   }),
   clarifications: ({ node, state, guest }, { answeredMax, search }) => {
     // A guest's texts stay encrypted, because only its browser has the key.
-    const all = guest === null ? ownClarifications(state) : clarificationsFor(node.state, guest);
+    const all = guest === null ? ownClarifications(node, state) : clarificationsFor(node.state, guest);
     const isShortened = answeredMax !== undefined && guest === null && node.organizing.isOrganizer;
     const shown = isShortened && withLatestAnswered(all.questions, state.self, answeredMax, search);
     const reply = { type: "clarifications", ...all, ...shown } as const;

@@ -39,6 +39,8 @@ import {
 } from "../handlers/guests.ts";
 import { assertNotErased, hasLoginsAt, unlock } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
+import { readerNameOf } from "../handlers/membership.ts";
+import { admitVisitor } from "../handlers/visitors.ts";
 import { ownGrades } from "../handlers/own-grades.ts";
 import { sourceOf } from "../handlers/source.ts";
 import { type GUEST_OPERATIONS, loginAttempt } from "../operations/guests.ts";
@@ -137,7 +139,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       type: "entered",
       session,
       isReset,
-      name: isReset ? null : (guestNameOf(node.state, guest) ?? null),
+      name: isReset ? null : (readerNameOf(node, guest) ?? null),
       ...(refusal && { refusal }),
       ...(inherited && { inherited }),
     };
@@ -167,6 +169,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
   },
   present: async (context, { sealed }) => {
     const message = signedBy(context.node, context.caller, sealed);
+    await admitVisitor(context.node, message, context.signal);
     return await askMachine<"submitted" | "started" | "asked" | "disputed" | "sent">(context, {
       type: "present",
       message,
@@ -222,13 +225,13 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
   },
   "sealed-try": async ({ node, caller, signal, emit, queueRun }, { sealed }) => {
     const request = parseRequest(testRunRequest, JSON.parse(new TextDecoder().decode(unseal(node, sealed))));
-    if (guestNameOf(node.state, caller) === undefined)
+    if (readerNameOf(node, caller) === undefined)
       throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you run programs");
     emit({ type: "try-progress", phase: "waiting", done: 0, total: 0 });
     return await queueRun(async () => await node.testRun(request, { signal, onProgress: emit }));
   },
   "run-kit": async ({ node, caller, signal }, request) => {
-    if (guestNameOf(node.state, caller) === undefined)
+    if (readerNameOf(node, caller) === undefined)
       throw new ApiError("DIKAST_NOT_REGISTERED", "register for the contest before you run programs");
     const kit = await node.forBrowsers?.runKit(request.problem, signal);
     const files = Array.from(kit?.files ?? [], ([name, bytes]) => ({ name, content: toBase64(bytes) }));

@@ -25,7 +25,9 @@ export function otherExamOf({ node, root }: Served, team: NodeId): string | unde
   const exams = [...servedContests].filter((each) => each.root === root && each.node !== node && isUnderWay(each.node));
   // Two exams at the same time must not lock each other.
   if (exams.length === 0 || isTaking(node, team)) return undefined;
-  const record = node.organizing.roster.recordOf(team);
+  const { roster, access } = node.organizing;
+  const person = access.visitorOf(team)?.person.id;
+  const record = person === undefined ? roster.recordOf(team) : { person, login: null };
   if (record === null) return undefined;
   return exams.find(({ node: exam }) => exam.organizing.roster.teamsLike(record).some((id) => isTaking(exam, id)))?.node
     .contest;

@@ -102,6 +102,7 @@ export class GuestSessions {
   isReset(session: string | null, node: ServiceNode): boolean {
     const known = session === null ? undefined : this.#sessions.get(session);
     if (known === undefined) return false;
+    if (node.organizing.access.isOutdated(known.guest, known.login)) return true;
     const logged = node.state.live?.ledger.administration.teams.get(known.guest)?.login;
     // A new login that the log lacks has to wait, because its submissions would be refused for good.
     return (logged !== undefined && logged !== known.login) || isReplacedLogin(node, known.guest, known.login);

@@ -6,7 +6,7 @@ import { LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import { Devices, isExam, type Origin } from "../handlers/devices.ts";
-import { isForMembersOnly, isMember } from "../handlers/membership.ts";
+import { isForMembersOnly, isMember, readerNameOf } from "../handlers/membership.ts";
 import type { ServiceNode, ServiceOptions } from "../handlers/node-info.ts";
 import { type Access, type Purpose, STREAM_ACCESS } from "../operations/access.ts";
 import { deviceLabel, type LoginRefusal } from "../views/index.ts";
@@ -57,7 +57,7 @@ export class LoginGate {
   refusalOf(guest: NodeId, origin: Origin): LoginRefusal | undefined {
     const reason = this.#reasonAgainst(guest, origin, "work");
     if (reason === undefined || reason === "login") return undefined;
-    if (reason !== "host" && !this.#devices.isTeam(guest)) return undefined;
+    if (reason !== "host" && readerNameOf(this.#node, guest) === undefined) return undefined;
     const exam = otherExamOf(this.#served, guest);
     return { reason, device: deviceLabel(origin.device), address: origin.address, ...(exam !== undefined && { exam }) };
   }
@@ -121,12 +121,12 @@ export class LoginGate {
     // Homework that was submitted before an exam must not become late because of it.
     if (purpose !== "delivery" && isInAnotherExam(this.#served, guest)) return "exam";
     if (!this.needsLogin) return undefined;
-    const { isOrganizer, roster } = this.#node.organizing;
+    const { isOrganizer } = this.#node.organizing;
     // Only the organizers' machines know where a team is.
     if (!isOrganizer) return "host";
     if (purpose === "work" || purpose === "hints") {
       // Anyone can make up a key and get a session for it.
-      if (!this.#devices.isTeam(guest) && roster.recordOf(guest) === null) return "login";
+      if (!isMember(this.#node, guest)) return "login";
       if (this.#devices.wasAbsent(guest)) return "absent";
       if (isExam(this.#node) && wasAddedByMistake(this.#node, guest)) return "absent";
     }

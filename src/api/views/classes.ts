@@ -31,8 +31,8 @@ export interface Season {
   readonly best: number | null;
   /** If false, the figures are solved problems, and the penalty breaks ties. */
   readonly hasPoints: boolean;
-  /** The rounds that count, oldest first. */
-  readonly rounds: readonly { readonly contest: string; readonly name: string }[];
+  /** The rounds that count, oldest first. A standby has only the results of one that `isElsewhere`. */
+  readonly rounds: readonly { readonly contest: string; readonly name: string; readonly isElsewhere?: true }[];
   /** The names of the rounds that are over, but whose scoreboard is still frozen. */
   readonly hiddenRounds: readonly string[];
   /** How many people are ranked. `rows` has the leaders and the viewer. */

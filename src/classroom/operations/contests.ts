@@ -6,6 +6,7 @@ import { gradesAt, nextEndOf } from "../../api/classes/index.ts";
 import { GRADES_FILE, readRegistry, type SavedGrades } from "../store/index.ts";
 import { contestsIn, type KnownContest } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
+import { MENTIONS_FILE, mentionsAt } from "./mentions.ts";
 
 export interface ClassHost {
   readonly options: { readonly root: string };
@@ -62,6 +63,8 @@ export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise
         .catch(logFailure("compute the grades"))
     : undefined;
   await writeIn(dataDirectory, async () => {
+    if (grades === undefined || !isCurrent) MENTIONS_FILE.remove(dataDirectory);
+    else await MENTIONS_FILE.write(dataDirectory, mentionsAt(node, grades));
     if (grades === undefined) GRADES_FILE.remove(dataDirectory);
     else await GRADES_FILE.write(dataDirectory, { isCurrent, expiresAt: nextEndOf(node), grades });
   });

@@ -3,7 +3,7 @@ import { existsSync, globSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import path from "node:path";
 import { FILE_ERRORS, logRoutine } from "../../../system/errors/index.ts";
-import { assertComplete, eraseWork } from "../../api/classes/index.ts";
+import { assertComplete, eraseWork, maskName } from "../../api/classes/index.ts";
 import type { Erasure } from "../../api/views/index.ts";
 import { loginKeysOf, matchPeople, ROSTER_FILE, rosterCsv, type RosterRow } from "../rules/roster/index.ts";
 import { writeAtomic } from "../../../system/files/index.ts";
@@ -11,6 +11,7 @@ import { clearReplaced } from "../../../system/files/replaced/index.ts";
 import {
   everyoneIn,
   isErased,
+  isPerson,
   newId,
   personBehind,
   put,
@@ -19,11 +20,12 @@ import {
   type Registry,
   saveEdit,
 } from "../store/index.ts";
-import { contestsIn, RESTORED_FOLDER } from "../../node/config/index.ts";
+import { contestsIn, type KnownContest, RESTORED_FOLDER } from "../../node/config/index.ts";
 import { readFolderRoster, withVerifier } from "../../node/roster/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 import { DRAFTS_FILE, REPLACED_FOLDER } from "../../setup/drafts/index.ts";
 import { type ClassHost, gradedContests, nameOf, saveGrades } from "./contests.ts";
+import { type Mentions, mentionsIn } from "./mentions.ts";
 
 /** `id` is a person's, or the team's of someone who joined without a login. @throws TeamError */
 export async function erasePerson(
@@ -33,7 +35,8 @@ export async function erasePerson(
 ): Promise<Erasure> {
   const { root } = host.options;
   const registry = readRegistry(root);
-  const { contests } = await gradedContests(host, ({ contest }) => registry.contests.has(contest));
+  const holders = contestsWith(root, registry, id);
+  const { contests } = await gradedContests(host, ({ contest }) => holders.has(contest));
   const attended = contests.flatMap(({ known, grades }) => {
     const teams = grades.teams.filter(({ team, person }) => (personBehind(registry, team, person)?.id ?? team) === id);
     return teams.length === 0 ? [] : [{ known, teams }];
@@ -52,24 +55,54 @@ export async function erasePerson(
     ],
   };
   if (isPreview) return erasure;
+  // A contest also remembers someone who left its class before the start.
+  const person = registry.people.get(id);
+  const classes = isPerson(person) ? person.places : {};
+  const teamsIn = new Map(attended.map(({ known, teams }) => [known.contest, teams.map(({ team }) => team)]));
+  const affected = [...holders.values()].filter(
+    ({ known: { contest }, mentions }) =>
+      mentions !== undefined || teamsIn.has(contest) || Object.hasOwn(classes, registry.contests.get(contest) ?? ""),
+  );
+  // This comes first, because nothing has her name afterwards.
+  const faults: string[] = [];
+  for (const { known } of affected.filter((each) => each.mentions?.hasComments ?? teamsIn.has(each.known.contest)))
+    await host.opener
+      .withNode(known, async (node) => await maskName(node, name, teamsIn.get(known.contest) ?? []))
+      .catch((error: unknown) =>
+        faults.push(`comments in ${nameOf(known)} keep the name (${(error as Error).message})`),
+      );
+
   // Any replaced export or list can name the person.
   await clearReplaced(root);
   for (const { file, others } of lists.filter(({ isOurs }) => isOurs))
     await (others.length === 0 ? rm(file, { force: true }) : writeAtomic(file, rosterCsv(others), { mode: 0o600 }));
-  // A contest also remembers someone who left its class before the start.
-  const classes = everyoneIn(registry).find((person) => person.id === id)?.places ?? {};
   await saveEdit(root, (latest) => {
-    const person = latest.people.has(id) ? id : newId();
-    if (person !== id) latest.teams.set(id, person);
-    put(latest.people, { id: person, revision: 0, mergedInto: null });
-    for (const { known } of attended) latest.erasing.add(known.contest);
-    for (const [contest, classId] of latest.contests) if (Object.hasOwn(classes, classId)) latest.erasing.add(contest);
+    const erased = latest.people.has(id) ? id : newId();
+    if (erased !== id) latest.teams.set(id, erased);
+    put(latest.people, { id: erased, revision: 0, mergedInto: null });
+    for (const { known } of affected) latest.erasing.add(known.contest);
   });
-  const faults = await finishErasing(host);
+  faults.push(...(await finishErasing(host)));
   // Changing the rosters may have kept further copies.
   await clearReplaced(root);
   if (faults.length > 0) throw refuse("DIKAST_FAILURE", faults.join("; "));
   return erasure;
+}
+
+interface Holder {
+  readonly known: KnownContest;
+  readonly mentions: Mentions | undefined;
+}
+
+/** The contests of all classes, without those that are known to hold nothing of her. */
+function contestsWith(root: string, registry: Registry, id: string): ReadonlyMap<string, Holder> {
+  const merged = [...registry.people].flatMap(([other, entry]) => (isPerson(entry) ? [] : [other]));
+  const ids = [id, ...[...merged, ...registry.teams.keys()].filter((of) => personBehind(registry, of)?.id === id)];
+  const holders = contestsIn(root)
+    .filter(({ contest }) => registry.contests.has(contest))
+    .map((known) => ({ known, mentions: mentionsIn(known) }))
+    .filter(({ mentions }) => mentions === undefined || ids.some((own) => mentions.ids.includes(own)));
+  return new Map(holders.map((holder) => [holder.known.contest, holder]));
 }
 
 /** Also completes an erasure that was interrupted, or made on another machine. Returns what could not be done. */
@@ -103,11 +136,11 @@ async function noteErased(root: string, contest: string): Promise<void> {
 }
 
 async function eraseIn(node: RunningNode): Promise<void> {
-  const { classLink, roster } = node.organizing;
+  const { access, classLink, roster } = node.organizing;
   await classLink.follow();
   const erased = (await roster.teams()).flatMap((team) => (team.isErased === true ? [team.id] : []));
   // Before the start, an erasure or a reset drops the whole team, so nothing says whose drafts and addresses these are.
-  const teams = [...erased, ...roster.droppedKeys()];
+  const teams = [...erased, ...roster.droppedKeys(), ...access.erasedVisitors()];
   await node.organizing.desk.erase(teams);
   await saveGrades(node, false);
   await eraseWork({ node, dataDirectory: node.settings.dataDirectory }, teams);

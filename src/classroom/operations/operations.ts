@@ -41,6 +41,7 @@ import {
   readRegistry,
   refuse,
   type Registry,
+  roundsOfClub,
 } from "../store/index.ts";
 import { contestsIn, contestsNamed, timeIn } from "../../node/config/index.ts";
 import { defaultDetails, derivingInBackground, prepareVerifiers, readablePassword } from "../../node/roster/index.ts";
@@ -48,6 +49,7 @@ import { warningGroupsOf, warningLinesOf } from "./book-warnings.ts";
 import { type ClassHost, gradedContests, updateClubRounds } from "./contests.ts";
 import { erasePerson, finishErasing } from "./erasing.ts";
 import { groupContests, isUngrouped, rostersOf } from "./grouping.ts";
+import { mentionsIn } from "./mentions.ts";
 import type { TypesOf } from "../../api/operations/operation.ts";
 
 export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLASS_OPERATIONS, {
@@ -238,7 +240,10 @@ function personView(
 /** Also finds those who joined a class's contest without a login. Their id is their team's. */
 async function anyoneNamed(host: ClassHost, text: string, except?: string): Promise<Named> {
   const registry = readRegistry(host.options.root);
-  const { contests } = await gradedContests(host, ({ contest }) => registry.contests.has(contest));
+  const { contests } = await gradedContests(
+    host,
+    (known) => registry.contests.has(known.contest) && mentionsIn(known)?.hasStrangers !== false,
+  );
   const all = new Map<string, Named>(everyoneIn(registry).map((person) => [person.id, person]));
   for (const { team, person, name } of contests.flatMap(({ grades }) => grades.teams))
     if (personBehind(registry, team, person) === undefined) all.set(team, { id: team, name });
@@ -265,7 +270,11 @@ async function openBook(
   if (classes.length === 0) throw refuse("DIKAST_NOT_FOUND", "there is no class yet; see `dikast class --help`");
   const wanted = contestsForBook(registry, classes);
   const { contests, faults } = await gradedContests(host, ({ contest }) => wanted.has(contest));
-  const all = contests.map(({ grades }) => grades);
+  const shared = classes
+    .flatMap(({ id, kind }) => (kind === "club" ? roundsOfClub(host.options.root, registry, id) : []))
+    .flatMap(({ grades }) => (grades.club === undefined ? [] : [grades]));
+  const own = contests.map(({ grades }) => grades);
+  const all = [...new Map([...own, ...shared].map((grades) => [grades.contest, grades])).values()];
   const usual = classes.length === 1 ? (classes[0]?.best ?? null) : null;
   const now = timeIn(contestsIn(host.options.root));
   const book = bookOf(registry, classes, all, best === undefined ? usual : best, now);

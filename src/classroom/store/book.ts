@@ -49,7 +49,11 @@ export interface SavedGrades extends ContestGrades {
   readonly outage?: readonly string[];
   /** In a club, the teams on the public scoreboard. Null while the round runs, or its scoreboard is frozen. */
   readonly publicTeams?: readonly string[] | null;
+  /** Present if another machine has shared these grades. This one's registry may not know the contest. */
+  readonly club?: string;
 }
+
+type Column = ContestGrades & Pick<SavedGrades, "club">;
 
 const gradesSchema = v.custom<SavedGrades>((value) => v.is(v.looseObject({ contest: v.string() }), value));
 const summarySchema = v.object({
@@ -92,7 +96,7 @@ function moversInto(registry: Registry, classes: readonly ClassRecord[]): Readon
 export function bookOf(
   registry: Registry,
   classes: readonly ClassRecord[],
-  contests: readonly ContestGrades[],
+  contests: readonly Column[],
   best: number | null,
   now = currentTime(),
 ): GradeBook {
@@ -138,11 +142,11 @@ function listedPeople(registry: Registry, classes: readonly ClassRecord[]): Map<
 function columnsOf(
   registry: Registry,
   classes: readonly ClassRecord[],
-  contests: readonly ContestGrades[],
+  contests: readonly Column[],
 ): readonly ContestGrades[] {
   const movers = moversInto(registry, classes);
   return contests.flatMap((contest): readonly ContestGrades[] => {
-    const classId = registry.contests.get(contest.contest) ?? "";
+    const classId = registry.contests.get(contest.contest) ?? contest.club ?? "";
     if (classes.some(({ id }) => id === classId)) return [contest];
     const teams = contest.teams.filter((grade) => movers.get(classId)?.has(personIdOf(registry, grade)));
     return teams.length === 0 ? [] : [{ ...contest, teams }];

@@ -5,32 +5,29 @@
  * and clubs. A grade book has a row for each person and a column for each round, and `best` is how many of a person's
  * rounds count.
  */
-import { currentTime, monotonicTime } from "../../../system/clock/index.ts";
+import { monotonicTime } from "../../../system/clock/index.ts";
 import type { Season } from "../../api/views/index.ts";
-import { contestsIn, scheduleIn, stageOf, timeIn } from "../../node/config/index.ts";
+import { contestsIn, timeIn } from "../../node/config/index.ts";
 import { type GradeBook, hasResult } from "../rules/grades/index.ts";
-import { bookOf, GRADES_FILE, type SavedGrades } from "./book.ts";
+import { bookOf, type SavedGrades } from "./book.ts";
 import { readRegistry } from "./file.ts";
 import { type ClassRecord, isMember, isPerson, personBehind, type Registry } from "./records.ts";
+import { type ClubRound, roundsOfClub } from "./rounds.ts";
 
 /** A reply has the leaders and the viewer's own row. */
 const ROWS_MAX = 100;
 /** The whole club asks at the end of a round. */
 const READ_EVERY_MS = 3_000;
 
-interface Round {
-  readonly grades: SavedGrades;
-  readonly isOver: boolean;
-  readonly isOnline: boolean;
-}
-
 /** What was read from the disk at `readMs`. */
 interface Reading {
   readonly readMs: number;
   readonly now: number;
   readonly registry: Registry;
+  /** The standings are computed again only if one of these has changed. */
+  readonly inputs: readonly unknown[];
   /** Oldest first. */
-  readonly rounds: readonly Round[];
+  readonly rounds: readonly ClubRound[];
   /** The grade books that have been computed from it, by the number of rounds that they cover. */
   readonly books: Map<number, GradeBook>;
 }
@@ -64,11 +61,16 @@ export class SeasonReader {
     // Only those who have taken part in a round are ranked.
     const ranked = book.rows.filter(({ cells }) => cells.some(Boolean));
     const current = rounds.find(({ isOver, isOnline }) => !isOver && isOnline)?.grades;
+    const elsewhere = new Set(rounds.flatMap(({ grades, isElsewhere }) => (isElsewhere ? grades.contest : [])));
     return {
       club: club.name,
       best: club.best,
       hasPoints: book.hasPoints,
-      rounds: book.contests.map(({ contest, name }) => ({ contest, name })),
+      rounds: book.contests.map(({ contest, name }) => ({
+        contest,
+        name,
+        ...(elsewhere.has(contest) && { isElsewhere: true as const }),
+      })),
       // These are over, but their scoreboards are still frozen.
       hiddenRounds: rounds.flatMap(({ grades, isOver }) => (isOver && grades.publicTeams == null ? grades.name : [])),
       count: ranked.length,
@@ -92,26 +94,20 @@ export class SeasonReader {
     if (this.#latest !== undefined && monotonicTime() - this.#latest.readMs < READ_EVERY_MS) return this.#latest;
 
     const registry = readRegistry(this.#root);
-    const known = contestsIn(this.#root);
-    const rounds = known.flatMap(({ contest, directory, isRunning }): readonly Round[] => {
-      const grades = registry.contests.get(contest) === club.id ? GRADES_FILE.read(directory)?.grades : undefined;
-      const schedule = grades && scheduleIn(directory);
-      if (grades === undefined || schedule === undefined) return [];
-      return [{ grades, isOver: stageOf(schedule, currentTime()) === "finished", isOnline: isRunning }];
-    });
-    rounds.sort((a, b) => startOf(a) - startOf(b));
-    this.#latest = { readMs: monotonicTime(), now: timeIn(known), registry, rounds, books: new Map() };
+    const rounds = roundsOfClub(this.#root, registry, club.id);
+    const now = timeIn(contestsIn(this.#root));
+    const counted = rounds.flatMap(({ grades }) => (grades.publicTeams == null ? [] : [grades]));
+    const inputs = [registry, registry.people.revision, registry.teams.revision, club.best, rounds.length, ...counted];
+    const last = this.#latest;
+    const isSame = last?.inputs.length === inputs.length && inputs.every((each, index) => each === last.inputs[index]);
+    this.#latest = { readMs: monotonicTime(), now, registry, inputs, rounds, books: isSame ? last.books : new Map() };
     return this.#latest;
   }
 }
 
 /** Only what the round's own scoreboard shows to everyone. */
-function publicGrades({ grades }: Round): readonly SavedGrades[] {
+function publicGrades({ grades }: ClubRound): readonly SavedGrades[] {
   if (grades.publicTeams == null) return [];
   const shown = new Set(grades.publicTeams);
   return [{ ...grades, teams: grades.teams.filter(({ team }) => shown.has(team)) }];
-}
-
-function startOf({ grades }: Round): number {
-  return grades.startsAt ?? Number.MAX_SAFE_INTEGER;
 }

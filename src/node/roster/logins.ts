@@ -71,11 +71,32 @@ const answerShape = codec.union(
 type LoginRequest = codec.ShapeOf<typeof loginRequest>;
 export type LoginAnswer = codec.ShapeOf<typeof answerShape>;
 
+/** What a login unlocks, with the keys in hex. The browser registers with `name`, which is then signed. */
+interface Secrets extends Pick<Login, "key" | "loginKey"> {
+  readonly name: string;
+  readonly pass?: string | undefined;
+}
+
+/** Someone who may sign in with a password. */
+interface Account {
+  readonly id: string;
+  readonly login: Pick<Login, "password" | "isGenerated">;
+  readonly unlock: () => Promise<Secrets>;
+}
+
+/** What the contest's class or club adds to its logins (`src/classroom/store/member-access.ts`). */
+export interface MemberLogins {
+  readonly takesVisitors: boolean;
+  visitorsNamed(username: string): readonly Account[];
+  passOf(team: NodeId): string | undefined;
+}
+
 export interface LoginsOptions {
   readonly contest: ContestId;
   readonly self: NodeId;
   readonly host: Libp2pHost;
   readonly store: TeamStore;
+  readonly members?: MemberLogins;
   readonly open: SealingBox["open"];
   readonly organizers: () => readonly NodeId[];
   /** Undefined unless this key has registered as a guest. */
@@ -87,7 +108,7 @@ export interface LoginsOptions {
 export class Logins {
   readonly #options: LoginsOptions;
   /** When each login's wrong guesses will all be forgiven. A new password starts with none. */
-  readonly #forgivenAt = new Map<NodeId, { readonly password: string; readonly atMs: number }>();
+  readonly #forgivenAt = new Map<string, { readonly password: string; readonly atMs: number }>();
   readonly #offer = new LastAnswer(false, async () => {
     const answer = await this.#ask(null);
     return answer?.type === "offer" ? answer.hasLogins : undefined;
@@ -148,13 +169,17 @@ export class Logins {
 
   /** Whether the sign-in form should ask for a login first. */
   async areOffered(): Promise<boolean> {
-    this.#hasLogins ||= this.#isOrganizer ? this.areListed : await this.#offer.read();
+    this.#hasLogins ||= this.#isOrganizer ? this.#takesLogins : await this.#offer.read();
     return this.#hasLogins;
   }
 
   /** While no organizer's machine answers, the last terms stay. */
   async terms(): Promise<Terms> {
     return this.#isOrganizer ? (this.#options.terms?.() ?? NO_TERMS) : await this.#terms.read();
+  }
+
+  get #takesLogins(): boolean {
+    return this.areListed || this.#options.members?.takesVisitors === true;
   }
 
   get #isOrganizer(): boolean {
@@ -186,8 +211,8 @@ export class Logins {
   }
 
   async #answer(box: Uint8Array | null): Promise<LoginAnswer> {
-    const { store, open } = this.#options;
-    if (box === null) return { type: "offer", hasLogins: store.hasListedLogins };
+    const { open } = this.#options;
+    if (box === null) return { type: "offer", hasLogins: this.#takesLogins };
     if (Buffer.compare(box, TERMS_QUESTION) === 0) return { type: "terms", terms: await this.terms() };
     const plain = open(box);
     const request = plain && codec.decode(loginRequest, plain, LOGIN_BYTES_MAX);
@@ -198,16 +223,18 @@ export class Logins {
 
   /** The key itself proves who asks, and each registered guest has one entry at most. */
   async #makeLogin(secret: Uint8Array, replyKey: Uint8Array): Promise<LoginAnswer> {
-    const { store, contest, guestName } = this.#options;
+    const { store, contest, guestName, members } = this.#options;
     const key = toHex(secret);
     if (BigInt(`0x${key}`) === 0n || key >= CURVE_ORDER) return { type: "wrong" };
     const id = idOfKey(key);
     const username = await guestName?.(id);
-    if (username === undefined || !store.mayMakeLogin(id)) return { type: "wrong" };
+    // A member who has come to practise has her club's login.
+    const hasLogin = !store.mayMakeLogin(id) || members?.passOf(id) !== undefined;
+    if (username === undefined || hasLogin) return { type: "wrong" };
     const password = passwordOfKey(contest, secret);
     const login: Login = { username, password, isGenerated: true, key, loginKey: null, isSelfMade: true };
     if (store.selfMadeLoginOf(id) === null) await store.writeSelfMadeLogin(id, login);
-    return accepted(username, login, replyKey);
+    return accepted({ ...login, name: username }, replyKey);
   }
 
   /** The password cannot be guessed, so no guesses are counted. After a renaming, both names work. */
@@ -216,28 +243,39 @@ export class Logins {
     // A browser that never heard of its password before the contest was replaced shows the new contest's.
     const isDerived = (login: Login): boolean =>
       usernameKey(login.username) === usernameKey(username) &&
-      isPasswordOf({ ...login, password: passwordOfKey(contest, fromHex(login.key)) }, password);
+      isPasswordOf({ password: passwordOfKey(contest, fromHex(login.key)) }, password);
     const team = store
       .selfMadeLoginsLike(username, password)
       .find(({ login }) => isPasswordOf(login, password) || isDerived(login));
     const name = team && (await guestName?.(team.id));
     if (team === undefined || name === undefined) return undefined;
     const names = [name, team.login.username, store.recordOf(team.id)?.name ?? name];
-    return names.map(usernameKey).includes(usernameKey(username)) ? accepted(name, team.login, replyKey) : undefined;
+    const isNamed = names.map(usernameKey).includes(usernameKey(username));
+    return isNamed ? accepted({ ...team.login, name }, replyKey) : undefined;
+  }
+
+  /** Someone who has come from another class may have a namesake's username. */
+  #accountsNamed(username: string): readonly Account[] {
+    const { store, members } = this.#options;
+    const teams = store.withUsername(username).flatMap(({ id, name, pseudonym, login }): readonly Account[] => {
+      if (login === null || login.issue === RETIRED) return [];
+      return [{ id, login, unlock: async () => ({ ...login, name: pseudonym ?? name, pass: members?.passOf(id) }) }];
+    });
+    return [...teams, ...(members?.visitorsNamed(username) ?? [])];
   }
 
   async #signInFromRoster(request: LoginRequest): Promise<LoginAnswer> {
-    const { store, now = () => monotonicTime() } = this.#options;
-    // Someone who has come from another class may have a namesake's username.
-    const named = store.withUsername(request.username).filter(({ login }) => login?.issue !== RETIRED);
-    const matches = await Promise.all(
-      named.map(async ({ login }) => login !== null && (await opens(login, request.password))),
-    );
-    // Nothing below waits, so guesses that arrive together are counted one by one.
-    const right = named[matches.indexOf(true)];
-    const team = right ?? named[0];
-    if (team?.login == null) return { type: "wrong" };
-    const { login, id } = team;
+    const { now = () => monotonicTime() } = this.#options;
+    const tried = this.#accountsNamed(request.username);
+    const matches = await Promise.all(tried.map(async ({ login }) => await opens(login, request.password)));
+    const match = tried[matches.indexOf(true)];
+
+    // A password may have been reset meanwhile. Nothing below waits, so guesses that arrive together all count.
+    const named = this.#accountsNamed(request.username);
+    const right = named.find(({ id, login }) => id === match?.id && login.password === match.login.password);
+    const account = right ?? named[0];
+    if (account === undefined) return { type: "wrong" };
+    const { login, id } = account;
     const known = this.#forgivenAt.get(id);
     const debtMs = known?.password === login.password ? Math.max(0, known.atMs - now()) : 0;
     const waitMs = debtMs - (FREE_GUESSES - 1) * GUESS_INTERVAL_MS;
@@ -248,22 +286,26 @@ export class Logins {
       this.#forgivenAt.set(id, { password: login.password, atMs: now() + debtMs + GUESS_INTERVAL_MS });
       return { type: "wrong" };
     }
-    return accepted(team.pseudonym ?? team.name, login, request.replyKey);
+    return accepted(await account.unlock(), request.replyKey);
   }
 }
 
-/** The browser registers with `name`, which is then signed. */
-function accepted(name: string, { key, loginKey }: Login, replyKey: Uint8Array): LoginAnswer {
-  const secrets = { name, key: fromHex(key), loginKey: loginKey === null ? null : fromHex(loginKey) };
+function accepted({ name, key, loginKey, pass }: Secrets, replyKey: Uint8Array): LoginAnswer {
+  const secrets = {
+    name,
+    key: fromHex(key),
+    loginKey: loginKey === null ? null : fromHex(loginKey),
+    ...(pass !== undefined && { pass: fromHex(pass) }),
+  };
   return { type: "accepted", box: encryptDeterministic(replyKey, codec.encode(teamSecrets, secrets)) };
 }
 
-async function opens(login: Login, typed: string): Promise<boolean> {
+async function opens(login: Account["login"], typed: string): Promise<boolean> {
   return isVerifier(login.password) ? await isTypedPassword(login.password, typed) : isPasswordOf(login, typed);
 }
 
 /** For a password that is stored as it is. A generated one may be typed in capitals and without its dashes. */
-function isPasswordOf({ password }: Login, typed: string): boolean {
+function isPasswordOf({ password }: Pick<Login, "password">, typed: string): boolean {
   const isGeneratedForm = hasGeneratedForm(password);
   const digestOf = (text: string): Uint8Array =>
     hashBytesOf(

@@ -159,7 +159,7 @@ export class Roster {
   }
 
   /** The teams of this contest that belong to the same person, or have the same login, as a team of another. */
-  teamsLike({ person, login }: TeamRecord): readonly NodeId[] {
+  teamsLike({ person, login }: Pick<TeamRecord, "person" | "login">): readonly NodeId[] {
     const { store } = this.#options;
     const hasSameLogin = (team: TeamRecord): boolean =>
       team.login?.username === login?.username && team.login?.password === login?.password;

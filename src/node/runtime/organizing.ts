@@ -25,7 +25,7 @@ import { speaksForContest } from "./authority.ts";
 import type { ProblemView } from "./problem-text.ts";
 import { appearanceIn, divisionChoicesIn } from "../organizer/appearance.ts";
 import { DivisionChoices, Logins, Roster, type RosterNode, type TeamRecord, TeamStore } from "../roster/index.ts";
-import { ClassLink } from "../../classroom/store/index.ts";
+import { ClassLink, MemberAccess, SeasonSharing } from "../../classroom/store/index.ts";
 import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
 import { takeMoveToDueDate } from "../organizer/due-date.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
@@ -79,6 +79,7 @@ export class Organizing {
   readonly desk: LwwMap;
   readonly roster: Roster;
   readonly classLink: ClassLink;
+  readonly access: MemberAccess;
   readonly divisionChoices: DivisionChoices;
   readonly logins: Logins;
   readonly venue: Venue;
@@ -91,6 +92,7 @@ export class Organizing {
   readonly #teams: TeamStore;
   readonly #carriedOver: CarriedOver;
   readonly #deskSync: LwwMapSync;
+  readonly #seasonSharing: SeasonSharing;
   readonly #machines: OtherMachines;
   /** Other machines have no desk, so they ask the organizer's for their names. Empty if there is none. */
   readonly #askedNames = new Map<NodeId, string>();
@@ -128,14 +130,19 @@ export class Organizing {
     });
     this.divisionChoices = new DivisionChoices({ machine, command, desk, own: () => divisionChoicesIn(dataDirectory) });
     this.#carriedOver = new CarriedOver({ machine, desk, command, isOrganizer });
-    this.seasons = new Seasons({
+    const [link, organizers] = [this.classLink, (): readonly NodeId[] => this.organizers()];
+    const access = new MemberAccess({ contest, machine, now, desk, store, link, isOrganizer });
+    this.access = access;
+    this.seasons = new Seasons({ contest, machine, host: network.host, link, access, isOrganizer, organizers });
+    this.#seasonSharing = new SeasonSharing({
       contest,
-      machine,
-      host: network.host,
-      link: this.classLink,
-      store,
-      isOrganizer,
-      organizers: () => this.organizers(),
+      self: network.id,
+      dataDirectory,
+      desk,
+      link,
+      organizers,
+      standbys: () => machine.seats()?.standbys() ?? [],
+      onError,
     });
 
     this.ghosts = new RoundGhosts({
@@ -153,6 +160,7 @@ export class Organizing {
       self: network.id,
       host: network.host,
       store,
+      members: access,
       open: (box) => machine.participant.config.letterBox?.open(box),
       organizers: () => this.organizers(),
       guestName: async (guest) => await roster.guestNameOf(guest),
@@ -281,6 +289,7 @@ export class Organizing {
     this.roster.stop();
     this.accounts.stop();
     this.classLink.stop();
+    this.#seasonSharing.stop();
     this.#isOnline = false;
   }
 
@@ -295,6 +304,7 @@ export class Organizing {
     if (earlier.hadPlainPasswords) await this.#options.store.purge?.();
     await this.roster.start();
     await this.classLink.start();
+    this.#seasonSharing.start();
     this.#isOnline = true;
     this.#carryOver();
     this.#moveToDueDate();
@@ -305,6 +315,7 @@ export class Organizing {
     if (MAY_CARRY_OVER_AFTER.has(notice.type)) this.#carryOver(notice.type === "admitted" ? notice.node : undefined);
     this.roster.onNotice(notice);
     this.classLink.onNotice(notice);
+    this.#seasonSharing.onNotice(notice);
     if (this.#isOnline && (notice.type === "desk-changed" || notice.type === "authority-passed"))
       setImmediate(() => void this.divisionChoices.offerToSage().catch(this.#options.onError));
     if (MAY_MEET_SAGE_AFTER.has(notice.type)) setImmediate(() => this.#askForNames());

@@ -8,11 +8,10 @@ import { jsonIn } from "../../../protocol/model/decoding.ts";
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import type { Season } from "../../api/views/index.ts";
-import { type ClassLink, SeasonReader } from "../../classroom/store/index.ts";
+import { type ClassLink, type MemberAccess, SeasonReader } from "../../classroom/store/index.ts";
 import type { Libp2pHost } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
-import type { TeamStore } from "../roster/index.ts";
 
 const PROTOCOL = { name: "/dikast/season/1", request: codec.hash, requestBytesMax: 128, timeoutMs: 5_000 };
 /** This is enough for a hundred rows of a thousand rounds. */
@@ -26,7 +25,7 @@ export interface SeasonsOptions {
   /** Where the registry is, and which club this contest belongs to. */
   readonly link: ClassLink;
   /** Says which person a team of this contest is. */
-  readonly store: TeamStore;
+  readonly access: MemberAccess;
   readonly isOrganizer: () => boolean;
   readonly organizers: () => readonly NodeId[];
 }
@@ -49,9 +48,9 @@ export class Seasons {
 
   /** The standings as a team sees them. Null unless this is an organizer's machine, and the contest is a club's. */
   forTeam(team: NodeId): Season | null {
-    const { link, store, isOrganizer } = this.#options;
+    const { link, access, isOrganizer } = this.#options;
     if (link.club === undefined || !isOrganizer()) return null;
-    return this.#reader.seenBy(link.club, team, store.recordOf(team)?.person);
+    return this.#reader.seenBy(link.club, team, access.personOf(team));
   }
 
   /** The standings for this node's own user. Null without a club, or if no organizer's machine is connected. */

@@ -120,7 +120,7 @@ test("club: a visitor with an old round's code: she learns nothing about later r
   assert.deepEqual([await roundsOf(room.ada), await roundsOf(friend)], [["Round", "Later"], ["Round"]]);
 });
 
-test("club: a reset: her first round takes only the new password, and she can still upsolve there", async (t) => {
+test("club: a reset: her first round takes only the new password, and signs her old device out", async (t) => {
   const room = await roundOf(t);
   await finalize(room);
   await room.joinClass("club");
@@ -129,7 +129,7 @@ test("club: a reset: her first round takes only the new password, and she can st
   );
   await assert.rejects(room.signIn("Ada", room.password), { code: "DIKAST_WRONG_LOGIN" });
   assert.equal(await room.signIn("Ada", "pear-lamp-7"), room.adaId);
-  await room.judged(await room.ada.submit("// @FAKE@ sum\n// again\n"));
+  await assert.rejects(room.ada.call("season"), { code: "DIKAST_LOGIN_RESET" });
 });
 
 test("club: a round ends with a frozen scoreboard: it counts once it is revealed", async (t) => {

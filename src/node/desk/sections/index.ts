@@ -4,12 +4,13 @@ import type { Declaration } from "./declaration.ts";
 import { GRADES } from "./grades.ts";
 import { HALL } from "./hall.ts";
 import { MAIL } from "./mail.ts";
+import { MEMBERS } from "./members.ts";
 import { PEOPLE } from "./people.ts";
 
 export type { Declaration, Merge } from "./declaration.ts";
 
-type Sections = typeof PEOPLE & typeof GRADES & typeof HALL & typeof MAIL & typeof CONTEST;
-export const SECTIONS: Sections = { ...PEOPLE, ...GRADES, ...HALL, ...MAIL, ...CONTEST };
+type Sections = typeof PEOPLE & typeof MEMBERS & typeof GRADES & typeof HALL & typeof MAIL & typeof CONTEST;
+export const SECTIONS: Sections = { ...PEOPLE, ...MEMBERS, ...GRADES, ...HALL, ...MAIL, ...CONTEST };
 
 export type AnyName = keyof Sections;
 /** The sections with a value for each id. */

@@ -99,18 +99,21 @@ test("erasing: every contest of the person's classes is opened, and one that fai
   t.mock.method(opener, "withNode", async ({ name }) => (name === "Quiz" ? opened.push(name) : assert.fail("locked")));
   await assert.rejects(erasePerson(host, al, false), {
     code: "DIKAST_FAILURE",
-    message: `${fault("Exam")}; ${fault("Test")}`,
+    message: `comments in Exam keep the name (locked); ${fault("Exam")}; ${fault("Test")}`,
   });
   assert.deepEqual(erasing(), ["Exam", "Test"]);
   t.mock.restoreAll();
-  assert.deepEqual([await finishErasing(host), opened, erasing()], [[], ["Quiz", "Exam", "Test"], []]);
+  assert.deepEqual([await finishErasing(host), opened, erasing()], [[], ["Quiz", "Quiz", "Exam", "Test"], []]);
 });
 
 test("erasing: someone who joined without a login is erased from their own contests alone", async (t) => {
   const { root, host, opened } = await schoolOf(t);
   assert.deepEqual((await erasePerson(host, { id: "visitor", name: "Vi" }, false)).contests, ["Quiz"]);
   const registry = readRegistry(root);
-  assert.deepEqual([isErased(personBehind(registry, "visitor")), registry.people.size, opened], [true, 4, ["Quiz"]]);
+  assert.deepEqual(
+    [isErased(personBehind(registry, "visitor")), registry.people.size, opened],
+    [true, 4, ["Quiz", "Quiz"]],
+  );
 });
 
 test("erasing: a draft's list goes if it has no one else, and stays if it has only a guess among namesakes", async (t) => {

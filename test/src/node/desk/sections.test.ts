@@ -5,6 +5,7 @@ import { CONTEST } from "../../../../src/node/desk/sections/contest.ts";
 import { GRADES } from "../../../../src/node/desk/sections/grades.ts";
 import { HALL } from "../../../../src/node/desk/sections/hall.ts";
 import { MAIL } from "../../../../src/node/desk/sections/mail.ts";
+import { MEMBERS } from "../../../../src/node/desk/sections/members.ts";
 import { PEOPLE } from "../../../../src/node/desk/sections/people.ts";
 import { guestNamed, memoryNode } from "../../../support/memory-node.ts";
 import { MemoryStore } from "../../../support/memory-store.ts";
@@ -18,7 +19,7 @@ async function deskIn(store) {
 }
 
 test("desk: no two sections have the same name or key", () => {
-  const declared = [PEOPLE, GRADES, HALL, MAIL, CONTEST].flatMap(Object.keys);
+  const declared = [PEOPLE, MEMBERS, GRADES, HALL, MAIL, CONTEST].flatMap(Object.keys);
   const keys = new Set(
     LwwMap.unstored()
       .sections()
