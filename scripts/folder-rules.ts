@@ -168,7 +168,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
     pure: false,
   },
   "src/classroom/ratings": {
-    folders: ["src/classroom/rules", "src/classroom/store"],
+    folders: ["src/api/views", "src/classroom/rules"],
     packages: ["openskill", "openskill/models"],
     pure: false,
   },
@@ -180,6 +180,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
   // A data directory's classes, which its contests' rosters follow.
   "src/classroom/store": {
     folders: [
+      "src/classroom/ratings",
       "protocol/model",
       "protocol/contest",
       "system/files",

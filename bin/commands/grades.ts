@@ -62,6 +62,7 @@ export function registerGradeBook(program: Command): void {
     .option(...OUT, spreadsheetFile)
     .addOption(forPlatform())
     .option("--best <n>", "count only each person's n best contests", positive)
+    .addOption(new Option("--ratings", "list one club's ratings after each round").conflicts(["best", "for"]))
     .addHelpText(
       "after",
       `
@@ -73,7 +74,12 @@ Examples:
   dikast gradebook 9A --for canvas --out upload.csv
 `,
     )
-    .action(async (classes: readonly string[], options: Options) => {
+    .action(async (classes: readonly string[], options: Options & { readonly ratings?: true }) => {
+      if (options.ratings === true) {
+        const [club, ...others] = classes;
+        if (club === undefined || others.length > 0) throw usageError("--ratings needs the name of one club");
+        return await output(await callClasses(options, "ratings-sheet", { class: club }), options);
+      }
       await output(
         await callClasses(options, "grade-book-sheet", { classes, best: options.best, platform: platformOf(options) }),
         options,

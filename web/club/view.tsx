@@ -6,6 +6,7 @@
  */
 import { GUEST_CONTEST, urlAt } from "../base.ts";
 import { clubTexts } from "../texts/en/club.ts";
+import { RatingsTable } from "./ratings.tsx";
 import { season, useSeason } from "./season.ts";
 import { SeasonTable } from "./table.tsx";
 import { Placeholder } from "../parts/lazy.tsx";
@@ -27,6 +28,13 @@ export function SeasonView() {
         )}
       </div>
       <SeasonTable season={season.value} hasLinks={isGuest} />
+      {season.value.ratings.count > 0 && (
+        <>
+          <h2>{words.ratings}</h2>
+          <RatingsTable ratings={season.value.ratings} />
+          <p class="muted small">{words.ratingsMore}</p>
+        </>
+      )}
     </div>
   );
 }

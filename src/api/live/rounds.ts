@@ -14,7 +14,7 @@ export const ROUND_HANDLERS: Handlers<typeof ROUND_OPERATIONS, Context> = {
   "ghost-board": ghostBoardFor,
   season: async ({ node, guest }) => {
     const { seasons } = node.organizing;
-    return { type: "season", season: guest === null ? await seasons.forOwner(node.id) : seasons.forTeam(guest) };
+    return { type: "season", season: await (guest === null ? seasons.forOwner(node.id) : seasons.forTeam(guest)) };
   },
   forum: ({ node }) => ({ type: "forum", ...node.forum.status() }),
   "post-to-forum": async ({ node }, request) => {

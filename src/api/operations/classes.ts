@@ -3,7 +3,15 @@ import * as v from "valibot";
 import type { Spreadsheet } from "../../archive/index.ts";
 import type { GradeBook } from "../../classroom/rules/grades/index.ts";
 import { USERNAME_CHARACTERS_MAX } from "../../classroom/rules/roster/index.ts";
-import type { ClassImport, ClassView, ContestGroup, Erasure, PersonView, UndoableChange } from "../views/index.ts";
+import type {
+  ClassImport,
+  ClassView,
+  ContestGroup,
+  Erasure,
+  PersonView,
+  Ratings,
+  UndoableChange,
+} from "../views/index.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { line, name, password, rosterUpload, teamChange } from "./roster.ts";
 import { integer, text } from "./schemas.ts";
@@ -122,6 +130,13 @@ export const CLASS_OPERATIONS = {
     }>(),
     allow: ["owner"],
   },
+  /** The members whose name contains `search`: only the leaders, if they are many. */
+  "club-ratings": {
+    request: v.object({ class: named, search: v.optional(text(100), "") }),
+    reply: typed<{ type: "club-ratings"; ratings: Ratings }>(),
+    allow: ["owner"],
+  },
+  "ratings-sheet": { request: v.object({ class: named }), reply: typed<Spreadsheet>(), allow: ["owner"] },
   "grade-book-sheet": {
     request: v.object({ ...ofBook.entries, platform: v.optional(v.picklist(["canvas", "moodle"])) }),
     reply: typed<Spreadsheet>(),

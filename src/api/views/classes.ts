@@ -24,6 +24,22 @@ export interface PersonView extends SomeDetails {
   readonly hasNode?: true;
 }
 
+/** The leaders among a club's rated members, and the viewer. */
+export interface Ratings {
+  /** Their names, oldest first. */
+  readonly rounds: readonly string[];
+  /** How many members are rated, or match the search. */
+  readonly count: number;
+  readonly rows: readonly {
+    readonly place: number;
+    readonly name: string;
+    readonly rating: number;
+    /** After each round. Null where she was not rated. */
+    readonly curve: readonly (number | null)[];
+    readonly isOwn: boolean;
+  }[];
+}
+
 /** A club's standings, as one of its contestants sees them. */
 export interface Season {
   readonly club: string;
@@ -46,6 +62,7 @@ export interface Season {
     /** For each round. Null where they submitted nothing. */
     readonly points: readonly (number | null)[];
   }[];
+  readonly ratings: Ratings;
   /** The round that is upcoming or running. */
   readonly current: { readonly contest: string; readonly name: string } | null;
 }

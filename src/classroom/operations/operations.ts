@@ -48,6 +48,7 @@ import { defaultDetails, derivingInBackground, prepareVerifiers, readablePasswor
 import { warningGroupsOf, warningLinesOf } from "./book-warnings.ts";
 import { type ClassHost, gradedContests, updateClubRounds } from "./contests.ts";
 import { erasePerson, finishErasing } from "./erasing.ts";
+import { ratingsIn, ratingsSheet } from "./ratings.ts";
 import { groupContests, isUngrouped, rostersOf } from "./grouping.ts";
 import { mentionsIn } from "./mentions.ts";
 import type { TypesOf } from "../../api/operations/operation.ts";
@@ -183,6 +184,11 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     const { book, warnings, notes, open } = await openBook(host, classes, best);
     return { type: "grade-book", book, warnings, notes, open };
   },
+  "club-ratings": async ({ host }, { class: name, search }) => ({
+    type: "club-ratings",
+    ratings: await ratingsIn(host, name, search),
+  }),
+  "ratings-sheet": async ({ host }, { class: name }) => await ratingsSheet(host, name),
   "grade-book-sheet": async ({ host }, { classes, best, platform }) => {
     const { name, book, warnings, age } = await openBook(host, classes, best);
     const { platformSpreadsheet, spreadsheetOf } = await import("../../archive/index.ts");

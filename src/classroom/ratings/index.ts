@@ -1,6 +1,6 @@
 /** A club's ratings. The library takes a while to load, so import this file only when someone asks for them. */
-import { byRank, type ContestGrades, weightedTotal } from "../rules/grades/index.ts";
-import { createMemberFinder, type Registry } from "../store/index.ts";
+import type { Ratings } from "../../api/views/index.ts";
+import { byRank, type ContestGrades, type EntrantGrade, weightedTotal } from "../rules/grades/index.ts";
 import { type Placing, ratingCurves } from "./rating.ts";
 
 export { type Placing, ratingCurves };
@@ -17,8 +17,11 @@ export interface RatedMember {
 const latest = new Map<string, { readonly input: string; readonly curves: ReturnType<typeof ratingCurves> }>();
 
 /** Best first. `rounds` are the public final results, oldest first. */
-export function ratingsOf(registry: Registry, club: string, rounds: readonly ContestGrades[]): readonly RatedMember[] {
-  const membersOf = createMemberFinder(registry, club);
+export function ratingsOf(
+  club: string,
+  rounds: readonly ContestGrades[],
+  membersOf: (row: EntrantGrade) => readonly Pick<RatedMember, "id" | "name">[],
+): readonly RatedMember[] {
   const names = new Map<string, string>();
   const placings = rounds.map((round) => {
     const seen = new Set<string>();
@@ -44,6 +47,30 @@ export function ratingsOf(registry: Registry, club: string, rounds: readonly Con
       return name === undefined ? [] : [{ id, name, rating: curve.findLast((each) => each !== null) ?? 0, curve }];
     })
     .sort((a, b) => b.rating - a.rating || a.name.localeCompare(b.name, "en"));
+}
+
+/** `own` has the viewer's ids. Only the leaders among those who match `search` are listed, and the viewer. */
+export function ratingsView(
+  members: readonly RatedMember[],
+  rounds: readonly ContestGrades[],
+  {
+    rowsMax,
+    own = [],
+    search = "",
+  }: { readonly rowsMax: number; readonly own?: readonly string[]; readonly search?: string },
+): Ratings {
+  let place = 0;
+  const matching = members
+    .map(({ id, name, rating, curve }, index) => {
+      if (rating !== members[index - 1]?.rating) place = index + 1;
+      return { place, name, rating, curve, isOwn: own.includes(id) };
+    })
+    .filter(({ name }) => name.toLowerCase().includes(search.trim().toLowerCase()));
+  return {
+    rounds: rounds.map(({ name }) => name),
+    count: matching.length,
+    rows: matching.filter(({ isOwn }, index) => isOwn || index < rowsMax),
+  };
 }
 
 /** As on Codeforces, a round is unrated for someone who submitted nothing. */

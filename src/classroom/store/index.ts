@@ -14,7 +14,7 @@ export { isPseudonym } from "./pseudonyms.ts";
 export { createMemberFinder, type TeamMember } from "./team-members.ts";
 export { MemberAccess } from "./member-access.ts";
 export { type ClubRound, roundsOfClub } from "./rounds.ts";
-export { SeasonReader } from "./season.ts";
+export { clubRatings, SeasonReader } from "./season.ts";
 export { SeasonSharing } from "./season-sharing.ts";
 export {
   CLASS_PEOPLE_MAX,

@@ -6,16 +6,20 @@
  * rounds count.
  */
 import { monotonicTime } from "../../../system/clock/index.ts";
-import type { Season } from "../../api/views/index.ts";
+import type { Ratings, Season } from "../../api/views/index.ts";
 import { contestsIn, timeIn } from "../../node/config/index.ts";
+import type { ratingsOf as RatingsOf } from "../ratings/index.ts";
 import { type GradeBook, hasResult } from "../rules/grades/index.ts";
 import { bookOf, type SavedGrades } from "./book.ts";
 import { readRegistry } from "./file.ts";
 import { type ClassRecord, isMember, isPerson, personBehind, type Registry } from "./records.ts";
 import { type ClubRound, roundsOfClub } from "./rounds.ts";
+import { createMemberFinder } from "./team-members.ts";
 
 /** A reply has the leaders and the viewer's own row. */
 const ROWS_MAX = 100;
+/** Each of these rows has a curve, and members' pages ask again every few seconds. */
+const RATED_ROWS_MAX = { member: 20, coach: 200 };
 /** The whole club asks at the end of a round. */
 const READ_EVERY_MS = 3_000;
 
@@ -30,6 +34,7 @@ interface Reading {
   readonly rounds: readonly ClubRound[];
   /** The grade books that have been computed from it, by the number of rounds that they cover. */
   readonly books: Map<number, GradeBook>;
+  readonly ratings: Map<number, ReturnType<typeof withRatings>>;
 }
 
 export class SeasonReader {
@@ -50,14 +55,18 @@ export class SeasonReader {
   }
 
   /** A round's code opens only that round, so someone who is not a member learns nothing about later ones. */
-  seenBy(club: ClassRecord, team: string, person?: string): Season {
-    const { registry, rounds: allRounds, books, now } = this.#read(club);
+  async seenBy(club: ClassRecord, team: string, person?: string): Promise<Season> {
+    const { ratingsOf, ratingsView } = await import("../ratings/index.ts");
+    const { registry, rounds: allRounds, books, ratings, now } = this.#read(club);
     const thisRoundIndex = allRounds.findIndex(({ grades }) => grades.contest === this.#contest);
     const rounds = this.isMember(club, team, person) ? allRounds : allRounds.slice(0, thisRoundIndex + 1);
     const book = books.get(rounds.length) ?? bookOf(registry, [club], rounds.flatMap(publicGrades), club.best, now);
     books.set(rounds.length, book);
+    const rated = ratings.get(rounds.length) ?? withRatings(ratingsOf, registry, club, rounds);
+    ratings.set(rounds.length, rated);
 
-    const viewerId = personBehind(registry, team, person)?.id ?? team;
+    const viewer = personBehind(registry, team, person);
+    const [viewerId, teamMembers] = [viewer?.id ?? team, isPerson(viewer) ? viewer.members : []];
     // Only those who have taken part in a round are ranked.
     const ranked = book.rows.filter(({ cells }) => cells.some(Boolean));
     const current = rounds.find(({ isOver, isOnline }) => !isOver && isOnline)?.grades;
@@ -86,6 +95,10 @@ export class SeasonReader {
             cell !== null && hasResult(cell) && !cell.flags.includes("missing") ? cell.points : null,
           ),
         })),
+      ratings: ratingsView(rated.members, rated.rounds, {
+        rowsMax: RATED_ROWS_MAX.member,
+        own: [viewerId, ...rated.membersOf({ team, person, name: "", members: teamMembers }).map(({ id }) => id)],
+      }),
       current: current === undefined ? null : { contest: current.contest, name: current.name },
     };
   }
@@ -100,9 +113,23 @@ export class SeasonReader {
     const inputs = [registry, registry.people.revision, registry.teams.revision, club.best, rounds.length, ...counted];
     const last = this.#latest;
     const isSame = last?.inputs.length === inputs.length && inputs.every((each, index) => each === last.inputs[index]);
-    this.#latest = { readMs: monotonicTime(), now, registry, inputs, rounds, books: isSame ? last.books : new Map() };
+    const { books = new Map(), ratings = new Map() } = isSame ? last : {};
+    this.#latest = { readMs: monotonicTime(), now, registry, inputs, rounds, books, ratings };
     return this.#latest;
   }
+}
+
+/** For the coach. With `isWhole`, every member is listed. */
+export async function clubRatings(root: string, club: ClassRecord, search: string, isWhole: boolean): Promise<Ratings> {
+  const { ratingsOf, ratingsView } = await import("../ratings/index.ts");
+  const registry = readRegistry(root);
+  const { members, rounds } = withRatings(ratingsOf, registry, club, roundsOfClub(root, registry, club.id));
+  return ratingsView(members, rounds, { rowsMax: isWhole ? Infinity : RATED_ROWS_MAX.coach, search });
+}
+
+function withRatings(rate: typeof RatingsOf, registry: Registry, club: ClassRecord, all: readonly ClubRound[]) {
+  const [rounds, membersOf] = [all.flatMap(publicGrades), createMemberFinder(registry, club.id)];
+  return { rounds, membersOf, members: rate(club.id, rounds, membersOf) };
 }
 
 /** Only what the round's own scoreboard shows to everyone. */

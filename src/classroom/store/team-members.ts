@@ -8,7 +8,7 @@ export interface TeamMember {
   readonly name: string;
 }
 
-type TeamRow = Pick<EntrantGrade, "team" | "person" | "name" | "members">;
+type TeamRow = Pick<EntrantGrade, "person" | "name" | "members"> & { readonly team: string };
 
 /** A team counts for the members that its row names, and otherwise for itself. An erased one counts for no one. */
 export function createMemberFinder(registry: Registry, club: string): (row: TeamRow) => readonly TeamMember[] {

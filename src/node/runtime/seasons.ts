@@ -40,23 +40,23 @@ export class Seasons {
   }
 
   async serve(): Promise<void> {
-    await serveRequests(this.#options.host, PROTOCOL, (contest, client) => {
-      const season = contest === this.#options.contest ? this.#forNode(client) : null;
+    await serveRequests(this.#options.host, PROTOCOL, async (contest, client) => {
+      const season = contest === this.#options.contest ? await this.#forNode(client) : null;
       return codec.encode(REPLY.shape, new TextEncoder().encode(JSON.stringify(season)));
     });
   }
 
   /** The standings as a team sees them. Null unless this is an organizer's machine, and the contest is a club's. */
-  forTeam(team: NodeId): Season | null {
+  async forTeam(team: NodeId): Promise<Season | null> {
     const { link, access, isOrganizer } = this.#options;
     if (link.club === undefined || !isOrganizer()) return null;
-    return this.#reader.seenBy(link.club, team, access.personOf(team));
+    return await this.#reader.seenBy(link.club, team, access.personOf(team));
   }
 
   /** The standings for this node's own user. Null without a club, or if no organizer's machine is connected. */
   async forOwner(self: NodeId): Promise<Season | null> {
     const { contest, host, isOrganizer, organizers } = this.#options;
-    if (isOrganizer()) return this.forTeam(self);
+    if (isOrganizer()) return await this.forTeam(self);
 
     for (const organizer of organizers()) {
       const [connection] = host.getConnections(peerIdOf(organizer));
@@ -67,11 +67,11 @@ export class Seasons {
   }
 
   /** Before the start there is no member list, and only the club's own nodes get an answer. */
-  #forNode(node: NodeId): Season | null {
+  async #forNode(node: NodeId): Promise<Season | null> {
     const { link, machine } = this.#options;
     if (link.club === undefined) return null;
     const member = machine.participant.live?.ledger.maps.members.get(node);
     const mayRead = member !== undefined || this.#reader.isMember(link.club, node);
-    return mayRead ? this.forTeam(member?.team ?? node) : null;
+    return mayRead ? await this.forTeam(member?.team ?? node) : null;
   }
 }

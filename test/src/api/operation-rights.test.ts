@@ -53,7 +53,7 @@ const RIGHTS = {
     print recover refresh-backup rehearse rejoin-contest rejudging rejudgings reset-person resources restore
     restore-generation save-draft-roster serve-guests set-setting start-virtual start-window
     stop-contest store-for-page submit take-back take-from-library team-sign-in team-sign-out trace try
-    draft-ghosts save-draft-ghosts match-draft-ghosts remove-draft-ghosts
+    club-ratings ratings-sheet draft-ghosts save-draft-ghosts match-draft-ghosts remove-draft-ghosts
     undo-class-change upload-end next-round draft-distribution`,
   "owner socket": `connect connections in-charge is-last-judge unofficial-board`,
   organizer: `answer-items open-items preview-answer activity people statistics

@@ -10,6 +10,8 @@ import { ActionButton } from "../action-button.tsx";
 import { type Field, FormButton } from "../jury/form-dialog.tsx";
 import { Book } from "./book.tsx";
 import { People } from "./people.tsx";
+import { ClubRatings } from "./ratings.tsx";
+import { clubTexts } from "../../texts/en/club.ts";
 import { classesReply, classNamed, classPath } from "./state.ts";
 import { teachingTexts } from "../../texts/en/organizer/teaching.ts";
 import { Contests } from "../../first-page/contests.tsx";
@@ -52,6 +54,7 @@ function OneClass({ id, tab }: { readonly id: string; readonly tab: string }) {
     ...(of.kind === "club" && { problems: memberTexts().problems }),
     people: words.people,
     book: words.book[of.kind],
+    ...(of.kind === "club" && { ratings: clubTexts().ratings }),
   };
   return (
     <div class="class-view">
@@ -78,6 +81,7 @@ function OneClass({ id, tab }: { readonly id: string; readonly tab: string }) {
       {tab === "assignments" && <Assignments of={of} />}
       {tab === "problems" && <BankView of={of} />}
       {tab === "book" && <Book of={of} people={people} reload={reload} />}
+      {tab === "ratings" && <ClubRatings club={of.id} />}
       {tab === "people" && (
         <>
           <People of={of} people={people} reload={reload} />

@@ -14,6 +14,11 @@ export const club: Translation<typeof clubTexts> = {
   solved: "Gelöst",
   points: "Punkte",
   penalty: "Strafzeit",
+  ratings: "Ratings",
+  rating: "Rating",
+  curve: "Verlauf",
+  ratingsMore:
+    "Alle beginnen bei 1500. Der Platz eines Teams zählt für seine Mitglieder, und eine verpasste Runde kostet nichts.",
   noRounds: "Die Wertung erscheint nach der ersten Runde.",
   unavailable: "Die Wertung kommt vom Rechner der Veranstalter, und es gibt sie nur für die Runden eines Clubs.",
   best: (count) =>

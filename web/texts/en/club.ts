@@ -14,6 +14,10 @@ export const clubTexts = translated("club", {
   solved: "Solved",
   points: "Points",
   penalty: "Penalty",
+  ratings: "Ratings",
+  rating: "Rating",
+  curve: "Over the rounds",
+  ratingsMore: "Everyone starts at 1500. A team's place counts for its members, and a missed round costs nothing.",
   noRounds: "The standings appear when the first round is over.",
   unavailable: "The standings come from the organizer's machine, and only a club's rounds have them.",
   best: (count: number) =>

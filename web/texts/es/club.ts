@@ -14,6 +14,11 @@ export const club: Translation<typeof clubTexts> = {
   solved: "Resueltos",
   points: "Puntos",
   penalty: "Penaliz.",
+  ratings: "Ratings",
+  rating: "Rating",
+  curve: "Evolución",
+  ratingsMore:
+    "Todos empiezan con 1500. El puesto de un equipo cuenta para sus miembros, y faltar a una ronda no resta.",
   noRounds: "La clasificación aparece cuando termina la primera ronda.",
   unavailable: "La clasificación viene de la máquina de la organización, y solo existe en las rondas de un club.",
   best: (count) =>

@@ -14,6 +14,11 @@ export const club: Translation<typeof clubTexts> = {
   solved: "Résolus",
   points: "Points",
   penalty: "Pénalité",
+  ratings: "Cotes",
+  rating: "Cote",
+  curve: "Évolution",
+  ratingsMore:
+    "Tout le monde commence à 1500. Le rang d’une équipe compte pour ses membres, et une manche manquée ne coûte rien.",
   noRounds: "Le classement apparaît à la fin de la première manche.",
   unavailable: "Le classement vient de la machine des organisateurs, et n’existe que pour les manches d’un club.",
   best: (count) =>

@@ -14,6 +14,11 @@ export const club: Translation<typeof clubTexts> = {
   solved: "Resolvidos",
   points: "Pontos",
   penalty: "Penalidade",
+  ratings: "Ratings",
+  rating: "Rating",
+  curve: "Evolução",
+  ratingsMore:
+    "Todos começam com 1500. A posição de uma equipe conta para seus membros, e faltar a uma rodada não custa nada.",
   noRounds: "A classificação aparece quando a primeira rodada termina.",
   unavailable: "A classificação vem da máquina da organização, e só existe nas rodadas de um clube.",
   best: (count) =>

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ratingCurves, ratingsOf } from "../../../../src/classroom/ratings/index.ts";
-import { readRegistry } from "../../../../src/classroom/store/index.ts";
+import { createMemberFinder, readRegistry } from "../../../../src/classroom/store/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 
 /** Each argument is one place. `a+b` is a team, and `a=b` a tie. */
@@ -58,7 +58,11 @@ test("ratings: a round's rows count for their members, except for the unofficial
     row("Cy", 0),
     row("Idle", 0, { submissions: 0 }),
   ];
-  const rated = ratingsOf(registry, "club", [{ hasPoints: false, problems: [{ maxMicros: 1e6 }], teams }]);
+  const rated = ratingsOf(
+    "club",
+    [{ hasPoints: false, problems: [{ maxMicros: 1e6 }], teams }],
+    createMemberFinder(registry, "club"),
+  );
   assert.deepEqual(
     rated.map(({ id, name, rating }) => [id, name, Math.sign(rating - 1500)]),
     [

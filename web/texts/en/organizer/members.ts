@@ -23,6 +23,9 @@ export const memberTexts = translated("organizer/members", {
   moveMore: "The member keeps their login, their results, and their place in rounds that have started.",
   moveTo: "New club or class",
   counted: "Rounds that count",
+  searchRatings: "Search for a member",
+  noRatings: "Ratings appear when a round with at least two teams is over, and its scoreboard is not frozen.",
+  noMatch: "No rated member matches the search.",
   noContests: "No round has started yet.",
   bookMore: "Members see a round in their standings once it is over and its scoreboard is not frozen.",
 });
