@@ -299,9 +299,27 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
     packages: ["node:*", "yaml", "valibot"],
     pure: false,
   },
+  // A club's practice between its rounds.
+  "src/classroom/practice": {
+    folders: [
+      "protocol/model",
+      "protocol/ledger",
+      "problems/packages",
+      "system/files",
+      "sessions",
+      "sandbox",
+      "src/node",
+      "src/api",
+      "src/classroom/bank",
+      "src/classroom/store",
+    ],
+    packages: ["node:*", "p-mutex", "valibot"],
+    pure: false,
+  },
   // What a teacher can do with a class.
   "src/classroom/operations": {
     folders: [
+      "src/classroom/practice",
       "src/classroom/bank",
       "src/archive",
       "protocol/model",
@@ -374,6 +392,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
     folders: [
       "src/classroom/bank",
       "src/classroom/operations",
+      "src/classroom/practice",
       "src/classroom/store",
       "src/classroom/lists",
       "src/classroom/rules",
@@ -451,6 +470,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
       "problems/standings",
       "src/manual",
       "src/classroom/operations",
+      "src/classroom/practice",
       "src/classroom/store",
       "src/classroom/lists",
       "src/classroom/rules",

@@ -40,6 +40,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, Row>>>> = {
     run: ["compile and run a program in the sandbox", async () => (await import("./run.ts")).registerRun],
     stress: ["search for an input on which a solution is wrong", async () => (await import("./stress.ts")).registerStress],
     submissions: ["list your submissions", async () => (await import("./submissions.ts")).registerSubmissions],
+    practice: ["solve old problems and your club's lists, also offline", async () => (await import("./practice.ts")).registerPractice],
     clarify: ["ask, answer and read clarifications", async () => (await import("./clarify.ts")).registerClarify],
     dispute: ["dispute a verdict", async () => (await import("./dispute.ts")).registerDispute],
     hook: ["submit by committing to Git", async () => (await import("./hook.ts")).registerHook],

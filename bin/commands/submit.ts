@@ -5,7 +5,7 @@ import { setInterval } from "../../system/clock/index.ts";
 import type { SubmissionView } from "../../sessions/index.ts";
 import { type GivenFile, type Hash, type Language, LANGUAGES } from "../../protocol/model/index.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
-import { checked, withApi } from "../support/api.ts";
+import { checked, withJudge } from "../support/api.ts";
 import { type SharedOptions, withSharedOptions } from "../support/options.ts";
 import {
   CommandError,
@@ -38,6 +38,8 @@ interface SubmitOptions extends SharedOptions {
   readonly problem?: string;
   readonly language?: string;
   readonly watch?: true;
+  /** Set by `dikast practice`. */
+  readonly isPractice?: true;
 }
 
 export function registerSubmit(program: Command): void {
@@ -72,7 +74,7 @@ Examples:
     .action(submit);
 }
 
-async function submit(fileArguments: readonly string[], flags: SubmitOptions, command: Command): Promise<void> {
+export async function submit(fileArguments: readonly string[], flags: SubmitOptions, command: Command): Promise<void> {
   const files = fileArguments.length > 0 ? fileArguments : [await solutionToSubmit()];
   const options = withFolderOptions(flags, files[0] ?? "");
   const problem = options.problem ?? command.error("error: required option '-p, --problem <problem>' not specified");
@@ -80,7 +82,7 @@ async function submit(fileArguments: readonly string[], flags: SubmitOptions, co
 
   const sourceLimit = async (): Promise<number | undefined> => {
     await awaitStartingNode(options);
-    const { problems, sourceLimits } = await withApi(options, async (api) => await api.call("outline", {}));
+    const { problems, sourceLimits } = await withJudge(options, async (api) => await api.call("outline", {}));
     return sourceLimits[problemNamed(problems, problem)?.id ?? ""];
   };
   const readSolution = async (): Promise<Submitted> => {
@@ -97,7 +99,7 @@ async function submit(fileArguments: readonly string[], flags: SubmitOptions, co
   // problem takes answer files instead.
   const sources = options.language === "text" || mayBeAnswers(files) ? undefined : await readSolution();
   await awaitStartingNode(options);
-  await withApi(options, async (api) => {
+  await withJudge(options, async (api) => {
     const { problems, contest, name: contestName } = await api.call("outline", {});
     const target = problemNamed(problems, problem);
     const content = sources ?? (await (target?.isOutputOnly ? readAnswers(api, target.id, files) : readSolution()));

@@ -8,6 +8,7 @@ import {
   isUnknownRequest,
   otherRelease,
 } from "../../src/api/client/index.ts";
+import { expectError } from "../../system/errors/index.ts";
 import { askProcess } from "../../src/host/control-client.ts";
 import { version } from "../../src/host/version.ts";
 import { contestsIn, scheduleIn } from "../../src/node/config/index.ts";
@@ -31,6 +32,22 @@ export async function withApi<T>(options: SharedOptions, use: Use<T>): Promise<T
     if (await isClosedEarlierContest(options, directory)) return await withReading(options, use);
     const text = whyNotRunning(options, directory);
     throw text === undefined ? error : new CommandError("DIKAST_NOT_RUNNING", text);
+  });
+}
+
+/**
+ * For submitting. A contest that is not running can still judge practice, from its store. Until it is final, late work
+ * may count, so that happens only if the user has asked for practice.
+ */
+export async function withJudge<T>(options: SharedOptions & { readonly isPractice?: true }, use: Use<T>): Promise<T> {
+  const all = contestsIn(rootDirectory(options));
+  const meant = options.contest !== undefined || all.length === 1 ? dataDirectory(options) : undefined;
+  const closed = all.find(({ directory, isRunning }) => directory === meant && !isRunning)?.directory;
+  if (closed === undefined || !(options.isPractice ?? scheduleIn(closed)?.isFinal)) return await withApi(options, use);
+  return await withReading(options, use).catch(async (error: unknown) => {
+    // It lacks the tests, and so needs the network.
+    expectError(error, "DIKAST_READ_ONLY");
+    return await withApi(options, use);
   });
 }
 

@@ -111,6 +111,8 @@ function judgesText({ verdict, voters }: SubmissionView): string {
   return "it could not be judged, and does not count unless the organizers rejudge it";
 }
 
+export const SEEN_IN_CLUB = "in a club, the organizer sees your practice after your next contact with her machine";
+
 /** The verdict and its signers, the first failed test, points, time, memory and compiler output. */
 export function verdictLines(view: SubmissionView, info: NodeInfo, status: Status): readonly string[] {
   // The verdict, and who decided it.
@@ -121,6 +123,7 @@ export function verdictLines(view: SubmissionView, info: NodeInfo, status: Statu
       ? judges
       : `set by the jury instead of ${override.judged.verdict}: ${printable(override.reason)}`;
   const lines = [`${verdictText(view.verdict ?? "JE")}  ${decidedBy}`];
+  if (view.local === true) lines.push(SEEN_IN_CLUB);
   const change = changeText(view);
   if (change !== undefined) lines.push(change);
   if (override === undefined && (view.confirmation === "confirmed" || view.confirmation === "corrected"))

@@ -14,7 +14,8 @@ export const PREFERENCES: readonly string[] = [
   "handed-out-address",
 ].map((name) => `dikast/${name}`);
 
-const OF_A_CONTEST = /^dikast\/(?:draft|collected|versions|tests|input|language|stress|questions-seen)\/([^/]+)/;
+const OF_A_CONTEST =
+  /^dikast\/(?:draft|collected|versions|tests|input|language|stress|practice|questions-seen)\/([^/]+)/;
 
 /** Undefined unless the key is that of a draft, a custom test or other work in one contest. */
 export function contestOfKey(key: string): string | undefined {

@@ -5,6 +5,7 @@ import { delay } from "../../system/clock/index.ts";
 import { handledElsewhere } from "../../system/errors/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { TeamLogin } from "../api/service/index.ts";
+import type { RoundPractice } from "../classroom/practice/index.ts";
 import type { ApiServer } from "../servers/socket/index.ts";
 import type { MdnsResponder } from "../node/nearby/index.ts";
 import type { Log, RunningNode } from "../node/runtime/index.ts";
@@ -41,6 +42,8 @@ export interface Parts {
   /** Stops watching the open items, which are the things that wait for the organizer's decision. */
   stopSupervising?: () => Promise<void>;
   stopErasing?: () => Promise<void>;
+  /** Exchanges a club's practice between its members and its organizer. */
+  practice?: RoundPractice | undefined;
   /** Lets machines on the local network find the contest. */
   responder?: MdnsResponder | undefined;
   allowSleep?: () => void;
@@ -71,6 +74,7 @@ export async function closeParts(open: Parts): Promise<void> {
   parts.allowSleep?.();
   await close("the open items", parts.stopSupervising?.());
   await close("the erasures", parts.stopErasing?.());
+  parts.practice?.stop();
   parts.responder?.close();
   parts.stopTraces?.();
   await close("the server for tools", parts.tools?.close());

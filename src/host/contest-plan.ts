@@ -4,6 +4,7 @@
  * A sage is an organizer's node, and a guest is a contestant in a browser. In a hand-over, a node that stops passes its
  * work to others.
  */
+import type { PracticeHub } from "../classroom/practice/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import type { NodeService, TeamLogin } from "../api/service/index.ts";
 import type { LinkView } from "../api/views/index.ts";
@@ -101,6 +102,7 @@ export interface SharedBy<Run> {
   readonly budget?: Budget;
   readonly ports?: SharedPorts;
   readonly meter?: ResourceMeter;
+  readonly practice?: PracticeHub;
   readonly toolsListeners?: ToolsListeners;
   readonly guestServers: () => Promise<GuestServers>;
   /** Returns the address of the contest's page with the browser's token, or null if no page is served. */

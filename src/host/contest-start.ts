@@ -14,6 +14,7 @@ import type { Sandbox } from "../../sandbox/index.ts";
 import { ApiError } from "../api/client/index.ts";
 import { Activity, isRoomPreset, presetOfFolder } from "../api/service/index.ts";
 import type { LinkView } from "../api/views/index.ts";
+import { RoundPractice } from "../classroom/practice/index.ts";
 import { serveApi } from "../servers/socket/index.ts";
 import { allowWrites, writeIn } from "../../system/files/index.ts";
 import {
@@ -74,7 +75,7 @@ export async function startContest<Run extends StartingRun>(
 ): Promise<void> {
   const { plan, end, directory } = run;
   const { isOpenedByCommand = false } = plan;
-  const { root } = shared;
+  const { root, meter } = shared;
   const isOffline = plan.isReadOnly === true || isRestored(directory);
 
   // The folder, and the settings that apply to it.
@@ -129,6 +130,8 @@ export async function startContest<Run extends StartingRun>(
   if (!isReadOnly && prepared.organized !== undefined) await revokeEndedLinks(directory, node.organizing.desk);
   parts.stopErasing = await applyErasures(node, root);
   if (!isReadOnly) parts.stopSupervising = superviseOpenItems(node);
+  const clubPractice = (parts.practice = shared.practice && new RoundPractice(shared.practice, node, signer));
+  if (!isReadOnly) await clubPractice?.start();
 
   // The local socket, over which commands reach the node.
   const { follow, forget } = keepNotices(node);
@@ -141,7 +144,7 @@ export async function startContest<Run extends StartingRun>(
   const teamLogin = (parts.teamLogin = await openTeamLogin(node, directory));
   const onStop = (): void => shared.onStop(run);
   const { activity } = run;
-  const options = { node, dataDirectory: directory, version: version(), activity, sandbox, meter: shared.meter };
+  const options = { node, dataDirectory: directory, version: version(), activity, sandbox, meter, clubPractice };
   const ignoredSettings = [...(plan.ignoredSettings ?? [])];
   parts.api = await serveApi({
     ...options,

@@ -14,6 +14,8 @@ import {
 } from "../../system/errors/index.ts";
 import { type ContestId, InvariantError } from "../../protocol/model/index.ts";
 import { hasLeft, isFinished, type KnownContest, markLeft, type Settings } from "../node/config/index.ts";
+import { PracticeHub } from "../classroom/practice/index.ts";
+import { openSandbox } from "../node/runtime/index.ts";
 import { Budget, SharedPorts } from "../node/network/index.ts";
 import { type Lock, LockError, lockDirectory } from "../node/store/index.ts";
 import type { GuestServers } from "../servers/guests/index.ts";
@@ -49,6 +51,7 @@ const STOP_MS_MAX = 5_000;
 export class HostProcess {
   readonly options: HostOptions;
   readonly opener = new Opener(this);
+  readonly practice: PracticeHub;
   /** Resolves with the reason as soon as the process begins to stop. */
   readonly ending: Promise<unknown>;
   readonly end: (reason: unknown) => void;
@@ -80,11 +83,19 @@ export class HostProcess {
       resolve(reason);
       for (const run of this.#runs.values()) run.end(reason);
     };
+    const sandboxes = new SharedSandboxes();
+    this.practice = new PracticeHub({
+      root: options.root,
+      withNode: async (known, use) => await this.opener.withNode(known, use),
+      // Practice must not slow down a round that is running.
+      openSandbox: async () => await openSandbox({ ...options.settings, slots: 1 }, sandboxes.share, false, true),
+    });
     this.#shared = {
       root: options.root,
       hurried: options.hurried,
       meter: new ResourceMeter(options.root),
-      sandboxes: new SharedSandboxes(),
+      sandboxes,
+      practice: this.practice,
       budget: new Budget(),
       toolsListeners: new Map(),
       ports: new SharedPorts((name) => this.opener.onUnknownConnection(name)),
@@ -289,7 +300,7 @@ export class HostProcess {
     this.#stopClosingIdle();
     this.#shared.meter?.close();
     await (await this.#pages?.catch(handledElsewhere))?.close(failure);
-    await Promise.allSettled(this.runs.map(({ ended }) => ended));
+    await Promise.allSettled([this.practice.close(), ...this.runs.map(({ ended }) => ended)]);
     // A first start that led nowhere, as with a mistyped invite, leaves nothing behind.
     const isUnused = (failure !== undefined || !this.options.isKept) && this.opener.contests().length === 0;
     if (isUnused) await rm(path.join(this.options.root, "page.json"), { force: true });

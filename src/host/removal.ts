@@ -32,7 +32,7 @@ const STOP_MS_MAX = 30_000;
  * names that belong to the contest, by subfolder.
  */
 const OF_FIRST_CONTEST: Readonly<Record<string, RegExp>> = {
-  "": /^(?:store(?:\.partial|\.rebuilt)?|damaged|bundles|editor|guest-drafts|upsolving|contest-source|for-guests|own-contestant|read-only|api\.sock|(?:contest|resume|schedule|history|guests|helpers|login|classroom|appearance|initial-roster|initial-ghosts|last-import|initial-class|due-date|grades|mentions|season|hooks|damage|replaced-problems)\.json(?:\..*)?)$/,
+  "": /^(?:store(?:\.partial|\.rebuilt)?|damaged|bundles|editor|guest-drafts|upsolving|contest-source|for-guests|own-contestant|read-only|api\.sock|(?:contest|resume|schedule|history|guests|helpers|login|classroom|appearance|initial-roster|initial-ghosts|last-import|initial-class|due-date|grades|round-work|mentions|season|hooks|damage|replaced-problems)\.json(?:\..*)?)$/,
   problems: /^[0-9a-f]{64}/,
   log: /^dikast.*\.log/,
 };

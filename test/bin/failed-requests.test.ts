@@ -48,7 +48,8 @@ const LEFT_OUT = {
     registration withdraw, standby invite|remove, judges invite|add|remove, helpers add|revoke, token new|revoke,
     class new|import|undo|rename|delete|group|add|edit|reset|move|merge|erase, rejudge apply|cancel,
     languages add|remove, evaluator stop, mail setup|send|rate|cancel|off`,
-  "it keeps running, or runs programs": "web, demo, join, tui, sage, forum serve, test, run, stress, verify, doctor",
+  "it keeps running, or runs programs":
+    "web, demo, join, tui, sage, forum serve, test, run, stress, verify, doctor, practice",
   "it asks no node": `contest new|copy|check|fix|pack|import, sage card, directory list, forum list|site, combine, audit, log,
     contest list, similar, bank list|add|edit|copy|assign|remove,
     languages list, completion, token list, evaluator list, version, sim new|keys|check|run|report|rerun|explain|test|replay`,

@@ -10,6 +10,8 @@ import { contestPath } from "../../protocol/model/contest-path.ts";
 import { GUEST_CONTEST, urlAt } from "../base.ts";
 import { status } from "../state/contest.ts";
 import { clubTexts } from "../texts/en/club.ts";
+import { t } from "../texts/index.ts";
+import { useResource } from "../use-resource.ts";
 import { hasJustArrived } from "./arrival.ts";
 import { season, useSeason } from "./season.ts";
 
@@ -30,11 +32,12 @@ export function ClubBar() {
     mayRedirect = false;
   }, [season.value, status.value === null]);
 
-  if (club === undefined) return null;
+  if (club === undefined) return isNode && season.value === null ? <OfflineBar /> : null;
   return (
     <nav class="banner tone-pending" aria-label={club}>
       <strong>{club}</strong>
       <a href="/season">{words.standings}</a>
+      <a href="/season/practice">{t().frame.practice}</a>
       <a href={urlAt()} data-leaves>
         {words.rounds}
       </a>
@@ -48,6 +51,19 @@ export function ClubBar() {
           {words.goTo(next.name)}
         </a>
       )}
+    </nav>
+  );
+}
+
+/** The standings come from the organizer's machine, but a member's node has her practice without it. */
+function OfflineBar() {
+  // Past the last problem, the reply has only the club's name.
+  const club = useResource("practice-list", { offset: Number.MAX_SAFE_INTEGER }).value?.list?.club;
+  if (club === undefined) return null;
+  return (
+    <nav class="banner tone-pending" aria-label={club}>
+      <strong>{club}</strong>
+      <a href="/season/practice">{t().frame.practice}</a>
     </nav>
   );
 }

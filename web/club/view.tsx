@@ -1,5 +1,5 @@
 /**
- * `/season`: the standings of the round's club.
+ * `/season`: the standings of the round's club. `/season/practice` has its problems for practice.
  *
  * A *club* is a lasting group of people, and a *round* is one of its contests. Only a *guest*, who takes part from a
  * browser alone, gets links to the other rounds and to her earlier programs.
@@ -9,9 +9,16 @@ import { clubTexts } from "../texts/en/club.ts";
 import { RatingsTable } from "./ratings.tsx";
 import { season, useSeason } from "./season.ts";
 import { SeasonTable } from "./table.tsx";
-import { Placeholder } from "../parts/lazy.tsx";
+import { lazy, Placeholder } from "../parts/lazy.tsx";
+import { route } from "../router.ts";
+
+const Practice = lazy(async () => (await import("./practice.tsx")).PracticeView);
 
 export function SeasonView() {
+  return route.value[1] === "practice" ? <Practice /> : <Standings />;
+}
+
+function Standings() {
   useSeason();
   const words = clubTexts();
   if (season.value === undefined) return <Placeholder />;

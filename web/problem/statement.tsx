@@ -44,7 +44,8 @@ export function Statement({ page, children }: StatementProps) {
     <article class="statement" lang={statement?.language}>
       <header lang={humanLanguage.value}>
         <h1>
-          {page.label}. {statement === undefined || statement.title === "" ? page.name : statement.title}
+          {page.label && `${page.label}. `}
+          {statement === undefined || statement.title === "" ? page.name : statement.title}
         </h1>
         {page.statements.length > 1 && (
           <select

@@ -11,3 +11,7 @@ export { scoreDrafts } from "../handlers/draft-scores.ts";
 export { areFinalTestsFree } from "../handlers/open-items/final-tests.ts";
 export { openItemsAt } from "../handlers/open-items/list.ts";
 export { nextEndOf } from "../handlers/outages.ts";
+export type { ClubPractice } from "../handlers/club-practice.ts";
+export { renderPage } from "../handlers/problem-page.ts";
+export { sourceFiles } from "../handlers/source.ts";
+export { sourceReply } from "../handlers/source-reply.ts";

@@ -15,6 +15,7 @@ import { formatInvite, isEarlierNode } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 import type { NodeInfo, ResourceUse } from "../views/index.ts";
 import type { Activity } from "./activity.ts";
+import type { ClubPractice } from "./club-practice.ts";
 import { countsLast } from "../../../protocol/contest/index.ts";
 
 /** The part of a running node that handlers may use. */
@@ -82,6 +83,8 @@ export interface ServiceOptions {
   /** The node's own sandbox. Without it, checking a package may open another. */
   readonly sandbox?: () => Promise<Sandbox>;
   readonly activity?: Activity;
+  /** Absent if the contest is opened only for one request. */
+  readonly clubPractice?: ClubPractice | undefined;
   /** One warning for each stored setting that was left out when the node started. */
   readonly ignoredSettings?: readonly string[];
   /** Measures the resources that the process uses. */

@@ -2,6 +2,7 @@
 import { implement, type Routes } from "../operations/router.ts";
 import { OPERATIONS } from "../operations/table.ts";
 import { CLASSROOM_HANDLERS } from "./classroom.ts";
+import { CLUB_PRACTICE_HANDLERS } from "./club-practice.ts";
 import { CONTEST_HANDLERS } from "./contest.ts";
 import type { Context } from "./context.ts";
 import { JURY_HANDLERS } from "./jury.ts";
@@ -21,6 +22,7 @@ import { OPEN_ITEM_HANDLERS } from "./open-items.ts";
 
 export const LIVE_ROUTES: Routes<Context> = implement(OPERATIONS, {
   ...CLASSROOM_HANDLERS,
+  ...CLUB_PRACTICE_HANDLERS,
   ...CONTEST_HANDLERS,
   ...JURY_HANDLERS,
   ...MAIL_HANDLERS,

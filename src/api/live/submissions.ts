@@ -3,7 +3,7 @@
  *
  * `guest` is the contestant whose browser has called, or null for the node's owner. `askMachine` sends a command to the
  * node's state machine, and `explain` adds the network's trouble to a reply about a delay. A practice submission is
- * judged on this node alone, and never reaches the log. A fingerprint recognizes a request that is sent twice.
+ * judged on this node, and never reaches the log. A fingerprint recognizes a request that is sent twice.
  */
 import { disputesOf, submissionOf, submissionsOf } from "../../../sessions/index.ts";
 import { validateChallenge } from "../../../protocol/ledger/disputes/challenges.ts";

@@ -100,6 +100,8 @@ export const OPERATION_ACCESS: ReadonlyMap<string, Access> = new Map(
     "own-drafts": OVERVIEW,
     peers: OVERVIEW,
     practice: OVERVIEW,
+    "practice-attempts": OVERVIEW,
+    "practice-list": OVERVIEW,
     problems: OVERVIEW,
     "result-check": OVERVIEW,
     "result-notes": OVERVIEW,
@@ -116,6 +118,8 @@ export const OPERATION_ACCESS: ReadonlyMap<string, Access> = new Map(
     venue: OVERVIEW,
 
     clarifications: HINTS,
+    "practice-page": HINTS,
+    "practice-submit": HINTS,
     "test-detail": HINTS,
 
     disputes: WORK,

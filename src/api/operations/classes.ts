@@ -12,6 +12,7 @@ import type {
   Ratings,
   UndoableChange,
 } from "../views/index.ts";
+import { PRACTICE_GRID_OPERATIONS } from "./club-practice.ts";
 import { type Contracts, typed } from "./operation.ts";
 import { line, name, password, rosterUpload, teamChange } from "./roster.ts";
 import { integer, text } from "./schemas.ts";
@@ -142,4 +143,5 @@ export const CLASS_OPERATIONS = {
     reply: typed<Spreadsheet>(),
     allow: ["owner"],
   },
+  ...PRACTICE_GRID_OPERATIONS,
 } satisfies Contracts;

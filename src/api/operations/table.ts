@@ -1,5 +1,6 @@
 /** The contracts of a live contest. The socket, page, guest, helper and REST servers all carry these operations. */
 import { CLASSROOM_OPERATIONS } from "./classroom.ts";
+import { CLUB_PRACTICE_OPERATIONS } from "./club-practice.ts";
 import { CONTEST_OPERATIONS } from "./contest.ts";
 import { JURY_OPERATIONS } from "./jury.ts";
 import { NODE_OPERATIONS } from "./node.ts";
@@ -29,6 +30,7 @@ export const OPERATIONS = {
   ...STANDBY_OPERATIONS,
   ...ROSTER_OPERATIONS,
   ...ROUND_OPERATIONS,
+  ...CLUB_PRACTICE_OPERATIONS,
   ...CLASSROOM_OPERATIONS,
   ...MAIL_OPERATIONS,
   ...MARK_OPERATIONS,

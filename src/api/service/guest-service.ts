@@ -40,7 +40,7 @@ import { GUEST_OPERATIONS } from "../operations/guests.ts";
 import { implement, route, routeNamed, type Routes, unknownOperation } from "../operations/router.ts";
 import { STALE_AFTER } from "../operations/table.ts";
 import type { GuestHost, PageEvent, ReplyOf, StreamEvent } from "../operations/types.ts";
-import type { ProblemPage } from "../views/index.ts";
+import { PRACTICE_FOLDER, type ProblemPage } from "../views/index.ts";
 import { guestAudience } from "./audiences.ts";
 import { ANYONE, EventHub } from "./events.ts";
 import { GuestRuns } from "./guest-runs.ts";
@@ -452,7 +452,8 @@ export class GuestService {
    * `address` is the client's. @throws ApiError
    */
   async file(folder: string, path: string, address = ""): Promise<ProblemFile | undefined> {
-    const { node } = this.#options;
+    const { node, clubPractice } = this.#options;
+    if (folder.startsWith(PRACTICE_FOLDER)) return await clubPractice?.file(folder, path);
     const [problem = "", guest = "", device = ""] = folder.split("~");
     // A personal folder names the guest and her device. The shared folder will do only if no login is needed, and may
     // have a secret name too.

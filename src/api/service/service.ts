@@ -23,7 +23,7 @@ import { ownerAudience, ownerRoles } from "./audiences.ts";
 import { EventHub } from "./events.ts";
 import { withoutOthersReasons } from "./private-reasons.ts";
 import { ReplyVersions } from "./reply-versions.ts";
-import { ORGANIZER_LISTS } from "../views/index.ts";
+import { ORGANIZER_LISTS, PRACTICE_FOLDER } from "../views/index.ts";
 import { callAsTeam, infoAsTeam, isForTeam, listenAsTeam, statusAsTeam } from "./team.ts";
 import { ApiError } from "../client/errors.ts";
 
@@ -105,7 +105,8 @@ export class NodeService {
   }
 
   async file(problem: string, path: string): Promise<ProblemFile | undefined> {
-    const { node, teamLogin } = this.#options;
+    const { node, teamLogin, clubPractice } = this.#options;
+    if (problem.startsWith(PRACTICE_FOLDER)) return await clubPractice?.file(problem, path);
     if (teamLogin?.team == null) return await problemFile(node, problem, path);
     // A host puts a team's files in a folder whose name has a suffix.
     const reply = await this.call("file", { problem: problem.split("~")[0], path }, {}, "socket");

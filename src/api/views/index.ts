@@ -25,3 +25,4 @@ export * from "./rejudging.ts";
 export { matchesQuestion } from "./question-search.ts";
 export * from "./mail.ts";
 export * from "./pupil-grade.ts";
+export * from "./club-practice.ts";

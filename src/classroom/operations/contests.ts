@@ -3,6 +3,7 @@ import { currentTime } from "../../../system/clock/index.ts";
 import { ifError, logFailure } from "../../../system/errors/index.ts";
 import { writeIn } from "../../../system/files/index.ts";
 import { gradesAt, nextEndOf } from "../../api/classes/index.ts";
+import { type PracticeHub, saveRoundWork } from "../practice/index.ts";
 import { GRADES_FILE, readRegistry, type SavedGrades } from "../store/index.ts";
 import { contestsIn, type KnownContest } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
@@ -14,6 +15,8 @@ export interface ClassHost {
     /** A contest that is not open is read without a network for as long as `use` takes. */
     withNode<T>(known: KnownContest, use: (node: RunningNode) => Promise<T>): Promise<T>;
   };
+  /** Absent in a command that runs without dikast's process. */
+  readonly practice?: PracticeHub;
 }
 
 export interface GradedContest {
@@ -68,6 +71,7 @@ export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise
     if (grades === undefined) GRADES_FILE.remove(dataDirectory);
     else await GRADES_FILE.write(dataDirectory, { isCurrent, expiresAt: nextEndOf(node), grades });
   });
+  if (grades !== undefined) await saveRoundWork(node);
 }
 
 /** A round that has not been open since its end, or since it joined its club, has yet to admit its newcomers. */

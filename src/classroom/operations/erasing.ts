@@ -20,6 +20,7 @@ import {
   type Registry,
   saveEdit,
 } from "../store/index.ts";
+import { erasePractice } from "../practice/index.ts";
 import { contestsIn, type KnownContest, RESTORED_FOLDER } from "../../node/config/index.ts";
 import { readFolderRoster, withVerifier } from "../../node/roster/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
@@ -107,6 +108,7 @@ function contestsWith(root: string, registry: Registry, id: string): ReadonlyMap
 
 /** Also completes an erasure that was interrupted, or made on another machine. Returns what could not be done. */
 export async function finishErasing({ options: { root }, opener }: ClassHost): Promise<readonly string[]> {
+  await erasePractice(root);
   const { erasing } = readRegistry(root);
   const faults: string[] = [];
   for (const known of erasing.size === 0 ? [] : contestsIn(root).filter(({ contest }) => erasing.has(contest))) {
@@ -123,6 +125,7 @@ export async function finishErasing({ options: { root }, opener }: ClassHost): P
 
 /** The same for one open contest. @throws ApiError if it still lacks records, which may be an erased person's */
 export async function finishErasingIn(root: string, node: RunningNode): Promise<void> {
+  await erasePractice(root);
   await eraseIn(node);
   await noteErased(root, node.contest);
 }

@@ -51,9 +51,11 @@ import { erasePerson, finishErasing } from "./erasing.ts";
 import { ratingsIn, ratingsSheet } from "./ratings.ts";
 import { groupContests, isUngrouped, rostersOf } from "./grouping.ts";
 import { mentionsIn } from "./mentions.ts";
+import { PRACTICE_HANDLERS } from "./practice.ts";
 import type { TypesOf } from "../../api/operations/operation.ts";
 
 export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLASS_OPERATIONS, {
+  ...PRACTICE_HANDLERS,
   classes: ({ host: { options } }) => {
     const registry = readRegistry(options.root);
     const known = contestsIn(options.root);

@@ -57,7 +57,7 @@ export const isBundlePart = ({ name }: { readonly name: string }): boolean => na
 
 /** In the data directory and in a contest's folder, these are caches, or belong to this machine or process. */
 const LEFT_OUT =
-  /^(?:backup-(?:folder|state|time)\.json.*|local-backup|store(?:\.rebuilt)?|damaged|damage\.json.*|problems|log|downloads|languages|process|for-guests|own-contestant|contest-source|page\.json|proxies\.json|dikast-page-.*|lock(?:\..*)?|\.cache|\.restoring-.*|restored-backups|replaced-files|.*\.(?:sock|partial))$/;
+  /^(?:backup-(?:folder|state|time)\.json.*|local-backup|store(?:\.rebuilt)?|damaged|damage\.json.*|problems|practice-problems|log|downloads|languages|process|for-guests|own-contestant|contest-source|page\.json|proxies\.json|dikast-page-.*|lock(?:\..*)?|\.cache|\.restoring-.*|restored-backups|replaced-files|.*\.(?:sock|partial))$/;
 const LEFT_OUT_EVERYWHERE = /^(?:\.git|node_modules|lost\+found|.*\.dikast-backup(?:\..*\.partial)?)$/;
 const STATE_FILE = /\.json\.spare$|^(?:contests\/[^/]+\/)?(?:classes|contest)\.json$|^bank\/bank\.json$/;
 /** Drafts and packages can be large, and should not be read again whenever a class changes. */

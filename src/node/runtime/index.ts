@@ -33,3 +33,4 @@ export type { LoadChanged } from "./load-watch.ts";
 export { type StatementSource, statementSourcesOf } from "./statement-sources.ts";
 export { ghostsTimeOf, keepInitialGhosts } from "./ghosts.ts";
 export { privateClarificationsOf } from "./carried-over.ts";
+export { readProblem } from "./unpacked-problem.ts";

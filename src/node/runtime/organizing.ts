@@ -31,6 +31,7 @@ import { takeMoveToDueDate } from "../organizer/due-date.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { Venue } from "./venue.ts";
 import { RoundGhosts } from "./ghosts.ts";
+import { PracticeStream } from "./practice-stream.ts";
 import { Seasons } from "./seasons.ts";
 import { askForName } from "../sages/index.ts";
 
@@ -88,6 +89,7 @@ export class Organizing {
   readonly accountRouter: AccountRouter;
   readonly seasons: Seasons;
   readonly ghosts: RoundGhosts;
+  readonly practiceStream: PracticeStream;
   readonly #options: OrganizingOptions;
   readonly #teams: TeamStore;
   readonly #carriedOver: CarriedOver;
@@ -166,6 +168,7 @@ export class Organizing {
       guestName: async (guest) => await roster.guestNameOf(guest),
       terms: () => ({ divisions: this.divisionChoices.names, hasMail: this.accounts.canSend }),
     });
+    this.practiceStream = new PracticeStream(network.host, contest);
     this.venue = new Venue({ contest, dataDirectory, network, desk, organizers: () => this.organizers() });
 
     const connected = (): readonly NodeId[] =>

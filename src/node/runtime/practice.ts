@@ -6,7 +6,7 @@ import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { testsAt } from "../../../protocol/ledger/secrecy/tests.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { isSecretLevel } from "../../../protocol/model/secrecy.ts";
-import { type LocalJudge, LocalSubmissions, type Practice } from "../practice/index.ts";
+import { type LocalJudge, LocalSubmissions, type Practice, UPSOLVING_FOLDER } from "../practice/index.ts";
 import { lockedName, revisionName } from "./judging.ts";
 import type { ProblemLibrary } from "./problem-library.ts";
 
@@ -47,6 +47,6 @@ export function practiceOn(options: PracticeOptions): Practice {
     const isAlone = ![...peers].some(([id, { connected }]) => connected && id !== self);
     return areTestsReleased() || (isOver && hasTests && isAlone);
   };
-  const submissions = new LocalSubmissions(path.join(dataDirectory, "upsolving"), id, judge);
+  const submissions = new LocalSubmissions(path.join(dataDirectory, UPSOLVING_FOLDER), id, judge);
   return { judge, submissions, areTestsReleased, judgesAlone };
 }

@@ -48,7 +48,7 @@ test("contracts: before a guest's window opens: only operations that hide the pr
       .map(([name]) => name)
       .sort()
       .join(" "),
-    "board board-filters board-part clarifications classroom disputable ghost-board life node peers practice problems result-check result-notes rules season solutions-state standings status submissions test-detail upsolved usage venue",
+    "board board-filters board-part clarifications classroom disputable ghost-board life node peers practice practice-attempts practice-list practice-page practice-submit problems result-check result-notes rules season solutions-state standings status submissions test-detail upsolved usage venue",
   );
 });
 

@@ -33,14 +33,16 @@ const RIGHTS = {
   "guest helper:jury owner": `clarifications life node problems rules status`,
   "guest owner": `board classroom disputable disputes failed-test network peers practice problem-page proof result-notes
     result-check standings submission submissions test-detail ghost-board
-    season solution solutions solutions-state upsolved usage venue`,
+    season solution solutions solutions-state upsolved usage venue
+    practice-attempts practice-list practice-page practice-submit`,
   "guest socket": `file statement`,
   "helper:balloons organizer": `balloons tick-balloon`,
   "helper:printing organizer": `print-done print-pages prints`,
   "helper:jury owner": `source`,
   "helper:jury organizer": `jury-answer jury-problem jury-similar jury-submission jury-submissions jury-team
     jury-test jury-tests`,
-  owner: `accept-loss add-language add-person ask back-to-draft backup backup-folder backup-generations backup-piece
+  owner: `practice-grid practice-member practice-source
+    accept-loss add-language add-person ask back-to-draft backup backup-folder backup-generations backup-piece
     backup-key confirm-backup-key
     bank bank-upload-begin bank-upload-end bank-upload-pieces delete-practice-list edit-bank-problems
     edit-practice-list remove-from-bank take-from-bank
@@ -129,10 +131,10 @@ const IN_AN_EXAM = {
   // These show times and the caller's own results.
   "a pupil in the room, even if absent": `board board-filters board-part classroom disputable life node own-drafts peers
     practice problems result-notes rules sealed-grades sealed-source standings status submissions result-check ghost-board
-    season solutions-state upsolved usage venue`,
+    season solutions-state upsolved usage venue practice-attempts practice-list`,
   // These give the problems away, or work on them.
   "a pupil in the room": `clarifications disputes failed-test file log network present problem-page proof run-kit
-    sealed-try statement submission test-detail verdict-proof solution solutions`,
+    sealed-try statement submission test-detail verdict-proof solution solutions practice-page practice-submit`,
 };
 
 test("rights: an exam: every operation of guests, for every kind of guest", async (t) => {
@@ -189,7 +191,8 @@ const readsDuringFreeze = (submission, team) => ({
 const UNAFFECTED_BY_FREEZE = `account classroom compare-copies deliver enter failed-test file give-back hosts invitation log login
   network node own-drafts practice present problem-page problems register rules run-kit save-drafts sealed-grades
   sealed-source sealed-try statement test-detail verdict-proof carriers open-channel
-  ghost-board season solution solutions venue leave-secret take-secret`;
+  ghost-board season solution solutions venue leave-secret take-secret
+  practice-attempts practice-list practice-page practice-submit`;
 
 test("rights: a freeze: a rival's verdict changes no reply to a guest or to a contestant's own node", async (t) => {
   const [host, contestant] = [await memoryNode(t, "name: Round\n"), await joiningNode(t)];

@@ -24,7 +24,8 @@ test("table: guests and helpers: they get exactly these operations, and none tha
   assert.deepEqual(
     namesFor("guest"),
     words(`board board-filters board-part clarifications classroom disputable disputes failed-test file ghost-board life network
-      node peers practice problem-page problems proof result-check result-notes rules season solution solutions
+      node peers practice practice-attempts practice-list practice-page practice-submit
+      problem-page problems proof result-check result-notes rules season solution solutions
       solutions-state standings statement status submission submissions test-detail upsolved usage venue`),
   );
   assert.deepEqual(namesFor("visitor"), []);

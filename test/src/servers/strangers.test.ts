@@ -53,13 +53,15 @@ const reach = () => ({ isPublic: true, addresses: [TUNNEL] });
 function operationRequests({ submission, team, sealed }) {
   const withoutFields = `board-filters carriers clarifications classroom disputes hosts invitation life network node
     own-drafts peers practice problems result-check result-notes rules sealed-grades season solutions-state
-    status usage venue`;
+    status usage venue practice-list`;
   const ofSubmission = "disputable failed-test proof sealed-source submission verdict-proof";
   return {
     ...rows(withoutFields, {}),
     ...rows(ofSubmission, { submission }),
     ...rows("problem-page run-kit solutions statement", { problem: "A" }),
     ...rows("login present register sealed-try", { sealed }),
+    ...rows("practice-attempts practice-page", { problem: "A" }),
+    "practice-submit": { problem: "A", language: "python3", filename: "a.py", source: "" },
     account: { box: sealed },
     board: { full: true },
     solution: { problem: "A", id: submission },

@@ -20,8 +20,10 @@ import { listingOf } from "../../first-page/state.ts";
 import { stored } from "../../state/settings.ts";
 import { ClassButtons } from "./card.tsx";
 import { Pending } from "../parts.tsx";
+import { t } from "../../texts/index.ts";
 
 const BankView = lazy(async () => (await import("../bank/view.tsx")).BankView);
+const Practice = lazy(async () => (await import("./practice.tsx")).Practice);
 
 const lastClass = stored("last-class", "", (value) => typeof value === "string");
 
@@ -51,7 +53,7 @@ function OneClass({ id, tab }: { readonly id: string; readonly tab: string }) {
   const assignments = of.kind === "club" ? memberTexts().rounds : teachingTexts().assignments;
   const tabs = {
     assignments,
-    ...(of.kind === "club" && { problems: memberTexts().problems }),
+    ...(of.kind === "club" && { problems: memberTexts().problems, practice: t().frame.practice }),
     people: words.people,
     book: words.book[of.kind],
     ...(of.kind === "club" && { ratings: clubTexts().ratings }),
@@ -82,6 +84,7 @@ function OneClass({ id, tab }: { readonly id: string; readonly tab: string }) {
       {tab === "problems" && <BankView of={of} />}
       {tab === "book" && <Book of={of} people={people} reload={reload} />}
       {tab === "ratings" && <ClubRatings club={of.id} />}
+      {tab === "practice" && <Practice club={of.id} />}
       {tab === "people" && (
         <>
           <People of={of} people={people} reload={reload} />

@@ -30,4 +30,5 @@ export { site } from "./site.ts";
 export { stress } from "./stress.ts";
 export { tests } from "./tests.ts";
 export { thanks } from "./thanks.ts";
+export { training } from "./training.ts";
 export { work } from "./work.ts";

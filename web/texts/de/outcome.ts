@@ -35,7 +35,8 @@ export const outcome: Translation<typeof outcomeTexts> = {
     claimed:
       "Eine Abgabe wurde rechtzeitig abgeschickt, kam aber erst nach dem Ende an. Ob sie zählt, ist noch nicht entschieden.",
     final: "Die Veranstalter haben dieses Ergebnis abgeschlossen.",
-    practice: "Zum Üben öffne unten eine Aufgabe und sende wie bisher ein. Das ändert die Rangliste nicht.",
+    practice:
+      "Zum Üben öffne unten eine Aufgabe und sende wie bisher ein. Das ändert die Rangliste nicht. In einem Club sehen die Veranstalter dein Training.",
     practiceInClass:
       "Zum Üben öffne unten eine Aufgabe und sende wie bisher ein. Deine Lehrkraft entscheidet, ob späte Abgaben zählen.",
   },

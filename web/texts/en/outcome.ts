@@ -34,7 +34,8 @@ export const outcomeTexts = translated("outcome", {
     claimed:
       "Some of your work was sent in time but arrived after the end. The organizers have yet to decide whether it counts.",
     final: "The organizers have finalized this result.",
-    practice: "To practice, open a problem below and submit as before. That does not affect the scoreboard.",
+    practice:
+      "To practice, open a problem below and submit as before. That does not affect the scoreboard. In a club, the organizer sees your practice.",
     practiceInClass:
       "To practice, open a problem below and submit as before. Your teacher decides whether late work counts.",
   },

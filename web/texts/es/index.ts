@@ -29,4 +29,5 @@ export { explanations } from "./explanations.ts";
 export { sandbox } from "./sandbox.ts";
 export { site } from "./site.ts";
 export { stress } from "./stress.ts";
+export { training } from "./training.ts";
 export { work } from "./work.ts";

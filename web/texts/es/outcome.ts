@@ -33,7 +33,8 @@ export const outcome: Translation<typeof outcomeTexts> = {
     provisional: "Esto aún puede cambiar hasta que los organizadores cierren los resultados.",
     claimed: "Un envío se hizo a tiempo, pero llegó después del final. La organización aún debe decidir si cuenta.",
     final: "Los organizadores han cerrado este resultado.",
-    practice: "Para practicar, abre un problema de abajo y envía como antes. No afecta a la clasificación.",
+    practice:
+      "Para practicar, abre un problema de abajo y envía como antes. No afecta a la clasificación. En un club, la organización ve tu práctica.",
     practiceInClass:
       "Para practicar, abre un problema de abajo y envía como antes. Tu docente decide si el trabajo tardío cuenta.",
   },

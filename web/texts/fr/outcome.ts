@@ -35,7 +35,7 @@ export const outcome: Translation<typeof outcomeTexts> = {
       "Une soumission a été envoyée à temps, mais est arrivée après la fin. Les organisateurs doivent encore décider si elle compte.",
     final: "Les organisateurs ont validé ce résultat.",
     practice:
-      "Pour vous entraîner, ouvrez un problème ci-dessous et soumettez comme avant. Cela ne change pas le classement.",
+      "Pour vous entraîner, ouvrez un problème ci-dessous et soumettez comme avant. Cela ne change pas le classement. Dans un club, les organisateurs voient votre entraînement.",
     practiceInClass:
       "Pour vous entraîner, ouvrez un problème ci-dessous et soumettez comme avant. Votre enseignant décide si le travail en retard compte.",
   },

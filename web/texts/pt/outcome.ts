@@ -34,7 +34,8 @@ export const outcome: Translation<typeof outcomeTexts> = {
     claimed:
       "Uma submissão foi enviada a tempo, mas chegou depois do fim. A organização ainda vai decidir se ela conta.",
     final: "Os organizadores finalizaram este resultado.",
-    practice: "Para praticar, abra um problema abaixo e envie como antes. Isso não afeta o placar.",
+    practice:
+      "Para praticar, abra um problema abaixo e envie como antes. Isso não afeta o placar. Em um clube, a organização vê o seu treino.",
     practiceInClass:
       "Para praticar, abra um problema abaixo e envie como antes. O professor decide se o trabalho atrasado conta.",
   },

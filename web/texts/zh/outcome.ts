@@ -32,7 +32,7 @@ export const outcome: Translation<typeof outcomeTexts> = {
     provisional: "在主办方确认最终结果之前，这仍可能改变。",
     claimed: "有提交按时发出，但在结束后才送达。主办方尚未决定是否计入成绩。",
     final: "主办方已确认这一最终结果。",
-    practice: "想练习的话，打开下面的题目照常提交即可，不会影响排行榜。",
+    practice: "想练习的话，打开下面的题目照常提交即可，不会影响排行榜。在俱乐部中，组织者可以看到你的练习情况。",
     practiceInClass: "想练习的话，打开下面的题目照常提交即可。迟交是否计分由老师决定。",
   },
 };

@@ -43,7 +43,9 @@ export interface LocalSubmission {
   readonly result: (JudgeResult & { readonly at: Instant }) | null;
 }
 
-interface StoredSubmission extends LocalSubmission {
+export interface StoredSubmission extends LocalSubmission {
+  /** 0.11.0 and earlier promised that practice stays on the machine, so a club never gets what they saved. */
+  readonly mayBeSent?: true;
   /** The main file first; `source` is base64. */
   readonly files: readonly { readonly filename: string; readonly source: string }[];
 }
@@ -60,7 +62,7 @@ export class PracticeError extends Error {
 /** Far more than one person queues, and than a club submits to one contest over the years. */
 const QUEUED_MAX = 100;
 const STORED_MAX = 10_000;
-const FILE_NAME = /^[0-9a-f]{64}\.json$/;
+export const FILE_NAME = /^[0-9a-f]{64}\.json$/;
 
 export class SubmissionQueue {
   readonly #store: TextStore;
@@ -123,7 +125,7 @@ export class SubmissionQueue {
         "file names must differ and use only letters, digits, ., _, + and -",
       );
     const files = sources.map(({ filename, source }) => ({ filename, source: toBase64(source) }));
-    await this.#write({ id, problem, language, at, result: null, files });
+    await this.#write({ id, problem, language, at, result: null, files, mayBeSent: true });
     this.#enqueue(id);
     return id;
   }
@@ -148,8 +150,7 @@ export class SubmissionQueue {
   }
 
   async files(id: Hash): Promise<readonly SourceFile[]> {
-    const { files } = await this.#read(id);
-    return files.map(({ filename, source }) => ({ filename, source: fromBase64(source) }));
+    return filesOf(await this.#read(id));
   }
 
   /** Reports every change of a submission until the returned function is called. */
@@ -225,7 +226,11 @@ export class SubmissionQueue {
   }
 }
 
-function withoutFiles({ id, problem, language, at, result }: StoredSubmission): LocalSubmission {
+export function filesOf({ files }: StoredSubmission): readonly SourceFile[] {
+  return files.map(({ filename, source }) => ({ filename, source: fromBase64(source) }));
+}
+
+export function withoutFiles({ id, problem, language, at, result }: StoredSubmission): LocalSubmission {
   return { id, problem, language, at, result };
 }
 
