@@ -71,7 +71,9 @@ class Log {
 
   close() {
     this.#owner?.held.delete(this);
-    fs.closeSync(this.#file);
+    if (this.#file !== undefined) fs.closeSync(this.#file);
+    // A killed process may still write, and by then the number can belong to another store's file.
+    this.#file = undefined;
   }
 
   get #room() {
@@ -79,7 +81,7 @@ class Log {
   }
 
   #write(bytes) {
-    this.#size += fs.writeSync(this.#file, bytes);
+    this.#size += this.#file === undefined ? bytes.length : fs.writeSync(this.#file, bytes);
   }
 }
 
