@@ -235,7 +235,9 @@ function contentsOf({ hasStatement, tests, testBytes, hasEditorial, referenceSol
   if (!hasStatement) return "only its name, because the archive does not have it";
   return [
     "statement",
-    tests === null ? "samples (the other tests stay secret)" : `${counted(tests, "test")} (${formatBytes(testBytes)})`,
+    tests === null
+      ? "samples (the other tests are not published)"
+      : `${counted(tests, "test")} (${formatBytes(testBytes)})`,
     ...(hasEditorial ? ["editorial"] : []),
     ...(referenceSolutions > 0 ? [counted(referenceSolutions, "reference solution")] : []),
   ].join(", ");

@@ -140,10 +140,8 @@ function givenOutBy({ testsGivenOut, isFinal }: Schedule, signed: readonly Signe
 /** The problems of a contest that the bank has not recorded yet. */
 export async function signedVersions(root: string, known: ContestPlace): Promise<readonly HostedProblem[]> {
   const versions: HostedProblem[] = [];
-  for (const entry of await hostedProblems(known.directory)) {
-    const version = await readVersion(root, { known, entry, revision: "", replaced: {} }, false);
-    if (version !== undefined) versions.push(version);
-  }
+  for (const entry of await hostedProblems(known.directory))
+    versions.push(await readVersion(root, { known, entry, revision: "", replaced: {} }, false));
   return versions;
 }
 
@@ -154,18 +152,18 @@ interface Version {
   readonly replaced: Replacements;
 }
 
-/** With `isKept`, the bank gets the package too. Undefined if it is a replacement whose folder is gone. */
-async function readVersion(root: string, version: Version, isKept: boolean): Promise<HostedProblem | undefined> {
+/** With `isKept`, the bank gets the package too. */
+async function readVersion(root: string, version: Version, isKept: boolean): Promise<HostedProblem> {
   const { entry, revision, replaced } = version;
   return await withWorkFolder(root, async (work) => {
     const found = await findPackage(version, work);
-    if (found === undefined) return undefined;
     const read = { ...found.summary, problem: entry.id, label: entry.label, revision };
     if (!isKept) return read;
 
     // A correction during the round must reach those who practise the problem later.
     const known = new ProblemFinder(readBank(root).problems.values()).find(found.summary);
-    const isCorrection = revision !== "" && (replaced[entry.id]?.at ?? 0) > (known?.addedAt ?? 0);
+    const isCorrection =
+      revision !== "" && found.isUnpacked !== true && (replaced[entry.id]?.at ?? 0) > (known?.addedAt ?? 0);
     if (known !== undefined && !isCorrection) return { ...read, id: known.id };
     const directory = path.join(await mkdtemp(path.join(work, "copy-")), entry.shortName ?? entry.id);
     await copyPackage(found.directory, directory);
@@ -176,30 +174,35 @@ async function readVersion(root: string, version: Version, isKept: boolean): Pro
 }
 
 /**
- * The summary is of what was signed, because the folder may have been edited or reused since. The package is the
- * folder's while that is still the same problem, because only that one has the solutions.
+ * The contest's folder may have been edited, reused or deleted since, and then only the signed bundles say what the
+ * problem was. The folder's package is preferred while it is the same problem, because only it has the solutions.
  */
-async function findPackage(
-  { known, entry, revision, replaced }: Version,
-  work: string,
-): Promise<ReadyPackage | undefined> {
-  const { source = null } = known;
+async function findPackage(version: Version, work: string): Promise<ReadyPackage & { readonly isUnpacked?: true }> {
+  const { known, entry, revision, replaced } = version;
   const name = entry.shortName ?? entry.id;
-  const places = source === null ? [] : [path.join(source, name), path.join(source, "problems", name), source];
-  let inFolder: ReadyPackage | undefined;
-  for (const directory of revision === "" ? places : [replaced[entry.id]?.directory ?? places].flat()) {
-    const summary = await summaryIn(directory).catch(logRoutine(FILE_ERRORS, "look for a contest's package"));
-    if (summary === undefined) continue;
-    inFolder = { directory, summary };
-    break;
+  const inFolder = await packageInFolder(version);
+  if (inFolder !== undefined) {
+    const isSwap = revision !== "" && (replaced[entry.id]?.shortName ?? name) !== name;
+    const { contentHash } = await planPackageBundle(inFolder.directory);
+    if (isSwap || contentHash === (revision || entry.fingerprint)) return inFolder;
   }
-  if (revision !== "") return inFolder;
-  if (inFolder !== undefined && (await planPackageBundle(inFolder.directory)).contentHash === entry.fingerprint)
-    return inFolder;
 
   const directory = path.join(work, name);
-  await unpackHostedProblem(known.directory, source, entry.id, directory);
+  await unpackHostedProblem(known.directory, known.source ?? null, entry.id, directory);
   const summary = await summaryIn(directory);
-  if (inFolder === undefined || !isSameProblem(inFolder.summary, summary)) return { directory, summary };
-  return { directory: inFolder.directory, summary: { ...inFolder.summary, tests: summary.tests } };
+  if (inFolder === undefined || !isSameProblem(inFolder.summary, summary))
+    return { directory, summary, isUnpacked: true };
+  return revision === "" ? { ...inFolder, summary: { ...inFolder.summary, tests: summary.tests } } : inFolder;
+}
+
+async function packageInFolder({ known, entry, revision, replaced }: Version): Promise<ReadyPackage | undefined> {
+  const { source = null } = known;
+  const name = entry.shortName ?? entry.id;
+  const replacement = revision === "" ? undefined : replaced[entry.id]?.directory;
+  const places = source === null ? [] : [path.join(source, name), path.join(source, "problems", name), source];
+  for (const directory of replacement === undefined ? places : [replacement]) {
+    const summary = await summaryIn(directory).catch(logRoutine(FILE_ERRORS, "look for a contest's package"));
+    if (summary !== undefined) return { directory, summary };
+  }
+  return undefined;
 }

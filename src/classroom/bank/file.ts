@@ -154,7 +154,7 @@ export function cacheFolder(root: string): string {
 export async function withWorkFolder<T>(root: string, use: (work: string) => Promise<T>): Promise<T> {
   const parent = cacheFolder(root);
   await mkdir(parent, { recursive: true, mode: 0o700 });
-  for (const name of (await readdir(parent)).filter((each) => each.startsWith("work-"))) {
+  for (const name of (await readdir(parent)).filter((each) => /^(?:work|\.upload)-/.test(each))) {
     const changedAt = (await statOf(path.join(parent, name)))?.mtimeMs ?? Infinity;
     if (currentTime() - changedAt > WORK_MS_MAX) await rm(path.join(parent, name), { recursive: true, force: true });
   }

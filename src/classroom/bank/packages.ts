@@ -4,7 +4,6 @@ import { constants, createReadStream } from "node:fs";
 import { cp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { nameKey } from "../../../protocol/model/index.ts";
-import { shortName } from "../../../problems/packages/import/index.ts";
 import { currentTime } from "../../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../../system/errors/index.ts";
 import { exists, ifMissing, move } from "../../../system/files/index.ts";
@@ -76,7 +75,7 @@ export async function placePackages(
   const placed: Placed[] = [];
   for (const { directory, summary } of packages) {
     const known = finder.find(summary);
-    const folder = known?.folder ?? freeFolder(summary.name, directory, taken);
+    const folder = known?.folder ?? (await freeFolder(summary.name, directory, taken));
     const to = packageFolder(root, { folder });
     if (known !== undefined && (await exists(to))) {
       if (!replaces || (await contentDigestOf(to)) === (await contentDigestOf(directory))) {
@@ -99,7 +98,9 @@ export async function placePackages(
 }
 
 /** A draft's folders have names such as `problem-2`, so the title says more, unless it is in another script. */
-function freeFolder(title: string, directory: string, taken: Set<string>): string {
+async function freeFolder(title: string, directory: string, taken: Set<string>): Promise<string> {
+  // Every sage reads the bank, and few of them need the importers.
+  const { shortName } = await import("../../../problems/packages/import/index.ts");
   const names = [title, path.basename(directory)].map((name) => shortName(name.toLowerCase()));
   const stem = names.find((name) => name !== "problem") ?? "problem";
   let folder = stem;

@@ -6,6 +6,7 @@ import { implement, route, type Routes } from "../../api/operations/router.ts";
 import { previewOf, readUpload, rowsToImport } from "../../api/service/index.ts";
 import type { ClassView, PersonView } from "../../api/views/index.ts";
 import type { Spreadsheet } from "../../archive/index.ts";
+import { practiceListsOf, readBank } from "../bank/index.ts";
 import { bookSheet } from "../rules/grades/index.ts";
 import { findNamed, type Named } from "../../../protocol/model/find-named.ts";
 import {
@@ -94,6 +95,8 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
         contestsIn(host.options.root),
       );
       if (contests.length > 0) throw refuse("DIKAST_CONTEST_NOT_EMPTY", `${name} has contests; delete those first`);
+      if (practiceListsOf(readBank(host.options.root), id).length > 0)
+        throw refuse("DIKAST_CONTEST_NOT_EMPTY", `${name} has practice lists; delete those first`);
       deleteClass(registry, classNamed(registry, id));
     }),
   "import-class": async ({ host }, { class: given, newName, keepsOthers, isPreview, answers, ...upload }) => {

@@ -60,6 +60,7 @@ const LEFT_OUT =
   /^(?:backup-(?:folder|state|time)\.json.*|local-backup|store(?:\.rebuilt)?|damaged|damage\.json.*|problems|practice-problems|log|downloads|languages|process|for-guests|own-contestant|contest-source|page\.json|proxies\.json|dikast-page-.*|lock(?:\..*)?|\.cache|\.restoring-.*|restored-backups|replaced-files|.*\.(?:sock|partial))$/;
 const LEFT_OUT_EVERYWHERE = /^(?:\.git|node_modules|lost\+found|.*\.dikast-backup(?:\..*\.partial)?)$/;
 const STATE_FILE = /\.json\.spare$|^(?:contests\/[^/]+\/)?(?:classes|contest)\.json$|^bank\/bank\.json$/;
+const BANK_PACKAGES = "bank/problems";
 /** Drafts and packages can be large, and should not be read again whenever a class changes. */
 const OWN_PART = /^(?:made\/[^/]+|bank\/problems\/[^/])/u;
 
@@ -102,7 +103,7 @@ export async function sourcesOf(
   groups.push({
     id: ROOT_GROUP,
     title: "the data directory",
-    items: [...rootItems(root, key), ...draftItems(root)],
+    items: [...rootItems(root, key), ...draftItems(root), ...bankItems(root)],
     async *parts() {
       const files = await filesAt(
         root,
@@ -137,6 +138,11 @@ function draftItems(root: string): readonly Item[] {
     .filter((name) => !name.startsWith(".") && !isEmptyFolder(path.join(root, MADE_FOLDER, name)))
     .sort()
     .map((name) => ({ type: "folder", id: `${MADE_FOLDER}/${name}`, name: `${MADE_FOLDER}/${name}` }));
+}
+
+function bankItems(root: string): readonly Item[] {
+  const packages = attempt(() => readdirSync(path.join(root, BANK_PACKAGES)), ifUnreadable<string[]>([]));
+  return packages.length === 0 ? [] : [{ type: "folder", id: BANK_PACKAGES, name: BANK_PACKAGES }];
 }
 
 function rootItems(root: string, key: Uint8Array | undefined): readonly Item[] {

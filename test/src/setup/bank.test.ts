@@ -7,7 +7,12 @@ import { test } from "node:test";
 import { zipFiles } from "../../../problems/packages/archive/index.ts";
 import { readContest } from "../../../problems/packages/index.ts";
 import { callClassOperation } from "../../../src/classroom/operations/operations.ts";
-import { sourcesOf } from "../../../src/host/backup/sources.ts";
+import { restoreBackup } from "../../../src/host/backup/restore.ts";
+import { knownSecretOr } from "../../../src/host/backup/secrets.ts";
+import { writeBackup } from "../../../src/host/backup/write.ts";
+import { addToBank, Library, searchBank } from "../../../src/setup/index.ts";
+import { HYDRO } from "../../problems/packages/import/sources.ts";
+import { BATCH } from "../../support/polygon.ts";
 import { dikast } from "../../support/in-process.ts";
 import { writeTree } from "../../support/trees.ts";
 import { clubRig, packageFiles } from "../classroom/bank/rig.ts";
@@ -59,6 +64,14 @@ test("bank: an archive with a zip, plain tests and a broken package: only that o
   );
   assert.deepEqual(await names(), ["Coins", "plain", "Rivers", "Roads", "Zipped"]);
   assert.deepEqual(await readdir(path.join(root, ".cache/bank")), [], "no upload is left behind");
+});
+
+test("bank: Polygon's and Hydro's tags are topics", async (t) => {
+  const { root, outside, search } = await bankRig(t);
+  await writeTree(path.join(outside, "all/polygon"), BATCH);
+  await writeTree(path.join(outside, "all/hydro"), HYDRO);
+  assert.deepEqual((await addToBank(root, path.join(outside, "all"))).leftOut, []);
+  assert.deepEqual((await search()).topics, [{ topic: "math", count: 2 }]);
 });
 
 test("bank: it is dropped again, with one corrected problem: that keeps its id and its edited topics", async (t) => {
@@ -115,7 +128,7 @@ test("bank: ticked problems open in the draft once, and a published one is not s
 });
 
 test("bank: a problem of another contest goes on a practice list: it outlives that contest's folder", async (t) => {
-  const { ask, hold, idsOf, names, club, search } = await bankRig(t);
+  const { ask, hold, idsOf, names, club, root, search } = await bankRig(t);
   const open = await hold("Open", { ...packageFiles("a", "Roads"), ...packageFiles("b", "Coins") }, { group: null });
   const problems = await idsOf("Roads", "Coins");
   await assert.rejects(ask("remove-from-bank", { problems }), /as long as a contest or a draft has it/);
@@ -126,6 +139,7 @@ test("bank: a problem of another contest goes on a practice list: it outlives th
   assert.partialDeepStrictEqual((await search()).lists, [{ name: "Easy", count: 1 }]);
   await assert.rejects(ask("remove-from-bank", { problems }), /"Easy" has it/);
   await ask("remove-from-bank", { problems: [problems[0]] });
+  await assert.rejects(callClassOperation({ options: { root } }, "delete-class", { class: club }), /practice lists/);
   assert.deepEqual(await names(), ["Coins"]);
 });
 
@@ -143,15 +157,18 @@ test("bank: packages are edited, added and deleted on disk, and the index is los
   assert.deepEqual(await names(), ["Coins", "Mine", "Roads"]);
 });
 
-test("bank: a backup has its packages and its index, but no work files", async (t) => {
-  const { drop, root } = await bankRig(t);
+test("bank: a restored backup has its packages, topics and lists, but no work files", async (t) => {
+  const { drop, ask, idsOf, root, outside } = await bankRig(t);
   await drop(ARCHIVE);
+  await ask("edit-bank-problems", { problems: await idsOf("Roads"), topics: ["trees"] });
+  await ask("edit-practice-list", { class: "Tuesday", list: "Week 1", add: await idsOf("Roads") });
   await writeTree(root, { ".cache/bank/work-1/left": "over" });
-  let text = "";
-  for (const group of (await sourcesOf(root, { runs: [] }, [], new Map())).groups)
-    for await (const part of group.parts()) for await (const frame of (await part.read()).frames) text += frame;
-  for (const name of ["bank/bank.json", "bank/problems/roads/data/secret/2.in"]) assert.ok(text.includes(name), name);
-  assert.ok(!text.includes("work-1"));
+  const [file, restored] = [path.join(outside, "club.dikast-backup"), path.join(outside, "restored")];
+  await writeBackup(root, { file });
+  await restoreBackup(file, restored, knownSecretOr([root], assert.fail));
+  const { total, rows } = await searchBank(new Library(restored), { class: "Tuesday", list: "Week 1", count: 9 });
+  assert.partialDeepStrictEqual([total, rows], [3, [{ name: "Roads", topics: ["trees"], hasKnownTests: true }]]);
+  assert.ok(!existsSync(path.join(restored, ".cache/bank/work-1")));
 });
 
 test("dikast bank: adds, edits, lists, assigns and copies", async (t) => {

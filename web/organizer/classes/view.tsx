@@ -73,7 +73,7 @@ function OneClass({ id, tab }: { readonly id: string; readonly tab: string }) {
         )}
         <ClassButtons />
       </header>
-      <nav class="classes-tabs" aria-label={of.name}>
+      <nav class="classes-tabs" style={{ flexWrap: "wrap", rowGap: 0 }} aria-label={of.name}>
         {Object.entries(tabs).map(([each, label]) => (
           <a key={each} href={`${classPath(id)}/${each}`} aria-current={each === tab ? "page" : undefined}>
             {label}

@@ -19,6 +19,7 @@ interface Entry {
   readonly directory: string;
   readonly name: string;
   readonly note: string;
+  readonly uses?: LibraryRow["uses"];
 }
 
 /** The host has searched the organizer's own problems, which can be thousands. */
@@ -53,8 +54,9 @@ export function Picker({ setup }: { readonly setup: Setup }) {
       setTaken((before) => [...before, directory]);
   };
   // Earlier problems can differ and still have the same name.
-  const isAdded = ({ group, directory, name }: Entry): boolean =>
-    setup.problems.some((each) => each.name === name) && (group !== "earlier" || taken.includes(directory));
+  const isAdded = ({ directory, name, uses }: Entry): boolean =>
+    setup.problems.some((each) => each.name === name) &&
+    (uses === undefined || taken.includes(directory) || uses.some((use) => use.name === setup.name));
   return (
     <>
       <input

@@ -88,6 +88,16 @@ test("bank: a test is corrected during a round: the bank gets the correction, an
   assert.equal(knownTestsOf(bank, await summaryOf(t, "Roads", { tests: [1, 2, 3, 4, 5] })).count, 4);
 });
 
+test("bank: a correction's folder is gone: the signed package stands in", async (t) => {
+  const { root, club, hold } = await clubRig(t);
+  const round = await hold("One", packageFiles("a", "Roads"), { schedule: PUBLISHED });
+  const directory = path.join(round.source, "gone");
+  await REPLACED_FILE.write(round.directory, { a: { name: "Roads", fingerprint: "f", directory, at: 0 } });
+  const bank = await updateBank(root);
+  assert.equal(roundsOf(bank, club)[0].problems.length, 1);
+  assert.equal(knownTestsOf(bank, await summaryOf(t, "Roads")).count, 3);
+});
+
 test("bank: a contest outside any club: its tests are known, but its package is not copied", async (t) => {
   const { root, hold } = await clubRig(t);
   await hold("Open", packageFiles("a", "Roads"), { schedule: PUBLISHED, group: null });

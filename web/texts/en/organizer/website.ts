@@ -11,7 +11,7 @@ export const websiteTexts = translated("organizer/website", {
   problemsOnlyMore:
     "No marks, contestants' programs or announcements are published. The hidden tests become public, so wait until any late work is in.",
   noTests: (labels: string) =>
-    `Visitors cannot submit to ${labels}, because the tests are secret. To publish the tests without the results, choose “Only the problems and their tests”.`,
+    `Visitors cannot submit to ${labels}, because the tests are not published. To publish the tests without the results, choose “Only the problems and their tests”.`,
   suspected: (place: string, words: string) =>
     `These words in ${place} may be contestants' names: ${words}. They will be published as they are.`,
   parts: {
@@ -28,7 +28,7 @@ export const websiteTexts = translated("organizer/website", {
   sourceChoices: { accepted: "Accepted submissions", all: "All submissions", none: "None" },
   contents: "Anyone with the address will see",
   statement: "statement",
-  samples: "samples (the other tests stay secret)",
+  samples: "samples (the other tests are not published)",
   tests: (count: number) => counted(count, "test"),
   editorial: "editorial",
   references: (count: number) => counted(count, "reference solution"),

@@ -2,6 +2,7 @@ export { dashboard } from "./dashboard.ts";
 export { editor } from "./editor.ts";
 export { end } from "./end.ts";
 export { jury } from "./jury.ts";
+export { bank } from "./bank.ts";
 export { library } from "./library.ts";
 export { mail } from "./mail.ts";
 export { members } from "./members.ts";

@@ -13,4 +13,9 @@ export const library: Translation<typeof libraryTexts> = {
     examples: "Problemas de concurso (en inglés)",
   },
   read: "Leer",
+  more: (count) => `${count} más. Búscalos por nombre o tema.`,
+  difficulties: { easy: "Fácil", medium: "Medio", hard: "Difícil" },
+  uses: { planned: (contest) => `${contest} (previsto)`, list: (list) => `${list} (práctica)` },
+  moreUses: (count) => `${count} más`,
+  knownTests: "Pruebas no secretas",
 };

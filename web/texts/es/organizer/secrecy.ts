@@ -21,6 +21,19 @@ export const secrecy: Translation<typeof secrecyTexts> = {
   },
   recommended: (level) => `${level} (recomendado)`,
   stayOnline: "Mantén conectada esta máquina, o una de reserva, durante el concurso.",
+  known: {
+    all: (label) => `Las pruebas de ${label} no son secretas.`,
+    some: (label, count, total) =>
+      `No todas las pruebas de ${label} son secretas: los concursantes han tenido ${count} de ${total}.`,
+    how: {
+      public: (contest) => `Fueron públicas en «${contest}».`,
+      published: (contest) => `Se publicaron después de «${contest}».`,
+      solvers: (contest) => `Las recibieron las máquinas de quienes lo resolvieron en «${contest}».`,
+      practice: (list) => `Están en la lista de práctica «${list}».`,
+    },
+    sent: "Los miembros las han recibido para practicar.",
+    except: (promise, labels) => `${promise}, salvo en ${labels}`,
+  },
   distribution: {
     title: "Qué recibirán los concursantes",
     destinations: {

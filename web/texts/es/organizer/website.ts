@@ -11,7 +11,7 @@ export const website: Translation<typeof websiteTexts> = {
   problemsOnlyMore:
     "No se publican notas, programas de participantes ni anuncios. Los casos ocultos se hacen públicos, así que espera a las entregas tardías.",
   noTests: (labels) =>
-    `Los visitantes no pueden enviar a ${labels} porque los casos son secretos. Para publicarlos sin los resultados, elige «Solo los problemas y sus casos».`,
+    `Los visitantes no pueden enviar a ${labels} porque los casos no se publican. Para publicarlos sin los resultados, elige «Solo los problemas y sus casos».`,
   suspected: (place, words) =>
     `Estas palabras en ${place} pueden ser nombres de participantes: ${words}. Se publicarán tal cual.`,
   parts: {
@@ -28,7 +28,7 @@ export const website: Translation<typeof websiteTexts> = {
   sourceChoices: { accepted: "Envíos aceptados", all: "Todos los envíos", none: "Ninguno" },
   contents: "Cualquiera que tenga la dirección verá",
   statement: "enunciado",
-  samples: "ejemplos (los demás casos siguen siendo secretos)",
+  samples: "ejemplos (los demás casos no se publican)",
   tests: (count) => counted(count, "caso de prueba", "casos de prueba"),
   editorial: "editorial",
   references: (count) => counted(count, "solución de referencia", "soluciones de referencia"),
