@@ -37,7 +37,7 @@ function Standings() {
       <SeasonTable season={season.value} hasLinks={isGuest} />
       {season.value.ratings.count > 0 && (
         <>
-          <h2>{words.ratings}</h2>
+          <h2 class="ratings-title">{words.ratings}</h2>
           <RatingsTable ratings={season.value.ratings} />
           <p class="muted small">{words.ratingsMore}</p>
         </>
