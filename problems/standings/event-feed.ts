@@ -72,7 +72,7 @@ export function contestOfFeed(feed: Feed): RecordedContest {
   const problems = feed
     .all("problems")
     .toSorted((a, b) => Number(a["ordinal"] ?? 0) - Number(b["ordinal"] ?? 0))
-    .map(({ id, label, name }) => ({ id: String(id), label: String(label ?? id), name: String(name ?? "") }));
+    .map(({ id, label, name }) => ({ id: String(id), label: String(label ?? id), name: textOf(name) }));
   const teams = teamsOf(feed);
   const [teamOf, problemOf] = [indexesOf(teams), indexesOf(problems)];
   const types = new Map(feed.all("judgement-types").map((type) => [String(type["id"]), type]));
@@ -92,7 +92,7 @@ export function contestOfFeed(feed: Feed): RecordedContest {
   const orphans = all.length - submissions.length;
   return recordedContest({
     format: "event feed",
-    name: String(contest["name"] ?? contest["formal_name"] ?? ""),
+    name: textOf(contest["name"] ?? contest["formal_name"]),
     durationMs: reltimeMs(contest["duration"], `the contest's "duration"`),
     problems,
     teams,
@@ -103,6 +103,10 @@ export function contestOfFeed(feed: Feed): RecordedContest {
       ...verdicts.notes(),
     ],
   });
+}
+
+function textOf(value: unknown): string {
+  return typeof value === "string" ? value : "";
 }
 
 function indexesOf(list: readonly { readonly id: string }[]): ReadonlyMap<string, number> {

@@ -147,11 +147,14 @@ function contradictions({ sorter, rows }: Ranklist, { submissions, untimed }: Re
   return length === 0 ? [] : [`Teams whose published score differs from their solves during the contest: ${length}.`];
 }
 
+const keyOf = ({ team, problem }: Pick<UntimedTries, "team" | "problem">): string => `${team}/${problem}`;
+
+const sum = (values: readonly number[]): number => values.reduce((total, each) => total + each, 0);
+
 /** Many files have the minute of each solve, but totals that were summed from its second. */
 function penaltyNotes({ sorter, rows }: Ranklist, { submissions, untimed }: RecordedContest): readonly string[] {
   if (sorter?.algorithm !== "ICPC") return [];
   const penaltyMs = msOf(sorter.config?.penalty ?? [20, "min"]);
-  const keyOf = ({ team, problem }: Pick<UntimedTries, "team" | "problem">): string => `${team}/${problem}`;
   const untimedCounts = new Map(untimed.map((each) => [keyOf(each), each.verdicts.length]));
   const times = rows.map((): number[] => []);
   for (const [key, tries] of Map.groupBy(submissions, keyOf)) {
@@ -161,7 +164,6 @@ function penaltyNotes({ sorter, rows }: Ranklist, { submissions, untimed }: Reco
     times[solve.team]?.push(solve.ms + (wrong + (untimedCounts.get(key) ?? 0)) * penaltyMs);
   }
   const minutes = (ms: number): number => Math.floor(ms / UNIT_MS.min);
-  const sum = (values: readonly number[]): number => values.reduce((total, each) => total + each, 0);
   const { length } = rows.filter(({ score: { time } }, team) => {
     const own = times[team] ?? [];
     return time != null && ![sum(own.map(minutes)), minutes(sum(own))].includes(minutes(msOf(time)));

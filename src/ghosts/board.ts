@@ -37,13 +37,14 @@ export function ghostBoardOf({ problems, teams, tries }: Ghosts, rules: ScoringR
   return boardOf(standings, null);
 }
 
+const asGhost = (row: BoardRow): BoardRow => ({
+  ...row,
+  isGhost: true,
+  cells: row.cells.map((cell) => (cell.first ? { ...cell, first: false } : cell)),
+});
+
 /** One ranking without divisions. A first solve stays the round's own, because it can win an award. */
 export function withGhosts(board: Board, ghosts: Board): Board {
-  const asGhost = (row: BoardRow): BoardRow => ({
-    ...row,
-    isGhost: true,
-    cells: row.cells.map((cell) => (cell.first ? { ...cell, first: false } : cell)),
-  });
   const rows = rankedTogether(board, [...board.rows, ...ghosts.rows]);
   return { ...board, rows: rows.map((row) => (row.team.startsWith(ID_PREFIX) ? asGhost(row) : row)) };
 }

@@ -45,6 +45,8 @@ function namesOf({ id, name }: Problem): readonly string[] {
     .filter((text) => !/^(?:problem)?[a-z]?\d*$/.test(text));
 }
 
+const isSame = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
+
 /** `problem` is an id or a label of the round. A null `label` matches it with none. @throws GhostsError */
 export function withMatch(
   file: GhostsFile,
@@ -52,7 +54,6 @@ export function withMatch(
   problem: string,
   label: string | null,
 ): GhostsFile {
-  const isSame = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
   const own = problems.find(({ id }) => isSame(id, problem)) ?? problems.find((each) => isSame(each.label, problem));
   if (own === undefined)
     throw new GhostsError(`the round has no problem "${problem}"; it has ${problems.map(({ id }) => id).join(", ")}`);

@@ -52,9 +52,10 @@ export function ghostsFileOf(contest: RecordedContest, fileName: string): Ghosts
   };
 }
 
+const resultOf = (verdict: string | null): Try[3] => (verdict === null ? "?" : verdict === "AC" ? "AC" : "WA");
+
 /** A try that cost no penalty is not shown on a scoreboard. One without a time is made just before its solve. */
 function triesOf({ submissions, untimed, durationMs }: RecordedContest): readonly Try[] {
-  const resultOf = (verdict: string | null): Try[3] => (verdict === null ? "?" : verdict === "AC" ? "AC" : "WA");
   const placed = untimed.flatMap(({ team, problem, verdicts, beforeMs }) =>
     verdicts.map((verdict): Try => [team, problem, Math.max(0, Math.min(beforeMs, durationMs - 1)), resultOf(verdict)]),
   );

@@ -13,10 +13,11 @@ const LARGE = { width: 640, height: 200, margin: 28 };
 /** With more rounds, the figures above the points would overlap. */
 const LABELLED_MAX = 16;
 
+const keyOf = ({ place, name }: Row): string => `${place} ${name}`;
+
 export function RatingsTable({ ratings: { rounds, rows } }: { readonly ratings: Ratings }) {
   const words = clubTexts();
   const [chosen, choose] = useState<string | null>(null);
-  const keyOf = ({ place, name }: Row): string => `${place} ${name}`;
   const shown = rows.find((row) => keyOf(row) === chosen) ?? rows.find(({ isOwn }) => isOwn) ?? rows[0];
   if (shown === undefined) return null;
   const columns = [

@@ -41,7 +41,7 @@ export async function ghostBoardFor(
 
   const cache = caches.get(ghosts) ?? new Map<string, Cached>();
   caches.set(ghosts, cache);
-  // Whoever sees only one row of the round must neither get nor replace the whole.
+  // A team that may see only its own row must not get that of another.
   const key = JSON.stringify([time, rules.withdrawn, own.rows.length, own.rows.length === 1 && state.self]);
   let cached = cache.get(key);
   if (cached === undefined || (cached.own !== own && monotonicTime() >= cached.untilMs)) {

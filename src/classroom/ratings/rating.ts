@@ -20,7 +20,7 @@ export interface Placing {
   readonly rank: number;
 }
 
-/** Each member's rating after each round, or null for a round that she missed. Members are not in two rows of a round. */
+/** Each member's rating after each round, or null if she missed it. No one may be in two rows of a round. */
 export function ratingCurves(rounds: readonly (readonly Placing[])[]): ReadonlyMap<string, readonly (number | null)[]> {
   const ratings = new Map<string, Rating>();
   const curves = new Map<string, (number | null)[]>();

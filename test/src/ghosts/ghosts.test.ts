@@ -27,7 +27,7 @@ for (const [situation, problems, letters] of [
   ["letters are not trusted if a name contradicts them", ["A sum", "B y"], "B-"],
   ["a folder called like a letter is not a name", ["A b"], "-"],
 ])
-  test(`ghosts: matching: ${situation}`, () => {
+  test(`ghosts: matching: ${String(situation)}`, () => {
     assert.equal(lettersIn(reportOn(fileOf(REGIONAL), roundOf(problems))), letters);
   });
 
@@ -54,12 +54,13 @@ test("ghosts: at a time: no later try, and no result from the freeze", () => {
   assert.deepEqual(results(60 * MINUTE, 50 * MINUTE), ["AC", "WA", "?"]);
 });
 
+const row = (name, seconds, tries) => ({
+  user: { name },
+  score: { value: 1, time: [seconds + 1200 * (tries - 1), "s"] },
+  statuses: [{ result: "AC", time: [seconds, "s"], tries }],
+});
+
 test("ghosts: a ranklist: untimed tries cost their penalty, and the setting that gives its ranks is named", () => {
-  const row = (name, seconds, tries) => ({
-    user: { name },
-    score: { value: 1, time: [seconds + 1200 * (tries - 1), "s"] },
-    statuses: [{ result: "AC", time: [seconds, "s"], tries }],
-  });
   const rows = [row("Early", 61, 1), row("Late", 119, 1), row("Sloppy", 30, 2)];
   const file = fileOf(JSON.stringify({ contest: { duration: [1, "h"] }, problems: [{ alias: "A" }], rows }));
   const noteUnder = (settings) => reportOn(file, roundOf(["A x"], settings)).notes.find((note) => /rank/.test(note));

@@ -1,4 +1,4 @@
-/** A ghost file of an hour. Swift solves Sum in minute 1, and Steady fails it in minute 3 and solves it in minute 55. */
+/** A ghost file. Swift solves Sum in minute 1. Steady fails it in minute 3, and solves it in minute 55. */
 export const REGIONAL = `@contest "Regional 2018"
 @contlen 60
 @p A,Maze,20,0

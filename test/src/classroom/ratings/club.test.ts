@@ -7,6 +7,9 @@ import { command, contestFolder, guestAt, newStorage, programOf } from "../../ho
 
 const GUESTS = "127.0.0.1:8080";
 
+const ownOf = async (guest) =>
+  (await guest.call("season")).season.ratings.rows.flatMap(({ name, curve, isOwn }) => (isOwn ? [[name, curve]] : []));
+
 test("ratings: a club: a team's win rates its members once the scoreboard is revealed", async (t) => {
   const world = await openWorld(t);
   const laptop = world.machine("laptop");
@@ -47,10 +50,6 @@ test("ratings: a club: a team's win rates its members once the scoreboard is rev
       [3, "Cy", -1],
     ],
   );
-  const ownOf = async (guest) =>
-    (await guest.call("season")).season.ratings.rows.flatMap(({ name, curve, isOwn }) =>
-      isOwn ? [[name, curve]] : [],
-    );
   assert.deepEqual(await ownOf(ada), [["Ada", [rows[0][2]]]]);
   assert.equal((await ownOf(red)).length, 2);
 });

@@ -23,8 +23,9 @@ test("rating: a missed round and a round alone leave a gap in the curve, and cos
   assert.equal(curves.get("c")[0], null);
 });
 
+const after = (rival) => last(ratingCurves([round("strong", "weak"), round("new", rival)]), "new");
+
 test("rating: beating a strong rival is worth more than beating a weak one", () => {
-  const after = (rival) => last(ratingCurves([round("strong", "weak"), round("new", rival)]), "new");
   assert.ok(after("strong") > after("weak"));
 });
 
@@ -34,24 +35,26 @@ test("rating: a team's place counts for each member, and a larger team is not ex
   assert.equal(last(ratingCurves([round("a+b+c=solo")]), "solo"), 1500);
 });
 
+const field = (size) => ratingCurves([round(...Array.from({ length: size }, (_, place) => `${place}`))]);
+
 test("rating: a win among 3,000 is worth about as much as one among 30, and the order holds across heats", () => {
-  const field = (size) => ratingCurves([round(...Array.from({ length: size }, (_, place) => `${place}`))]);
   const large = field(3_000);
   assert.ok(Math.abs(last(large, "0") - last(field(30), "0")) <= 1);
   for (let place = 1; place < 3_000; place += 1) assert.ok(last(large, `${place}`) <= last(large, `${place - 1}`));
 });
 
+const row = (name, solved, more = {}) => ({
+  team: name,
+  name,
+  cells: [{ micros: solved * 1e6 }],
+  submissions: 1,
+  pending: 0,
+  penalty: 0,
+  ...more,
+});
+
 test("ratings: a round's rows count for their members, except for the unofficial and those who submitted nothing", async (t) => {
   const registry = readRegistry(await temporaryDirectory(t));
-  const row = (name, solved, more = {}) => ({
-    team: name,
-    name,
-    cells: [{ micros: solved * 1e6 }],
-    submissions: 1,
-    pending: 0,
-    penalty: 0,
-    ...more,
-  });
   const teams = [
     row("Coach", 1, { isUnofficial: true }),
     row("Red", 1, { members: ["Ada  Park", "Bo"] }),
