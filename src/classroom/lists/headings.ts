@@ -18,9 +18,8 @@ import {
 } from "./heading-words.ts";
 
 export const HEADING_CHARACTERS_MAX = 100;
-/** In a heading of several words, a field that is not listed here decides, or else the first of these. */
+/** In a heading of several words, the first of these decides: "Team member's email" is an address. */
 const BY_PRIORITY: readonly Heading[] = [
-  "other",
   "language",
   "unsubscribed",
   "external-id",
@@ -164,7 +163,10 @@ function headingOfWords(words: readonly string[]): Heading | undefined {
     else if (!isOrdinal && !FILLERS.has(word)) return undefined;
     if (pair !== undefined) at += 1;
   }
-  const heading = [...found].sort((a, b) => BY_PRIORITY.indexOf(a) - BY_PRIORITY.indexOf(b))[0];
+  // "Parent's seat" is no one's seat. A field that has no priority is more specific than any name.
+  const heading = found.has("other")
+    ? "other"
+    : [...found].sort((a, b) => BY_PRIORITY.indexOf(a) - BY_PRIORITY.indexOf(b))[0];
   const parts = (["first-name", "preferred-name", "last-name", "name"] as const).filter((part) => found.has(part));
   // "Name, Vorname" is one column with both.
   return parts.length > 1 && parts.some((part) => part === heading) ? "person" : heading;
