@@ -109,7 +109,7 @@ async function send(kind: MailingKind, words: readonly string[], options: SendOp
   const { subject = "", defaultLanguage: language = "en", team: names, json = false } = options;
   const text = await textFrom(words);
   await withApi(options, async (api) => {
-    const roster = names === undefined ? [] : (await api.call("roster", {})).teams;
+    const roster = names === undefined ? [] : (await api.call("roster", { named: [...names] })).teams;
     const teams = names?.map((name) => oneNamed(roster, name, "team").id);
     const request = { kind, subject, text, language, ...(teams && { teams }) };
     const preview = await api.call("mail-preview", request);

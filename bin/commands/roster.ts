@@ -132,7 +132,7 @@ async function withTeams(
   use: (api: ApiClient, teams: readonly RosterTeam[]) => Promise<void>,
 ): Promise<void> {
   await withApi(options, async (api) => {
-    const { teams } = await api.call("roster", {});
+    const { teams } = await api.call("roster", teamNames.length === 0 ? {} : { named: [...teamNames] });
     const chosen = new Set(teamNames.map((name) => oneNamed(teams, name, "team", "DIKAST_UNKNOWN_TEAM")));
     await use(api, teamNames.length === 0 ? teams : [...chosen]);
   });

@@ -44,6 +44,7 @@ import {
   type Effect,
   type Event,
   InvariantError,
+  lookAlikeKeys,
   type Manifest,
   type NodeId,
   restoredFrom,
@@ -97,6 +98,8 @@ export interface NodeMachine {
   sage(): SageView | null;
   /** Whether this node's sage knows of the node's admission, and of no removal. */
   hasAdmitted(node: NodeId): boolean;
+  /** Those whom this node's sage has admitted under this name, or one that looks like it. */
+  nodesNamed(name: string): readonly NodeId[];
   /** Whether this node's sage knows of a ban of that node or guest. */
   hasBanned(node: NodeId): boolean;
   /** The banned machines, without guests. The list only grows. */
@@ -164,6 +167,7 @@ export function* nodeRestoring(config: ParticipantConfig, sageConfig: SageConfig
     seats: () => participant.joining.seats,
     sage: () => sage && viewOfSage(sage),
     hasAdmitted: (node) => sage !== null && sage.admitted.has(node) && !sage.removed.has(node),
+    nodesNamed: (name) => lookAlikeKeys(name).flatMap((key) => sage?.names.get(key) ?? []),
     hasBanned,
     bannedNodes: () =>
       [...(sage?.removed.keys() ?? [])].filter(

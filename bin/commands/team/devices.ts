@@ -58,7 +58,7 @@ async function move(
   if ((to ?? release) === undefined)
     throw usageError("give --to with a device that dikast team devices lists, or --release");
   await withApi(options, async (api) => {
-    const { id: team, name } = oneNamed((await api.call("roster", {})).teams, named, "team");
+    const { id: team, name } = oneNamed((await api.call("roster", { named: [named] })).teams, named, "team");
     const { refusals = [] } = (await api.call("devices", {})).teams.find((each) => each.team === team) ?? {};
     const device = refusals.find((each) => deviceLabel(each.device) === to?.toLowerCase())?.device ?? to ?? null;
     await api.call("move-team", { team, device });

@@ -14,13 +14,7 @@ import type { ServiceNode } from "./node-info.ts";
 import { teamViews } from "./roster.ts";
 
 /** After a notice of one of these types, anyone may have changed. */
-const REBUILDING_NOTICES: ReadonlySet<string> = new Set([
-  "roster",
-  "caught-up",
-  "removed",
-  "log-replaced",
-  "authority-passed",
-]);
+const REBUILDING_NOTICES: ReadonlySet<string> = new Set(["roster", "caught-up", "log-replaced", "authority-passed"]);
 /** For more changes, as after an import, sorting everyone is faster. */
 const CHANGES_MAX = 2_000;
 const COLLATOR = new Intl.Collator(undefined, { numeric: true });
@@ -57,10 +51,6 @@ export class Listing {
     return this.#teams.size;
   }
 
-  teamOf(id: NodeId): RosterTeam | undefined {
-    return this.#teams.get(id);
-  }
-
   groupsBy(grouping: TeamGrouping): readonly TeamGroupView[] {
     const counts = this.#groups.get(grouping) ?? new Map<string, number>();
     const names = this.#sortedGroups.get(grouping) ?? [...counts.keys()].sort(COLLATOR.compare);
@@ -86,6 +76,15 @@ export class Listing {
     if (previous !== undefined) this.#remove(previous);
     this.entries.splice(this.#placeAfter(team.name), 0, entryOf(team));
     this.#count(team, 1);
+    return true;
+  }
+
+  /** Takes out a team that was removed, or replaced by a reset. Returns false as `update` does. */
+  drop(id: NodeId): boolean {
+    const team = this.#teams.get(id);
+    if (team === undefined || team.lookAlike !== null) return team === undefined && !this.#banned.has(id);
+    for (const key of lookAlikeKeys(team.name)) this.#nameKeys.delete(key);
+    this.#remove(team);
     return true;
   }
 
@@ -147,9 +146,11 @@ class ListKeeper {
   constructor(node: ServiceNode) {
     this.#node = node;
     node.subscribe((notice) => {
-      this.#isStale ||= REBUILDING_NOTICES.has(notice.type) || this.#admitted.size > CHANGES_MAX;
       // A sage's notices come the same way, but are not part of the type.
       const { type, node: id } = notice as { readonly type: string; readonly node: NodeId };
+      // A key that the roster has dropped is banned too, but is not listed as such.
+      const isBan = type === "removed" && !node.organizing.roster.hasDropped(id);
+      this.#isStale ||= isBan || REBUILDING_NOTICES.has(type) || this.#admitted.size > CHANGES_MAX;
       if (type === "admitted" && !this.#isStale) this.#admitted.add(id);
     });
   }
@@ -186,7 +187,8 @@ class ListKeeper {
   async #update(listing: Listing, changed: readonly NodeId[]): Promise<boolean> {
     if (changed.length === 0) return true;
     const teams = new Map((await this.#teams(changed)).map((team) => [team.id, team]));
-    return changed.every((id) => listing.update(id, teams.get(id)));
+    const dropped = changed.filter((id) => !teams.has(id) && this.#node.organizing.roster.hasDropped(id));
+    return dropped.every((id) => listing.drop(id)) && changed.every((id) => listing.update(id, teams.get(id)));
   }
 
   async #build(): Promise<Listing> {

@@ -5,7 +5,6 @@
  * guest is a contestant in a browser, and a member is a node. A grouping is a field such as category or room.
  */
 import type { NodeId } from "../../../protocol/model/index.ts";
-import { ApiError } from "../client/errors.ts";
 import { LIST_ROWS_MAX, type PeopleView, type PersonRow, type RosterTeam, type TeamGroupView } from "../views/index.ts";
 import { machinesOf } from "./machines.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -86,11 +85,4 @@ export async function teamsMatching(
     .filter((team) => team.category === (category ?? team.category))
     .filter((team) => team.organization === (organization ?? team.organization))
     .map((team) => withGuestPassword(node, team));
-}
-
-/** @throws ApiError */
-export async function teamView(node: ServiceNode, id: string): Promise<RosterTeam> {
-  const team = (await listingAt(node)).teamOf(id as NodeId);
-  if (team === undefined) throw new ApiError("DIKAST_UNKNOWN_TEAM", "the team was removed meanwhile");
-  return withGuestPassword(node, team);
 }

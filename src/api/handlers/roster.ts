@@ -10,6 +10,7 @@ import {
   readablePassword,
 } from "../../node/roster/index.ts";
 import type { ImportPlan } from "../../node/roster/editing/index.ts";
+import { nameKey, type NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../client/errors.ts";
 import type { RosterPreview, RosterTeam } from "../views/index.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -75,8 +76,21 @@ export function teamViews(teams: readonly TeamRecord[]): readonly RosterTeam[] {
   }));
 }
 
-export async function rosterView(node: ServiceNode): Promise<readonly RosterTeam[]> {
-  return teamViews(await rosterOf(node).teams()).map((team) => withGuestPassword(node, team));
+export async function rosterView(node: ServiceNode, named?: readonly string[]): Promise<readonly RosterTeam[]> {
+  const roster = rosterOf(node);
+  const ids = named?.flatMap((text) => [text as NodeId, ...roster.idsCalled(text)]);
+  const teams = teamViews(await roster.teams(ids && [...new Set(ids)]));
+  const keys = new Set(named && teams.flatMap(({ id, name, username }) => [id, name, username ?? ""].map(nameKey)));
+  // The end of an id is searched for among all teams, and so is the name that a typing error is nearest to.
+  if (named?.some((text) => !keys.has(nameKey(text))) === true) return await rosterView(node);
+  return teams.map((team) => withGuestPassword(node, team));
+}
+
+/** @throws ApiError */
+export async function teamView(node: ServiceNode, id: NodeId): Promise<RosterTeam> {
+  const team = (await rosterView(node, [id, rosterOf(node).recordOf(id)?.name ?? id])).find((each) => each.id === id);
+  if (team === undefined) throw new ApiError("DIKAST_UNKNOWN_TEAM", "the team was removed meanwhile");
+  return team;
 }
 
 export function withGuestPassword(node: ServiceNode, team: RosterTeam): RosterTeam {

@@ -10,20 +10,21 @@ import {
   rosterView,
   rowsToImport,
   teamsWithLogins,
+  teamView,
 } from "../handlers/roster.ts";
 import { eraseMail } from "../handlers/mail.ts";
 import { sendReason } from "../handlers/messages.ts";
-import { teamsMatching, teamView } from "../handlers/people.ts";
+import { teamsMatching } from "../handlers/people.ts";
 import type { ROSTER_OPERATIONS } from "../operations/roster.ts";
 import type { Handlers } from "../operations/router.ts";
 import type { Context } from "./context.ts";
 
 export const ROSTER_HANDLERS: Handlers<typeof ROSTER_OPERATIONS, Context> = {
-  roster: async ({ node }, filter) => ({
+  roster: async ({ node }, { named, ...filter }) => ({
     type: "roster",
     teams: Object.values(filter).some((value) => value !== undefined)
       ? await teamsMatching(node, filter)
-      : await rosterView(node),
+      : await rosterView(node, named),
     addresses: node.state.guests.pages,
   }),
   "roster-file": async ({ node }) => ({ type: "roster-file", text: await rosterOf(node).file() }),

@@ -93,13 +93,15 @@ export const rosterUpload = v.object({
 export const ROSTER_OPERATIONS = {
   /**
    * All competing teams by name, with their passwords, and the addresses where this node serves guests. The fields
-   * narrow the list, and `search` works as in `people`.
+   * narrow the list, and `search` works as in `people`. With `named`, other teams are left out if each text is
+   * exactly a team's name, username or id.
    */
   roster: {
     request: v.object({
       search: v.optional(searchText),
       category: v.optional(searchText),
       organization: v.optional(searchText),
+      named: v.optional(v.pipe(v.array(v.string()), v.maxLength(ROSTER_TEAMS_MAX))),
     }),
     reply: typed<{ type: "roster"; teams: readonly RosterTeam[]; addresses: readonly string[] }>(),
     allow: ["organizer"],

@@ -94,7 +94,7 @@ export function rowReaderOf(
   };
 }
 
-/** Reads one person's own cells. With `isStrict`, an invalid address is refused and not left out. @throws RosterError */
+/** Reads one person's own cells. With `isStrict`, an invalid address is refused. @throws RosterError */
 export function detailsIn(headings: readonly string[], cells: readonly string[], isStrict = false): RosterRow {
   const doubts: string[] = [];
   const { row } = rowReaderOf(columnsOfHeadings(headings), headings)(cells, "the list", doubts);

@@ -1,6 +1,7 @@
 /**
- * The organizer's roster: teams with logins, and the details of all teams (docs/guides/people.md). It is stored in the map
- * that organizers' machines share. `Roster` edits it, and carries every change to the sage and into the log.
+ * The organizer's roster: teams with logins, and the details of all teams (docs/guides/people.md).
+ * It is stored in the map that organizers' machines share.
+ * `Roster` edits it, and carries every change to the sage and into the log.
  */
 export { type LoginAnswer, Logins, type MemberLogins } from "./logins.ts";
 export { lookAlikesAmong } from "./names.ts";

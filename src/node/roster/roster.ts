@@ -12,13 +12,19 @@
 import Mutex from "p-mutex";
 import { takesPart } from "../../../protocol/ledger/clusters/history.ts";
 import { isOver, type Team, teamDetailsOf } from "../../../protocol/contest/index.ts";
-import { contactOf, rosterCsv, type ImportAnswers, type RosterRow } from "../../classroom/rules/roster/index.ts";
+import {
+  contactOf,
+  ROSTER_TEAMS_MAX,
+  rosterCsv,
+  type ImportAnswers,
+  type RosterRow,
+} from "../../classroom/rules/roster/index.ts";
 import { describedTeamOf, describedTeamsOf } from "../../../protocol/ledger/administration/teams.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { writeIn } from "../../../system/files/index.ts";
 import type { Change, ImportPlan, TeamChange } from "./editing/index.ts";
 import { dropInitialRoster, initialRoster, LAST_IMPORT_FILE } from "./files.ts";
-import { divisionSpeller } from "./names.ts";
+import { divisionSpeller, newUsername } from "./names.ts";
 import { registrationsAt } from "./publisher.ts";
 import {
   defaultDetails,
@@ -115,6 +121,12 @@ export class Roster {
       else if (teams.has(id) || (record.login !== null && !banned.has(id))) teams.set(id, record);
     }
     return [...teams.values()].sort((a, b) => COLLATOR.compare(a.name, b.name));
+  }
+
+  /** Those with this username or name, or a name that looks like it. Some may not be competing. */
+  idsCalled(text: string): readonly NodeId[] {
+    const { machine, store } = this.#options;
+    return [...store.withName(text), ...machine.nodesNamed(text), ...store.withUsername(text).map(({ id }) => id)];
   }
 
   /** Null unless the organizers have imported or edited this team. */
@@ -233,14 +245,22 @@ export class Roster {
   }
 
   /** Returns the new team's id. @throws TeamError */
-  async add(row: RosterRow): Promise<NodeId> {
+  async add(given: RosterRow): Promise<NodeId> {
     const { added, TeamList } = await editor();
-    return await this.#edit(async (teams) => {
-      const list = new TeamList(teams, await this.#options.appearance());
+    const { store, appearance } = this.#options;
+    const taken = { has: (username: string) => store.withUsername(username).length > 0, add: () => undefined };
+    const add = async (teams: readonly TeamRecord[]): Promise<NodeId> => {
+      const list = new TeamList(teams, await appearance());
+      const row = { ...given, username: given.username || newUsername(given.name, taken, new Map()) };
+      // It is on no imported list, so it has no position.
       const team = { ...added(list, divisionSpeller(teams)(row)), places: {} };
       const [change] = await this.#store(list.recordsOf([{ before: null, after: team }], (same) => same));
       return existing(change?.after?.id);
-    });
+    };
+    // Only a roster that may be full is counted.
+    return await this.#edit(add, () =>
+      store.listedCount < ROSTER_TEAMS_MAX ? this.#concernedBy([], given) : undefined,
+    );
   }
 
   /** @throws TeamError if it is too late for newcomers */
@@ -299,8 +319,6 @@ export class Roster {
   /** Applies one change to all of these teams. @throws TeamError */
   async change(ids: readonly NodeId[], change: TeamChange): Promise<void> {
     const { edited, TeamList } = await editor();
-    // A name must be free, and a division is spelled as the other teams spell it.
-    const concernsOthers = (change.name ?? change.username ?? change.division) !== undefined;
     const edit = async (teams: readonly TeamRecord[]): Promise<void> => {
       const list = new TeamList(teams);
       const [chosen, own] = [new Set(ids), ids.map((id) => existing(list.get(id)))];
@@ -312,7 +330,7 @@ export class Roster {
     // Results are mailed from a final contest, so an address can still be corrected or removed then.
     await this.#edit(
       edit,
-      concernsOthers ? undefined : ids,
+      () => this.#concernedBy(ids, change),
       Object.entries(change).every(([name, value]) => value === undefined || isContact(name)),
     );
     // The file for undoing the last import has the addresses too.
@@ -328,7 +346,7 @@ export class Roster {
         await this.#options.store.write([record], record.id === id ? [] : [id]);
         return record.id;
       },
-      [id],
+      () => [id],
     );
   }
 
@@ -357,7 +375,7 @@ export class Roster {
           );
         await this.#options.store.write([], [id]);
       },
-      [id],
+      () => [id],
     );
   }
 
@@ -380,6 +398,16 @@ export class Roster {
   /** Brings `roster.csv` in the contest's folder up to date, which otherwise follows single edits after a while. */
   async saveCopy(): Promise<void> {
     await this.#publication.saveCopy();
+  }
+
+  /** These teams, and those that decide whether a name is free and how a division is spelled. Undefined for all. */
+  #concernedBy(ids: readonly NodeId[], { name, username, division }: TeamChange): readonly NodeId[] | undefined {
+    const chosen = new Set(ids);
+    const model = division ? this.#options.store.findInDivision(division, (id) => !chosen.has(id)) : undefined;
+    // Those who chose their division have no record.
+    if (model === null) return undefined;
+    const rivals = [name, username].flatMap((text) => (text ? this.idsCalled(text) : []));
+    return [...new Set([...ids, ...rivals, ...(model === undefined ? [] : [model.id])])];
   }
 
   /** Returns the changes as they are stored. A new password before the start gives a team a new id. */
@@ -415,10 +443,10 @@ export class Roster {
     return machine.participant.live !== null;
   }
 
-  /** Runs `work` with all teams, or `only` these, publishes what it stored, and waits briefly for the log. */
+  /** Runs `work` with all teams, or only the `concerned`, publishes what it stored, and waits briefly for the log. */
   async #edit<T>(
     work: (teams: readonly TeamRecord[]) => Promise<T>,
-    only?: readonly NodeId[],
+    concerned?: () => readonly NodeId[] | undefined,
     isAllowedWhenFinal = false,
   ): Promise<T> {
     const { machine } = this.#options;
@@ -426,6 +454,7 @@ export class Roster {
       throw new TeamError("DIKAST_FINALIZED", "the contest is final, so its teams cannot change");
 
     const result = await this.#editLock.withLock(async () => {
+      const only = concerned?.();
       const outcome = await work(await this.teams(only));
       await (only === undefined ? this.#publication.publishLocally() : this.#publication.publishIfChanged());
       return outcome;

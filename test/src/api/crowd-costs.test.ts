@@ -73,15 +73,26 @@ async function costsAmong(t, size) {
         assert.equal((await room.call("people", { search: name, limit })).matching, 1);
       },
       "an edit": async () => await room.call("roster-edit", { teams: [key.signer.id], organization: "Academy" }),
+      async "a rename by name"() {
+        const [{ id }] = (await room.call("roster", { named: [name.toLowerCase()] })).teams;
+        await assert.rejects(room.call("roster-edit", { teams: [id], name: "team 1" }), { code: "DIKAST_NAME_TAKEN" });
+        await room.call("roster-edit", { teams: [id], name: `${name} Lee` });
+      },
       async visit() {
         if (node.status().phase === "running") await browser.call("problem-page", { problem: "sum" });
         await browser.call("hosts", { hasUndelivered: false, heardAt: Date.now(), isLeaving: true });
+      },
+      async "a new team, and its reset"() {
+        const { team } = await room.call("roster-add", { name: `${name}'s sister` });
+        await room.call("roster-reset", { team: team.id });
       },
     };
     const costs = {};
     // The time that passes covers what the node does in the background.
     for (const [event, work] of Object.entries(events))
       costs[event] = await stepsOf(async () => await work().then(async () => await pass(500)));
+    // roster.csv has everyone, so it follows an edit later, the larger the roster is.
+    await pass(5000);
     return costs;
   }
 
@@ -95,7 +106,7 @@ async function costsAmong(t, size) {
   await pass(2000);
   await costsOf("Cat");
   const late = await costsOf("Dan");
-  assert.equal(node.status().guests, size + 4);
+  assert.equal(node.status().guests, size + 8);
   return { "before the start": early, "after the start": late };
 }
 

@@ -12,6 +12,9 @@ import {
 import { labelsOf } from "./state.ts";
 import { listTexts } from "./texts.ts";
 
+const isFlag = (name: FieldName): number => Number(FIELDS[name].kind === "flag");
+/** The checkboxes stand together at the end. */
+const IN_FORM_ORDER = FIELD_NAMES.toSorted((a, b) => isFlag(a) - isFlag(b));
 const LOGIN_LENGTHS_MAX = { name: 60, username: 100, password: 100 };
 
 interface TextFieldProps {
@@ -52,12 +55,11 @@ export function TextField({ name, value, hint }: TextFieldProps) {
 interface DetailFieldsProps {
   /** Empty for someone new. */
   readonly of: readonly SomeDetails[];
-  readonly names?: readonly FieldName[];
   /** Leaves out what several teams cannot share. */
   readonly isGroup?: boolean;
 }
 
-export function DetailFields({ of, names = FIELD_NAMES, isGroup = false }: DetailFieldsProps) {
+export function DetailFields({ of, isGroup = false }: DetailFieldsProps) {
   const text = listTexts();
   const inputOf = (name: FieldName) => {
     const { kind, isShared = false } = FIELDS[name];
@@ -81,9 +83,7 @@ export function DetailFields({ of, names = FIELD_NAMES, isGroup = false }: Detai
       </label>
     );
   };
-  // The checkboxes stand together at the end.
-  const isFlag = (name: FieldName): number => Number(FIELDS[name].kind === "flag");
-  return <>{names.toSorted((a, b) => isFlag(a) - isFlag(b)).map(inputOf)}</>;
+  return <>{IN_FORM_ORDER.map(inputOf)}</>;
 }
 
 /** Only the fields that the user changed, so that teams keep the values in which they differ. */

@@ -22,7 +22,7 @@ export class TeamList implements PeopleList<TeamEntry> {
   #byName: Lookup | undefined;
   #created = 0;
 
-  /** For an edit, `teams` need be only those that it concerns. contest.yaml's `appearance` has a new team's defaults. */
+  /** An edit needs only the `teams` that it concerns. `appearance` has a new team's defaults from contest.yaml. */
   constructor(teams: readonly TeamRecord[], appearance: Appearance | null = null) {
     this.#records = new Map(teams.map((team) => [team.id, team]));
     this.#entries = new Map(teams.map((team) => [team.id, this.#entryOf(team)]));

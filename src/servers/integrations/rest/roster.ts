@@ -141,7 +141,7 @@ export const ROSTER_ROUTES: readonly Route[] = [
     errors: [400, 404, 409, 415],
     answer: async ({ ask }, { team, ...change }) => {
       await ask("roster-edit", { teams: [team], ...change } as never);
-      const edited = (await ask("roster", {})).teams.find(({ id }) => id === team);
+      const edited = (await ask("roster", { named: [team] })).teams.find(({ id }) => id === team);
       if (edited === undefined) throw notFound("the team was removed meanwhile");
       return teamObject(edited);
     },

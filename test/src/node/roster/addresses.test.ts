@@ -21,7 +21,7 @@ const addressesIn = (value) =>
 for (const [email, expected] of [
   ["", ["bo@example"]],
   ["sal@example.org", ["bo@example", "sal@example"]],
-]) {
+] as const) {
   test(`addresses: a roster's team gets "${email}": the export has the old one nowhere`, async (t) => {
     const { roster, save } = await emptyRoster(t);
     await save(LIST);
@@ -32,7 +32,7 @@ for (const [email, expected] of [
   for (const [how, change, cells] of [
     ["field", { email }],
     ["column", {}, { "e-mail": email }],
-  ])
+  ] as const)
     test(`addresses: a pupil's ${how} gets "${email}": her field and her column agree`, async () => {
       const { registry, person } = school(await rowsOf(LIST));
       const al = changePerson(registry, person("Al Lee"), change, cells);

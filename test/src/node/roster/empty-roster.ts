@@ -11,7 +11,7 @@ export async function emptyRoster(t) {
   const options = {
     dataDirectory: cwd,
     store: new TeamStore(new LwwMap(new MemoryStore(), () => undefined, Date.now)),
-    machine: { manifest: () => ({ protocol: 7 }), sage: () => null, participant: { live: null } },
+    machine: { manifest: () => ({ protocol: 7 }), sage: () => null, nodesNamed: () => [], participant: { live: null } },
     appearance: async () => null,
     onError: assert.ifError,
   };

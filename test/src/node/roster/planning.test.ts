@@ -159,12 +159,13 @@ test("planning an import: a username that contradicts an ID or a name is a quest
   assert.deepEqual(outcomeOf(planImport(teams, rows, { 1: "new" })), ["Cy, t2, new", "Bo, bo, t2"]);
 });
 
+const suggested = (plan) =>
+  plan.questions.map(({ candidates, suggestion }) => candidates.find(({ id }) => id === suggestion)?.name);
+
 test("planning an import: an ID with a new surname is suggested as the same person, and with a new first name is not", () => {
   const teams = [teamOf("Al Lee", "t1", { ID: "S100" }), teamOf("Ray, Bo", "t2", { ID: "S200" })];
   const rows = [rowOf("Al King", { ID: "S100" }), rowOf("Fox, Bo", { ID: "S200" })];
   const { registry, a } = school(teams.map(({ name, listed }) => rowOf(name, { listed })));
-  const suggested = (plan) =>
-    plan.questions.map(({ candidates, suggestion }) => candidates.find(({ id }) => id === suggestion)?.name);
   assert.deepEqual(suggested(planImport(teams, rows)), ["Al Lee", "Ray, Bo"]);
   assert.deepEqual(suggested(planList(classList(registry, a), rows)), ["Al Lee", "Ray, Bo"]);
   assert.deepEqual(suggested(planList(classList(registry, a), [rowOf("Cy Lee", { ID: "S100" })])), [undefined]);
