@@ -371,7 +371,7 @@ export class Organizer {
       this.removedMs = Math.min(this.removedMs, world.now / 1000);
   }
 
-  /** The teams that an edit has given an older login. A real machine finds them with `TeamStore.restoreResets`. */
+  /** The teams that an edit has given an older login. A real machine gets them by merging the records. */
   #undoneResets({ ledger }: Station): readonly TeamEntry[] {
     return [...this.#resets].flatMap(([id, { login, revision }]) => {
       const logged = ledger.administration.teams.get(id);

@@ -168,6 +168,8 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
     const { contests, faults } = await gradedContests(host, (known) =>
       chosen === undefined ? isUngrouped(before, known) : known.contest === chosen,
     );
+    for (const { known } of contests.filter((each) => each.known.isRunning))
+      await host.opener.withNode(known, async (node) => await node.organizing.roster.saveCopy());
     const rosters = await rostersOf(contests);
     const work = (registry: Registry) =>
       groupContests(registry, rosters, kind, only && classNamed(registry, only.class));

@@ -28,7 +28,7 @@ const LOCK_WAIT_MS = 10_000;
 /** The first line's checksum, which tells one journal from the next. */
 const HEAD_BYTES = 96;
 /** Once the edits are this much longer than the first line, the journal starts again. */
-const SLACK_BYTES = 1_000_000;
+const SLACK_BYTES = 100_000;
 
 interface Loaded {
   readonly journal: Journaled;
@@ -196,11 +196,10 @@ async function write(root: string, known: Loaded): Promise<void> {
   const { registry, bytes, firstBytes, changedPeople } = journal;
   const changed = changedPeople.map((id) => registry.people.get(id));
   known.hasPlainPasswords ||= changed.some((entry) => isPerson(entry) && needsVerifier(entry.password));
-  // Earlier lines still have what is erased now.
-  const erases = changed.some(isErased);
-  if (erases) registry.lastChange = withoutErased(registry);
+  if (journal.hasRemovals) registry.lastChange = withoutErased(registry);
   const isTorn = copiesIn(root).some((file) => sizeOf(file) !== bytes);
-  const isFirst = known.needsRewrite || erases || isTorn || bytes > 2 * firstBytes + SLACK_BYTES;
+  // Earlier lines still have what has just been removed.
+  const isFirst = known.needsRewrite || journal.hasRemovals || isTorn || bytes > 2 * firstBytes + SLACK_BYTES;
 
   const line = journal.takeLine(isFirst);
   known.isWriting = true;

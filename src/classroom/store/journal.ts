@@ -43,6 +43,15 @@ export const EARLIER_FILE = stateFile(
   { damaged: damagedError },
 );
 
+/** How the parts of a registry stood when it was last written. */
+interface Marks {
+  readonly lists: string;
+  readonly people: number;
+  readonly removals: number;
+  readonly teams: number;
+  readonly lastChange: LastChange | undefined;
+}
+
 /** A registry, and how much of it a journal has. */
 export class Journaled {
   readonly registry: Registry = emptyRegistry();
@@ -99,6 +108,10 @@ export class Journaled {
     return this.registry.people.changedSince(this.#saved.people);
   }
 
+  get hasRemovals(): boolean {
+    return this.registry.people.removals !== this.#saved.removals;
+  }
+
   get isLastChangeNew(): boolean {
     return this.registry.lastChange !== this.#saved.lastChange;
   }
@@ -144,8 +157,15 @@ export class Journaled {
     return { classes: [...records.values()], contests: [...contests], erasing: [...erasing] };
   }
 
-  #marks(): { lists: string; people: number; teams: number; lastChange: LastChange | undefined } {
+  #marks(): Marks {
     const { people, teams, lastChange: last } = this.registry;
-    return { lists: JSON.stringify(this.#lists()), people: people.revision, teams: teams.revision, lastChange: last };
+    const { revision, removals } = people;
+    return {
+      lists: JSON.stringify(this.#lists()),
+      people: revision,
+      removals,
+      teams: teams.revision,
+      lastChange: last,
+    };
   }
 }

@@ -6,6 +6,7 @@ import { lookAlikeKeys } from "../../../protocol/model/index.ts";
 import { usernameKey } from "../../../protocol/model/login.ts";
 import { Journal, merged, type Versioned } from "../../node/desk/index.ts";
 import {
+  isErased,
   isPerson,
   Lookup,
   type Person,
@@ -40,6 +41,8 @@ export class FollowedMap<Value> extends Map<string, Value> {
 }
 
 export class People extends FollowedMap<Person | Tombstone> {
+  /** Counts the erasures, and the mail addresses that were removed. No earlier copy of those may stay. */
+  removals = 0;
   readonly #writer = randomBytes(6).toString("hex");
   readonly #versions = new Map<string, Versioned>();
   readonly #byUsername = new Lookup<string>();
@@ -84,7 +87,10 @@ export class People extends FollowedMap<Person | Tombstone> {
   load(id: string, version: Versioned): void {
     const entry = personIn(id, revisionOf(version), version.value);
     if (entry === undefined) return void this.delete(id);
-    this.#count(this.get(id), -1);
+    const before = this.get(id);
+    const hasEmail = (each: typeof before): boolean => isPerson(each) && Boolean(each.email);
+    if (isErased(entry) ? !isErased(before) : hasEmail(before) && !hasEmail(entry)) this.removals += 1;
+    this.#count(before, -1);
     this.#count(entry, 1);
     this.#versions.set(id, version);
     super.set(id, entry);

@@ -1,14 +1,19 @@
 /** One person costs a host the same in any crowd. */
 import assert from "node:assert/strict";
+import { readFileSync, statSync } from "node:fs";
+import path from "node:path";
 import { test } from "node:test";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { hashOfText, sealPayload } from "../../../protocol/model/index.ts";
 import { generatePassword, passwordOfKey } from "../../../protocol/model/login.ts";
+import { changePerson } from "../../../src/classroom/store/editing/index.ts";
+import { editRegistry, personNamed, readRegistry } from "../../../src/classroom/store/index.ts";
 import { newKey, secretBytes } from "../../../src/guest-client/key.ts";
 import { depositKey, unlockKey } from "../../../src/guest-client/login.ts";
 import { defaultDetails, idOfKey, TeamStore } from "../../../src/node/roster/index.ts";
 import { visitorOf, withMail } from "../../support/mailed-links.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
+import { school } from "../classroom/store/school.ts";
 
 const [SMALL, LARGE] = [10, 410];
 
@@ -150,6 +155,66 @@ test("a crowd: a registration, a sign-in, a wrong password and a visit do not re
 
 test("a crowd: a registration and a reset by mail do not read the others", async (t) => {
   await assertSameCosts(t, mailedCostsAmong);
+});
+
+async function clubCostsAmong(t, size) {
+  const room = await memoryNode(t, "name: Round\nproblems: [sum]\nevaluators: organizers\nregistration: open\n");
+  const { node, browserOf, pass, settle, until, dataDirectory: root } = room;
+  const edit = async (work) => await settle(editRegistry(root, work));
+  await edit((registry) => {
+    const { club, save } = school([], registry);
+    save(club, ["Ann", "Bob", "Cat", "Dan", ...Array.from({ length: size }, (_, index) => `Member ${index}`)]);
+    registry.contests.set(node.contest, club.id);
+  });
+  const { call } = await browserOf(guestNamed("visitor"));
+  const sealed = (bytes) => toBase64(sealPayload(node.id, bytes, secretBytes));
+  const host = { contest: { id: node.contest }, readers: () => [node.id], sealed, ask: call };
+
+  async function costsOf(name) {
+    const { id, username } = personNamed(readRegistry(root), name);
+    const person = () => readRegistry(root).people.get(id);
+    const team = () => node.organizing.roster.teamsOf(id)[0];
+    const key = newKey();
+    const events = {
+      async rename() {
+        await edit((registry) => changePerson(registry, personNamed(registry, name), { name: `${name} Lee` }));
+        assert.equal(team().name, `${name} Lee`);
+      },
+      "an edit in the round": async () =>
+        await room.call("roster-edit", { teams: [team().id], room: "1", country: "DEU" }),
+      reset: async () => await room.call("roster-reset", { team: team().id, password: "" }),
+      "sign-in": async () => await unlockKey(host, newKey(), username, person().password),
+      async "a newcomer"() {
+        await (await browserOf({ ...key.signer, secret: key.secret })).register(`New ${name}`);
+        await depositKey(host, key);
+        await until("she is a member", () => readRegistry(root).people.has(key.signer.id), 100);
+      },
+    };
+    const costs = {};
+    for (const [event, work] of Object.entries(events)) {
+      const before = statSync(path.join(root, "people.jsonl"));
+      costs[event] = await stepsOf(async () => await work().then(async () => await pass(250)));
+      const after = statSync(path.join(root, "people.jsonl"));
+      assert.ok(after.ino === before.ino && after.size - before.size < 2_000, `${event} adds only its lines`);
+    }
+    // The roster's copy follows all of these edits together.
+    await pass(2_000);
+    assert.match(readFileSync(path.join(root, "roster.csv"), "utf8"), new RegExp(person().password));
+    return costs;
+  }
+
+  await pass(1000);
+  await costsOf("Ann");
+  const early = await costsOf("Bob");
+  await room.start();
+  await until("the log has the roster", () => node.state.live.ledger.administration.teams.size >= size, 100);
+  await pass(2000);
+  await costsOf("Cat");
+  return { "before the start": early, "after the start": await costsOf("Dan") };
+}
+
+test("a crowd: an edit, a reset, a sign-in and a newcomer in a club do not read the other members", async (t) => {
+  await assertSameCosts(t, clubCostsAmong);
 });
 
 async function assertSameCosts(t, measure) {

@@ -88,9 +88,12 @@ test("people.jsonl: either copy is enough, and damage to both is explained", asy
   assert.throws(() => draftRegistry(root), { code: "DIKAST_DAMAGED", message: /people.jsonl is damaged; delete it/ });
 });
 
-test("people.jsonl: an erasure leaves nothing in earlier lines, and many edits do not make it grow for ever", async (t) => {
+test("people.jsonl: an erasure or a removed address leaves nothing in earlier lines, and many edits do not make it grow for ever", async (t) => {
   const { root, file, spare } = await classIn(t, ["Alberta", "Bo"]);
   await rename(root, "Alberta", "Albertine");
+  for (const email of ["bo@example.org", ""])
+    await saveEdit(root, (registry) => changePerson(registry, personNamed(registry, "Bo"), { email }));
+  assert.doesNotMatch(readFileSync(file, "utf8"), /example/);
   await saveEdit(root, (registry) => erase(registry, personNamed(registry, "Albertine").id));
   for (const copy of [file, spare]) assert.doesNotMatch(readFileSync(copy, "utf8"), /albert/i);
   for (let at = 0; at < 8; at += 1)
