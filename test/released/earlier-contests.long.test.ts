@@ -181,7 +181,7 @@ test("released 55a38c2: a class: reading leaves the imported passwords as 0.11.0
   await succeed("sage", "board");
   for (const text of stored("classes.json")) assert.match(text, /sample-password-One/);
   // The contest rebuilds the class.
-  rmSync(file("sage/classes.json"));
+  for (const name of ["classes.json", "classes.json.spare"]) rmSync(file(`sage/${name}`));
   await succeed("sage", "board");
   for (const text of stored("people.jsonl")) assert.match(text, /sample-password-One/);
 });
