@@ -57,6 +57,8 @@ interface Link {
 /** How far the link has followed. If one of the circumstances changes, it starts again. */
 interface Progress {
   readonly circumstances: readonly unknown[];
+  /** It is another object once its file has been read again. The numbers are revisions. */
+  readonly registry: Registry;
   readonly desk: number;
   readonly people: number;
   readonly teams: number;
@@ -206,25 +208,19 @@ export class ClassLink {
     this.#dueTeams.clear();
     if (!isOrganizer()) return;
     const initial = INITIAL_FILE.read(dataDirectory)?.id;
-    const link = await this.#followClass(initial);
+    await store.earlier.follow();
+    const deskRevision = desk.revision;
+    const onDesk = desk.section("person").changedSince(last?.registry === readRegistry(this.root) ? last.desk : 0);
+    const link = await this.#followClass(initial, onDesk);
     if (link === undefined) return;
     const { id: classId, kind } = link.record;
 
     const ledger = machine.participant.live?.ledger;
     const isFinal = ledger?.administration.finalized != null;
     const isOpen = (await this.#noteProgress()) && !isFinal && !this.#hasEnded;
-    const circumstances = [
-      readRegistry(this.root),
-      ledger,
-      isOpen,
-      isFinal,
-      this.#hasEnded,
-      hasStandby(),
-      machine.sage() == null,
-    ];
-    const since = circumstances.every((each, index) => each === last?.circumstances[index]) ? last : undefined;
-    const deskRevision = desk.revision;
-    const onDesk = desk.section("person").changedSince(since?.desk ?? 0);
+    const circumstances = [ledger, isOpen, isFinal, this.#hasEnded, hasStandby(), machine.sage() == null];
+    const isSame = circumstances.every((each, index) => each === last?.circumstances[index]);
+    const since = isSame && last?.registry === readRegistry(this.root) ? last : undefined;
     const disqualified = new Set(ledger?.administration.disqualified.keys());
     const teams = await roster.teams(
       since && [
@@ -237,8 +233,6 @@ export class ClassLink {
       ],
     );
 
-    const versions = newerOnDesk(readRegistry(this.root), desk, store, onDesk);
-    if (versions.length > 0) await this.#save((registry) => takeOver(registry, contest, versions));
     if (kind === "club") await this.#followNewcomers(classId, teams, since && dueTeams, disqualified);
 
     const registry = readRegistry(this.root);
@@ -269,21 +263,25 @@ export class ClassLink {
       await command({ type: "reserve-names", names: namesOfNodes(registry, classId) });
     }
     if (initial !== undefined) INITIAL_FILE.remove(dataDirectory);
-    if (isComplete || !isOpen) this.#progress = { circumstances, desk: deskRevision, ...reached, disqualified };
+    if (isComplete || !isOpen)
+      this.#progress = { circumstances, registry, desk: deskRevision, ...reached, disqualified };
   }
 
-  /** The later of the registry's and the desk's record of the class wins. Undefined if the contest has no class. */
-  async #followClass(initial: string | undefined): Promise<Link | undefined> {
-    const { contest, desk, isReadOnly } = this.#options;
+  /** The registry takes over the desk's class and these of its people. Undefined if the contest has no class. */
+  async #followClass(initial: string | undefined, people: readonly string[]): Promise<Link | undefined> {
+    const { contest, desk, store, isReadOnly } = this.#options;
     const before = this.#link();
     const isNewer = ({ classes }: Registry): boolean =>
       before !== undefined && before.record.revision > (classes.get(before.record.id)?.revision ?? 0);
     const known = readRegistry(this.root);
     const added = known.contests.has(contest) ? undefined : (before?.record.id ?? initial);
-    if (added !== undefined || isNewer(known) || (!isReadOnly && hasPlainPasswords(this.root)))
+    const hasClass = added !== undefined || known.contests.has(contest);
+    const versions = hasClass ? newerOnDesk(known, desk, store, people) : [];
+    if (added !== undefined || versions.length > 0 || isNewer(known) || (!isReadOnly && hasPlainPasswords(this.root)))
       await this.#save((latest) => {
         if (added !== undefined && !latest.contests.has(contest)) latest.contests.set(contest, added);
         if (before !== undefined && isNewer(latest)) latest.classes.set(before.record.id, before.record);
+        takeOver(latest, contest, versions);
       });
 
     const { classes, contests } = readRegistry(this.root);

@@ -432,6 +432,15 @@ test("class link: two machines edit one person while apart: both edits count, an
   }
 });
 
+test("class link: a recovered machine has the desk before the log: it has the class's people at once", async (t) => {
+  const laptop = await laptopOf(t);
+  laptop.live = liveWith();
+  await laptop.link.follow();
+  const recovered = await machineOf(t, laptop.desk);
+  await assert.rejects(recovered.link.follow(), { code: "DIKAST_STARTING" });
+  assert.deepEqual(recovered.personOf("Al"), laptop.personOf("Al"));
+});
+
 test("class link: those who have left are on the desk only for a standby, which then has everyone", async (t) => {
   const laptop = await machineOf(t);
   laptop.hasStandby = false;
