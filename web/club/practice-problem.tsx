@@ -19,6 +19,7 @@ import { calendarTime } from "../parts/time.tsx";
 import { Statement } from "../problem/statement.tsx";
 import { status } from "../state/contest.ts";
 import { keyBindings } from "../state/editor-settings.ts";
+import { isRestored } from "../state/restored.ts";
 import { read, write } from "../state/settings.ts";
 import { trainingTexts } from "../texts/en/training.ts";
 import { t } from "../texts/index.ts";
@@ -43,7 +44,7 @@ export function PracticeProblem({ id }: { readonly id: string }) {
       <a href="/season/practice">{trainingTexts().all}</a>
       {page === undefined && (reply.fault === null ? <Placeholder /> : <p class="empty">{reply.fault}</p>)}
       {page !== undefined && <Statement page={page} />}
-      {page !== undefined && page.answers === undefined && (
+      {page !== undefined && page.answers === undefined && isRestored.value && (
         <div class="practice-card">
           <Solution key={key} page={page} storageKey={key} onSubmitted={async () => await own.reload()} />
           <SeenNote />
@@ -73,34 +74,46 @@ interface SolutionProps {
 
 function Solution({ page, storageKey, onSubmitted }: SolutionProps) {
   const words = t().editor;
-  const [draft, setDraft] = useState(() => savedDraft(page, storageKey));
+  const [opened] = useState(() => savedDraft(page, storageKey));
+  const [language, setLanguage] = useState(opened.language);
+  /** Not a state, because a render can come after the next key, and would put an older text into the editor. */
+  const draft = useRef(opened);
   const [isSending, setSending] = useState(false);
   const [parent, picker] = [useRef<HTMLDivElement>(null), useRef<HTMLInputElement>(null)];
   const editor = useRef<CodeEditor | undefined>(undefined);
   /** A submission that is repeated because its reply was lost is stored once. */
   const idempotencyKey = useRef<string | undefined>(undefined);
 
-  const change = (next: Draft): void => {
-    setDraft(next);
+  const save = (next: Draft): void => {
+    draft.current = next;
     if (!write(storageKey, JSON.stringify(next))) toast(words.notSaved, { tone: "bad" });
   };
-  const choose = (language: Language): void =>
-    change(draft.text === firstDraft(page, draft.language).text ? firstDraft(page, language) : { ...draft, language });
+  const show = (shown: Draft): void =>
+    editor.current?.show({ id: shown.language, ...shown, label: `${words.code(page.name)}. ${words.leave}` });
+  const change = (next: Draft): void => {
+    save(next);
+    show(next);
+    setLanguage(next.language);
+  };
+  const choose = (chosen: Language): void => {
+    const { text } = draft.current;
+    change(text === firstDraft(page, language).text ? firstDraft(page, chosen) : { language: chosen, text });
+  };
   const upload = async (file: File): Promise<void> => {
     const bytesMax = page.limits.codeKiB * 1024;
     if (file.size > bytesMax) return toast(words.tooLarge(file.name, bytes(bytesMax)), { tone: "bad" });
     const text = decodeDroppedFile(new Uint8Array(await file.arrayBuffer()));
     if (text === null) return toast(words.notText(file.name), { tone: "bad" });
-    change({ language: languageOf([file.name], page.languages) ?? draft.language, text });
+    change({ language: languageOf([file.name], page.languages) ?? language, text });
   };
   const submit = async (): Promise<void> => {
     if (isSending) return;
-    if (draft.text.trim() === "") return toast(words.empty, { tone: "bad" });
+    if (draft.current.text.trim() === "") return toast(words.empty, { tone: "bad" });
     idempotencyKey.current ??= toHex(crypto.getRandomValues(new Uint8Array(16)));
     const program = {
-      language: draft.language,
-      filename: TEMPLATES[draft.language].name,
-      source: base64Of(draft.text),
+      language,
+      filename: TEMPLATES[language].name,
+      source: base64Of(draft.current.text),
     };
     setSending(true);
     try {
@@ -115,25 +128,21 @@ function Solution({ page, storageKey, onSubmitted }: SolutionProps) {
   };
 
   // The editor is created once, so it reaches the latest handlers through a ref.
-  const actions = useRef({ draft, change, submit });
-  actions.current = { draft, change, submit };
+  const actions = useRef({ save, submit });
+  actions.current = { save, submit };
   useEffect(() => {
     if (parent.current === null) return;
     editor.current = new CodeEditor({
       parent: parent.current,
       label: words.code(page.name),
-      onType: (text) => actions.current.change({ ...actions.current.draft, text }),
+      onType: (text) => actions.current.save({ ...draft.current, text }),
       onRun: () => undefined,
       onSubmit: () => void actions.current.submit(),
     });
+    show(draft.current);
     return () => editor.current?.close();
   }, []);
   useEffect(() => void editor.current?.useVim(keyBindings.value === "vim"), [keyBindings.value]);
-  // The editor already has what was typed, and an effect may run after the next key.
-  useEffect(() => {
-    const { language, text } = actions.current.draft;
-    editor.current?.show({ id: language, language, text, label: `${words.code(page.name)}. ${words.leave}` });
-  }, [draft]);
 
   return (
     <section class="card">
@@ -141,12 +150,12 @@ function Solution({ page, storageKey, onSubmitted }: SolutionProps) {
         <select
           class="input compact"
           aria-label={words.language}
-          value={draft.language}
+          value={language}
           onChange={(event) => choose(event.currentTarget.value as Language)}
         >
-          {page.languages.map((language) => (
-            <option key={language} value={language}>
-              {words.languages[language]}
+          {page.languages.map((each) => (
+            <option key={each} value={each}>
+              {words.languages[each]}
             </option>
           ))}
         </select>

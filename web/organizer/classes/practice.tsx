@@ -14,7 +14,8 @@ import { useResource } from "../../use-resource.ts";
 import { Notes, Pending } from "../parts.tsx";
 import { MemberDialog, type Opened } from "./practice-member.tsx";
 
-const POLL_MS = 10_000;
+/** With thousands of members, a reply keeps the host busy for most of a second. */
+const POLL_MS = 30_000;
 /** Colour alone must not tell them apart. */
 const MARKS: Readonly<Record<PracticeState, string>> = { solved: "✓", upsolved: "↑", waiting: "…", tried: "✗" };
 const EVERYTHING = { member: "", problem: "", group: "", topic: "", memberOffset: 0, problemOffset: 0 };
