@@ -90,13 +90,9 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
     "test/web/organizer/drafts.long.test.ts",
   ],
   "test/web/organizer/club-round.long.test.ts": [
-    "test/web/organizer/exam.long.test.ts",
+    "test/web/rendering/exam.test.ts",
     "test/web/organizer/setup/club.long.test.ts",
     "test/src/api/published-programs.test.ts",
-  ],
-  "test/web/organizer/dashboard/judge-errors.long.test.ts": [
-    "test/sessions/dead-letters.test.ts",
-    "test/web/workspace-views.long.test.ts",
   ],
   "test/web/organizer/open-items.long.test.ts": [
     "test/src/api/open-items/list.test.ts",
@@ -107,6 +103,45 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
     "test/web/organizer/setup/real-packages.long.test.ts",
     "test/src/setup/rehearsal.test.ts",
   ],
+};
+
+/**
+ * The journey that shows each mechanism with real processes or a real browser. A test of a rule belongs in a world
+ * instead, so a new integration file of nodes or pages needs a mechanism that is missing here.
+ */
+export const JOURNEYS: Readonly<Record<string, string>> = {
+  "SIGKILL and SIGSTOP of nodes with real sockets and LevelDB": "test/src/node/failures/failures.long.test.ts",
+  "a kill in the middle of a migration": "test/src/host/released.long.test.ts",
+  "restoring a backup after a kill": "test/src/host/lost-laptop.long.test.ts",
+  "a process's own measures of its use": "test/src/host/resources.long.test.ts",
+  "loading modules while the network already answers": "test/bin/slow-start.long.test.ts",
+  "the launcher and its bundles": "test/bin/bundles.long.test.ts",
+  "colours in a terminal": "test/bin/terminal.long.test.ts",
+  "a pseudo-terminal": "test/bin/tui/screen.long.test.ts",
+  "hooks that Git starts": "test/bin/hook/hook.long.test.ts",
+  "the demo's child processes": "test/bin/demo.long.test.ts",
+  "the background evaluator": "test/bin/evaluator.long.test.ts",
+  "the real sandbox behind nodes, and its audit": "test/src/host/kinds/audit.long.test.ts",
+  "language packs between nodes": "test/src/node/language-packs.long.test.ts",
+  "nodes of the last release beside today's": "test/released/rolling-upgrade.long.test.ts",
+  "the system's lock against sleep": "test/system/platform/sleep.long.test.ts",
+  "multicast in a room": "test/src/node/nearby/hosts.long.test.ts",
+  "home routers": "test/internet/homes.long.test.ts",
+  "WebRTC channels": "test/web/guest-client/second-path.long.test.ts",
+  "a mail server": "test/src/host/mail.long.test.ts",
+  "reverse proxies": "test/src/servers/nginx.long.test.ts",
+  Prometheus: "test/src/servers/integrations/node.long.test.ts",
+  "TLS in a browser": "test/web/guests/proxy.long.test.ts",
+  "a browser's profile on disk": "test/src/servers/markers.long.test.ts",
+  "a browser's storage between two logins": "test/src/host/shared-computer.long.test.ts",
+  "frozen tabs": "test/web/guests/tabs.long.test.ts",
+  "an outage without a service worker": "test/web/guests/plain-http.long.test.ts",
+  "the sandbox in a browser": "test/web/guests/browser-runs.long.test.ts",
+  "statements with PDFs and pictures": "test/web/guests/start.long.test.ts",
+  "layout on a phone and a laptop": "test/web/guests/stages.long.test.ts",
+  uploads: "test/web/organizer/setup/setup.long.test.ts",
+  "downloads, and a second window": "test/web/organizer/end/end.long.test.ts",
+  "a static website": "test/src/site/website.long.test.ts",
 };
 
 /** Integration files share processes, unless their path begins with one of these. */

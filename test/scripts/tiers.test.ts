@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
-import { BEFORE_RELEASE, OWN_PROCESS, REPETITIONS } from "../../.ci/tiers.ts";
+import { BEFORE_RELEASE, JOURNEYS, OWN_PROCESS, REPETITIONS } from "../../.ci/tiers.ts";
 import { ROOT } from "../../scripts/testing/costs.ts";
 import { isLong } from "../../scripts/testing/schedule.ts";
 
@@ -18,7 +18,8 @@ function assertRunInCi(originals, repetition) {
   }
 }
 
-test("tiers: CI runs the tests of the promises, and whatever a full form repeats", () => {
+test("tiers: CI runs the journeys, the tests of the promises, and whatever a full form repeats", () => {
+  assertRunInCi(Object.values(JOURNEYS), "the list of journeys");
   const promises = readFileSync(path.join(ROOT, "docs/promises.md"), "utf8");
   assertRunInCi(promises.match(/test\/[\w./-]+\.test\.ts/g), "docs/promises.md");
   for (const [file, originals] of Object.entries(REPETITIONS)) {

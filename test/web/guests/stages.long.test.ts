@@ -4,7 +4,8 @@ import { test } from "node:test";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { SETTLED } from "../pictures.ts";
 import { enter, newPage, submit } from "./actions.ts";
-import { RIGHT, Room } from "./room.ts";
+import { RIGHT, Room, WRONG } from "./room.ts";
+import { until } from "../../src/host/machine.ts";
 
 const SIZES = [
   { width: 375, height: 740 },
@@ -89,4 +90,33 @@ test("stages: from joining to the final results", { skip: NO_BROWSER }, async (t
   assert.doesNotMatch(await ada.locator("header.top, .board").allInnerTexts().then(String), /Final|Live|Not final/);
   await order({ type: "unfreeze" });
   await shows(ada, "These results are final", "9-final");
+});
+
+test("a failed run shows its difference in a low window, and C++ completes push_back", {
+  skip: NO_BROWSER,
+}, async (t) => {
+  const files = { "contest/sum/data/sample/1.in": `1${"\n".repeat(8)}2\n` };
+  const room = await Room.open({ machines: 0, files, yaml: "evaluators: organizers\n", languages: "cpp, python3" });
+  const browser = await startBrowser();
+  t.after(async () => await Promise.all([browser.close(), room.close()]));
+  const bob = await browser.newPage({ viewport: { width: 1366, height: 650 } });
+  await bob.goto(await room.serveGuests("sage"));
+  await enter(bob, "Bob");
+  await room.service("sage").ask("open-contest", { inMs: 0 });
+  await bob.getByRole("link", { name: "Sum" }).click();
+  await bob.getByLabel("Language", { exact: true }).selectOption("python3");
+  await submit(bob, WRONG);
+  await bob.getByRole("button", { name: "Run", exact: true }).first().click();
+  await until("the difference is in view", async () => {
+    const { y, height } = await bob.locator(".run.failed .differs").boundingBox();
+    return y + height / 2 < 650;
+  });
+  await bob.getByLabel("Language", { exact: true }).selectOption("cpp");
+  await until("the name is offered", async () => {
+    await bob.locator(".cm-content").click();
+    await bob.keyboard.press("Control+End");
+    await bob.keyboard.type("\nv.push_b");
+    await bob.getByRole("option", { name: "push_back" }).waitFor({ timeout: 3_000 });
+    return true;
+  });
 });

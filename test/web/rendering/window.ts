@@ -50,8 +50,7 @@ async function compile(input) {
 }
 
 /** Follows redirects itself, because they set the cookies. */
-function fetchWithCookies(origin, closed) {
-  const cookies = new Map();
+function fetchWithCookies(origin, closed, cookies) {
   return async function request(address, init = {}) {
     const url = new URL(address, origin);
     assert.equal(url.hostname, "127.0.0.1", "a test's page may reach only loopback");
@@ -106,6 +105,16 @@ class SilentChannel extends EventTarget {
   close() {}
 }
 
+/** There is no layout, and some views draw nothing without a width. */
+class LaptopWidth {
+  observe(element) {
+    Object.defineProperty(element, "clientWidth", { value: 1280, configurable: true });
+  }
+
+  unobserve() {}
+  disconnect() {}
+}
+
 const textOf = (element) => element.textContent.replaceAll(/\s+/g, " ").trim();
 
 /** Returns the exports of these files of `web/`, which run in an empty window and use the test's timers. */
@@ -127,17 +136,24 @@ export async function pageModules(t, ...files) {
   return window.exported;
 }
 
-/** happy-dom keeps the real timers, which a world's time would outrun. */
+/** happy-dom keeps the real clocks and timers, which a world's time would outrun. */
 function timersUntil(closed) {
   const whileOpen = (start) => (work, ms) => start(() => closed.aborted || work(), ms);
-  return { setTimeout: whileOpen(setTimeout), setInterval: whileOpen(setInterval), clearTimeout, clearInterval };
+  return {
+    setTimeout: whileOpen(setTimeout),
+    setInterval: whileOpen(setInterval),
+    clearTimeout,
+    clearInterval,
+    Date,
+    performance,
+  };
 }
 
-/** The requests whose address matches `held` get no reply, as on a slow link. */
-export async function openWindow(link, { held } = {}) {
+/** The requests whose address matches `held` get no reply, as on a slow link. `prepare` gets the window before the page does. */
+export async function openWindow(link, { held, prepare, cookies = new Map() } = {}) {
   const run = await (compiled ??= compile({ entryPoints: [path.join(import.meta.dirname, ENTRY)] }));
   const closing = new AbortController();
-  const request = fetchWithCookies(new URL(link).origin, closing.signal);
+  const request = fetchWithCookies(new URL(link).origin, closing.signal, cookies);
   const response = await request(link, { headers: { accept: "text/html" } });
   assert.equal(response.status, 200);
 
@@ -151,39 +167,104 @@ export async function openWindow(link, { held } = {}) {
     BroadcastChannel: SilentChannel,
     EventSource: eventSourceOver(request),
     fetch: async (address, init) => await (held?.test(address) ? new Promise(() => {}) : request(address, init)),
+    ResizeObserver: LaptopWidth,
     globalThis: window,
     reportError: (error) => errors.push(error),
     ...(currentWorld() && timersUntil(closing.signal)),
   });
+  let hasLeft = false;
+  for (const name of ["assign", "replace", "reload"]) {
+    const leave = window.location[name].bind(window.location);
+    window.location[name] = (address) => {
+      hasLeft = true;
+      if (address !== undefined) leave(address);
+    };
+  }
+  prepare?.(window);
   await run(window);
 
   const matching = (selector, text) =>
     [...document.querySelectorAll(selector)].find((element) => textOf(element).includes(text));
 
   /** Waits for an element that contains this text. */
-  async function find(selector, text = "") {
+  const find = async (selector, text = "") =>
+    await waitFor(`${selector} shows "${text}"`, () => matching(selector, text));
+
+  async function waitFor(what, read) {
     try {
-      await eventually(`${selector} shows "${text}"`, () => errors.length > 0 || Boolean(matching(selector, text)));
+      await eventually(what, () => errors.length > 0 || Boolean(read()));
     } catch (error) {
       assert.fail(`${error.message}; the page has: ${textOf(document.body).slice(0, 2000)}`);
     }
     assert.ifError(errors[0]);
-    return matching(selector, text);
+    return read();
+  }
+
+  /** The control with this label, or else with one that contains it. */
+  const field = async (label) =>
+    await waitFor(`a field "${label}"`, () => {
+      const around = matching("label", label);
+      return (
+        document.querySelector(`[aria-label="${label}"]`) ?? around?.control ?? around?.querySelector("input, textarea")
+      );
+    });
+
+  async function close() {
+    if (closing.signal.aborted) return;
+    await window.happyDOM.close();
+    closing.abort();
   }
 
   return {
     document,
     find,
+    field,
+    gone: async (selector, text) => await waitFor(`no ${selector} shows "${text}"`, () => !matching(selector, text)),
     click: async (text) => (await find(":is(a, button):not([disabled])", text)).click(),
+    /** Presses the button of exactly this name. `within` is a selector or an element. */
+    async press(name, within = "body") {
+      const buttons = () => [
+        ...(typeof within === "string"
+          ? document.querySelectorAll(`${within} button`)
+          : within.querySelectorAll("button")),
+      ];
+      const isMeant = (button) => !button.disabled && (button.getAttribute("aria-label") ?? textOf(button)) === name;
+      (await waitFor(`a button "${name}"`, () => buttons().find(isMeant))).click();
+    },
     async fill(label, value) {
-      const field = (await find("label", label)).querySelector("input, textarea");
-      field.value = value;
-      field.dispatchEvent(new window.Event("input", { bubbles: true }));
+      const control = await field(label);
+      control.value = value;
+      control.dispatchEvent(new window.Event("input", { bubbles: true }));
       await delay(0);
     },
-    async [Symbol.asyncDispose]() {
-      await window.happyDOM.close();
-      closing.abort();
+    async choose(label, value) {
+      const list = await field(label);
+      list.value = value;
+      for (const type of ["input", "change"]) list.dispatchEvent(new window.Event(type, { bubbles: true }));
+      await delay(0);
     },
+    /** Replaces the editor's text. */
+    async write(text) {
+      const editor = await find(".editor-pane .cm-content");
+      editor.dispatchEvent(new window.KeyboardEvent("keydown", { key: "a", ctrlKey: true, bubbles: true }));
+      const clipboardData = { types: ["text/plain"], files: [], getData: () => text };
+      editor.dispatchEvent(Object.assign(new window.Event("paste", { bubbles: true }), { clipboardData }));
+      await delay(0);
+    },
+    /** Waits until the page leaves or reloads. happy-dom loads no other document, so a new window gets its storage. */
+    async follow() {
+      await waitFor("it leaves", () => hasLeft);
+      function copyStorage(next) {
+        for (const kind of ["localStorage", "sessionStorage"])
+          for (const [name, text] of Object.entries(window[kind])) next[kind].setItem(name, text);
+        for (const cookie of document.cookie.split("; ")) next.document.cookie = `${cookie}; path=/`;
+      }
+      const next = await openWindow(window.location.href, { prepare: copyStorage, cookies });
+      await close();
+      return next;
+    },
+    /** Follows a link to this path. */
+    go: (href) => document.body.appendChild(Object.assign(document.createElement("a"), { href })).click(),
+    [Symbol.asyncDispose]: close,
   };
 }

@@ -65,20 +65,6 @@ export async function printFor(user: User, team: string): Promise<string> {
   return text;
 }
 
-/** Retries the judging error that has this reason. */
-export async function judgeAgain(user: User, reason: string): Promise<void> {
-  await go(user, "Submissions");
-  await user.press("Retry", entry(user.page, reason));
-  await entry(user.page, reason).waitFor({ state: "detached" });
-}
-
-export async function dismiss(user: User, reason: string): Promise<void> {
-  await go(user, "Submissions");
-  await user.press("Dismiss", entry(user.page, reason));
-  await user.press("Dismiss", user.page.getByRole("dialog"));
-  await user.page.getByRole("heading", { name: "Judging errors" }).waitFor({ state: "detached" });
-}
-
 export async function replaceTests(user: User, problem: string): Promise<void> {
   await go(user, "Problems");
   await user.click(user.page.getByText("Replace the whole package"));

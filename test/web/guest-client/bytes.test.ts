@@ -5,12 +5,14 @@ import { Browser, fetchAsBrowser } from "../../../bench/crowd/guests/browser.ts"
 import { ModelPage } from "../../../bench/crowd/guests/page.ts";
 import { eventually } from "../../support/eventually.ts";
 import { RIGHT, Room } from "../guests/room.ts";
+import { openWorld } from "../../support/world/index.ts";
 
 const asked = (page, kind) => page.options.browser.requests.filter((each) => each === kind).length;
 // Polls depend on how long a step takes.
 const bytesOf = (page) => page.options.browser.receivedBytes - page.options.browser.pollBytes;
 
 test("guests: a round at a secret level: each event costs a page a few kilobytes at most", async (t) => {
+  await openWorld(t);
   const room = await Room.open({ machines: 0, yaml: "evaluators: solvers\nregistration: open\n" });
   const pages = [];
   t.after(async () => {
