@@ -2,12 +2,12 @@
 import { currentTime } from "../../../system/clock/index.ts";
 import { ifError, logFailure } from "../../../system/errors/index.ts";
 import { writeIn } from "../../../system/files/index.ts";
-import { gradesAt, nextEndOf } from "../../api/classes/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
+import { gradesAt, hasComments, hasDrafts, nextEndOf } from "../../api/classes/index.ts";
 import { type PracticeHub, saveRoundWork } from "../practice/index.ts";
-import { GRADES_FILE, readRegistry, type SavedGrades } from "../store/index.ts";
+import { GRADES_FILE, type Mentions, MENTIONS_FILE, readRegistry, type SavedGrades } from "../store/index.ts";
 import { contestsIn, type KnownContest } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
-import { MENTIONS_FILE, mentionsAt } from "./mentions.ts";
 
 export interface ClassHost {
   readonly options: { readonly root: string };
@@ -72,6 +72,20 @@ export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise
     else await GRADES_FILE.write(dataDirectory, { isCurrent, expiresAt: nextEndOf(node), grades });
   });
   if (grades !== undefined) await saveRoundWork(node);
+}
+
+function mentionsAt(node: RunningNode, { teams }: SavedGrades): Mentions {
+  const { desk } = node.organizing;
+  const visitors = desk
+    .section("visit")
+    .all()
+    .flatMap(([team, { person }]) => (hasDrafts(node.settings.dataDirectory, team as NodeId) ? [person] : []));
+  const entrants = teams.flatMap(({ team, person }) => [team, person ?? team]);
+  return {
+    ids: [...new Set([...desk.section("person").ids(), ...entrants, ...visitors])].join(" "),
+    hasStrangers: teams.some(({ person }) => person === undefined),
+    hasComments: hasComments(node),
+  };
 }
 
 /** A round that has not been open since its end, or since it joined its club, has yet to admit its newcomers. */

@@ -12,6 +12,8 @@ import {
   everyoneIn,
   isErased,
   isPerson,
+  type Mentions,
+  mentionsIn,
   newId,
   personBehind,
   put,
@@ -22,11 +24,10 @@ import {
 } from "../store/index.ts";
 import { erasePractice } from "../practice/index.ts";
 import { contestsIn, type KnownContest, RESTORED_FOLDER } from "../../node/config/index.ts";
-import { readFolderRoster, withVerifier } from "../../node/roster/index.ts";
+import { prepareVerifiers, readFolderRoster, withVerifier } from "../../node/roster/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 import { DRAFTS_FILE, REPLACED_FOLDER } from "../../setup/drafts/index.ts";
 import { type ClassHost, gradedContests, nameOf, saveGrades } from "./contests.ts";
-import { type Mentions, mentionsIn } from "./mentions.ts";
 
 /** `id` is a person's, or the team's of someone who joined without a login. @throws TeamError */
 export async function erasePerson(
@@ -173,6 +174,7 @@ async function listsWith(root: string, registry: Registry, id: string): Promise<
     // A list that cannot be read may have the name too, so the user is told that it stays.
     if (list === null) lists.push({ file, isOurs: false, others: [] });
     const rows = list?.rows ?? [];
+    await prepareVerifiers(rows);
     const matches = matchPeople(
       people,
       rows.map((row) => ({ ...row, keys: loginKeysOf(withVerifier(row)) })),

@@ -20,6 +20,7 @@ import {
   movePerson,
   newClassFor,
   personForTeam,
+  prepareImport,
   previewList,
   resetPerson,
   saveClass,
@@ -35,6 +36,7 @@ import {
   editRegistry,
   everyoneIn,
   isMember,
+  mentionsIn,
   peopleOf,
   type Person,
   personBehind,
@@ -45,13 +47,12 @@ import {
   roundsOfClub,
 } from "../store/index.ts";
 import { contestsIn, contestsNamed, timeIn } from "../../node/config/index.ts";
-import { defaultDetails, derivingInBackground, prepareVerifiers, readablePassword } from "../../node/roster/index.ts";
+import { defaultDetails, derivingInBackground, readablePassword } from "../../node/roster/index.ts";
 import { warningGroupsOf, warningLinesOf } from "./book-warnings.ts";
 import { type ClassHost, gradedContests, updateClubRounds } from "./contests.ts";
 import { erasePerson, finishErasing } from "./erasing.ts";
 import { ratingsIn, ratingsSheet } from "./ratings.ts";
 import { groupContests, isUngrouped, rostersOf } from "./grouping.ts";
-import { mentionsIn } from "./mentions.ts";
 import { PRACTICE_HANDLERS } from "./practice.ts";
 import type { TypesOf } from "../../api/operations/operation.ts";
 
@@ -102,12 +103,12 @@ export const CLASS_ROUTES: Routes<{ readonly host: ClassHost }> = implement(CLAS
   "import-class": async ({ host }, { class: given, newName, keepsOthers, isPreview, answers, ...upload }) => {
     const read = await readUpload(upload);
     const rows = isPreview ? read.rows : rowsToImport(read);
-    await prepareVerifiers(rows);
     const mode = keepsOthers ? "add" : "replace";
     const before = readRegistry(host.options.root);
     const found =
       given === undefined ? await derivingInBackground(() => classLike(before, rows)) : classNamed(before, given);
     const target = found ?? newClassFor(before, rows, newName, "class");
+    if (!isPreview) await prepareImport(before, target, rows, mode, answers);
     const plan = isPreview
       ? await previewList(before, target, rows, mode, answers)
       : await edit(host, (registry) =>

@@ -23,8 +23,6 @@ export function packRound(grades: SavedGrades, registry: Registry, club: string)
     const person = registry.teams.get(grade.team) ?? grade.person;
     return person === undefined ? [] : [{ grade, person }];
   });
-  // A key is longer than all the rest of a row, and cannot be compressed.
-  const keyOf = (index: number): NodeId => `#${index}` as NodeId;
   const round: SavedGrades = {
     contest,
     club,
@@ -48,6 +46,11 @@ export function packRound(grades: SavedGrades, registry: Registry, club: string)
     })),
   };
   return deflateRawSync(JSON.stringify(round)).toString("base64");
+}
+
+/** A real key is longer than all the rest of a row, and cannot be compressed. */
+function keyOf(index: number): NodeId {
+  return `#${index}` as NodeId;
 }
 
 export function unpackRound(packed: string): SavedGrades {

@@ -8,8 +8,8 @@ import { stretch } from "./stretching.ts";
 
 const HASH_BYTES = 24;
 const VERIFIER = /^pbkdf2:([\da-f]{16}):[\da-f]{48}$/;
-/** An import looks at each row several times. This is enough for the largest roster. */
-const REMEMBERED_MAX = 50_000;
+/** An import looks at each row several times. A row of the largest roster may need three verifiers. */
+const REMEMBERED_MAX = 75_000;
 
 interface WithPassword {
   readonly password: string;

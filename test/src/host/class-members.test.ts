@@ -7,7 +7,14 @@ import { openWorld } from "../../support/world/index.ts";
 import { command, contestFolder, guestAt, newStorage, programOf } from "./machine.ts";
 
 const GUESTS = "127.0.0.1:8080";
+const byText = (a, b) => a.localeCompare(b);
 const PASSWORD = "plum-harbour-7";
+
+async function signIn(contest, name) {
+  const guest = await guestAt(`http://${GUESTS}`, contest, newStorage());
+  await guest.signIn(name, PASSWORD + name);
+  return guest;
+}
 
 /** Ada Byron, Ada King and Bo have had a lesson and an exam. Cy has joined the class afterwards. */
 async function classOf(t) {
@@ -15,11 +22,6 @@ async function classOf(t) {
   const laptop = world.machine("laptop");
   const add = async (name) =>
     await command(laptop, "class", "add", "9A", name, "--username", name, "--password", PASSWORD + name);
-  const signIn = async (contest, name) => {
-    const guest = await guestAt(`http://${GUESTS}`, contest, newStorage());
-    await guest.signIn(name, PASSWORD + name);
-    return guest;
-  };
   const start = async (name, settings = "") => {
     const folder = await contestFolder(world.at(name), name, `evaluators: organizers\nclass: 9A\n${settings}`);
     const { contest } = await laptop.start(["sage", folder, "--guests", GUESTS]);
@@ -40,11 +42,11 @@ async function classOf(t) {
   for (const contest of [lesson, exam]) await laptop.end(contest);
   await world.pass(5_000);
   await add("Cy");
-  return { world, laptop, lesson, exam, pupils, signIn, start };
+  return { world, laptop, lesson, exam, pupils, start };
 }
 
 test("class: a newcomer reads earlier lessons, but no exam, gets no grade, and reads nothing during an exam", async (t) => {
-  const { laptop, lesson, exam, signIn, start } = await classOf(t);
+  const { laptop, lesson, exam, start } = await classOf(t);
   const cy = await signIn(lesson, "Cy");
   const read = async () => (await cy.call("problem-page", { problem: "sum" })).page.id;
   assert.equal(await read(), "sum");
@@ -65,7 +67,7 @@ test("class: a newcomer reads earlier lessons, but no exam, gets no grade, and r
 });
 
 test("class: erasing opens only the closed contests that hold the pupil, and masks her name in comments", async (t) => {
-  const { world, laptop, lesson, exam, pupils, signIn } = await classOf(t);
+  const { world, laptop, lesson, exam, pupils } = await classOf(t);
   await signIn(lesson, "Cy");
   const texts = { "Ada Byron": "Good, Ada!", "Ada King": "Ada, ask ada byron.", Bo: "Like Byron's. Byronic." };
   for (const [name, text] of Object.entries(texts)) {
@@ -88,7 +90,7 @@ test("class: erasing opens only the closed contests that hold the pupil, and mas
   await laptop.start(["web"], "page");
   await world.pass(5_000);
   const others = ["Ada, ask […].", "Like […]'s. Byronic."];
-  assert.deepEqual(Object.values((await laptop.call(lesson, "mark-comments")).comments).sort(), others);
+  assert.deepEqual(Object.values((await laptop.call(lesson, "mark-comments")).comments).sort(byText), others);
   const { questions } = await laptop.call(lesson, "clarifications");
   assert.deepEqual(
     questions.map(({ answers }) => answers[0].text),

@@ -26,13 +26,17 @@ async function joined({ contest, guests }, name) {
   return { guest, storage, name, password: guest.password.peek() };
 }
 
+const byName = ([a], [b]) => a.localeCompare(b);
 const namesOn = async (guest) => (await guest.call("board")).board.rows.map(({ displayName }) => displayName);
+
+const verdictsOf = async (guest) =>
+  (await guest.call("submissions", { of: guest.id })).submissions.map((each) => each.verdict);
 
 async function seasonOf(guest) {
   const { rounds, rows } = (await guest.call("season")).season;
   return [
     rounds.map(({ name, isElsewhere }) => (isElsewhere ? `(${name})` : name)),
-    ...rows.map(({ name, points }) => [name, ...points]).sort(),
+    ...rows.map(({ name, points }) => [name, ...points]).sort(byName),
   ];
 }
 
@@ -83,8 +87,6 @@ test("club: Ada joins in round 1, Dee in round 2, and a standby serves only roun
   await finalize(one);
   await visiting.call("submit", programOf("AC", 2));
   await world.settled();
-  const verdictsOf = async (guest) =>
-    (await guest.call("submissions", { of: guest.id })).submissions.map((each) => each.verdict);
   assert.deepEqual([await verdictsOf(visiting), await namesOn(visiting)], [["AC"], ["Ada"]]);
   const season = [
     ["One", "Two"],
@@ -101,9 +103,9 @@ test("club: Ada joins in round 1, Dee in round 2, and a standby serves only roun
   assert.deepEqual([check.receipts.length, saved.missing, saved.lines.length], [1, 0, evidence.length + 1]);
 
   // A reset signs both out of the final round, and they keep their work there.
-  for (const [member, device, count] of [
-    [ada, newLaptop, 1],
-    [dee, visiting, 1],
+  for (const [member, device] of [
+    [ada, newLaptop],
+    [dee, visiting],
   ]) {
     const renewed = await reset(member);
     await assert.rejects(namesOn(device), { code: "DIKAST_LOGIN_RESET" });
@@ -111,7 +113,7 @@ test("club: Ada joins in round 1, Dee in round 2, and a standby serves only roun
     const guest = await signedIn(one.contest, renewed);
     await guest.call("submit", programOf("WA", member.name));
     await world.settled();
-    assert.equal((await verdictsOf(guest)).length, count + 1);
+    assert.equal((await verdictsOf(guest)).length, 2);
     Object.assign(member, renewed);
   }
 
@@ -141,7 +143,7 @@ test("club: Ada joins in round 1, Dee in round 2, and a standby serves only roun
     ...season.slice(1),
   ]);
   const [{ rows }] = await command(spare, "gradebook", "Tuesday");
-  assert.deepEqual(rows.map((row) => row.slice(0, 4)).sort(), [
+  assert.deepEqual(rows.map((row) => row.slice(0, 4)).sort(byName), [
     ["Ada", 1, 0, 1],
     ["Dee", 0, 1, 1],
     ["Eve", "", "", 0],

@@ -7,11 +7,11 @@ import {
 } from "../../rules/roster/index.ts";
 import type { NodeId } from "../../../../protocol/model/index.ts";
 import type { ImportPlan } from "../../../node/roster/editing/index.ts";
-import { prepareVerifiers, RETIRED, type Roster } from "../../../node/roster/index.ts";
+import { RETIRED, type Roster } from "../../../node/roster/index.ts";
 import { editRegistry, readRegistry } from "../file.ts";
 import type { ClassLink } from "../link.ts";
 import { type ClassRecord, type Person, personNamed, refuse, type Registry } from "../records.ts";
-import { importUndoably, previewList } from "./classes.ts";
+import { importUndoably, prepareImport, previewList } from "./classes.ts";
 import { addPerson, changePerson, movePerson, resetPerson } from "./people.ts";
 
 export type RosterEditor = Pick<Roster, "plan" | "import" | "add" | "change" | "reset" | "resetAll" | "remove">;
@@ -32,7 +32,7 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
   return {
     plan: async (rows, answers) => noted(await previewList(readRegistry(link.root), record, rows, "add", answers)),
     import: async (rows, answers) => {
-      await prepareVerifiers(rows);
+      await prepareImport(readRegistry(link.root), record, rows, "add", answers);
       return noted(await edit((registry) => importUndoably(registry, record, rows, "add", answers)));
     },
     add: async (row) => {

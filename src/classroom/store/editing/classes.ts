@@ -8,7 +8,7 @@ import {
   planImport,
   recognize,
 } from "../../../node/roster/editing/index.ts";
-import { derivingInBackground } from "../../../node/roster/index.ts";
+import { derivingInBackground, needsVerifier, withVerifiers } from "../../../node/roster/index.ts";
 import { type ClassRecord, everyoneIn, isMember, newId, type Person, put, refuse, type Registry } from "../records.ts";
 import { classList, saveChanges } from "./list.ts";
 import { sharedCategory } from "./people.ts";
@@ -75,6 +75,14 @@ export async function previewList(
   answers?: ImportAnswers,
 ): Promise<ImportPlan<Person>> {
   return await derivingInBackground(() => planImport(classList(registry, target), rows, mode, answers));
+}
+
+/** Derives the verifiers that saving this import needs, because an edit of the registry cannot wait for them. */
+export async function prepareImport(
+  ...[registry, target, rows, ...choices]: Parameters<typeof previewList>
+): Promise<void> {
+  if (!rows.some(({ password }) => needsVerifier(password))) return;
+  await derivingInBackground(() => withVerifiers(planImport(classList(registry, target), rows, ...choices).changes));
 }
 
 /** Saves `target` if it is new, and takes the suggestion for each row that has no answer. */

@@ -7,6 +7,7 @@ export {
   importList,
   importUndoably,
   newClassFor,
+  prepareImport,
   previewList,
   saveClass,
 } from "./classes.ts";

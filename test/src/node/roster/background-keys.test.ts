@@ -5,6 +5,9 @@ import { syncBuiltinESMExports } from "node:module";
 import { test } from "node:test";
 import { codec } from "../../../../protocol/model/index.ts";
 import { loginRequest } from "../../../../protocol/model/login.ts";
+import { callClassOperation } from "../../../../src/classroom/operations/operations.ts";
+import { readRegistry } from "../../../../src/classroom/store/index.ts";
+import { temporaryDirectory } from "../../../support/directories.ts";
 import { memoryNode } from "../../../support/memory-node.ts";
 
 const YAML = "name: Round\nevaluators: organizers\n";
@@ -58,4 +61,12 @@ test("background keys: chosen passwords: imports and sign-ins derive none here, 
     "locked",
   ]);
   assert.equal(count(), 0);
+});
+
+test("background keys: a class list with chosen passwords, and no usernames: none is derived here", async (t) => {
+  const count = countKeysOnMainThread(t);
+  const host = { options: { root: await temporaryDirectory(t) } };
+  const list = upload("Name,Password\nCy Young,elm-harbour\nDi Moss,oak-lantern\n");
+  await callClassOperation(host, "import-class", { ...list, newName: "9A" });
+  assert.deepEqual([readRegistry(host.options.root).people.size, count()], [2, 0]);
 });
