@@ -183,6 +183,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
       "src/classroom/ratings",
       "protocol/model",
       "protocol/contest",
+      "protocol/ledger",
       "system/files",
       "sessions/core",
       "src/api/views",

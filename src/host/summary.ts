@@ -53,7 +53,10 @@ export class SummaryKeeper {
     this.#service = service;
     this.#addedAt = (scheduleIn(node.settings.dataDirectory) ?? { addedAt: currentTime() }).addedAt;
     this.#testsGivenOut = scheduleIn(node.settings.dataDirectory)?.testsGivenOut;
-    const guestCount = (): number => node.state.live?.ledger.maps.guests.size ?? 0;
+    const loggedCount = (): number => node.state.live?.ledger.maps.guests.size ?? 0;
+    // Before the start, the roster has the crowd. The first save does not wait for it.
+    const guestCount = (): number =>
+      this.#savedRevision === undefined ? loggedCount() : Math.max(loggedCount(), node.organizing.roster.size);
     const soon = (): void => {
       const waitMs = Math.max(GATHER_MS, GATHER_MS_PER_GUEST * guestCount());
       this.#timer ??= setTimeout(() => void this.save(), waitMs).unref();

@@ -1,4 +1,4 @@
-/** Whoever joins a club's round is a member from then on, with the name and the login that she has there. */
+/** Someone who joins a club's round is a member from then on, with the name and the login that she has there. */
 import { type NodeId, parseNodeId } from "../../../protocol/model/index.ts";
 import type { Versioned } from "../../node/desk/index.ts";
 import { amended, newSecretKey, passwordFields, personIn, type TeamRecord, UNPLACED } from "../../node/roster/index.ts";

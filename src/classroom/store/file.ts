@@ -35,7 +35,7 @@ interface Loaded {
   head: string;
   /** How the files looked when they were read. */
   stamp: string;
-  /** The next edit must write both copies anew: one is damaged or behind, or `classes.json` has yet to go. */
+  /** The next edit must write both copies again: one is damaged or behind, or `classes.json` has yet to go. */
   needsRewrite: boolean;
   /** 0.11.0 and earlier stored passwords as they were imported. */
   hasPlainPasswords: boolean;

@@ -40,7 +40,7 @@ export async function checkStateFiles(checkup: Checkup): Promise<void> {
   }
 }
 
-/** A copy that only lacks the last edit is left from a crash, and the next edit mends it. */
+/** A copy that only lacks the last edit is left from a crash, and the next edit fixes it. */
 export async function checkPeople(checkup: Checkup): Promise<void> {
   const file = path.join(checkup.root, PEOPLE_FILE);
   const spare = file + SPARE;

@@ -6,15 +6,31 @@
 import { isDeepStrictEqual } from "node:util";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { erased, type LwwEntry, type LwwMap, type Section, type Versioned } from "../desk/index.ts";
-import { type Participation, recordsOf } from "./participations.ts";
-import { earlierVersionOf, outlastsContest, type Person, type Tombstone } from "./people.ts";
+import { type Participation, recordsOf, selfMadeRecords } from "./participations.ts";
+import { earlierVersionOf, isPerson, outlastsContest, type Person, type Tombstone } from "./people.ts";
 import { type Login, RETIRED, type TeamRecord } from "./records.ts";
-import type { TeamStore } from "./store.ts";
 import { derivingInBackground, withVerifiers } from "./verifiers.ts";
 
 interface Reset {
   readonly login: Login;
   readonly replacedKeys: readonly Login["loginKey"][];
+}
+
+/** What the new records say, as `TeamStore` reads them. */
+interface Teams {
+  all(): ReadonlyMap<NodeId, unknown>;
+  personOf(id: string): Person | Tombstone | undefined;
+  recordOf(id: NodeId): TeamRecord | null;
+  selfMadeLoginOf(id: NodeId): Login | null;
+  teamsOfPerson(person: string): readonly NodeId[];
+  hasDropped(id: NodeId): boolean;
+}
+
+interface Stored {
+  readonly person: Person | Tombstone;
+  readonly team: TeamRecord;
+  readonly joined: Login;
+  readonly reset: Reset;
 }
 
 type Versions = (readonly [id: string, record: Versioned])[];
@@ -23,13 +39,13 @@ export class EarlierRecords {
   /** Whether a plain password has been replaced. The store's files keep it until they are purged. */
   hadPlainPasswords = false;
   readonly #desk: LwwMap;
-  readonly #store: TeamStore;
+  readonly #store: Teams;
   readonly #keepsPasswords: boolean;
-  readonly #sections: Readonly<Record<"person" | "team" | "joined" | "reset", Section<string>>>;
+  readonly #sections: Readonly<Record<keyof Stored, Section<string>>>;
   #revision = 0;
   #following: Promise<void> = Promise.resolve();
 
-  constructor(desk: LwwMap, store: TeamStore, keepsPasswords: boolean) {
+  constructor(desk: LwwMap, store: Teams, keepsPasswords: boolean) {
     this.#desk = desk;
     this.#store = store;
     this.#keepsPasswords = keepsPasswords;
@@ -72,7 +88,7 @@ export class EarlierRecords {
     const teamText = (id: NodeId): string => JSON.stringify(store.recordOf(id));
     await desk.merge([
       ...[...duePeople].flatMap((id) => {
-        const [before, now] = [valueIn<Person | Tombstone>(person, id), store.personOf(id)];
+        const [before, now] = [this.#storedOf("person", id), store.personOf(id)];
         const isSame =
           before == null || now === undefined || isDeepStrictEqual({ ...now, revision: before.revision }, before);
         return isSame ? [] : replacement(person, id, JSON.stringify(now));
@@ -89,17 +105,18 @@ export class EarlierRecords {
   #versionsOf(ids: readonly string[], teams: ReadonlySet<NodeId>): Record<"people" | "participations", Versions> {
     const [people, participations]: [Versions, Versions] = [[], []];
     for (const id of ids) {
-      const entry = this.#read<Person | Tombstone>(this.#sections.person, id);
+      const entry = this.#read("person", id);
       if (entry != null && !isDeepStrictEqual(entry, this.#store.personOf(id)))
         people.push([id, earlierVersionOf(entry)]);
     }
     for (const id of teams) {
-      const [team, joined] = [this.#teamOf(id), this.#read<Login>(this.#sections.joined, id) ?? null];
+      const [team, joined] = [this.#teamOf(id), this.#read("joined", id) ?? null];
       const isOurs = isDeepStrictEqual(
         [team ?? null, joined],
         [this.#store.recordOf(id), this.#store.selfMadeLoginOf(id)],
       );
       if (team === null) {
+        if (this.#store.hasDropped(id)) continue;
         participations.push([id, erased(undefined)]);
         const own = this.#store.personOf(id);
         if (own !== undefined && !outlastsContest(own) && this.#store.teamsOfPerson(id).includes(id))
@@ -125,24 +142,17 @@ export class EarlierRecords {
     team: TeamRecord | undefined,
     joined: Login | null,
   ): { readonly participation: Participation; readonly person: Person | undefined } {
-    const store = this.#store;
-    if (team === undefined)
-      return store.selfMadeRecords(
-        id,
-        joined as Login,
-        { person: id, isUnedited: true },
-        { id, revision: 0, mergedInto: null },
-      );
+    if (team === undefined) return selfMadeRecords(id, joined as Login);
     const { participation, person } = recordsOf(team, undefined, undefined);
     const { login } = team;
     if (login === null && joined !== null && team.isErased !== true)
-      return store.selfMadeRecords(id, joined, participation, person);
+      return selfMadeRecords(id, joined, participation, person);
     if (login === null || participation.keys === undefined || team.person === undefined)
       return { participation, person };
     const hasVault = login.isGenerated && login.issue !== RETIRED;
     const keys = { ...participation.keys, issue: login.issue ?? "", ...(hasVault && { hasVault }) };
     const namesake = Number(/ \((\d+)\)$/.exec(team.name)?.[1]);
-    const name = valueIn<Person>(this.#sections.person, team.person)?.name;
+    const name = [this.#storedOf("person", team.person) ?? undefined].find(isPerson)?.name;
     return {
       participation: { ...participation, keys, ...(namesake > 1 && name !== team.name && { namesake }) },
       person,
@@ -151,23 +161,24 @@ export class EarlierRecords {
 
   /** A machine that had not heard of a reset may have edited the team later, and so brought the old login back. */
   #teamOf(id: NodeId): TeamRecord | null | undefined {
-    const team = this.#read<TeamRecord>(this.#sections.team, id);
-    const reset = this.#read<Reset>(this.#sections.reset, id);
+    const team = this.#read("team", id);
+    const reset = this.#read("reset", id);
     if (team?.login == null || team.login.issue === RETIRED) return team;
     return reset?.replacedKeys.includes(team.login.loginKey) ? { ...team, login: reset.login } : team;
   }
 
-  #read<T>(section: Section<string>, id: string): T | null | undefined {
-    const stored = valueIn<T>(section, id);
+  #read<Name extends keyof Stored>(name: Name, id: string): Stored[Name] | null | undefined {
+    const stored = this.#storedOf(name, id);
     const value = this.#keepsPasswords ? stored : withVerifiers(stored);
     this.hadPlainPasswords ||= value !== stored;
     return value;
   }
-}
 
-function valueIn<T>(section: Section<string>, id: string): T | null | undefined {
-  const text = section.get(id);
-  return text === undefined ? undefined : JSON.parse(text);
+  /** Null if that release had removed it. */
+  #storedOf<Name extends keyof Stored>(name: Name, id: string): Stored[Name] | null | undefined {
+    const text = this.#sections[name].get(id);
+    return text === undefined ? undefined : JSON.parse(text);
+  }
 }
 
 /** It beats only the entry that it replaces, and not a later one that this machine has yet to hear of. */

@@ -8,6 +8,7 @@ import {
   type SomeDetails,
 } from "../../classroom/rules/roster/index.ts";
 import { distinctName, type NodeId } from "../../../protocol/model/index.ts";
+import { merged, type Versioned } from "../desk/index.ts";
 import { derived, isPerson, issueOf, NO_LOGIN, type Person, type Tombstone } from "./people.ts";
 import { defaultDetails, type Login, newSecretKey, RETIRED, type TeamRecord } from "./records.ts";
 import { isSamePassword } from "./verifiers.ts";
@@ -35,6 +36,8 @@ export interface Participation extends ParticipationFields {
   readonly isOfClass?: true | undefined;
   /** No one has edited her, so her registration still has her details. */
   readonly isUnedited?: true | undefined;
+  /** A reset before the start has given her another team. This record stays for another machine's edits to it. */
+  readonly isReplaced?: true;
   /** What decides an erased person's rank stays, so that no one else moves on the scoreboard. */
   readonly erased?: Pick<PersonFields, "unofficial"> | undefined;
 }
@@ -128,6 +131,32 @@ function keysOf({ key, loginKey, issue, isSelfMade }: Login, before: Keys | unde
   // If the person has been reset elsewhere, the link must still see that these keys are older.
   if (before?.key === key && before.loginKey === loginKey && !before.isUnlogged) return before;
   return { key, loginKey, issue: issueOf(person), ...(isSelfMade && { isSelfMade }) };
+}
+
+/** A participation's seat, division and the like, with their history, for the team that replaces it. */
+export function detailsToPassOn({ value, history }: Versioned): Versioned {
+  const isDetail = (name: string): boolean => PARTICIPATION_FIELDS.includes(name as FieldName);
+  const edits = history.edits.map(({ fields = [], replaced = [], ...edit }) => ({
+    ...edit,
+    fields: fields.filter(isDetail),
+    replaced: replaced.filter(isDetail),
+  }));
+  // Merging puts the history into its usual form, without the edits that are now empty.
+  const details = { value: { ...given(value, PARTICIPATION_FIELDS) }, history: { edits } };
+  return merged(details, details);
+}
+
+/** What the two records become when a guest who joined by name hands over her key. */
+export function selfMadeRecords(
+  id: NodeId,
+  { username, password, isGenerated, key }: Login,
+  held: Participation = { person: id, isUnedited: true },
+  known?: Person,
+): { readonly participation: Participation; readonly person: Person } {
+  const blank = { id, revision: 0, name: username, ...defaultDetails(username, null), places: {} };
+  const person = { ...(known ?? blank), username, password, isGenerated, secret: derived(key, "secret") };
+  const keys = { key, loginKey: null, issue: issueOf(person), isSelfMade: true, isUnlogged: true } as const;
+  return { participation: { ...held, keys }, person };
 }
 
 /** A field that was cleared stays, because for some that differs from never having had a value. */

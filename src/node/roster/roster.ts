@@ -80,6 +80,11 @@ export class Roster {
     this.#publication.stop();
   }
 
+  /** The number of teams that have a record, or have had one. */
+  get size(): number {
+    return this.#options.store.all().size;
+  }
+
   get isPublishing(): boolean {
     return this.#publication.isBusy;
   }

@@ -6,18 +6,9 @@ import { type Change, type LwwEntry, LwwMap, type Section, type Versioned } from
 import { section, type Store } from "../store/index.ts";
 import { EarlierRecords } from "./earlier-records.ts";
 import { mailboxOf } from "./mailbox.ts";
-import { type Participation, recordsOf } from "./participations.ts";
-import {
-  derived,
-  fieldsOf,
-  isPerson,
-  issueOf,
-  outlastsContest,
-  type Person,
-  personIn,
-  type Tombstone,
-} from "./people.ts";
-import { defaultDetails, type Login, type TeamRecord } from "./records.ts";
+import { detailsToPassOn, type Participation, recordsOf, selfMadeRecords } from "./participations.ts";
+import { fieldsOf, isPerson, outlastsContest, type Person, personIn, type Tombstone } from "./people.ts";
+import type { Login, TeamRecord } from "./records.ts";
 import { isOwnTeam, passwordKey, type StoredTeam, TeamIndex } from "./team-index.ts";
 import { withVerifiers } from "./verifiers.ts";
 
@@ -33,6 +24,7 @@ export class TeamStore {
   readonly #participations: Section<Fields>;
   readonly #followed = new TeamIndex();
   #followedRevision = 0;
+  #passedOnRevision = 0;
   readonly #keepsPasswords: boolean;
 
   /** `keepsPasswords` leaves the plain passwords of an earlier release as they are, for a contest that is only read. */
@@ -52,7 +44,8 @@ export class TeamStore {
     const changed = new Set(this.#participations.changedSince(since) as readonly NodeId[]);
     for (const person of this.#people.changedSince(since)) for (const id of index.byPerson.get(person)) changed.add(id);
     for (const id of changed) {
-      const held = this.participationOf(id);
+      const [held, stored] = [this.participationOf(id), this.#storedOf(id)];
+      index.replacedByPerson.set(id, stored?.isReplaced && stored.person);
       // The later of the two times would stay the same if an earlier edit of the other record arrived.
       const revision = this.#participations.changedAt(id) + this.#people.changedAt(held?.person ?? "");
       index.set(id, held, held && this.personOf(held.person), revision);
@@ -65,7 +58,30 @@ export class TeamStore {
   }
 
   participationOf(id: NodeId): Participation | undefined {
+    const held = this.#storedOf(id);
+    return held?.person === undefined || held.isReplaced ? undefined : held;
+  }
+
+  #storedOf(id: NodeId): Participation | undefined {
     return this.#participations.get(id) as Participation | undefined;
+  }
+
+  /** Call this when another machine's changes have arrived. */
+  async follow(): Promise<void> {
+    const replaced = this.#participations.changedSince(this.#passedOnRevision) as readonly NodeId[];
+    this.#passedOnRevision = this.#desk.revision;
+    // Its edit of a team counts, although a reset has replaced that team here.
+    const passed = replaced.flatMap((id) => {
+      const held = this.#storedOf(id);
+      const own = held?.isReplaced ? this.teamsOfPerson(held.person) : [];
+      return own.filter((heir) => this.participationOf(heir)?.keys).map((heir) => this.#passOn(id, heir));
+    });
+    await this.#participations.mergeVersioned(passed);
+    await this.earlier.follow();
+  }
+
+  #passOn(from: NodeId, to: NodeId): readonly [NodeId, Versioned] {
+    return [to, detailsToPassOn(this.#participations.versioned(from) as Versioned)];
   }
 
   /** Grows when a team changes, but not when a guest makes her own login. */
@@ -182,22 +198,14 @@ export class TeamStore {
   }
 
   async writeSelfMadeLogin(id: NodeId, login: Login): Promise<void> {
-    const { participation, person } = this.selfMadeRecords(id, login);
+    const held = this.participationOf(id);
+    const { participation, person } = selfMadeRecords(
+      id,
+      login,
+      held,
+      [this.personOf(held?.person ?? id)].find(isPerson),
+    );
     await this.commit(new Map([[id, participation]]), [person]);
-  }
-
-  /** What the two records become when a guest who joined by name hands over her key. */
-  selfMadeRecords(
-    id: NodeId,
-    { username, password, isGenerated, key }: Login,
-    held: Participation = this.participationOf(id) ?? { person: id, isUnedited: true },
-    known: Person | Tombstone | undefined = this.personOf(held.person),
-  ): { readonly participation: Participation; readonly person: Person } {
-    const blank = { id, revision: 0, name: username, ...defaultDetails(username, null), places: {} };
-    const secret = derived(key, "secret");
-    const person = { ...(isPerson(known) ? known : blank), username, password, isGenerated, secret };
-    const keys = { key, loginKey: null, issue: issueOf(person), isSelfMade: true, isUnlogged: true } as const;
-    return { participation: { ...held, keys }, person };
   }
 
   /** Stores each team as a person and a participation. Returns whether anything changed. */
@@ -227,10 +235,22 @@ export class TeamStore {
   ): Promise<boolean> {
     const changes: Change[] = people.map((person) => this.#people.change(person.id, fieldsOf(person)));
     const kept = new Set(Array.from(participations.values(), (held) => held?.person));
+    const added = [...participations].filter(([id, held]) => held?.keys !== undefined && !this.#participations.has(id));
+    const heirs = new Map(added.map(([id, held]) => [held?.person, id]));
+    const passed: (readonly [NodeId, Versioned])[] = [];
     for (const [id, held] of participations) {
       const before = this.participationOf(id);
+      const heirId = held === undefined && before?.keys !== undefined ? heirs.get(before.person) : undefined;
+      if (heirId !== undefined) {
+        changes.push(this.#participations.change(id, { ...before, keys: undefined, isReplaced: true }));
+        passed.push(this.#passOn(id, heirId));
+        continue;
+      }
       const isErasure = held?.erased !== undefined && before?.erased === undefined;
       changes.push(this.#participations[isErasure ? "erasure" : "change"](id, held as Fields | undefined));
+      if (before !== undefined && (held === undefined || isErasure))
+        for (const old of this.#index.replacedByPerson.get(before.person))
+          changes.push(this.#participations.change(old, undefined));
       if (before === undefined || before.person === held?.person) continue;
       // Someone who was known only as this team goes with it.
       if (!kept.has(before.person) && !before.isOfClass && !outlastsContest(this.personOf(before.person)))
@@ -241,7 +261,7 @@ export class TeamStore {
         changes.push({ ...this.#people.change(held.person, heir), settles: ["team"] });
     }
     const { revision } = this.#desk;
-    const committed = this.#desk.commit(changes);
+    const committed = Promise.all([this.#participations.mergeVersioned(passed), this.#desk.commit(changes)]);
     const isChanged = this.#desk.revision !== revision;
     await committed;
     await this.earlier.follow();
@@ -251,7 +271,8 @@ export class TeamStore {
 
 /** The teams in a stopped node's store, which stays as it is. */
 export async function teamsIn(store: Store, options = { keepsPasswords: true }): Promise<TeamStore> {
-  const desk = new LwwMap({ read: section(store, "desk/").read, write: async () => {} }, () => {});
+  const stored = section(store, "desk/");
+  const desk = new LwwMap({ read: async (range) => await stored.read(range), write: async () => {} }, () => {});
   await desk.load();
   const teams = new TeamStore(desk, options);
   await teams.earlier.follow();

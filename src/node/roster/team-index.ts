@@ -21,6 +21,8 @@ export class TeamIndex {
   readonly journal = new Journal();
   readonly byUsername = new Lookup();
   readonly byPerson = new Lookup();
+  /** The teams that a reset before the start has replaced. */
+  readonly replacedByPerson = new Lookup();
   readonly byMailbox = new Lookup();
   readonly byName = new Lookup();
   /** By the name without a namesake's number. */

@@ -272,7 +272,7 @@ export class Organizing {
   /** All that a contest needs for being read. */
   async load(): Promise<void> {
     await this.desk.load();
-    await this.#teams.earlier.follow();
+    await this.#teams.follow();
   }
 
   async start(): Promise<void> {
@@ -314,7 +314,7 @@ export class Organizing {
   }
 
   onNotice(notice: { readonly type: string; readonly node?: NodeId }): void {
-    if (notice.type === "desk-changed") this.#teams.earlier.follow().catch(this.#options.onError);
+    if (notice.type === "desk-changed") this.#teams.follow().catch(this.#options.onError);
     if (MAY_CARRY_OVER_AFTER.has(notice.type)) this.#carryOver(notice.type === "admitted" ? notice.node : undefined);
     this.roster.onNotice(notice);
     this.classLink.onNotice(notice);

@@ -13,7 +13,6 @@ import {
   movePerson,
   newClassFor,
   personForTeam,
-  resetPerson,
   saveClass,
   undoEffects,
   undoLastChange,

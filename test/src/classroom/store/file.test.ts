@@ -46,7 +46,7 @@ test("people.jsonl: two processes take turns, and each sees the other's edits, a
   symlinkSync(root, other, "junction");
   const shared = readRegistry(root);
   await Promise.all([rename(other, "Al", "Ali"), rename(root, "Bo", "Bob"), rename(other, "Ali", "Alf")]);
-  assert.deepEqual([readRegistry(root), readRegistry(other)].map(namesIn), Array(2).fill(["Alf", "Bob"]));
+  for (const each of [root, other]) assert.deepEqual(namesIn(readRegistry(each)), ["Alf", "Bob"]);
   assert.equal(readRegistry(root), shared, "it has read only what was added");
   await saveEdit(other, (registry) => erase(registry, personNamed(registry, "Alf").id));
   assert.deepEqual(namesIn(readRegistry(root)), ["Bob"]);
@@ -121,6 +121,15 @@ test("people.jsonl: the last change forgets an erased person, and a merge into o
   assert.equal(await savedAs({ people: [changed[1], merge("al")] }), undefined);
 });
 
+const contentOf = ({ classes, people, contests, teams, erasing, lastChange }) => ({
+  classes: [...classes.values()],
+  people: [...people.values()],
+  contests: [...contests],
+  teams: [...teams],
+  erasing: [...erasing],
+  lastChange,
+});
+
 test("classes.json: it is read as it is, the first edit replaces it, and a crash in between loses nothing", async (t) => {
   const root = await temporaryDirectory(t);
   const file = path.join(root, "classes.json");
@@ -133,14 +142,6 @@ test("classes.json: it is read as it is, the first edit replaces it, and a crash
     erasing: ["quiz"],
     lastChange: JSON.parse(JSON.stringify(registry.lastChange)),
   };
-  const contentOf = ({ classes, people, contests, teams, erasing, lastChange }) => ({
-    classes: [...classes.values()],
-    people: [...people.values()],
-    contests: [...contests],
-    teams: [...teams],
-    erasing: [...erasing],
-    lastChange,
-  });
   writeFileSync(file, JSON.stringify(saved));
   assert.deepEqual([contentOf(readRegistry(root)), readdirSync(root)], [saved, ["classes.json"]]);
   await markForErasing(root, "exam");

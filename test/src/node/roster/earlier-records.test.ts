@@ -72,19 +72,21 @@ function assertWhole(store) {
 }
 
 test("earlier records: every team and login stays as it was, even after a crash at any write", async () => {
-  for (let [writes, isDone] = [0, false]; !isDone; writes += 1) {
+  for (let writes = 0; ; writes += 1) {
     const disk = await earlierDisk();
     let left = writes;
     const write = async (batch) => await ((left -= 1) < 0 ? assert.fail("crash") : disk.write(batch));
-    await opened({ read: async (range) => await disk.read(range), write })
+    const isDone = await opened({ read: async (range) => await disk.read(range), write })
       .then(async ({ store }) => await store.earlier.remove())
       .then(
-        () => (isDone = true),
+        () => true,
         (error) => assert.match(error.message, /crash/),
       );
     const { store, desk } = await opened(disk);
     assertWhole(store);
-    if (isDone) for (const { key } of ENTRIES) assert.equal(desk.get(key).value, "");
+    if (!isDone) continue;
+    for (const { key } of ENTRIES) assert.equal(desk.get(key).value, "");
+    break;
   }
 });
 

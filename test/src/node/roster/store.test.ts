@@ -26,6 +26,7 @@ async function twoMachines() {
   const stores = maps.map((map) => new TeamStore(map));
   const meet = async () => {
     await Promise.all([maps[0].merge(maps[1].entries()), maps[1].merge(maps[0].entries())]);
+    for (const store of stores) await store.follow();
     return stores.map((store) => store.records().map((team) => `${team.name}: ${passwordOf(team)}`)[0]);
   };
   await stores[0].write([TEAM]);
@@ -71,14 +72,26 @@ test("an address is removed while the other machine gives a seat: both count, an
 });
 
 test("a reset before the start gives the same person a new team, so an edit elsewhere still counts", async () => {
-  const { stores, meet } = await twoMachines();
-  await stores[0].write([{ ...TEAM, id: "new", login: { ...login, password: "first", key: "02" } }], ["ada"]);
-  await rename(stores[1], "Ada L.");
-  assert.deepEqual(await meet(), Array(2).fill("Ada L.: first"));
-  assert.deepEqual(
-    stores[1].records().map(({ id }) => id),
+  const { maps, stores, meet } = await twoMachines();
+  const seated = { ...TEAM, room: "1", seat: "4", externalId: "S1" };
+  await stores[0].write([seated]);
+  await meet();
+  await stores[0].write([{ ...seated, id: "new", login: { ...login, password: "first", key: "02" } }], ["ada"]);
+  await stores[0].write(
+    [{ ...stores[0].recordOf("new"), id: "newer", login: { ...login, password: "second", key: "03" } }],
     ["new"],
   );
+  await stores[1].write([{ ...seated, name: "Ada L.", room: "2" }]);
+  assert.deepEqual(await meet(), Array(2).fill("Ada L.: second"));
+  for (const [index, store] of stores.entries()) {
+    assert.deepEqual(
+      store.records().map(({ id, room, seat }) => [id, room, seat, store.hasDropped("ada")]),
+      [["newer", "2", "4", true]],
+    );
+    assert.deepEqual(maps[index].section("participation").conflicts(), []);
+  }
+  await stores[0].write([], ["newer"]);
+  assert.doesNotMatch(JSON.stringify(maps[0].entries()), /S1|Ada/);
 });
 
 test("a removed team leaves no password behind", async () => {
