@@ -14,7 +14,7 @@ import { ApiError } from "../../api/client/index.ts";
 import { type GuestRoute, ROUTE_ACCESS } from "../../api/operations/access.ts";
 import { checkRead } from "../http/guard.ts";
 import { fileHeaders, pageHeaders } from "../http/headers.ts";
-import { acceptsGzip, methodNotAllowed, notFound, send } from "../http/responses.ts";
+import { methodNotAllowed, notFound, send } from "../http/responses.ts";
 import { Assets } from "../page/assets.ts";
 import type { Client } from "../page/client-build.ts";
 import { sendManual } from "../page/manual.ts";
@@ -102,7 +102,7 @@ export class Reads {
         return send(response, 200, typeOf(pathname), SERVICE_WORKER, pageHeaders());
       case "/assets/":
         checkRead(request);
-        return await this.#assets.send(name, response, acceptsGzip(response) && !/\.(woff2|webp|png)$/.test(name));
+        return await this.#assets.send(name, response);
       case "/install/":
         return await this.#downloads.answer(name, visitor.address, response);
       case "/manual/":

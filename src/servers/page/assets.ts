@@ -7,7 +7,7 @@ import { gzip } from "node:zlib";
 import { monotonicTime } from "../../../system/clock/index.ts";
 import { whenRejected } from "../../../system/errors/index.ts";
 import { BUILD_FILE } from "../../../protocol/model/contest-path.ts";
-import { notFound, send } from "../http/responses.ts";
+import { acceptsGzip, notFound, send } from "../http/responses.ts";
 import type { Client, ClientFiles } from "./client-build.ts";
 import { pageHeaders } from "../http/headers.ts";
 import { typeOf } from "./page-html.ts";
@@ -53,10 +53,10 @@ export class Assets {
     return recent !== undefined && monotonicTime() - recent.atMs < RECENT_MS ? recent.files : await this.files();
   }
 
-  async send(name: string, response: ServerResponse, mayCompress = false): Promise<void> {
+  async send(name: string, response: ServerResponse): Promise<void> {
     if (name === BUILD_FILE) return send(response, 200, typeOf(name), (await this.recentFiles()).script, pageHeaders());
     // A compressed file is kept, but `npm run dev` rewrites its list of scripts under one name.
-    const isCompressed = mayCompress && !name.endsWith(".txt");
+    const isCompressed = acceptsGzip(response) && !/\.(?:txt|woff2|webp|png)$/.test(name);
     // A page that was opened before this server started also asks for its files.
     if (!this.#directories.has(name)) await this.files();
     const directory = this.#directories.get(name);

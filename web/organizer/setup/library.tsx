@@ -11,8 +11,9 @@ import { preset, withToast } from "./state.ts";
 import { Preview } from "./problem-dialogs.tsx";
 import { Pending } from "../parts.tsx";
 
-/** In a teacher's order. A contest lists them the other way round. */
+/** In a teacher's order. */
 const GROUPS = ["exercises", "earlier", "examples"] as const;
+const CONTEST_GROUPS = ["earlier", "examples", "exercises"] as const;
 
 interface Entry {
   readonly group: (typeof GROUPS)[number];
@@ -48,7 +49,7 @@ export function Picker({ setup }: { readonly setup: Setup }) {
   if (value === null) return <Pending fault={fault} />;
   const found = entriesOf(value, search ?? "");
   const more = value.matching - value.problems.length;
-  const groups = preset.value === undefined ? GROUPS.toReversed() : GROUPS;
+  const groups = preset.value === undefined ? CONTEST_GROUPS : GROUPS;
   const add = async ({ directory }: Entry): Promise<void> => {
     if (await withToast(async () => await call("take-from-library", { directory })))
       setTaken((before) => [...before, directory]);
