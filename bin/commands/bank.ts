@@ -1,4 +1,4 @@
-/** `dikast bank …`: the organizer's problems, and the clubs' practice lists. It also works while dikast is not running. */
+/** `dikast bank …`: the organizer's problems and the clubs' practice lists. It needs no running node. */
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
@@ -113,9 +113,12 @@ function report({ json }: Options, text: string): void {
   else print(printable(text));
 }
 
+function refuse(code: `DIKAST_${string}`, message: string): Error {
+  return new CommandError(code, message);
+}
+
 async function problemsNamed(library: Library, names: readonly string[]): Promise<readonly LibraryProblem[]> {
   const { problems } = await library.read();
-  const refuse = (code: `DIKAST_${string}`, message: string): Error => new CommandError(code, message);
   return [...new Set(names.map((name) => findNamed(problems, name, { noun: "problem", refuse })))];
 }
 

@@ -1,6 +1,6 @@
 /**
  * Records which problems this machine's contests have had, and copies those of a club's rounds into the bank. Each
- * package is read once, so an update without news reads only the contests' small files.
+ * package is read once, so most updates read only the contests' small files.
  */
 import { mkdtemp } from "node:fs/promises";
 import path from "node:path";

@@ -127,7 +127,7 @@ test("bank: ticked problems open in the draft once, and a published one is not s
   assert.deepEqual([total, rows[0].uses, rows[0].isSeen], [3, [{ type: "planned", name: "Spring Contest" }], false]);
 });
 
-test("bank: a problem of another contest goes on a practice list: it outlives that contest's folder", async (t) => {
+test("bank: a problem of another contest is put on a practice list: it outlives that contest's folder", async (t) => {
   const { ask, hold, idsOf, names, club, root, search } = await bankRig(t);
   const open = await hold("Open", { ...packageFiles("a", "Roads"), ...packageFiles("b", "Coins") }, { group: null });
   const problems = await idsOf("Roads", "Coins");

@@ -43,7 +43,7 @@ test("bank: a problem in two rounds, with another folder and one more test: it h
   const names = roundsOf(bank, club).map(({ problems }) => problems.map(({ id }) => bank.problems.get(id).name));
   assert.deepEqual(names, [["Roads"], ["Roads", "Coins"]]);
   assert.equal(bank.problems.size, 2);
-  assert.equal(await updateBank(root), bank, "nothing is written without news");
+  assert.equal(await updateBank(root), bank, "nothing is written if nothing has changed");
 });
 
 test("bank: a round and its folder are deleted: its package and its history stay", async (t) => {
@@ -106,15 +106,15 @@ test("bank: a contest outside any club: its tests are known, but its package is 
   assert.ok(bank.problems.size === 0 && !existsSync(path.join(root, "bank/problems/roads")));
 });
 
-for (const [situation, options, how] of [
-  ["withheld", {}, undefined],
-  ["public from the start", { settings: "evaluators: all\n" }, "public"],
-  ["public, but not started", { settings: "evaluators: all\n", schedule: UPCOMING }, undefined],
-  ["published", { schedule: PUBLISHED }, "published"],
-  ["given to solvers", { schedule: { testsGivenOut: { a: "solvers" } } }, "solvers"],
-  ["finalized by 0.11.0", { schedule: { testsGivenOut: undefined } }, "published"],
-])
-  test(`known tests: ${situation}: ${how ?? "still secret"}`, async (t) => {
+for (const [situation, [options, how]] of Object.entries({
+  "withheld, and so still secret": [{}, undefined],
+  "public from the start": [{ settings: "evaluators: all\n" }, "public"],
+  "public, but not started": [{ settings: "evaluators: all\n", schedule: UPCOMING }, undefined],
+  published: [{ schedule: PUBLISHED }, "published"],
+  "given to solvers": [{ schedule: { testsGivenOut: { a: "solvers" } } }, "solvers"],
+  "finalized by 0.11.0": [{ schedule: { testsGivenOut: undefined } }, "published"],
+}))
+  test(`known tests: ${situation}`, async (t) => {
     const { root, hold } = await clubRig(t);
     await hold("One", packageFiles("a", "Roads"), options);
     const known = knownTestsOf(await updateBank(root), await summaryOf(t, "Roads"));
