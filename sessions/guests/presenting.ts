@@ -140,12 +140,18 @@ function validateRequest(m: Machine, live: Live, message: SignedMessage): Partic
   if (!isCountersigned(m.config.verifier, live.ledger, message))
     return failed("not-a-guest", "this message is malformed or wrongly countersigned");
   if (kind === START_KIND) {
+    const fault = validateStartMessage(live.ledger, message, m.now);
+    if (fault !== undefined) return faulty(live.ledger, fault, m.now);
     // A start opens the team's individual window, which would run out unused at a host without the problems' keys.
     // A team's own node is exempt, because it asks for the problems once the start is logged.
-    if (m.problemKeys === null && nodeOf(live.ledger, signer) !== m.self && live.basis.manifest.windowMs !== undefined)
-      return failed("not-started", "this host cannot show you the problems; start at the organizer's address");
-    const fault = validateStartMessage(live.ledger, message, m.now);
-    return fault === undefined ? undefined : faulty(live.ledger, fault, m.now);
+    if (m.problemKeys !== null || nodeOf(live.ledger, signer) === m.self) return undefined;
+    // A sage has the keys, and holds them back only until it is sure of the time.
+    if (m.secrets.rootKeys.size > 0)
+      return failed(
+        "not-started",
+        "the problems are not open yet, so your time has not started; try again in a moment",
+      );
+    return failed("not-started", "this host cannot show you the problems; start at the organizer's address");
   }
 
   if (kind === QUESTION_KIND) {

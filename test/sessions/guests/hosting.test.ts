@@ -28,6 +28,7 @@ import {
 } from "../../../sessions/guests/registering.ts";
 import { takeBack, takeSourceBack } from "../../../sessions/guests/taking-back.ts";
 import { compareCopies } from "../../../sessions/guests/vouchers.ts";
+import { holdRootKeys } from "../../../sessions/secrecy/keyring.ts";
 import {
   ANN,
   BOB,
@@ -316,6 +317,9 @@ test("presenting: a guest that sends a logged request again gets the reply that 
   const { m, log, answer, present } = host(WINDOWS);
   const start = sign(GUS, "start", { at: 0 });
   assert.equal(present(start), "not-started", "this host could not show the problems");
+  assert.match(answer(start).reason, /start at the organizer's address/);
+  holdRootKeys(m, [{ problem: "a", key: new Uint8Array(32) }]);
+  assert.match(answer(start).reason, /try again in a moment/, "the organizer's own machine sends no one away");
   m.problemKeys = {};
   assert.equal(present(start), "sent");
   const question = log.question(GUS);
