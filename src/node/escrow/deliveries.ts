@@ -57,9 +57,9 @@ export class Deliveries {
     this.#receivers = receivers;
   }
 
-  /** How many connected machines have the current copy. */
-  get copies(): number {
-    return [...this.#deliveries.values()].filter((delivery) => this.#isCurrent(delivery)).length;
+  /** The connected machines that have the current copy. */
+  get current(): readonly NodeId[] {
+    return [...this.#deliveries.values()].filter((delivery) => this.#isCurrent(delivery)).map(({ peer }) => peer);
   }
 
   /** Starts the deliveries that are due. */

@@ -18,6 +18,7 @@ import { type EscrowCopy, type EscrowSource, serveEscrow } from "./exchange.ts";
 import { passesOnGuests } from "./guests.ts";
 import { HeldCopy } from "./held-copy.ts";
 import { OwnCopy } from "./own-copy.ts";
+import { type ProblemBundles, ProblemKeeper } from "./problem-keeper.ts";
 import { type Pull, type RecordSource, requestSummary, serveRecords, type SignedContest } from "./record-exchange.ts";
 import type { EscrowRecord, Records } from "./records.ts";
 
@@ -31,6 +32,8 @@ export interface EscrowOptions {
   readonly limitsGuests: boolean;
   /** The recovery key can be replaced while the node runs. */
   readonly organized: () => OrganizedContest | undefined;
+  /** Without these, the notes alone count as a copy. */
+  readonly problems?: ProblemBundles;
   readonly onStored: () => void;
   readonly onError: (error: unknown) => void;
 }
@@ -46,6 +49,7 @@ interface Own {
 export class Escrow implements EscrowSource, RecordSource {
   readonly #options: EscrowOptions;
   readonly #held: HeldCopy;
+  readonly #keeper: ProblemKeeper | undefined;
   readonly #headLock = new Mutex();
   #own: Own | undefined;
   #isDelivering = false;
@@ -54,6 +58,7 @@ export class Escrow implements EscrowSource, RecordSource {
   constructor(options: EscrowOptions) {
     this.#options = options;
     this.#held = new HeldCopy(options.store);
+    this.#keeper = options.problems && new ProblemKeeper(options.network.host, options.problems);
   }
 
   /** Whether a machine that starts from this escrow serves guests without being told to. */
@@ -89,9 +94,11 @@ export class Escrow implements EscrowSource, RecordSource {
     clearInterval(this.#timer);
   }
 
-  /** How many connected machines have the current copy. */
+  /** How many connected machines have the current copy. Contestants' nodes count once one has the problems too. */
   async copies(): Promise<number> {
-    return (await this.#current())?.deliveries.copies ?? 0;
+    const current = (await this.#current())?.deliveries.current ?? [];
+    const nodes = this.#nodesAmong(current);
+    return this.#keeper?.isAmong(nodes) === false ? current.length - nodes.size : current.length;
   }
 
   /** Undefined unless this machine has the recovery key. */
@@ -217,10 +224,16 @@ export class Escrow implements EscrowSource, RecordSource {
     return { contest, keys, beaconSecret, token, hasGuests, looks, ...(formerRecoveryKeys && { formerRecoveryKeys }) };
   }
 
+  /** Leaves out the organizer's machines. The recovery key is for when all of those are lost. */
+  #nodesAmong(peers: Iterable<NodeId>): ReadonlySet<NodeId> {
+    return new Set([...peers].filter((peer) => !this.#isHolder(peer)));
+  }
+
   async #deliverToAll(): Promise<void> {
-    const { network } = this.#options;
+    const { network, onError } = this.#options;
     if (this.#isDelivering || !this.#isHolder(network.id)) return;
     const peers = new Set(network.peers().flatMap(({ id, connected }) => (connected ? [id] : [])));
+    this.#keeper?.lookAmong(this.#nodesAmong(peers)).catch(onError);
     // Encrypting the notes is wasted if there is no node to take them.
     if (peers.size === 0) return this.#own?.deliveries.deliverTo(peers);
     this.#isDelivering = true;

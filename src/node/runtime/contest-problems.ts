@@ -2,7 +2,7 @@
 import { setTimeout } from "../../../system/clock/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { earlyBundlesOf, lockedBundlesOf, type Notice, unloggedRevisionsOf } from "../../../sessions/index.ts";
-import { fromHex } from "../../../protocol/model/index.ts";
+import { fromHex, type Hash } from "../../../protocol/model/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { Store } from "../store/index.ts";
 import { lockedName, revisionName } from "./judging.ts";
@@ -150,11 +150,16 @@ export class ContestProblems {
     if (isLocked || isJudged) this.#warmup?.want(problem);
   }
 
+  /** The problems' statements and tests. */
+  bundles(): readonly Hash[] {
+    const { participant } = this.#options.machine;
+    const locked = lockedBundlesOf(participant).map(({ bundle }) => bundle);
+    return [...new Set([...this.#entries().flatMap(bundlesOfProblem), ...locked, ...earlyBundlesOf(participant)])];
+  }
+
   async hasBundles(): Promise<boolean> {
-    const locked = lockedBundlesOf(this.#options.machine.participant).map(({ bundle }) => bundle);
-    const early = earlyBundlesOf(this.#options.machine.participant);
     const packs = this.#options.machine.manifest()?.packs?.map(({ bundle }) => bundle) ?? [];
-    for (const bundle of [...this.#entries().flatMap(bundlesOfProblem), ...locked, ...packs, ...early])
+    for (const bundle of [...this.bundles(), ...packs])
       if (!(await this.#options.files.isComplete(bundle))) return false;
     return true;
   }

@@ -105,6 +105,7 @@ export function organizerServices(
     limitsGuests: limitsGuests(settings),
     store: section(store, "escrow/"),
     desk: organizing.desk,
+    problems: { files, needed: () => problems.bundles() },
     // An archive needs these bundles too, and otherwise only the sages have them before the start.
     onStored: () => problems.keepOpenBundles(0),
     onError: (error) => logger.warn({ err: error }, "the escrow could not be updated"),
