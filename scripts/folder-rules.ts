@@ -185,6 +185,7 @@ export const RULES: Readonly<Record<string, FolderRule>> = {
       "protocol/contest",
       "protocol/ledger",
       "system/files",
+      "system/platform",
       "sessions/core",
       "src/api/views",
       "src/node",

@@ -12,6 +12,7 @@ export { jsonable } from "./json.ts";
 export { listenLocally, type LocalConnection } from "./listener.ts";
 export { isMemoryRunningOut, isMemoryShort, type MemoryReading, readMemory } from "./memory.ts";
 export { NativeCodeError } from "./native-code.ts";
+export { processWide } from "./process-wide.ts";
 export { isAlive } from "./processes.ts";
 export { expandHome, expandPatterns } from "./paths.ts";
 export { restrictToOwner } from "./permissions.ts";

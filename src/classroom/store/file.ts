@@ -9,6 +9,7 @@ import { appendFile, mkdir } from "node:fs/promises";
 import path from "node:path";
 import Mutex from "p-mutex";
 import { attempt, ifMissing, SPARE, writeAtomic } from "../../../system/files/index.ts";
+import { processWide } from "../../../system/platform/index.ts";
 import { PEOPLE_FILE } from "../../node/config/index.ts";
 import {
   amended,
@@ -45,7 +46,7 @@ interface Loaded {
 /** By data directory. */
 const loaded = new Map<string, Loaded>();
 /** The open contests of this process, each with its data directory. */
-const followers = new Map<() => Promise<void>, string>();
+const followers = processWide(() => new Map<() => Promise<void>, string>());
 const editLock = new Mutex();
 
 const copiesIn = (root: string): readonly [string, string] => [
@@ -243,11 +244,11 @@ export async function editRegistry<T>(root: string, work: (registry: Registry) =
 }
 
 export async function notifyFollowers(root: string): Promise<void> {
-  await Promise.all([...followers].flatMap(([follow, own]) => (own === path.resolve(root) ? [follow()] : [])));
+  await Promise.all([...followers()].flatMap(([follow, own]) => (own === path.resolve(root) ? [follow()] : [])));
 }
 
 /** `follow` must not reject. Returns a function that stops following. */
 export function followRegistry(root: string, follow: () => Promise<void>): () => void {
-  followers.set(follow, path.resolve(root));
-  return () => void followers.delete(follow);
+  const all = followers().set(follow, path.resolve(root));
+  return () => void all.delete(follow);
 }

@@ -9,6 +9,7 @@ import { currentProcess, runningProcess } from "./current.ts";
 const FIRST_PID = 2 ** 30;
 const OWN_EVENTS = /^(SIG|exit$|unhandledRejection$)/;
 const WORK = Symbol.for("dikast.work");
+const PROCESS_WIDE = Symbol.for("dikast.process-wide");
 
 const { PersistentStore } = await import(new URL("store.js", import.meta.resolve("@libp2p/peer-store")).href);
 
@@ -43,7 +44,7 @@ export class WorldProcess extends EventEmitter {
       });
     const variables = Object.fromEntries(Object.entries(env).filter(([, value]) => value !== undefined));
     const streams = { stdin: this.stdin, stdout: writerTo(this.stdout), stderr: writerTo(this.stderr) };
-    this.own = { pid: this.pid, env: variables, ...streams, [WORK]: new Set() };
+    this.own = { pid: this.pid, env: variables, ...streams, [WORK]: new Set(), [PROCESS_WIDE]: new Map() };
   }
 
   run(work) {
@@ -107,6 +108,8 @@ export function installProcesses(patches, processes) {
   }
   const ofTest = new Set();
   ownOr(globalThis, WORK, () => ofTest);
+  const valuesOfTest = (globalThis[PROCESS_WIDE] ??= new Map());
+  ownOr(globalThis, PROCESS_WIDE, () => valuesOfTest);
 
   // libp2p finds the lock on a peer's record by name, so a process that dies with one would block all the others.
   // The same holds for the test's own nodes, whose keys return in the next world.
