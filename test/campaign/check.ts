@@ -195,16 +195,16 @@ async function checkMail(month, machine, round) {
   return round.mailings.flatMap((mailing) => {
     const { subject, recipients } = mailing;
     const shown = mailings.find((each) => each.subject === subject);
-    const arrived = new Set(month.mailServer.messages.filter((each) => each.subject === subject).map(({ to }) => to));
+    const arrived = month.mailServer.messages.filter((each) => each.subject === subject).map(({ to }) => to);
     if (shown?.state !== "done" || shown.deferred > 0)
       return new Failure("lost mailing", `"${subject}" is ${JSON.stringify(shown) ?? "missing"}`);
-    if (shown.sent > arrived.size)
-      return new Failure("lost mail", `${shown.sent} of "${subject}" were sent, and ${arrived.size} have arrived`);
+    if (shown.sent > arrived.length)
+      return new Failure("lost mail", `${shown.sent} of "${subject}" were sent, and ${arrived.length} have arrived`);
     // The manual says that someone who is corrected during a mailing may miss it.
     const isUnchanged = ({ username, email }) =>
       month.told.only(username, "email") === email && month.told.only(username, "listing")?.value === true;
     return recipients
-      .filter((each) => isUnchanged(each) && !arrived.has(each.email.value))
+      .filter((each) => isUnchanged(each) && !arrived.includes(each.email.value))
       .map(({ email }) => new Failure("lost mail", `"${subject}" has not reached ${email.value}`));
   });
 }

@@ -1,4 +1,5 @@
 /** One organizer's month in a world: her machines, her rounds, and what she and her guests were told. */
+import { delay } from "../../system/clock/index.ts";
 import { currentProcess } from "../support/world/current.ts";
 import { guestAt, newStorage } from "../src/host/machine.ts";
 import { MailServer } from "./mail-server.ts";
@@ -23,6 +24,10 @@ export class Refusal extends Error {
 /** Errors that mean a fault of the product or of the campaign, and no decision. */
 const FAULTS = new Set(["DIKAST_USAGE", "DIKAST_INTERNAL", "DIKAST_FAILURE", "DIKAST_INVARIANT"]);
 const isRefusal = ({ code }) => /^DIKAST_/.test(code ?? "") && !FAULTS.has(code);
+
+/** A guest waits this long for a machine that is cut off. */
+const VISIT_MS = 45_000;
+const NO_ANSWER = { code: "no answer", message: "the guest has given up" };
 
 /** The names of those who join by name begin with this. */
 export const NEWCOMER = "Newcomer";
@@ -133,18 +138,20 @@ export class Month {
   }
 
   async visit(machine, { username, password }, use) {
-    return await this.browse(machine, async (guest) => {
+    return await this.browse(machine, async (guest, storage) => {
       await guest.signIn(username, password);
-      return await use(guest);
+      return await use(guest, storage);
     });
   }
 
-  /** Opens a new browser on that machine's network, and closes it after `use`. @throws Refusal */
-  async browse(machine, use) {
+  /** Opens a browser on that machine's network, and closes it after `use`. @throws Refusal */
+  async browse(machine, use, storage = newStorage()) {
     let browser;
     const visiting = async () => {
       browser = currentProcess();
-      return await use(await guestAt(machine.address, this.round.contest, newStorage()));
+      const givingUp = delay(VISIT_MS).then(() => Promise.reject(new Refusal(NO_ANSWER)));
+      const guest = await guestAt(machine.address, this.round.contest, storage);
+      return await Promise.race([use(guest, storage), givingUp]);
     };
     try {
       return await this.world.on(machine, visiting);

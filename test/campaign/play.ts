@@ -13,8 +13,7 @@ const NEVER_REFUSED = { ...PHASE_STEPS, ...FAULT_STEPS, ...LOSS_STEPS };
 
 /** Returns `failure` or not, the `story`, and the `outcomes` of the steps, such as `edit` or `edit: DIKAST_CUT_OFF`. */
 export async function play(plan, { onLine, onFailure } = {}) {
-  const hooks = [];
-  const world = await openWorld({ after: (hook) => hooks.push(hook) }, { seed: plan.seed });
+  const world = await openWorld(undefined, { seed: plan.seed });
   const [story, outcomes] = [[], []];
   const month = new Month(world, plan, onLine ?? ((line) => story.push(line)));
   try {
@@ -30,7 +29,7 @@ export async function play(plan, { onLine, onFailure } = {}) {
     await onFailure?.(world);
     return { failure: asFailure(error), story, outcomes };
   } finally {
-    for (const hook of hooks) await hook();
+    await world.close();
   }
 }
 

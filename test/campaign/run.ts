@@ -1,7 +1,7 @@
 /**
  * Plays an organizer's months, and prints the failures and the counts (docs/internals/testing.md).
  *
- * --from S --count N   the seeds, or --seeds 3,17, or --plan FILE for a plan that --shrink has printed
+ * --from S --count N   the seeds, or --seeds 3,17, or --plan FILE with plans that --shrink has printed
  * --with edit,split    leaves out the seeds that lack one of these kinds of steps
  * --seconds N          begins no month after that time
  * --shrink RUNS        makes each failure smaller, in at most that many runs
@@ -21,7 +21,11 @@ const { values: options } = parseArgs({
 });
 
 function plansIn({ from = "1", count = "1", seeds, plan, with: kinds }) {
-  if (plan !== undefined) return [JSON.parse(readFileSync(plan, "utf8"))];
+  if (plan !== undefined)
+    return readFileSync(plan, "utf8")
+      .trim()
+      .split("\n")
+      .map((line) => JSON.parse(line));
   const all = seeds?.split(",") ?? Array.from({ length: Number(count) }, (_, index) => Number(from) + index);
   const isWanted = ({ steps }) => (kinds?.split(",") ?? []).every((kind) => steps.some((each) => each.kind === kind));
   return all.map((seed) => drawPlan(Number(seed))).filter(isWanted);

@@ -178,6 +178,14 @@ export const LOSS_STEPS = {
     month.places = [machine];
     round.hosts.add(machine);
     await month.start(machine, ["recover", key, "--from", "127.0.0.1:9002"]);
+    const isReady = async () =>
+      (await month.readRound(machine, round, "standby", "list"))[0].machines[0].state === "ready";
+    if (!(await month.within(60_000, isReady))) throw new Failure("a recovered machine is never ready", machine.name);
+    // Only the lost machines and the browsers had the sources, from which a report over a minute old is made again.
+    await world.settled();
+    if (round.submissions.length > 0) await world.jump(60_000);
+    for (const { storage } of round.submissions)
+      await month.browse(machine, async () => await world.pass(1_000), storage);
     await meet(month);
     await observer.kill("SIGTERM");
   },
@@ -199,6 +207,7 @@ export const LOSS_STEPS = {
     await turnOff(month, lost, "SIGKILL");
     month.places[lost.place] = undefined;
     await month.runInRound(left, "standby", "remove", id);
+    month.round.hasRemovedMachine = true;
     await addStandby(month);
   },
 };

@@ -18,6 +18,8 @@ export const ROUND_FIELDS = new Set(["seat", "room"]);
 /** A class's people can be changed in the class or in its round. */
 const usesClass = (month, drawn) => month.plan.list !== "roster" && drawn % 2 === 0;
 
+const takesNewcomers = ({ round }) => round.phase === "waiting" || round.phase === "running";
+
 export function newPerson(month) {
   const count = month.unique();
   const name = `${NAMES[count % NAMES.length]} ${count}`;
@@ -65,7 +67,7 @@ export const PEOPLE_STEPS = {
   },
 
   async add(month, { at }) {
-    if (month.round.phase === "final") return "skipped";
+    if (!takesNewcomers(month)) return "skipped";
     const machine = await month.machineAt(at);
     const person = newPerson(month);
     const details = ["--username", person.username, "--email", person.email];
@@ -94,7 +96,7 @@ export const PEOPLE_STEPS = {
 
   /** A newcomer joins by name, with the entry code. */
   async join(month, { at }) {
-    if (month.round.phase !== "waiting" && month.round.phase !== "running") return "skipped";
+    if (!takesNewcomers(month)) return "skipped";
     const [machine, name] = [await month.machineAt(at), `${NEWCOMER} ${month.unique()}`];
     month.say(`${name} at ${machine.name}: joins`);
     await month.browse(machine, async (guest) => {
@@ -108,7 +110,7 @@ export const PEOPLE_STEPS = {
 
   /** A list with a newcomer and a corrected address. */
   async import(month, { at, who, what }) {
-    if (month.round.phase === "final") return "skipped";
+    if (!takesNewcomers(month)) return "skipped";
     const machine = await month.machineAt(at);
     const [team, person] = [await personAt(month, machine, who), newPerson(month)];
     const email = FIELDS.email[1](month.unique());

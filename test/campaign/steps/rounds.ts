@@ -113,16 +113,17 @@ export const PHASE_STEPS = {
     await meet(month);
     const { machine, folder } = await folderOf(month);
     if (machine === undefined) return "skipped";
+    // In a club, the standby follows without an invite, unless a machine was removed.
+    const isFollowed = month.plan.list === "club" && !month.round.hasRemovedMachine;
     const number = month.rounds.length + 1;
     const [next, name] = [month.world.at(`round-${number}`), `Round ${number}`];
     await month.run(machine, ["contest", "copy", folder, next, "--name", name]);
     await host(month, machine, next, name);
     month.told.forget(({ subject, field }) => subject === "round" || ROUND_FIELDS.has(field));
     if (month.plan.list !== "club") month.told.forget(({ subject }) => subject.startsWith(NEWCOMER));
-    // In a club, the standby follows without an invite.
     const standby = month.machines.find((each) => each !== machine);
     if (standby === undefined) return;
-    if (month.plan.list === "club") month.round.hosts.add(standby);
+    if (isFollowed) month.round.hosts.add(standby);
     else await addStandby(month, standby);
     await meet(month);
   },
@@ -158,9 +159,9 @@ export const ROUND_STEPS = {
     const machine = await month.machineAt(at);
     const [team, verdict] = [await personAt(month, machine, who), what % 3 === 0 ? "AC" : "WA"];
     month.say(`${team.username} at ${machine.name}: submits ${verdict}`);
-    await month.visit(machine, team, async (guest) => {
+    await month.visit(machine, team, async (guest, storage) => {
       const { submission: id } = await guest.call("submit", programOf(verdict, month.unique()));
-      const told = { id, username: team.username, verdict, hasTests: false };
+      const told = { id, username: team.username, verdict, storage, hasTests: false };
       month.round.submissions.push(told);
       // Some leave at once.
       if (what % 5 === 0) return;
