@@ -1,24 +1,53 @@
 /** A few fixed months. `run.ts` plays any number of others, and shrinks those that fail. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { openWorld } from "../support/world/index.ts";
 import { drawPlan } from "./plan.ts";
-import { play, reportOf } from "./play.ts";
+import { play, reportOf, shrink } from "./play.ts";
 import { judge, Told } from "./told.ts";
 
 /** Each with the steps for which it was chosen. */
 const MONTHS = [
+  [3, ["add", "submit", "stick"]],
   [4, ["mailing", "reset", "recover"]],
+  [7, ["edit", "join", "split", "wrong-clock"]],
   [10, ["edit", "ranges", "replace", "crash"]],
 ];
 
 for (const [seed, kinds] of MONTHS)
-  test(`campaign: seed ${seed}, with ${kinds.join(", ")}: nothing that was saved is lost`, async () => {
+  test(`campaign: seed ${String(seed)}, with ${kinds.join(", ")}: nothing that was saved is lost`, async () => {
     const plan = drawPlan(seed);
     const result = await play(plan);
     assert.equal(result.failure, undefined, reportOf(plan, result));
     const missing = kinds.filter((kind) => !result.outcomes.includes(kind));
     assert.deepEqual(missing, [], "if the plans have changed, choose another seed with `run.ts --with`");
   });
+
+async function keyAndDateWith(seed) {
+  const world = await openWorld(undefined, { seed });
+  try {
+    return [(await world.machine("laptop").ok("init", "--json")).lines[0].node, Date.now(), Math.random()];
+  } finally {
+    await world.close();
+  }
+}
+
+test("campaign: a seed gives a world the same keys, date and jitter again", async () => {
+  const [first, other, again] = [await keyAndDateWith(1), await keyAndDateWith(2), await keyAndDateWith(1)];
+  assert.deepEqual(again, first);
+  assert.notEqual(other[0], first[0]);
+});
+
+function playedByRule({ steps, hasStandby }) {
+  if (!steps.includes("reset")) return { failure: { kind: "another" } };
+  return hasStandby && steps.includes("split") ? { failure: { kind: "lost room" } } : {};
+}
+
+test("campaign: shrinking leaves the steps that one kind of failure needs", async () => {
+  const plan = { list: "club", hasStandby: true, steps: ["add", "split", "edit", "wait", "crash", "reset", "meet"] };
+  const smallest = await shrink(plan, playedByRule(plan), playedByRule, 40);
+  assert.deepEqual(smallest.plan, { list: "roster", hasStandby: true, steps: ["split", "reset"] });
+});
 
 /** A write is `[machine, shown, value]`, and `contact` lets the machines hear from each other. */
 function outcomesAfter(...events) {

@@ -23,7 +23,7 @@ export class Refusal extends Error {
 
 /** Errors that mean a fault of the product or of the campaign, and no decision. */
 const FAULTS = new Set(["DIKAST_USAGE", "DIKAST_INTERNAL", "DIKAST_FAILURE", "DIKAST_INVARIANT"]);
-const isRefusal = ({ code }) => /^DIKAST_/.test(code ?? "") && !FAULTS.has(code);
+const isRefusal = ({ code }) => String(code).startsWith("DIKAST_") && !FAULTS.has(code);
 
 /** A guest waits this long for a machine that is cut off. */
 const VISIT_MS = 45_000;

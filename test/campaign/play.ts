@@ -8,7 +8,7 @@ import { PEOPLE_STEPS } from "./steps/people.ts";
 import { openFirstRound, PHASE_STEPS, ROUND_STEPS } from "./steps/rounds.ts";
 
 const STEPS = { ...PEOPLE_STEPS, ...ROUND_STEPS, ...PHASE_STEPS, ...MAIL_STEPS, ...FAULT_STEPS, ...LOSS_STEPS };
-/** If one of these is refused halfway, the month cannot go on. */
+/** If one of these is refused halfway, the month cannot continue. */
 const NEVER_REFUSED = { ...PHASE_STEPS, ...FAULT_STEPS, ...LOSS_STEPS };
 
 /** Returns `failure` or not, the `story`, and the `outcomes` of the steps, such as `edit` or `edit: DIKAST_CUT_OFF`. */

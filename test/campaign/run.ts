@@ -51,7 +51,13 @@ for (const plan of plansIn(options)) {
   print(`shrunk: ${reportOf(smallest.plan, smallest.result)}\n${JSON.stringify(smallest.plan)}\n`);
 }
 
-const counts = Array.from(Map.groupBy(outcomes.toSorted(), String), ([outcome, all]) => `${outcome} ${all.length}`);
+const counts = Array.from(
+  Map.groupBy(
+    outcomes.toSorted((a, b) => a.localeCompare(b)),
+    String,
+  ),
+  ([outcome, all]) => `${outcome} ${all.length}`,
+);
 print(`steps: ${counts.join(", ")}`);
 for (const [kind, all] of Map.groupBy(failures, (each) => each.kind))
   print(`${kind}: ${all.map(({ seed }) => seed).join(", ")}`);

@@ -1,4 +1,4 @@
-/** Mailings, which go on in the background while later steps happen. */
+/** Mailings, which continue in the background while later steps happen. */
 import { SETTINGS } from "../check.ts";
 
 const PER_MINUTE = 200;

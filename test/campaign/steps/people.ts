@@ -36,11 +36,12 @@ function noteEdit(month, machine, team, field, value) {
   if (value !== shown) month.told.write(team.username, field, value, { machine, shown });
 }
 
+const numberOf = ({ username }) => Number(username.slice("user".length));
+
 /** Someone whom that machine lists. Most steps concern the first two, so that they meet. */
 export async function personAt(month, machine, drawn) {
-  const numberOf = ({ username }) => Number(username.slice("user".length));
   // A machine can hear of a team before it has the login.
-  const teams = [...(await month.teamsAt(machine)).values()].filter(({ username }) => /^user/.test(username));
+  const teams = [...(await month.teamsAt(machine)).values()].filter(({ username }) => username?.startsWith("user"));
   teams.sort((a, b) => numberOf(a) - numberOf(b));
   return teams[drawn % 4 === 3 ? teams.length - 1 : (drawn % 4) >> 1];
 }

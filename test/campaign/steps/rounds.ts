@@ -11,7 +11,7 @@ import { CLASS, importList, newPerson, noteAdded, personAt, ROUND_FIELDS } from 
 const rangesWith = (range) => `127.0.0.0/8, ${range}`;
 const FIRST_RANGE = "10.0.0.0/16";
 /** How long a guest waits for her verdict. */
-const PATIENCE_MS = 30_000;
+const VERDICT_MS = 30_000;
 
 async function host(month, machine, folder, name) {
   const { contest, guests } = await month.start(machine, ["sage", folder, "--lead", "0"]);
@@ -166,7 +166,7 @@ export const ROUND_STEPS = {
       // Some leave at once.
       if (what % 5 === 0) return;
       const hasTests = async () => (await guest.call("submission", { submission: id })).submission.tests?.length > 0;
-      told.hasTests = (await month.within(PATIENCE_MS, hasTests)) === true;
+      told.hasTests = (await month.within(VERDICT_MS, hasTests)) === true;
       month.say(`${id.slice(0, 8)} ${told.hasTests ? "shows its test results" : "is still waiting"}`);
     });
   },
