@@ -1,6 +1,6 @@
 /** Changes to one person of a class. Each works on a registry in memory, and throws a `TeamError` to refuse. */
 import { currentTime } from "../../../../system/clock/index.ts";
-import { contactOf, type RosterRow, withoutParticipation } from "../../rules/roster/index.ts";
+import { personFieldsOf, type RosterRow, withoutParticipation } from "../../rules/roster/index.ts";
 import {
   added,
   afterLeaving,
@@ -96,7 +96,12 @@ export function mergePeople(registry: Registry, person: Person, into: Person, te
   const tombstone = { id: person.id, revision: 0, mergedInto: into.id };
   put(registry.people, tombstone);
   const places = { ...into.places, ...Object.fromEntries(gained) };
-  const merged = savePerson(registry, { ...contactOf(person), ...into, listed: into.listed ?? person.listed, places });
+  const merged = savePerson(registry, {
+    ...personFieldsOf(person),
+    ...into,
+    listed: into.listed ?? person.listed,
+    places,
+  });
   registry.lastChange = {
     type: "merge",
     name: person.name,

@@ -107,6 +107,10 @@ export function planImport<E extends Entry>(
       onlyJoins || isSharedAndUnchanged(known, row, list.id)
         ? { ...known, ...contactOf({ ...row, ...known }), listed: withIdsOf(known.listed, row.listed) }
         : updated(known, row, fields);
+    if (known.email === "" && person.email)
+      notes.push(
+        `${name}'s email address was removed, but this list has one. Take it out there if it must stay removed.`,
+      );
     if (known.name !== person.name) summary.push({ type: "renamed", name, from: known.name });
     if (!isMember(known, list.id)) {
       const from = classLeft(list, known, row);

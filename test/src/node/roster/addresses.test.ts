@@ -41,6 +41,12 @@ for (const [email, expected] of [
     });
 }
 
+test("addresses: an import that gives one to someone whose address was removed says so", async () => {
+  const { registry, a, save, person } = school(await rowsOf(LIST));
+  changePerson(registry, person("Al Lee"), { email: "" });
+  assert.match(save(a, await rowsOf(LIST)).notes.join(), /^Al Lee's email address was removed/);
+});
+
 test("addresses: undoing an import brings back no address that was corrected since", async () => {
   const { registry, a, save, person } = school(await rowsOf(LIST));
   save(a, await rowsOf("Name,Class|Al Lee,9a|Bo Ray,9a"));
