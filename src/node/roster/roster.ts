@@ -406,7 +406,10 @@ export class Roster {
   }
 
   /** These teams, and those that decide whether a name is free and how a division is spelled. Undefined for all. */
-  #concernedBy(ids: readonly NodeId[], { name, username, division }: TeamChange): readonly NodeId[] | undefined {
+  #concernedBy(
+    ids: readonly NodeId[],
+    { name, username, division }: Pick<TeamChange, "name" | "username" | "division">,
+  ): readonly NodeId[] | undefined {
     const chosen = new Set(ids);
     const model = division ? this.#options.store.findInDivision(division, (id) => !chosen.has(id)) : undefined;
     // Those who chose their division have no record.
