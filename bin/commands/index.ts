@@ -105,6 +105,7 @@ const NAMESAKE_PAGES: ReadonlyMap<string, string> = new Map([
   ["jury", "guides/jury"],
   ["languages", "reference/languages"],
   ["mail", "guides/mail"],
+  ["practice", "guides/practice"],
 ]);
 
 export function createProgram(): Command {

@@ -1,6 +1,7 @@
 /** Judges the members' practice on an organizer's machine, one program at a time. The members take turns. */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
+import { attempt as attempted } from "../../../system/files/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { outcomeOf } from "./catalog.ts";
 import type { ShelvedProblem } from "./shelf.ts";
@@ -39,9 +40,11 @@ export class PracticeJudge {
   /** Judges what is due. The first call also finds what an earlier process has left. */
   resume(): void {
     const { root } = this.#options;
-    if (!this.#hasReadDisk)
-      for (const person of peopleWithPractice(root))
-        for (const attempt of attemptsOf(root, person)) if (attempt.verdict === null) this.#enqueue(person, attempt);
+    for (const person of this.#hasReadDisk ? [] : peopleWithPractice(root)) {
+      // One member's damaged file must not keep the others from their verdicts.
+      const saved = attempted(() => attemptsOf(root, person), logFailure("read a member's practice", []));
+      for (const attempt of saved) if (attempt.verdict === null) this.#enqueue(person, attempt);
+    }
     this.#hasReadDisk = true;
     if (this.#running === undefined && this.#next() !== undefined) this.#running = this.#judgeAll();
   }

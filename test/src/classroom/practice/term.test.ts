@@ -72,6 +72,9 @@ test("practice: a term with a node and a browser: the coach's grid has what they
   await world.settled();
   await bob.call(second.contest, "submit", program("A", "AC"));
   await term.finish(second);
+  // Upsolving in the round's own page goes through its log.
+  await adaNow.call("submit", program("A", "AC"));
+  await term.untilState("Ada", "Trees", "upsolved");
   await world.pass(30_000);
   await Promise.all([coach.kill(), bob.kill()]);
 
