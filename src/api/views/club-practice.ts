@@ -38,7 +38,7 @@ export interface PracticeList {
   }[];
 }
 
-/** Of the club's problems on this topic, how many someone has solved, in a round or in practice. */
+/** A member has solved this many of the club's problems on one topic, in a round or in practice. */
 export interface Strength {
   readonly topic: string;
   readonly solved: number;

@@ -27,7 +27,7 @@ export const catalogSchema = v.object({
   club: v.object({ id: plainId, name: v.string() }),
   rounds: v.array(v.string()),
   problems: v.array(catalogProblem),
-  /** What the organizer's machine has found for her practice: the id, the verdict, and whether it solves the problem. */
+  /** The organizer's verdicts on her practice: the id, the verdict, and whether it solves the problem. */
   verdicts: v.array(v.tuple([v.string(), v.picklist(VERDICTS), v.boolean()])),
 });
 export type Catalog = v.InferOutput<typeof catalogSchema>;

@@ -87,11 +87,15 @@ export class PracticeJudge {
     if (shelved === undefined) return RETRY_MS;
     const body = storedWork(root, person, attempt.id)?.body;
     const sources = (body && workIn(body))?.files.map(({ filename, source }) => ({ name: filename, bytes: source }));
-    if (sources === undefined) return void (await store.settle(person, attempt.id, { verdict: "JE", isSolved: false }));
+    if (sources === undefined) {
+      await store.settle(person, attempt.id, { verdict: "JE", isSolved: false });
+      return undefined;
+    }
 
     const { problem, directory: packageDirectory, fullScoreMicros } = shelved;
     const task = { language: attempt.language, sources, problem, packageDirectory, tests: "all" } as const;
     const result = await (await sandbox()).judge(task, { signal });
-    return void (await store.settle(person, attempt.id, outcomeOf(result, fullScoreMicros)));
+    await store.settle(person, attempt.id, outcomeOf(result, fullScoreMicros));
+    return undefined;
   }
 }

@@ -4,7 +4,7 @@ import { mkdir } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
 import { attempt, ifMissing, stateFile } from "../../../system/files/index.ts";
-import type { Hash, NodeId } from "../../../protocol/model/index.ts";
+import type { NodeId } from "../../../protocol/model/index.ts";
 import { ApiError } from "../../api/client/index.ts";
 import type { PracticeAttempt } from "../../api/views/index.ts";
 import { contestsIn } from "../../node/config/index.ts";
@@ -142,7 +142,7 @@ export class Membership {
   }
 
   async workOf({ id, problem, language, at, folder }: OwnSubmission): Promise<Work> {
-    return { id, club: this.club, problem, language, at, files: await folder.files(id as Hash) };
+    return { id, club: this.club, problem, language, at, files: await folder.files(id) };
   }
 
   /** The offered problems with her submissions, oldest first. The organizer's verdict replaces this machine's. */

@@ -59,7 +59,7 @@ export class RoundPractice implements ClubPractice {
   readonly #stopping = new AbortController();
   #timer: NodeJS.Timeout | undefined;
   #looking: Promise<void> | undefined;
-  #downloading: Promise<void> | undefined;
+  #isDownloading = false;
   #isCatalogWanted = false;
   #metBefore: ReadonlySet<NodeId> | undefined;
 
@@ -223,7 +223,7 @@ export class RoundPractice implements ClubPractice {
     return this.#metBefore.has(organizer);
   }
 
-  /** The organizer's machines that can be asked now. In a crowd, a node is rarely connected to them, and has to dial. */
+  /** The organizer's machines to ask now. In a crowd, a node is rarely connected to them, and has to dial. */
   #connected(): readonly Contact[] {
     const node = this.#node;
     if (node.isReadOnly) return [];
@@ -236,7 +236,7 @@ export class RoundPractice implements ClubPractice {
     });
   }
 
-  /** The page waits only if this machine knows nothing yet. Otherwise its next request gets the news. */
+  /** The page waits only if this machine knows nothing yet. Otherwise its next request gets the update. */
   async #refresh(): Promise<void> {
     if (this.#node.isReadOnly) return;
     this.#isCatalogWanted = true;
@@ -261,8 +261,8 @@ export class RoundPractice implements ClubPractice {
 
   async #lookAsMember(): Promise<void> {
     const contacts = this.#connected();
-    const ageMs = (contact: Contact): number => monotonicTime() - contact.askedAtMs;
-    const due = contacts.filter((each) => ageMs(each) >= CATALOG_MS[this.#isCatalogWanted ? "wanted" : "idle"]);
+    const ageMsMax = CATALOG_MS[this.#isCatalogWanted ? "wanted" : "idle"];
+    const due = contacts.filter(({ askedAtMs }) => monotonicTime() - askedAtMs >= ageMsMax);
     if (due.length > 0) this.#isCatalogWanted = false;
     for (const contact of contacts) {
       if (due.includes(contact)) await contact.readCatalog();
@@ -272,9 +272,11 @@ export class RoundPractice implements ClubPractice {
     const downloadAll = async (): Promise<void> => {
       for (const contact of contacts) await contact.downloadAll(this.#stopping.signal);
     };
-    this.#downloading ??= downloadAll()
+    if (this.#isDownloading) return;
+    this.#isDownloading = true;
+    void downloadAll()
       .catch(logFailure("download the problems for practice"))
-      .finally(() => (this.#downloading = undefined));
+      .finally(() => (this.#isDownloading = false));
   }
 
   async #lookAsOrganizer(): Promise<void> {

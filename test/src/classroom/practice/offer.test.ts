@@ -34,6 +34,8 @@ const [ADA, EVE, HOST] = ["ada", "eve", "host"].map((name) => fastSigner(secretK
 /** Each answer is the sum of its input. */
 const files = (folder, name) => packageFiles(folder, name, { tests: [parseInt(name, 36)] });
 
+const sandbox = async () => new FakeSandbox();
+
 async function rig(t) {
   const base = await clubRig(t);
   const { root, outside, club } = base;
@@ -46,7 +48,6 @@ async function rig(t) {
   const list = async (name) =>
     (await editPracticeList(root, club, "List", { add: [await drop(name)] })).problems.at(-1);
   const add = async (name) => (await call("add-person", { class: club, name })).person.id;
-  const sandbox = async () => new FakeSandbox();
   const stopping = new AbortController();
   const newCoach = (signal = stopping.signal) => new Coach({ root, sandbox, signal });
   const work = (signer, problem, salt, source = new TextEncoder().encode("# @FAKE@ sum\n")) =>

@@ -10,6 +10,7 @@ import { command, guestAt, newStorage, SOURCES } from "../../host/machine.ts";
 import { GUESTS, program, termIn } from "./term.ts";
 
 const WEEK_MS = 7 * 24 * 3_600_000;
+const namesFor = async (guest) => (await guest.call("practice-list")).list?.problems.map(({ name }) => name);
 const listOf = async (machine) => JSON.parse((await machine.ok("practice", "--json")).stdout).problems;
 
 test("practice: a term with a node and a browser: the coach's grid has what they solved in between", async (t) => {
@@ -50,7 +51,6 @@ test("practice: a term with a node and a browser: the coach's grid has what they
   const { username, password } = people.find(({ id }) => id === adaId);
   const adaNow = await guestAt(`http://${GUESTS}`, second.contest, newStorage());
   await adaNow.signIn(username, password);
-  const namesFor = async (guest) => (await guest.call("practice-list")).list?.problems.map(({ name }) => name);
   assert.deepEqual(await namesFor(adaNow), ["Coins", "Roads"]);
   assert.match((await adaNow.call("practice-page", { problem: coins })).page.statements[0].html, /Add/);
   const repeated = { ...program(coins, "WA"), idempotencyKey: "once" };
