@@ -219,7 +219,7 @@ export class MissingReports {
     return codec.encode(REPLY.shape, reports);
   }
 
-  /** A contestant's node gets what the judge would have sent it: where sources are secret, not even the length shows. */
+  /** A contestant's node gets what a judge would send it. Where sources are secret, not even the length shows. */
   #forOtherHost(submission: LedgerSubmission, { sealed, sealedBytes, ...report }: Detail): Detail | null {
     const state = this.#machine.participant;
     if (sealed === undefined) return state.manifest === null || isSecretLevel(state.manifest) ? null : report;

@@ -42,7 +42,7 @@ import {
 
 /** The value of a decision that was made although the keys are withheld, or will be. */
 const WITHOUT_KEYS = "published without the keys";
-/** With a problem's id, this is the key of its materials. Alone, it is the key under which a node without a desk notes the decision. */
+/** With a problem's id, this is the key of its materials. Alone, it notes the decision where there is no desk. */
 const STORE_PREFIX = "solutions/";
 const RETRY_MS = 10_000;
 /** The organizer may never publish anything. After this many tries, a node asks only when its owner looks. */

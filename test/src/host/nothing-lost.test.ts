@@ -1,4 +1,4 @@
-/** What the organizer has decided, and what guests have seen, outlasts a change of problems and the loss of a machine. */
+/** What the organizer has decided and guests have seen outlasts a change of problems and the loss of a machine. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";

@@ -12,7 +12,7 @@ export interface Shape<T> {
 /**
  * What happens if two machines write one entry while they are apart.
  *
- * - `fields`: each top-level field merges by itself, and one that both have changed is an open item.
+ * - `fields`: each top-level field merges on its own, and one that both have changed is an open item.
  * - `ask`: the same, with the whole value as one field.
  * - `latest`: the later clock wins. This suits what a machine observes, and what is written only once.
  */
