@@ -147,7 +147,7 @@ export class ClassLink {
       // Most changes are visits, which concern neither the people nor the class.
       const { desk } = this.#options;
       const sections = [desk.section("person"), desk.section("participation")];
-      const times = ["class", "class-progress"].map((key) => desk.get(key)?.at ?? 0);
+      const times = [desk.setting("class").changedAt(), desk.setting("class-progress").changedAt()];
       const revision = [...sections.map((each) => each.revision), ...times].reduce((sum, each) => sum + each);
       if (revision === this.#noticedRevision) return;
       this.#noticedRevision = revision;

@@ -17,9 +17,11 @@ export function contestedMarks(
     if (mark === undefined || mark.history !== undefined) return [];
     const rivals = own.filter(([, value]) => value !== mark.value);
     if (rivals.length === 0) return [];
-    const versionOf = (value: string, writer: string, at: number): Versioned =>
-      edited(undefined, { [WHOLE]: value }, { writer, at }, [WHOLE]);
     const lost = rivals.map(([id, value]) => versionOf(value, id.slice(key.length + 1), 0));
     return [entryOf({ ...mark, at: mark.at + 1 }, lost.reduce(merged, versionOf(mark.value, "", mark.at)))];
   });
+}
+
+function versionOf(value: string, writer: string, at: number): Versioned {
+  return edited(undefined, { [WHOLE]: value }, { writer, at }, [WHOLE]);
 }

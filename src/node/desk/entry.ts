@@ -61,7 +61,8 @@ export function versionedOf(entry: LwwEntry): Versioned {
 
 export function entryOf({ key, at, by }: Omit<LwwEntry, "value">, { value, history }: Versioned): LwwEntry {
   const record = Object.keys(value).length === 0 ? "" : JSON.stringify(value);
-  const text = mergeOf(key) === "fields" ? record : String(value[WHOLE] ?? "");
+  const whole = value[WHOLE];
+  const text = mergeOf(key) === "fields" || typeof whole !== "string" ? record : whole;
   return { key, value: text, at, by, history: JSON.stringify(history) };
 }
 

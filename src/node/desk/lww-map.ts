@@ -77,6 +77,7 @@ export class LwwMap {
     const section = this.#sectionOf(name) as Section<ValueOf<N>>;
     return {
       get: () => section.get(""),
+      changedAt: () => section.changedAt(""),
       set: async (value, by) => await section.set("", value, by),
       change: (value) => section.change("", value),
     };

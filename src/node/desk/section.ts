@@ -31,6 +31,7 @@ export type Conflict<T> =
 
 export interface Setting<T> {
   get(): T | undefined;
+  changedAt(): number;
   set(value: T | undefined, by?: string): Promise<void>;
   change(value: T | undefined): Change;
 }

@@ -114,7 +114,7 @@ export class MailQueue {
   }
 
   async cancelAll(): Promise<void> {
-    for (const id of [...this.mailings.keys()]) await this.cancel(id);
+    for (const id of Array.from(this.mailings.keys())) await this.cancel(id);
   }
 
   /** Removes what waits for these teams, and what has failed to reach them. */

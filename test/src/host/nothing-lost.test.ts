@@ -38,6 +38,7 @@ async function hosting(t, settings = "") {
   return { world, laptop, spare, sage, contest, invite, adaAt, addStandby, recoverFrom };
 }
 
+const teamAt = async (machine) => JSON.stringify(await command(machine, "team", "list"));
 const compileLogOf = async (guest, submission) =>
   (await guest.call("submission", { submission })).submission.compileLog;
 
@@ -148,7 +149,6 @@ test("two machines edit one team while apart: both edits stay, and a field that 
   world.heal();
   await world.settled();
 
-  const teamAt = async (machine) => JSON.stringify(await command(machine, "team", "list"));
   assert.match(await teamAt(laptop), /"77"/);
   assert.doesNotMatch(await teamAt(spare), /ada@example/);
   const { items } = (await command(spare, "decide"))[0];

@@ -63,8 +63,8 @@ for (const [query, expected] of Object.entries({
   });
 
 test("manual: a search: the excerpt of a long row has its label and the sentence that answers", () => {
-  const [{ excerpt }] = manuals.everyone.search("STUN excusals weights carried over");
-  assert.match(excerpt, /^You change the problems before the start … Weights, excusals/);
+  const [{ excerpt }] = manuals.everyone.search("STUN unused invites carried over");
+  assert.match(excerpt, /^You change the problems before the start … Unused invites/);
 });
 
 test("manual: a search: a long table does not win by having the words in different rows", () => {

@@ -38,5 +38,5 @@ function isNodeId(text: string): text is NodeId {
 function textOf(value: unknown): string {
   if (typeof value === "boolean") return value ? "yes" : "no";
   if (typeof value === "object" && value !== null) return Object.values(value).map(textOf).filter(Boolean).join(", ");
-  return String(value ?? "");
+  return typeof value === "string" || typeof value === "number" ? String(value) : "";
 }

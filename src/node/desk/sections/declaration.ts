@@ -33,7 +33,7 @@ export interface Declaration<T = unknown> {
   /** Whether erasing a person removes her entries: those with her team in their id, or as their `teamOf`. */
   readonly isErasedWithPerson: boolean;
   readonly affectsGrades: boolean;
-  teamOf?(value: T): NodeId | undefined;
+  teamOf?(this: void, value: T): NodeId | undefined;
   /** An open item never shows the values of these fields. */
   readonly secretFields?: readonly string[];
 }

@@ -1,62 +1,95 @@
 /** The desk's sections for a contest's mail: its server and its queue. */
 import * as v from "valibot";
 import type { NodeId } from "../../../../protocol/model/index.ts";
-import { MAILING_KINDS } from "../../../api/views/index.ts";
-import { type Declaration, json, listOf, nodeId, type Shape, text, words } from "./declaration.ts";
+import { MAILING_KINDS, type MailingKind } from "../../../api/views/index.ts";
+import { type Declaration, json, listOf, nodeId, text, words } from "./declaration.ts";
+
+export interface SingleMessage {
+  readonly to: string;
+  readonly subject: string;
+  readonly text: string;
+  /** If it is set, a refusal is shown to the organizer, and erasing the team removes the message. */
+  readonly team?: NodeId | undefined;
+  /** After this time, the message is dropped instead of sent. */
+  readonly expiresAt?: number | undefined;
+}
 
 const singleMessage = v.object({
   to: v.string(),
   subject: v.string(),
   text: v.string(),
-  /** If it is set, a refusal is shown to the organizer, and erasing the team removes the message. */
   team: v.optional(nodeId),
-  /** After this time, the message is dropped instead of sent. */
   expiresAt: v.optional(v.number()),
 });
-export type SingleMessage = v.InferOutput<typeof singleMessage>;
 
 /** A recipient of a mailing, at her position in its order. The address and the text are looked up when it is sent. */
 const mailingItem = v.object({ mailing: v.string(), position: v.string(), team: nodeId });
 export type MailingItem = v.InferOutput<typeof mailingItem>;
 
+export interface Waiting {
+  readonly content: SingleMessage | MailingItem;
+  /** The machine that sends it. */
+  readonly owner: NodeId;
+  readonly queuedAt: number;
+  readonly dueAt: number;
+  readonly attempts: number;
+  /** When it was refused in a way that may concern the sender. That refusal is not held against its recipient. */
+  readonly heldAt?: number | undefined;
+}
+
 const waiting = v.object({
   content: v.union([singleMessage, mailingItem]),
-  /** The machine that sends it. */
   owner: nodeId,
   queuedAt: v.number(),
   dueAt: v.number(),
   attempts: v.number(),
-  /** When it was refused in a way that may concern the sender. That refusal is not held against its recipient. */
   heldAt: v.optional(v.number()),
 });
-export type Waiting = v.InferOutput<typeof waiting>;
+
+export interface Mailing {
+  readonly id: string;
+  readonly kind: MailingKind;
+  /** Only an announcement has these two. */
+  readonly subject: string;
+  readonly text: string;
+  /** The language for recipients who have none of their own. */
+  readonly language: string;
+  /** If given, only these teams get it. */
+  readonly teams?: readonly NodeId[] | undefined;
+  readonly owner: NodeId;
+  readonly createdAt: number;
+  readonly recipients: number;
+  /** The contest's link when the mailing was created. A machine with a link of its own uses that. */
+  readonly link: string;
+  readonly isCancelled?: true;
+}
 
 const mailing = v.object({
   id: v.string(),
   kind: v.picklist(MAILING_KINDS),
-  /** Only an announcement has a subject and a text. */
   subject: v.string(),
   text: v.string(),
-  /** The language for recipients who have none of their own. */
   language: v.string(),
-  /** If given, only these teams get it. */
   teams: v.optional(listOf(nodeId)),
   owner: nodeId,
   createdAt: v.number(),
   recipients: v.number(),
-  /** The contest's link when the mailing was created. A machine with a link of its own uses that. */
   link: v.string(),
   isCancelled: v.exactOptional(v.literal(true)),
 });
-export type Mailing = v.InferOutput<typeof mailing>;
 
 /** Everyone up to the position `after` has been tried once. */
 const progress = v.object({ after: v.string(), sent: v.number(), isAtEnd: v.boolean() });
 export type Progress = v.InferOutput<typeof progress>;
 
-/** The item is null for a single message. */
+export interface Failure {
+  readonly team: NodeId;
+  /** Null for a single message. */
+  readonly item: MailingItem | null;
+  readonly reason: string;
+}
+
 const failure = v.object({ team: nodeId, item: v.nullable(mailingItem), reason: v.string() });
-export type Failure = v.InferOutput<typeof failure>;
 
 const server = v.object({ server: v.string(), from: v.string(), username: v.string(), perMinute: v.number() });
 
@@ -104,7 +137,7 @@ export const MAIL = {
   /** A message that waits, by its machine and a number. */
   "mail-slot": {
     key: "mail/queue/",
-    shape: json(waiting) as Shape<Waiting>,
+    shape: json<Waiting>(waiting),
     merge: "latest",
     isEscrowed: true,
     survivesReplacement: true,
@@ -114,7 +147,7 @@ export const MAIL = {
   },
   mailing: {
     key: "mail/mailing/",
-    shape: json(mailing) as Shape<Mailing>,
+    shape: json<Mailing>(mailing),
     merge: "latest",
     isEscrowed: true,
     survivesReplacement: true,
@@ -133,7 +166,7 @@ export const MAIL = {
   },
   "mail-failure": {
     key: "mail/failure/",
-    shape: json(failure) as Shape<Failure>,
+    shape: json<Failure>(failure),
     merge: "latest",
     isEscrowed: true,
     survivesReplacement: true,

@@ -129,7 +129,7 @@ test("escrow: two machines that reach only a member edit one entry: the member's
   const recovered = LwwMap.unstored();
   await recovered.merge((await contentsAt(member)).notes);
   const [{ kept, others }] = recovered.section("place").conflicts();
-  assert.deepEqual([kept, ...others].sort(), ["Row 0", "Row 1"]);
+  assert.deepEqual(new Set([kept, ...others]), new Set(["Row 0", "Row 1"]));
 });
 
 test("escrow: a peer's newer copy is merged before it is replaced, and every change is delivered", async (t) => {

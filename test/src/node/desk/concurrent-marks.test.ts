@@ -100,9 +100,9 @@ test("desk: conflicting marks: the teacher is told both, and erasing the pupil r
     const { node, call, start } = await memoryNode(t, YAML);
     await start({ Ada });
     await call("mark", { team: Ada.id, problem: "sum", decision: { type: "mark", points } });
-    return { node, call, desk: node.organizing.desk };
+    return { call, desk: node.organizing.desk };
   }
-  const [{ node, call, desk }, other] = [await marking(0.5), await marking(1)];
+  const [{ call, desk }, other] = [await marking(0.5), await marking(1)];
   await desk.merge(other.desk.entries());
   const { id, text, teams } = (await call("open-items")).items.find(({ kind }) => kind === "marks");
   assert.match(text, /problem A .* mark of 1 instead of a mark of 0.5/);

@@ -20,8 +20,8 @@ const STEP = fc.record({
 /** The model is `known`: the edits that a machine has heard of, each with those that its author knew. */
 function play(steps, check = () => {}) {
   let runs = 0;
-  const start = () => ({ record: STORED, known: new Set() });
-  const machines = [0, 1, 2].map(() => ({ ...start(), backup: start(), writer: `run ${runs++}` }));
+  const start = { record: STORED, known: new Set() };
+  const machines = [0, 1, 2].map(() => ({ ...start, backup: start, writer: `run ${runs++}` }));
   for (const { action, machine, other, field, value, at } of steps) {
     const own = machines[machine];
     if (action === "edit") {
@@ -39,16 +39,21 @@ function play(steps, check = () => {}) {
   return machines.map(({ record }) => record);
 }
 
+const checkAgainstModel = ({ record, known }) => {
+  for (const field of FIELDS) {
+    const edits = [...known].filter((edit) => edit.field === field);
+    const standing = edits.filter((edit) => !edits.some(({ knew }) => knew.has(edit))).map(({ value }) => value);
+    const shown = [record.value[field], ...(conflictsOf(record).find((each) => each.field === field)?.others ?? [])];
+    const expected = new Set(edits.length === 0 ? [STORED.value[field]] : standing);
+    assert.deepEqual([new Set(shown), shown.length], [expected, expected.size]);
+  }
+};
+
 test("fields: every edit is shown, was knowingly replaced, or is a conflict", () => {
-  const check = ({ record, known }) => {
-    for (const field of FIELDS) {
-      const edits = [...known].filter((edit) => edit.field === field);
-      const standing = edits.filter((edit) => !edits.some(({ knew }) => knew.has(edit))).map(({ value }) => value);
-      const shown = [record.value[field], ...(conflictsOf(record).find((each) => each.field === field)?.others ?? [])];
-      assert.deepEqual(shown.sort(), [...new Set(edits.length === 0 ? [STORED.value[field]] : standing)].sort());
-    }
-  };
-  const property = fc.property(fc.array(STEP, { minLength: 10, maxLength: 25 }), (steps) => void play(steps, check));
+  const property = fc.property(
+    fc.array(STEP, { minLength: 10, maxLength: 25 }),
+    (steps) => void play(steps, checkAgainstModel),
+  );
   fc.assert(property, { seed: 1, numRuns: 300 });
 });
 
