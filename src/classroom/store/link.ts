@@ -201,7 +201,7 @@ export class ClassLink {
   }
 
   async #follow(): Promise<void> {
-    const { contest, dataDirectory, machine, desk, store, roster, command, isOrganizer, hasStandby } = this.#options;
+    const { dataDirectory, machine, desk, store, roster, command, isOrganizer, hasStandby } = this.#options;
     const [last, dueTeams] = [this.#progress, [...this.#dueTeams]];
     // If this fails, the next time looks at everyone.
     this.#progress = undefined;

@@ -133,9 +133,10 @@ function keysOf({ key, loginKey, issue, isSelfMade }: Login, before: Keys | unde
   return { key, loginKey, issue: issueOf(person), ...(isSelfMade && { isSelfMade }) };
 }
 
+const isDetail = (name: string): boolean => PARTICIPATION_FIELDS.includes(name as FieldName);
+
 /** A participation's seat, division and the like, with their history, for the team that replaces it. */
 export function detailsToPassOn({ value, history }: Versioned): Versioned {
-  const isDetail = (name: string): boolean => PARTICIPATION_FIELDS.includes(name as FieldName);
   const edits = history.edits.map(({ fields = [], replaced = [], ...edit }) => ({
     ...edit,
     fields: fields.filter(isDetail),
