@@ -9,6 +9,7 @@
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import {
+  appendFileSync,
   chmodSync,
   cpSync,
   existsSync,
@@ -29,6 +30,7 @@ import { BUNDLED } from "../bin/launch/bundles.cjs";
 import { WORKER_SCRIPT, workerScript } from "../sandbox/browser/serving/worker-script.ts";
 import { buildCommit } from "../src/host/version.ts";
 import { writeLicenses } from "../src/licenses/index.ts";
+import { COMMANDS_PAGE, missingCommands } from "../src/manual/index.ts";
 import { Client } from "../src/servers/page/index.ts";
 import { browserProblems } from "./browser-support.ts";
 import { SHIPPED_FOLDERS } from "./sources.ts";
@@ -62,6 +64,7 @@ for (const asset of assets) {
 for (const extra of ["README.md", "LICENSE", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "docs", "examples"]) {
   if (existsSync(path.join(ROOT, extra))) cpSync(path.join(ROOT, extra), path.join(DIST, extra), { recursive: true });
 }
+appendFileSync(path.join(DIST, COMMANDS_PAGE), await missingCommands());
 writeLicenses(path.join(DIST, "licenses"), []);
 
 cpSync((await new Client(ROOT).files()).directory, path.join(DIST, "web"), { recursive: true });

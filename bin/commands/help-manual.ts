@@ -20,7 +20,8 @@ export function registerManualHelp(program: Command, isTaken: (word: string) => 
   const command = program.command("help <words...>").option("--search").allowUnknownOption().showHelpAfterError(false);
   command.action(async (args: readonly string[], { search }: { readonly search?: boolean }) => {
     const words = args.filter((word) => search === true || !word.startsWith("-"));
-    const reader = new Reader(await loadManual("everyone"), isTaken);
+    const needsCommands = search === true || /^(?:reference\/)?cli$/i.test(words[0] ?? "");
+    const reader = new Reader(await loadManual("everyone", { needsCommands }), isTaken);
     const query = words.join(" ");
 
     if (search === true) {
@@ -31,7 +32,8 @@ export function registerManualHelp(program: Command, isTaken: (word: string) => 
     const text = query === "manual" ? reader.contents() : reader.read(words);
     if (text !== undefined) return print(text);
 
-    const suggestions = reader.search(query, "stderr").slice(0, SUGGESTIONS_MAX);
+    const whole = new Reader(await loadManual("everyone"), isTaken);
+    const suggestions = whole.search(query, "stderr").slice(0, SUGGESTIONS_MAX);
     const advice = suggestions.length === 0 ? [] : ["The manual mentions it here:", ...suggestions];
     const lists = "`dikast help --all` lists the commands, and `dikast help manual` the guides.";
     const error = `error: there is no command or guide called ${JSON.stringify(query)}`;

@@ -6,6 +6,7 @@
  * const [best] = manual.search("pupils cannot open the link");
  * ```
  */
+export { COMMANDS_PAGE, missingCommands } from "./commands.ts";
 export { pageHtml, searchHtml, STYLE } from "./html.ts";
 export { type Audience, loadManual, type Manual, readPicture } from "./manual.ts";
 export { htmlPathOf, type Page, replaceLinks, type Section, sectionText, targetOf } from "./page.ts";

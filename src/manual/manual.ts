@@ -3,6 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { ifMissing } from "../../system/files/index.ts";
+import { COMMANDS_PAGE, missingCommands } from "./commands.ts";
 import { type Page, parsePage, replaceLinks, sectionText, targetOf } from "./page.ts";
 import { type Match, SearchIndex } from "./search.ts";
 
@@ -36,12 +37,15 @@ const CONTESTANTS_PART = [
   "docs/tutorials/compete.md",
 ];
 
-/** Reads one page at a time, so that a running contest is not held up. */
-export async function loadManual(audience: Audience): Promise<Manual> {
+/**
+ * Reads one page at a time, so that a running contest is not held up. Without `needsCommands`, a clone saves the seconds
+ * that it takes to generate the command reference.
+ */
+export async function loadManual(audience: Audience, { needsCommands = true } = {}): Promise<Manual> {
   const pages = new Map<string, Page>();
   const index = new SearchIndex();
   for (const part of audience === "everyone" ? await allFiles() : CONTESTANTS_PART) {
-    const page = await readPart(part);
+    const page = await readPart(part, needsCommands && part === COMMANDS_PAGE ? await missingCommands() : "");
     pages.set(page.file, page);
     index.add(page);
   }
@@ -65,10 +69,10 @@ async function allFiles(): Promise<readonly string[]> {
   return ["README.md", ...docs.sort(), "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md"];
 }
 
-/** `part` is a file, with an anchor if only that section is to be read. */
-async function readPart(part: string): Promise<Page> {
+/** `part` is a file, with an anchor if only that section is to be read. `ending` continues the file. */
+async function readPart(part: string, ending: string): Promise<Page> {
   const [file = "", anchor] = part.split("#");
-  const page = parsePage(file, await readFile(path.join(ROOT, file), "utf8"));
+  const page = parsePage(file, (await readFile(path.join(ROOT, file), "utf8")) + ending);
   return anchor === undefined ? page : parsePage(file, `# ${page.title}\n\n${sectionText(page, anchor) ?? ""}`);
 }
 

@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { createProgram, loadAllCommands } from "../../bin/commands/index.ts";
-import { afterHelp, cliReference, REFERENCE_FILE } from "../../scripts/cli-reference.ts";
+import { afterHelp, cliReference } from "../../scripts/cli-reference.ts";
 
 const reference = await cliReference();
 const program = createProgram();
@@ -13,13 +12,6 @@ function sectionOf(name: string): string {
   const section = reference.split(/^## /m).find((each) => each.startsWith(`dikast ${name}\n`)) ?? assert.fail(name);
   return [section, ...afterHelp(program.commands.find((command) => command.name() === name))].join("\n\n");
 }
-
-test("command reference: docs/reference/cli.md matches the commands", () => {
-  assert.ok(
-    readFileSync(REFERENCE_FILE, "utf8") === reference,
-    "out of date: run `npm run tool -- scripts/cli-reference.ts`",
-  );
-});
 
 test("command reference: contestants' commands avoid the protocol's terms", () => {
   for (const name of ["join", "web", "problems", "statement", "run", "test", "submit", "board", "clarify", "dispute"])

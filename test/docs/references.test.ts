@@ -4,6 +4,7 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { LAYERS, sourceFiles } from "../../scripts/sources.ts";
+import { COMMANDS_PAGE, missingCommands } from "../../src/manual/index.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 const PAGES = [
@@ -18,6 +19,12 @@ const FOLDERS = ["bench", "docs", "examples", "scripts", "test", ...LAYERS].join
 /** Matches `src/node/` and `sessions/machine.ts`, but not patterns or placeholders such as `bench/NAME.ts`. */
 const FILE = new RegExp(`\`(?:node )?((?:${FOLDERS})/[\\w./-]*)(?=[\` ])`, "g");
 const LINK = /\]\((?!https?:|dikast:)([^)#\s]*)(?:#([^)\s]+))?\)/g;
+
+const commands = await missingCommands();
+
+function textOf(file: string): string {
+  return readFileSync(file, "utf8") + (file === path.join(ROOT, COMMANDS_PAGE) ? commands : "");
+}
 
 /** As Git hosts make them. */
 function anchorsOf(text: string): ReadonlySet<string> {
@@ -34,7 +41,7 @@ function anchorsOf(text: string): ReadonlySet<string> {
 
 /** The broken references in a page of the manual. */
 function deadEnds(page: string): readonly string[] {
-  const text = readFileSync(path.join(ROOT, page), "utf8");
+  const text = textOf(path.join(ROOT, page));
   const prose = text.replace(/^```[\s\S]*?^```/gm, "");
   const files = [...prose.matchAll(FILE)].flatMap(([, file = ""]) =>
     /NAME|DIR/.test(file) || existsSync(path.join(ROOT, file)) ? [] : [file],
@@ -42,7 +49,7 @@ function deadEnds(page: string): readonly string[] {
   const links = [...prose.replace(/`[^`]*`/g, "").matchAll(LINK)].flatMap(([, to = "", anchor]) => {
     const target = to === "" ? path.join(ROOT, page) : path.resolve(ROOT, path.dirname(page), to);
     if (!existsSync(target)) return [to];
-    return anchor === undefined || anchorsOf(readFileSync(target, "utf8")).has(anchor) ? [] : [`${to}#${anchor}`];
+    return anchor === undefined || anchorsOf(textOf(target)).has(anchor) ? [] : [`${to}#${anchor}`];
   });
   return [...files, ...links];
 }

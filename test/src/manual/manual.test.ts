@@ -116,6 +116,7 @@ test("help: a guide's name prints it, and a command of the same name keeps its o
   assert.equal(guide.code, 0);
   assert.match(guide.stdout, /^# Networking\n[\s\S]*\(dikast help limits networks\)/);
   assert.match((await run("help", "limits", "networks")).stdout, /^## Networks\n(?![\s\S]*\n## )/);
+  assert.match((await run("help", "cli", "dikast-contest-copy")).stdout, /^### dikast contest copy\n/);
   assert.match((await run("help", "mail")).stdout, /^Usage: dikast mail/);
   assert.match((await run("help", "mail", "the", "results")).stdout, /^Usage: dikast mail[^]*put --search before/);
   assert.match((await run("help", "manual")).stdout, /^ {2}guides\/mail +Sending mail$/m);
