@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { contestFolder, programOf, until } from "../src/host/machine.ts";
+import { contestFolder, programOf } from "../src/host/machine.ts";
 import { dikast } from "../support/in-process.ts";
 import { openWorld } from "../support/world/index.ts";
 

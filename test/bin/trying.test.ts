@@ -11,6 +11,12 @@ import { openWorld } from "../support/world/index.ts";
 
 const LOCAL = { DIKAST_RELAY: "never", DIKAST_WEB: "off" };
 
+async function says(daemon, pattern) {
+  await eventually(`it says ${pattern}`, () => pattern.test(daemon.stdout()) || daemon.process.exitCode !== null);
+  assert.match(daemon.stdout(), pattern, daemon.stderr());
+  return daemon;
+}
+
 test("trying a contest: host a folder, replace it after an edit, join it, submit, and delete it", async (t) => {
   const { directory: work } = await openWorld(t);
   const [root, folder, solution] = ["data", "cup", "sum.py"].map((name) => path.join(work, name));
@@ -18,11 +24,6 @@ test("trying a contest: host a folder, replace it after an edit, join it, submit
     const { code, stdout, stderr } = await run(...args, "--data-dir", root);
     assert.equal(code, 0, stderr);
     return stdout;
-  };
-  const says = async (daemon, pattern) => {
-    await eventually(`it says ${pattern}`, () => pattern.test(daemon.stdout()) || daemon.process.exitCode !== null);
-    assert.match(daemon.stdout(), pattern, daemon.stderr());
-    return daemon;
   };
   const launch = async (pattern, ...args) => await says(start([...args, "--data-dir", root], LOCAL), pattern);
 

@@ -103,6 +103,8 @@ class MemoryIterator extends AbstractIterator {
   }
 }
 
+const logOf = async ({ location }) => new Log(location, (await inspectStore(location)).sequence);
+
 export function installStorage(patches) {
   const level = ClassicLevel.prototype;
   const { _open: open, _close: close, _iterator: iterator, compactRange } = level;
@@ -112,7 +114,6 @@ export function installStorage(patches) {
     patches.wrap(level, name, function (real, ...args) {
       return opened.has(this) ? method.call(this, opened.get(this), ...args) : real(...args);
     });
-  const logOf = async ({ location }) => new Log(location, (await inspectStore(location)).sequence);
 
   patches.set(level, "_open", async function (options) {
     await open.call(this, options);

@@ -108,7 +108,11 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
   await command(teacher, "contest", "withdraw", "B", "--undo", "--contest", exam);
   await command(teacher, "contest", "weight", "0.5", "--problem", "B", "--contest", exam);
   assert.ok((await teacher.call(exam, "grades", {})).rows[0].includes("A. Sum"));
-  const { rows } = (await home("grade-book", { classes: [] })).book;
+  // Her grade is pending until the hidden tests have run, and her page has reported that nothing is on its way.
+  const rows = await world.until("Ada's grade is known", async () => {
+    const { book } = await home("grade-book", { classes: [] });
+    return book.rows[0].possible > 0 && book.rows;
+  });
   const shown = rows.map(({ name, total, possible, cells }) => [
     name,
     total,
