@@ -90,7 +90,7 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
     "test/web/organizer/drafts.long.test.ts",
   ],
   "test/web/organizer/club-round.long.test.ts": [
-    "test/web/rendering/exam.test.ts",
+    "test/web/organizer/exam.long.test.ts",
     "test/web/organizer/setup/club.long.test.ts",
     "test/src/api/published-programs.test.ts",
   ],

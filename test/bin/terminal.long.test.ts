@@ -10,6 +10,7 @@ import { start } from "../support/command.ts";
 import { dikast } from "../support/in-process.ts";
 import { writeTree } from "../support/trees.ts";
 import { sized } from "../support/forms.ts";
+import { currentWorld } from "../support/world/current.ts";
 import { openWorld } from "../support/world/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 
@@ -267,6 +268,8 @@ test("terminal: two contests, a login and a lost connection", async (t) => {
 
   await t.test("while the organizer is silent, submit --watch says why it waits", async () => {
     jury.processes[0].process.kill("SIGSTOP");
+    // A signal arrives between two timers.
+    await currentWorld().pass(1);
     const watching = ["Club", "Open"].map((name) => bo.spawn(["submit", starter, "-p", "A", "-w", "--contest", name]));
     for (const each of watching) await until("the reason", async () => /^submitted[^]*^waiting: /m.test(each.stdout()));
   });

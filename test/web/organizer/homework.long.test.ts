@@ -175,7 +175,7 @@ test("homework for one class runs during the lesson of another, and each gets it
 
   const asLesson = repeats(
     "test/web/organizer/setup/classroom.long.test.ts",
-    "test/web/rendering/exam.test.ts",
+    "test/web/organizer/exam.long.test.ts",
     "test/web/guests/guests.long.test.ts",
   );
   await t.test("the lesson of 9c runs in a second tab", asLesson, async (lessonTest) => {
