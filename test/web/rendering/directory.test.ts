@@ -8,6 +8,8 @@ import { openWorld } from "../../support/world/index.ts";
 import { openWindow } from "./window.ts";
 import { run } from "../../support/command.ts";
 
+const prepare = ({ localStorage }) => localStorage.setItem("dikast/name", '"Ada"');
+
 test("a directory's contest is listed, verified and joined with one click", async (t) => {
   const world = await openWorld(t);
   const [sage, ada, file] = [world.machine("sage"), world.machine("ada"), world.at("contests.json")];
@@ -20,7 +22,6 @@ test("a directory's contest is listed, verified and joined with one click", asyn
   assert.match((await run("directory", "list", url)).stdout, /ICPC rules\n {2}dikast join dikast:/);
 
   const { address } = await ada.start(["web", "--directory-url", url], "page");
-  const prepare = ({ localStorage }) => localStorage.setItem("dikast/name", '"Ada"');
   await using home = await openWindow(address, { prepare });
   await home.press("Join as Ada");
   await using page = await home.follow();

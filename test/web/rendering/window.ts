@@ -149,7 +149,7 @@ function timersUntil(closed) {
   };
 }
 
-/** The requests whose address matches `held` get no reply, as on a slow link. `prepare` gets the window before the page does. */
+/** Requests that match `held` get no reply, as on a slow link. `prepare` gets the window before the page does. */
 export async function openWindow(link, { held, prepare, cookies = new Map() } = {}) {
   const run = await (compiled ??= compile({ entryPoints: [path.join(import.meta.dirname, ENTRY)] }));
   const closing = new AbortController();
