@@ -1,8 +1,34 @@
 /** The desk's sections for a contest's people (docs/internals/people.md). `src/node/roster` has their types. */
 import * as v from "valibot";
-import { type Declaration, json, words } from "./declaration.ts";
+import { type Declaration, json, type Shape, words } from "./declaration.ts";
 
-const record = json(v.looseObject({}));
+/** The table of fields adds further ones. Each is optional, because a tombstone and a merged record have only some. */
+function recordOf(fields: v.ObjectEntries): Shape<Readonly<Record<string, unknown>>> {
+  return json<Record<string, unknown>>(v.partial(v.looseObject(fields)));
+}
+
+const [text, flag, count] = [v.string(), v.boolean(), v.number()];
+const person = recordOf({
+  name: text,
+  username: text,
+  login: v.partial(v.looseObject({ password: text, isGenerated: flag, secret: text, resets: count })),
+  firstTeam: text,
+  hasNode: flag,
+  mergedInto: v.nullable(text),
+});
+const participation = recordOf({
+  person: text,
+  keys: v.partial(v.looseObject({ key: text, loginKey: v.nullable(text), issue: text })),
+  position: count,
+  pseudonym: text,
+  namesake: count,
+  isOfClass: flag,
+  isUnedited: flag,
+  isReplaced: flag,
+  erased: v.looseObject({ unofficial: v.optional(flag) }),
+});
+const link = recordOf({ record: v.looseObject({ id: text, revision: count, name: text }), hidesNames: flag });
+
 /** An erasure leaves a tombstone and a nameless participation, which the class's link writes. */
 const KEPT = { isEscrowed: true, isErasedWithPerson: false } as const;
 const OF_CLASS = { ...KEPT, merge: "latest", survivesReplacement: false, affectsGrades: false } as const;
@@ -11,9 +37,9 @@ const OF_TEAM = { ...KEPT, merge: "fields", survivesReplacement: "with-person", 
 const EARLIER = { ...OF_CLASS, shape: words } as const;
 
 export const PEOPLE = {
-  person: { ...OF_TEAM, key: "people/", shape: record, secretFields: ["login"] },
-  participation: { ...OF_TEAM, key: "participation/", shape: record, secretFields: ["keys"] },
-  class: { ...OF_CLASS, key: "class", shape: record },
+  person: { ...OF_TEAM, key: "people/", shape: person, secretFields: ["login"] },
+  participation: { ...OF_TEAM, key: "participation/", shape: participation, secretFields: ["keys"] },
+  class: { ...OF_CLASS, key: "class", shape: link },
   /**
    * Present once the contest has started, with the time at which its end was last moved. A new standby gets the desk
    * before the log, and must not take a running contest for an upcoming one, or an ended one for a running one.
