@@ -414,7 +414,8 @@ export function onHello(m: Machine, live: Live, body: codec.ShapeOf<typeof hello
   const cluster = view?.drawn.map.clusterOf.get(signer);
   const certificate = cluster === undefined ? undefined : leaderOf(live, cluster);
   const { head } = live.chain.committed;
-  answerRecovery(m, live, signer);
+  // A node with a later head answers a recovery with another hello, so the two would never stop.
+  if (body.head.index <= head.index) answerRecovery(m, live, signer);
   send(m, signer, "bearings", { central: live.leader, cluster: certificate ?? null, head });
   return ACCEPT;
 }

@@ -1,6 +1,7 @@
 /** When a sage or the members give the council up, and what they then propose. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { onHello } from "../../sessions/liveness/heartbeats.ts";
 import { peerOf } from "../../sessions/liveness/state.ts";
 import { electorsAfter } from "../../protocol/ledger/clusters/electors.ts";
 import { hashOfText } from "../../protocol/model/index.ts";
@@ -290,4 +291,17 @@ test("members' takeover: a sage reports its voters once, and only if it has hear
     false,
     false,
   ]);
+});
+
+test("recovery: a hello is answered with it, unless the sender has later blocks and would only greet again", () => {
+  const { m, live } = loneNode(SAGES[0]);
+  const { head } = live.chain.committed;
+  const votes = [{ sage: sages[0], signature: new Uint8Array(64) }];
+  live.recovery.known = { statement: { attempt: 1, base: head, council: [sages[0]] }, votes };
+  const isSentAt = (theirs) => {
+    m.effects.length = 0;
+    onHello(m, live, { session: 0, head: theirs }, members[0]);
+    return m.effects.some(({ message }) => message?.kind === "recovery");
+  };
+  assert.deepEqual([head, { index: head.index + 1, hash: hashOfText("later") }].map(isSentAt), [true, false]);
 });
