@@ -40,7 +40,7 @@ async function turnOff(month, machine, signal) {
 async function restore(month, old, file, key) {
   const machine = month.newMachine(`restored-${month.unique()}`, old.place);
   await month.run(machine, ["restore", file, "--continue"], `${key}\n`);
-  month.places[old.place] = machine;
+  month.places[old.place] = Object.assign(machine, { isRestored: true });
   for (const round of month.rounds) {
     if (round.hosts.has(old)) round.hosts.add(machine);
     if (round.maker === old) round.maker = machine;
@@ -48,10 +48,14 @@ async function restore(month, old, file, key) {
   await month.turnOn(machine);
 }
 
-/** A replacement comes on a network that works. A standby can follow a changed round only from its first machine. */
+/**
+ * A replacement comes on a network that works. The machine that stays must know the current round and the current other
+ * machine, because it looks only for those.
+ */
 async function beforeLoss(month) {
   const isBehind = (machine) => machine.known(month.round.contest) === undefined;
-  if (month.isSplit || month.machines.some(isBehind)) await meet(month);
+  const hasStranger = month.machines.length > 1 && month.machines.some(({ isRestored }) => isRestored);
+  if (month.isSplit || hasStranger || month.machines.some(isBehind)) await meet(month);
 }
 
 const backupKeyOf = async (month, machine) => (await month.run(machine, ["backup", "--key", "--yes"])).key;
