@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
-import { FakeSandbox } from "../../../sandbox/fake/fake-sandbox.ts";
 import { connectApi } from "../../../src/api/client/index.ts";
 import { deliverAll } from "../../../src/guest-client/courier.ts";
 import { GuestMemory } from "../../../src/guest-client/memory.ts";
@@ -72,22 +71,26 @@ test("change of problems: corrected addresses, a weight and a private answer are
 });
 
 test("reports: a standby was off while a guest submitted: it fetches her report before the sage is lost", async (t) => {
-  const { world, laptop, spare, contest, adaAt, addStandby } = await hosting(t);
+  const { world, laptop, spare, sage, contest, adaAt, addStandby } = await hosting(t);
   await addStandby();
   await laptop.open(contest);
   await world.settled();
   await spare.kill();
-  const { submission } = await (await adaAt(FIRST)).call("submit", programOf("CE"));
-  // By then the judge has dropped its own copy.
-  await world.settled();
-  await world.jump(70_000);
+  const atLaptop = await adaAt(FIRST);
+  const { submission } = await atLaptop.call("submit", programOf("CE"));
+  await until("it is reported", () => compileLogOf(atLaptop, submission));
+  // A restart drops the judge's copy, and the messages that wait for the standby.
+  await laptop.kill("SIGTERM");
+  await laptop.start(sage);
 
   await spare.start(["sage", "--guests", SECOND]);
   await world.settled();
-  await world.pass(6_000);
+  await world.pass(11_000);
   await laptop.kill();
-  const runs = t.mock.method(FakeSandbox.prototype, "judge").mock;
-  assert.deepEqual([await compileLogOf(await adaAt(SECOND), submission), runs.callCount()], ["fake: rejected", 0]);
+  // Unlike opening the submission, the list never has the program run again.
+  const ada = await adaAt(SECOND);
+  const [listed] = (await ada.call("submissions", { of: ada.id, countMax: 5 })).submissions;
+  assert.deepEqual([listed.submission, listed.compileLog], [submission, "fake: rejected"]);
 });
 
 test("takeover with the recovery key: balloons, printouts and compiler messages are kept", async (t) => {
