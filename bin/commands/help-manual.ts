@@ -84,10 +84,13 @@ For the manual with its pictures, run \`dikast web\` and press Help.`;
     return [...chapters, forTerminal(usage)].join("\n\n");
   }
 
-  /** The first word names a page, and any others one of its sections. */
+  /** The first word names a page, and any others one of its sections. A guide's chapter, such as `exams`, needs no page. */
   read([topic = "", ...heading]: readonly string[]): string | undefined {
     const page = this.#pages.get(topic.toLowerCase());
-    if (page === undefined) return undefined;
+    if (page === undefined) {
+      const guide = this.#guideWith(topic.toLowerCase());
+      return guide === undefined ? undefined : this.read([guide, ...(heading.length === 0 ? [topic] : heading)]);
+    }
     const markdown = heading.length === 0 ? page.markdown : sectionText(page, heading.join("-").toLowerCase());
     if (markdown === undefined) return undefined;
 
@@ -107,6 +110,15 @@ For the manual with its pictures, run \`dikast web\` and press Help.`;
       const match = forTerminal(`${section.heading}\n  ${excerpt}`, undefined, stream);
       return `${match}\n  ${command}`;
     });
+  }
+
+  /** The topic of the guide that has this chapter. */
+  #guideWith(chapter: string): string | undefined {
+    const guides = [...this.#manual.pages.values()].filter(({ file }) => file.startsWith("docs/guides/"));
+    const guide = guides.find(({ sections }) =>
+      sections.some(({ level, anchor }) => level === 2 && anchor === chapter),
+    );
+    return guide === undefined ? undefined : this.#topics.get(guide.file);
   }
 
   #commandFor(file: string, anchor: string | undefined): string {

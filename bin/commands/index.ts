@@ -101,8 +101,8 @@ const SEARCH_HINT = "\nTo search the manual for all your words, put --search bef
 /** The pages of the manual that have a command's name. They are listed, because loading the manual takes time. */
 const NAMESAKE_PAGES: ReadonlyMap<string, string> = new Map([
   ["demo", "guides/demo"],
-  ["grades", "guides/grades"],
-  ["jury", "guides/jury"],
+  ["grades", "classroom grades"],
+  ["jury", "running reviewing-submissions"],
   ["languages", "reference/languages"],
   ["mail", "guides/mail"],
   ["practice", "guides/practice"],

@@ -20,21 +20,21 @@ const ORGANIZER = {
   make: "organizers.md",
   people: "people.md",
   problems: "writing-problems.md",
-  submissions: "jury.md",
-  jury: "jury.md",
+  submissions: "running.md#reviewing-submissions",
+  jury: "running.md#reviewing-submissions",
   rejudging: "running.md#rejudging",
   board: "../reference/scoring.md",
   rules: "../reference/scoring.md",
   network: "networking.md",
-  results: "finalizing.md",
-  ceremony: "finalizing.md#the-ceremony",
+  results: "running.md#finalizing",
+  ceremony: "running.md#the-ceremony",
   practice: "practice.md",
   season: "clubs.md#the-seasons-standings",
 };
 
 /** The guide to a lesson, homework or an exam also covers setting it up. */
 function teacherWith(guide: string): Parts {
-  return { ...ORGANIZER, usual: guide, make: guide, results: "grades.md" };
+  return { ...ORGANIZER, usual: guide, make: guide, results: "classroom.md#grades" };
 }
 
 /** The parts by role, relative to `docs/guides/`. With the last two roles, the page has no contest of its own. */
@@ -42,9 +42,9 @@ export const SCREENS: Readonly<Record<string, Parts>> = {
   contestant: CONTESTANT,
   organizer: ORGANIZER,
   teacher: teacherWith("classroom.md"),
-  examiner: teacherWith("exams.md"),
-  homework: teacherWith("homework.md"),
-  helper: { usual: "jury.md" },
+  examiner: teacherWith("classroom.md#exams"),
+  homework: teacherWith("classroom.md#homework"),
+  helper: { usual: "running.md#reviewing-submissions" },
   "first-page": { usual: "../../README.md#documentation", make: "organizers.md", classes: "people.md" },
 };
 

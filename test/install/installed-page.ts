@@ -36,7 +36,7 @@ export async function checkPage(cwd: string, environment: NodeJS.ProcessEnv): Pr
       assert.ok((await answer.text()).length > 0, asset);
     }
     const manual = await fetch(new URL("/manual/?role=organizer", address), { headers: { cookie } });
-    assert.match(await manual.text(), /<h1 id="during-the-contest">/);
+    assert.match(await manual.text(), /<h2 id="during-the-contest">/);
   } finally {
     demo.kill();
     await ended;

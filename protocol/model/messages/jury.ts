@@ -1,4 +1,4 @@
-/** The jury's overrides, extra time, and the start of an individual window (docs/guides/homework.md). */
+/** The jury's overrides, extra time, and the start of an individual window (docs/guides/classroom.md#homework). */
 import {
   boolean,
   bytes,

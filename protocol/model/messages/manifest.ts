@@ -184,7 +184,7 @@ export const manifest = struct({
    */
   startsAt: nullable(integer(0, INSTANT_MAX)),
   durationMs: integer(1000, DURATION_MS_MAX),
-  /** Present if each contestant competes for this long from its own start (docs/guides/homework.md). */
+  /** Present if each contestant competes for this long from its own start (docs/guides/classroom.md#homework). */
   windowMs: optional(integer(1000, DURATION_MS_MAX)),
   /** The length of a session, after which new clusters are drawn. */
   sessionMs: integer(1000, DURATION_MS_MAX),

@@ -43,14 +43,14 @@ for (const [query, expected] of Object.entries({
   "lost passwords": "troubleshooting.md#i-forgot-my-password-or-it-does-not-work",
   wifi: "troubleshooting.md#pupils-cannot-open-the-link",
   "Which ports do I open in the firewall?": "networking.md#ports-and-firewalls",
-  "let tutors see what students made": "jury.md#links-for-jury-members-and-assistants",
+  "let tutors see what students made": "running.md#links-for-jury-members-and-assistants",
   "submit assignments by GitHub": "terminal.md#submit-by-committing",
   "get testcases using the API": "tools.md#rest-api",
   "signing up": "organizers.md#registration",
   "white space": "troubleshooting.md#do-trailing-spaces-or-a-missing-newline-cause-a-wrong-answer",
   "checker stuck in an infinite loop": "writing-problems.md#the-checker",
   "per-problem due date": "troubleshooting.md#can-each-problem-or-group-have-a-different-deadline",
-  "start any time within period, 3 hours per user": "homework.md#2-individual-windows",
+  "start any time within period, 3 hours per user": "classroom.md#2-individual-windows",
   "marathon problem": "problem-kinds.md#optimization-problems",
   "clone a competition": "cli.md#dikast-contest-copy",
   "elo ratings": "troubleshooting.md#are-there-hacks-ratings-dynamic-scoring-or-feedback-tokens",
@@ -82,7 +82,7 @@ test("manual: a guest gets only the contestant's part, whichever contest or role
   assert.doesNotMatch(text, /plagiarism/);
   assert.match((await send("/manual/search.html?q=plagiarism")).text, /Nothing was found/);
   assert.equal((await send("/manual/docs/images/problem.webp")).headers["content-type"], "image/webp");
-  for (const name of ["docs/guides/exams.html", "docs/images/demo.webp", "package.json", "docs/guides/terminal.md"])
+  for (const name of ["docs/guides/classroom.html", "docs/images/demo.webp", "package.json", "docs/guides/terminal.md"])
     assert.equal((await send(`/manual/${name}`)).status, 404, name);
 
   const headers = { "accept-encoding": "gzip" };
@@ -98,16 +98,18 @@ test("manual: the owner's page has all of it, and Help opens the part for the ro
   const entered = await fetch(server.addressWithToken, { redirect: "manual" });
   const headers = { cookie: entered.headers.get("set-cookie").split(";")[0] };
 
-  for (const [query, title] of [
-    ["role=teacher&screen=results", "Marks and the grade book"],
-    ["role=examiner&screen=class", "Exams"],
-    ["role=homework&screen=make", "Homework"],
-    ["role=examiner", "Exams"],
-    ["role=organizer&screen=results", "Finalizing and exporting"],
-    ["role=constructor&screen=constructor", "Taking part"],
+  for (const [query, part] of [
+    ["role=teacher&screen=results", "classroom.html#grades"],
+    ["role=examiner&screen=class", "classroom.html#exams"],
+    ["role=homework&screen=make", "classroom.html#homework"],
+    ["role=examiner", "classroom.html#exams"],
+    ["role=organizer&screen=results", "running.html#finalizing"],
+    ["role=constructor&screen=constructor", "participants.html"],
   ]) {
-    const response = await fetch(`${server.address}manual/?${query}`, { headers });
-    assert.match(await response.text(), new RegExp(`<h1[^>]*>${title}</h1>`));
+    const address = `${server.address}manual/`;
+    const response = await fetch(`${address}?${query}`, { headers, redirect: "manual" });
+    assert.equal(response.headers.get("location"), `docs/guides/${part}`);
+    assert.equal((await fetch(`${address}docs/guides/${part}`, { headers })).status, 200);
   }
 });
 
@@ -117,6 +119,8 @@ test("help: a guide's name prints it, and a command of the same name keeps its o
   assert.match(guide.stdout, /^# Networking\n[\s\S]*\(dikast help limits networks\)/);
   assert.match((await run("help", "limits", "networks")).stdout, /^## Networks\n(?![\s\S]*\n## )/);
   assert.match((await run("help", "cli", "dikast-contest-copy")).stdout, /^### dikast contest copy\n/);
+  assert.match((await run("help", "exams")).stdout, /^## Exams\n(?![\s\S]*\n## )/);
+  assert.match((await run("help", "backups", "generations")).stdout, /^### Generations\n/);
   assert.match((await run("help", "mail")).stdout, /^Usage: dikast mail/);
   assert.match((await run("help", "mail", "the", "results")).stdout, /^Usage: dikast mail[^]*put --search before/);
   assert.match((await run("help", "manual")).stdout, /^ {2}guides\/mail +Sending mail$/m);
@@ -128,7 +132,7 @@ test("help: a command has the name of a page: its help points to that page", asy
   const namesakes = [...contents.stdout.matchAll(/^ {2}(\w+\/([\w-]+))/gm)].filter(([, , name]) =>
     commands.stdout.includes(`\n  ${name} `),
   );
-  assert.ok(namesakes.length >= 5);
+  assert.ok(namesakes.length >= 4);
   for (const [, page, name] of namesakes)
     assert.ok((await run("help", name)).stdout.endsWith(`dikast help ${page}\n`), name);
 });

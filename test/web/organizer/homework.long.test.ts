@@ -1,6 +1,6 @@
 /**
- * One teacher, one laptop and two classes. Class 9b gets homework over HTTPS, as homework.md says, and works on it
- * while 9c has the lesson of classroom.md, with a second host. The names of the controls come from the guides.
+ * One teacher, one laptop and two classes. Class 9b gets homework over HTTPS, as classroom.md says, and works on it
+ * while 9c has its lesson, with a second host. The names of the controls come from the guides.
  */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -32,7 +32,7 @@ const PROBLEM = {
 
 /** The steps of classroom.md, in one contest's tab. */
 async function lessonIn(page: Page) {
-  const { next, names } = await readGuide("classroom");
+  const { next, names } = await readGuide("A lesson");
   const teacher = new User(page);
   const button = (name = next()) => page.getByRole("button", { name, exact: true });
   const confirm = async (name = next()) => {
@@ -79,7 +79,7 @@ test("homework for one class runs during the lesson of another, and each gets it
   const kind = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=home".split(" ");
   const files = ["-addext", "subjectAltName=DNS:localhost", "-keyout", at("key.pem"), "-out", at("cert.pem")];
   execFileSync("openssl", [...kind, ...files], { stdio: "ignore" });
-  const guide = await readGuide("homework");
+  const guide = await readGuide("Homework");
   const data = ["--data-dir", at("data")];
 
   // The homework of 9b.
@@ -154,7 +154,7 @@ test("homework for one class runs during the lesson of another, and each gets it
     await zoe.getByText("Total: 50/100 points").waitFor();
     await submit(zoe, RIGHT);
     await zoe.locator(".mine").getByText("100/100").waitFor();
-    assert.deepEqual(guide.names, [], "the test has done every step of homework.md");
+    assert.deepEqual(guide.names, [], "the test has done every step of the homework");
   });
 
   const inChinese = repeats("test/web/workspace-views.long.test.ts");

@@ -1,4 +1,4 @@
-/** Follows docs/guides/jury.md in Chromium, with real processes and the real sandbox. */
+/** Follows docs/guides/running.md#reviewing-submissions in Chromium, with real processes and the real sandbox. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
@@ -32,10 +32,10 @@ print(word, flush=True)
 sys.exit(42 if input() == word else 43)
 `;
 
-/** The names in bold in the guide's first section. */
+/** The names in bold in the guide's section on wrong solutions. */
 async function namesInGuide(): Promise<readonly string[]> {
-  const guide = await readFile(new URL("../../../docs/guides/jury.md", import.meta.url), "utf8");
-  const section = guide.split("\n## ").find((each) => each.startsWith("Why is my solution wrong?")) ?? "";
+  const guide = await readFile(new URL("../../../docs/guides/running.md", import.meta.url), "utf8");
+  const section = guide.split(/\n##+ /).find((each) => each.startsWith("Why is my solution wrong?")) ?? "";
   return Array.from(section.matchAll(/\*\*(.+?)\*\*/g), ([, name]) => name);
 }
 

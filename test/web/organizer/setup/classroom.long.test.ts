@@ -36,7 +36,7 @@ const FOLDER = {
 };
 
 test("the classroom guide leads from a class list and a folder of tests to grades", { skip: NO_BROWSER }, async (t) => {
-  const { commands, names, next } = await readGuide("classroom");
+  const { commands, names, next } = await readGuide("A lesson");
   const { at, command, newPage } = await openLaptop(t);
   await writeTree(at("aplusb"), FOLDER);
   await writeFile(at("9b.csv"), `\uFEFFName;Class\r\n${PUPILS.map((name) => `${name};9b\r\n`).join("")}`);
