@@ -153,7 +153,8 @@ test("help: in a terminal: text is wrapped to its width, and code and commands s
   const markdown = manuals.everyone.pages.get("docs/guides/running.md").markdown;
   assert.ok(guide.includes(/^```[^]*?^```/m.exec(markdown)[0]));
   assert.doesNotMatch(guide, /\(dikast[^)]*\n/);
-  for (const text of [guide, await shown("manual"), await shown("--search", "plagiarism")])
+  const prose = guide.replaceAll(/^```[^]*?^```/gm, "");
+  for (const text of [prose, await shown("manual"), await shown("--search", "plagiarism")])
     assert.deepEqual(tooLong(text, columns()), []);
   assert.deepEqual(tooLong([...HELP_TOPICS.values()].join(""), 80), []);
 
