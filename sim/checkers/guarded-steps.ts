@@ -1,7 +1,7 @@
 /**
- * "A machine that may have missed something asks before it starts the final tests, unfreezes or publishes the keys"
- * (promises.md). What it has missed follows from what the organizer was told is done, on any machine, even one that has
- * been switched off since.
+ * Invariant 15: "A machine that may have missed something asks before it starts the final tests, unfreezes or publishes
+ * the keys" (promises.md). What it has missed follows from what the organizer was told is done, on any machine, even
+ * one that has been switched off since.
  */
 import type { ParticipantState } from "../../sessions/index.ts";
 import { isOverForAll } from "../../protocol/contest/index.ts";
