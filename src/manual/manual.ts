@@ -25,6 +25,8 @@ export interface Manual {
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
+const CONTENTS = "docs/contents.md";
+
 /** What contestants in a browser get. An anchor selects one section of a page. */
 const CONTESTANTS_PART = [
   "docs/guides/participants.md",
@@ -87,15 +89,17 @@ function linkedFiles(from: string, markdown: string, wantsPictures: boolean): re
   return files;
 }
 
-/** The chapters are the rows of the README's table, so that there is only one list to keep current. */
+/** The chapters are the rows of the contents page's table, so that there is only one list to keep current. */
 function contentsOf(pages: Manual["pages"]): readonly Chapter[] {
-  const [, table = ""] = pages.get("README.md")?.markdown.split("## Documentation") ?? [];
+  const table = pages.get(CONTENTS)?.markdown ?? "";
   const chapters = Array.from(table.matchAll(/^\| (.+?) \| (\[.+) \|$/gm), ([, title = "", links = ""]) => ({
     title: title.replaceAll("*", "").replace(/^for /, "Guides for "),
-    pages: linkedFiles("README.md", links, false).flatMap((file) => pages.get(file) ?? []),
+    pages: linkedFiles(CONTENTS, links, false).flatMap((file) => pages.get(file) ?? []),
   }));
 
   const listed = new Set(chapters.flatMap((chapter) => chapter.pages));
-  const others = [...pages.values()].filter((page) => !listed.has(page) && page.file !== "README.md");
+  const others = [...pages.values()].filter(
+    (page) => !listed.has(page) && !["README.md", CONTENTS].includes(page.file),
+  );
   return others.length === 0 ? chapters : [...chapters, { title: "More", pages: others }];
 }

@@ -1,4 +1,4 @@
-/** Follows docs/guides/exams.md in Chromium, with the real command. `SCREENSHOTS=FOLDER` keeps pictures. */
+/** Follows docs/guides/classroom.md#exams in Chromium, with the real command. `SCREENSHOTS=FOLDER` keeps pictures. */
 import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import path from "node:path";
