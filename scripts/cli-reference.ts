@@ -1,4 +1,4 @@
-/** Prints the part of docs/reference/cli.md that comes from the commands' definitions. `src/manual/commands.ts` runs it. */
+/** Prints the generated part of docs/reference/cli.md, for `src/manual/commands.ts`. */
 import { Help, type Argument, type Command, type Option } from "commander";
 import { createProgram, loadAllCommands } from "../bin/commands/index.ts";
 import { dashed, SETTINGS } from "../src/node/config/index.ts";

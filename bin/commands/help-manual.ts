@@ -84,7 +84,7 @@ For the manual with its pictures, run \`dikast web\` and press Help.`;
     return [...chapters, forTerminal(usage)].join("\n\n");
   }
 
-  /** The first word names a page, and any others one of its sections. A guide's chapter, such as `exams`, needs no page. */
+  /** The first word names a page or a guide's chapter, such as `exams`. Any others name one of its sections. */
   read([topic = "", ...heading]: readonly string[]): string | undefined {
     const page = this.#pages.get(topic.toLowerCase());
     if (page === undefined) {

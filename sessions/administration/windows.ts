@@ -1,6 +1,6 @@
 /**
  * Individual windows at a node. Sages do not publish the statement keys of such a contest. A node asks for them once
- * the log entitles it, and a holder checks that in its own ledger before it answers (docs/guides/classroom.md#homework).
+ * the log entitles it, and a holder checks that in its own ledger before it answers (docs/guides/classroom.md).
  */
 import { currentStart, endOf, ownTimeline, type Timeline, withOvertime } from "../../protocol/contest/index.ts";
 import { isClosedTo, isContestant, validateStart } from "../../protocol/ledger/administration/windows.ts";

@@ -40,8 +40,8 @@ const CONTESTANTS_PART = [
 ];
 
 /**
- * Reads one page at a time, so that a running contest is not held up. Without `needsCommands`, a clone saves the seconds
- * that it takes to generate the command reference.
+ * Reads one page at a time, so that a running contest is not held up. Without `needsCommands`, a clone saves the
+ * seconds that it takes to generate the command reference.
  */
 export async function loadManual(audience: Audience, { needsCommands = true } = {}): Promise<Manual> {
   const pages = new Map<string, Page>();
