@@ -130,7 +130,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
       "src/classroom/{rules/roster,store}/**/*.ts",
       "src/classroom/operations/erasing.ts",
       "src/api/handlers/erase-work.ts",
-      "src/node/roster/{matching,plan,questions,undo}.ts",
+      "src/node/roster/editing/*.ts",
     ],
     nearestTests: /classroom|roster/,
   },
