@@ -267,6 +267,12 @@ export class Libp2pNetwork implements Network {
     return this.#book.all().map((peer) => this.#traversal.statusOf(peer, this.#peers.isConnected(peer.id)));
   }
 
+  /** The addresses of a peer at which another key has answered since it was last connected. */
+  takenAddressesOf(peer: NodeId): readonly string[] {
+    const failures = this.#book.get(peer)?.dialFailures ?? [];
+    return failures.flatMap(({ address, reason }) => (reason === "other-node" ? [address] : []));
+  }
+
   /** How long the connection in use has been open. Undefined if there is none. */
   connectedMs(peer: NodeId): number | undefined {
     const connection = bestConnection(this.host, peer);

@@ -1,9 +1,12 @@
 /**
  * Looks for the machine that has replaced a lost sage. That machine has a new key and may know no node, so a node that
  * reaches no sage connects to any node at the sages' addresses, or at an address that its owner gives it.
+ *
+ * A sage looks too, where another key answers for a fellow sage. If both were restored, neither knows the other's key.
  */
 import { delay, monotonicTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
+import type { Seats } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { directSteps, race } from "../network/dialer.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
@@ -53,23 +56,30 @@ export class SuccessorSearch {
     return await race(host, directSteps(host, undefined, addresses), DIAL_TIMEOUT_MS);
   }
 
+  #addressesToTry(seats: Seats, isPaused: boolean): readonly string[] {
+    const network = this.#network;
+    const sages = network.peers().filter(({ id }) => seats.isHolder(id));
+    if (seats.isHolder(network.id))
+      return isPaused ? [] : sages.flatMap(({ id, connected }) => (connected ? [] : network.takenAddressesOf(id)));
+    if (sages.some(({ connected }) => connected)) return [];
+    const given = this.#given !== undefined && monotonicTime() < this.#given.untilMs ? this.#given.addresses : [];
+    return [...given, ...(isPaused ? [] : sages.flatMap((sage) => sage.addresses))];
+  }
+
   async #run(): Promise<void> {
     const waiting = { signal: this.#stopping.signal, ref: false };
     for (let pausedUntilMs = 0; ; ) {
       await delay(INTERVAL_MS, undefined, waiting);
       const seats = this.#machine.seats();
-      if (seats === null || seats.isHolder(this.#network.id)) continue;
-      const sages = this.#network.peers().filter(({ id }) => seats.isHolder(id));
-      if (sages.some(({ connected }) => connected)) continue;
-      const nowMs = monotonicTime();
-      const given = this.#given !== undefined && nowMs < this.#given.untilMs ? this.#given.addresses : [];
-      const addresses = [...given, ...(nowMs < pausedUntilMs ? [] : sages.flatMap((sage) => sage.addresses))];
+      if (seats === null) continue;
+      const addresses = this.#addressesToTry(seats, monotonicTime() < pausedUntilMs);
+      const connected = this.#network.connectedPeers();
       const connection = addresses.length === 0 ? undefined : await this.#dial(addresses);
       const peer = connection && nodeIdOf(connection.remotePeer);
       if (connection === undefined || peer === undefined) continue;
       await delay(PROOF_MS, undefined, waiting);
-      if (seats.wasSage(peer) || connection.status !== "open") continue;
-      connection.abort(new Error("this is not a sage of the contest"));
+      if ((seats.wasSage(peer) && !connected.includes(peer)) || connection.status !== "open") continue;
+      connection.abort(new Error("this is not the sage's successor"));
       pausedUntilMs = monotonicTime() + STRANGER_PAUSE_MS;
     }
   }
