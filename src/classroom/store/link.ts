@@ -80,14 +80,16 @@ export interface LinkOptions {
   readonly onError: (error: unknown) => void;
 }
 
-/** Call this before the contest is created, so that an unknown class stops it. @throws TeamError */
+/** Returns its id. Call this before the contest is created, so that an unknown class stops it. @throws TeamError */
 export async function keepInitialClass(
   name: string | null,
   dataDirectory: string,
   root = rootOf(dataDirectory),
-): Promise<void> {
-  if (name === null) return INITIAL_FILE.remove(dataDirectory);
-  await INITIAL_FILE.write(dataDirectory, { id: classNamed(readRegistry(root), name).id });
+): Promise<string | null> {
+  const id = name === null ? null : classNamed(readRegistry(root), name).id;
+  if (id === null) INITIAL_FILE.remove(dataDirectory);
+  else await INITIAL_FILE.write(dataDirectory, { id });
+  return id;
 }
 
 /** The id of the class whose contest was hosted from this folder. */
@@ -128,6 +130,10 @@ export class ClassLink {
 
   get hasStarted(): boolean {
     return this.#options.machine.participant.live !== null;
+  }
+
+  get isOver(): boolean {
+    return this.#options.machine.participant.live?.ledger.administration.finalized != null || this.#hasEnded;
   }
 
   async start(): Promise<void> {
@@ -319,7 +325,7 @@ export class ClassLink {
       const person = store.participationOf(id)?.person ?? id;
       const hasRow = ledger === undefined || ledger.standings.teams.has(id);
       if (!hasRow || isExcluded(id) || team.isErased || login?.issue === RETIRED) continue;
-      if (!isNewcomer(registry, club, id, person)) continue;
+      if (!isNewcomer(registry, club, id, person) || (await roster.awaitsRecord(id))) continue;
       const isNode = login === null && (await roster.guestNameOf(id)) === undefined;
       newcomers.push({
         team,

@@ -165,6 +165,15 @@ export class Roster {
     return machine.hasBanned(id) && (maps === undefined || !takesPart(maps, id));
   }
 
+  /** Whether another of the organizer's machines has added this team, and its record has not arrived yet. */
+  async awaitsRecord(id: NodeId): Promise<boolean> {
+    const { machine, store } = this.#options;
+    if (store.all().has(id)) return false;
+    const [registration] = await registrationsAt(this.#options, [id]);
+    const logged = machine.participant.live?.ledger.administration.teams.get(id);
+    return registration?.isFromRoster === true || logged?.enrolled === true;
+  }
+
   async isBanned(id: NodeId): Promise<boolean> {
     const [registration] = await registrationsAt(this.#options, [id]);
     return registration?.removed === true;

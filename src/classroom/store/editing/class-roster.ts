@@ -23,7 +23,10 @@ export function classRoster(roster: Roster, link: ClassLink, record: ClassRecord
     await link.follow();
     const team = roster.teamsOf(id).find(({ login }) => login !== null && login.issue !== RETIRED);
     if (team !== undefined) return team.id;
-    throw refuse("DIKAST_OVER", `${name} is in ${record.name} now, but not in this contest, which is over`);
+    const done = `${name} is in ${record.name} now`;
+    throw link.isOver
+      ? refuse("DIKAST_OVER", `${done}, but not in this contest, which is over`)
+      : refuse("DIKAST_STARTING", `${done}, and gets a login for this contest once this machine has caught up`);
   };
   const noted = (plan: ImportPlan): ImportPlan => ({
     ...plan,

@@ -69,6 +69,7 @@ async function machineOf(t, desk = new LwwMap(new MemoryStore(), () => {})) {
     recordOf: (id) => store.recordOf(id),
     teamsOf: (person) => store.teamsOfPerson(person).map((id) => store.recordOf(id)),
     isShutOut: () => false,
+    awaitsRecord: async () => false,
     async rewrite(work) {
       own.rewrites += 1;
       await work(own.live !== null);
