@@ -228,14 +228,14 @@ export class HostProcess {
   async #watchForSuccessor(run: ContestRun): Promise<void> {
     const { node, plan } = run;
     if (node === undefined || node.isReadOnly || plan.successor === undefined) return;
-    const contest = await awaitSuccessor(node, run.stopped);
-    if (contest === undefined) return;
+    const successor = await awaitSuccessor(node, run.stopped);
+    if (successor === undefined) return;
 
-    const store = await prepareToFollow(node, contest);
+    const store = await prepareToFollow(node, successor);
     if (run.isEnding || node.state.live !== null) return;
     if (store === undefined) return await this.#watchForSuccessor(run);
     if (store !== "refused") {
-      const moving = this.#move(run, contest, store, plan.successor);
+      const moving = this.#move(run, successor.contest, store, plan.successor);
       this.#successors.set(run, moving);
       return void moving.catch(this.#owned.has(run) ? this.end : this.options.onFailure);
     }

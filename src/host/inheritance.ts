@@ -11,7 +11,7 @@ import type { KnownContest, Settings } from "../node/config/index.ts";
 import { LwwMap } from "../node/desk/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 import { MailQueue } from "../node/mail/index.ts";
-import { inheritedOrders, type OrganizedContest } from "../node/organizer/index.ts";
+import { inheritedOrders, lastDecisionsIn, type OrganizedContest } from "../node/organizer/index.ts";
 import { inheritFiles, inheritPeople } from "../node/roster/index.ts";
 import { privateClarificationsOf, type RunningNode } from "../node/runtime/index.ts";
 import { MACHINE, section, type Store } from "../node/store/index.ts";
@@ -84,8 +84,12 @@ async function inheritDesk(
   // The old contest's standbys may follow to the new one without an invite.
   const standbys = old.organizing.organizerMachines().current.filter((machine) => machine !== old.id);
   const followers = standbys.map((machine) => desk.section("may-follow").change(machine, true));
+  const droppedProblems = (old.manifest()?.problems ?? []).map(({ id }) => id).filter((id) => !keepsProblem(id));
   await desk.commit([
     ...followers,
+    desk
+      .section("replacement")
+      .change(old.contest, { keepsRoster, droppedProblems, lastDecisions: lastDecisionsIn(old.state) }),
     ...old.forum.openingFor(organized.contest, signer),
     ...privateClarificationsOf(old.state, desk),
   ]);

@@ -28,6 +28,7 @@ import {
   openContestSource,
   organize,
   type OrganizedContest,
+  rosterHashIn,
   titledEntriesOf,
 } from "../../../src/node/organizer/index.ts";
 import { keepInitialGhosts } from "../../../src/node/runtime/index.ts";
@@ -117,19 +118,19 @@ async function organizeFrom(
   const oldClass = (old && readRegistry(root).contests.get(old.contest)) ?? null;
   const folder = source.type === "folder" ? source.directory : null;
   const { class: className = oldClass, due } = options.rehearsal === true ? {} : contest.settings;
-  await keepInitialClass(className, settings.dataDirectory, root);
+  const hasSameClass = (await keepInitialClass(className, settings.dataDirectory, root)) === oldClass;
   const untilDue = await keepDueDate(due, contest.start, settings.dataDirectory);
   if (className !== null && folder !== null && existsSync(path.join(folder, "roster.csv")))
     printNote("note: roster.csv is not used, because the contest belongs to a class\n");
 
   // Store the initial roster. No file is read if the teams come from a class, or stay those of the old contest.
   const rosterFolder = old === undefined ? folder : await rosterFolderFor(old, folder);
-  const keepsOldList = className === oldClass && rosterFolder === old?.directory;
+  const keepsOldList = hasSameClass && rosterFolder === old?.directory;
   const listFolder = className !== null || keepsOldList ? null : rosterFolder;
   for (const note of await keepInitialRoster(listFolder, settings.dataDirectory))
     printNote(`${styled("yellow", printable(`note: ${note}`))}\n`);
   // Without a new list, a team that is added while this contest is being prepared stays too.
-  const keepsRoster = className === oldClass && (await initialRoster(settings.dataDirectory)) === undefined;
+  const keepsRoster = hasSameClass && (await initialRoster(settings.dataDirectory)) === undefined;
 
   // The sandbox's `profile` lists the languages that it can judge.
   const { profile } = await sandbox();
@@ -191,6 +192,9 @@ export function replacedBy({ replaced }: SageOptions, root: string): KnownContes
 
 /** The folder whose roster.csv the successor gets: the old contest's own, unless the organizer has edited theirs. */
 export async function rosterFolderFor(old: KnownContest, folder: string | null): Promise<string | null> {
+  // The file's time says less, because restoring or copying the folder changes that too.
+  const hash = folder === null ? undefined : await rosterHashIn(folder);
+  if (hash !== undefined && hash === old.stamp?.roster) return old.directory;
   const oldRoster = path.join(old.directory, ROSTER_FILE);
   if (!(await isFile(oldRoster))) return folder;
   const folderStats = folder === null ? undefined : await statOf(path.join(folder, ROSTER_FILE));

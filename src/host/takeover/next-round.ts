@@ -17,7 +17,7 @@ import { nextRoundSecret, roundAliasOf } from "../../node/organizer/index.ts";
 import { inheritFiles } from "../../node/roster/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 import { askAround, askForSuccessor } from "../../node/sages/index.ts";
-import { movedTo } from "../succession.ts";
+import { addressesIn } from "../succession.ts";
 
 /** A standby follows once. Otherwise a round that its owner has deleted would come back. */
 const FOLLOWED_FILE = stateFile("next-round.json", v.object({ contest: v.string() }));
@@ -45,27 +45,30 @@ export async function followNextRound(node: RunningNode, signal: AbortSignal): P
 /** Undefined if there is none yet, or if the organizer's machine does not answer. */
 async function fetchNextRound(node: RunningNode): Promise<ContestId | undefined> {
   const { organized, settings } = node;
-  const organizer = node.peers().filter(({ id }) => id === node.manifest()?.organizer);
   if (organized?.recoverySecret === undefined) return undefined;
 
-  // Ask the organizer's machine for the next round's id. `movedTo` adapts its addresses, which may name a contest.
+  // Ask for the next round's id. A restored machine has another key, so anyone at the organizer's addresses may answer.
   const secret = nextRoundSecret(organized.recoverySecret);
   const alias = roundAliasOf(secret);
-  const [sage] = movedTo(alias, node.contest, organizer);
-  const contest = sage && (await askForSuccessor(alias, sage));
+  const organizer = node.manifest()?.organizer;
+  const holder = organizer && node.state.joining.seats?.holderOf(organizer);
+  const addresses = [
+    ...new Set(node.peers().flatMap(({ id, addresses: own }) => (id === organizer || id === holder ? own : []))),
+  ];
+  const contest = await askForSuccessor(alias, { addresses: addressesIn(alias, node.contest, addresses) });
   if (contest === undefined) return undefined;
+
+  // Fetch that round's escrow, with a new key for this machine. Only the real round has one that opens.
+  const [{ newMachine }, { escrowAt, setUp }] = await Promise.all([import("./appoint.ts"), import("./from-escrow.ts")]);
+  const machine = await newMachine({ listen: organized.listen, announce: settings.announce });
+  const peers = [{ addresses: addressesIn(contest, node.contest, addresses) }];
+  const search = { contest, secretKey: machine.secretKey, peers, signal: timeoutSignal(ANSWER_WAIT_MS) };
+  const escrow = await askAround(search, async (connection, peer) => await escrowAt(connection, peer, secret));
+  if (escrow?.contents.contest !== contest) return undefined;
 
   const directory = placeOfContest(rootOf(settings.dataDirectory), contest);
   // Its owner may have joined it already, even as a contestant.
   if (membershipIn(directory) !== undefined) return contest;
-
-  // Fetch that round's escrow, with a new key for this machine.
-  const [{ newMachine }, { escrowAt, setUp }] = await Promise.all([import("./appoint.ts"), import("./from-escrow.ts")]);
-  const machine = await newMachine({ listen: organized.listen, announce: settings.announce });
-  const peers = movedTo(contest, node.contest, organizer);
-  const search = { contest, secretKey: machine.secretKey, peers, signal: timeoutSignal(ANSWER_WAIT_MS) };
-  const escrow = await askAround(search, async (connection, peer) => await escrowAt(connection, peer, secret));
-  if (escrow?.contents.contest !== contest) return undefined;
 
   // Store the round, with the name and the files that this machine has in the present one.
   await setUp("standby", escrow, machine, settings);

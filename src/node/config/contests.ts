@@ -27,6 +27,8 @@ const sourceStamp = v.object({
   supersedes: v.optional(v.array(v.string())),
   /** When the contest was first stamped. */
   since: v.number(),
+  /** The hash of the roster.csv that the folder had then. */
+  roster: v.optional(v.string()),
 });
 export type SourceStamp = v.InferOutput<typeof sourceStamp>;
 const saved = v.object({

@@ -2,7 +2,8 @@
  * Which contests were created from a folder. A new or copied folder is a new contest, and a moved one is the same
  * contest. Hosting writes nothing into the folder, which may be read-only, or serve several data directories.
  */
-import { mkdtemp, realpath, rm } from "node:fs/promises";
+import { hash } from "node:crypto";
+import { mkdtemp, readFile, realpath, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { currentTime } from "../../../system/clock/index.ts";
@@ -11,6 +12,7 @@ import { CONTEST_SETTINGS } from "../../../protocol/contest/settings/index.ts";
 import { codec, manifest, MANIFEST_BYTES_MAX } from "../../../protocol/model/index.ts";
 import { ifError } from "../../../system/errors/index.ts";
 import { exists, ifUnreadable, isFolder } from "../../../system/files/index.ts";
+import { ROSTER_FILE } from "../../classroom/rules/roster/index.ts";
 import {
   contestsIn,
   isFinished,
@@ -57,11 +59,19 @@ const ifInvalid = ifError(["ContestError", "PackageError", "OrganizerError", "Zi
 export async function stampOf(root: string, source: string, before?: SourceStamp): Promise<SourceStamp> {
   const folderId = folderIdIn(source) ?? before?.folderId ?? null;
   if (before !== undefined) return { ...before, folderId };
+  const roster = await rosterHashIn(source);
   return {
     folderId,
     since: currentTime(),
+    ...(roster !== undefined && { roster }),
     supersedes: (await contestsFrom(root, source)).map(({ contest }) => contest),
   };
+}
+
+/** Undefined if the folder has no roster.csv. */
+export async function rosterHashIn(folder: string): Promise<string | undefined> {
+  const bytes = await readFile(path.join(folder, ROSTER_FILE)).catch(ifUnreadable(undefined));
+  return bytes && hash("sha256", bytes);
 }
 
 /** The contests of a data directory that were created from this folder or file, the newest first. */

@@ -18,7 +18,7 @@ export { OrganizerError } from "./errors.ts";
 export { changesSince, type ContestChange } from "./changes.ts";
 export { withSwappedPackages } from "./swapped-packages.ts";
 export { REPLACED_FILE } from "./swapping.ts";
-export { contestsFrom, isFolderOf, ownSourceOf, roundInDoubt, stampOf } from "./identity.ts";
+export { contestsFrom, isFolderOf, ownSourceOf, rosterHashIn, roundInDoubt, stampOf } from "./identity.ts";
 export { type Replacement, replacementOf } from "./replacement.ts";
 export {
   keepOrganized,
@@ -35,5 +35,5 @@ export { APPEARANCE_FILE, appearanceIn, keepAppearance } from "./appearance.ts";
 export { hostedProblems, unpackHostedProblem } from "./hosted-problems.ts";
 export { manifestSettings } from "./manifest-settings.ts";
 export { keepDueDate } from "./due-date.ts";
-export { inheritedOrders } from "./inherited-orders.ts";
+export { inheritedOrders, lastDecisionsIn } from "./inherited-orders.ts";
 export { nextRoundSecret, roundAliases, roundAliasOf } from "./rounds.ts";

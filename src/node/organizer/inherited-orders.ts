@@ -13,6 +13,7 @@ import {
   encodeBody,
   encodeMessage,
   type Hash,
+  type NodeId,
   type Order,
   ORDER_KIND,
   requestIdOf,
@@ -30,6 +31,16 @@ export interface OrderHeir {
   readonly signer: Signer;
   /** Whether this id still means the same problem. */
   readonly keepsProblem: (id: string) => boolean;
+  /** For a standby, which adds only the decisions that the organizer's machine had not heard of. */
+  readonly isMissing?: (signer: NodeId, counter: number) => boolean;
+}
+
+/** The counter of each machine's last decision that this node has. */
+export function lastDecisionsIn(old: ParticipantState): Readonly<Record<string, number>> {
+  const decisions = decisionsAmong([...old.lobby.facts.values(), ...old.requests.values()]);
+  return Object.fromEntries(
+    decisions.toSorted((a, b) => a.counter - b.counter).map(({ signer, counter }) => [signer, counter]),
+  );
 }
 
 /** The records for the new contest's store. The commands keep their times. */
@@ -47,6 +58,7 @@ export function inheritedOrders(old: ParticipantState, heir: OrderHeir): readonl
   let previous: Hash | null = null;
   let counter = 0;
   for (const original of [...announcements, ...judges].toSorted((a, b) => a.counter - b.counter)) {
+    if (heir.isMissing?.(original.signer, original.counter) === false) continue;
     counter = Math.max(counter + 1, original.counter);
     const decision = { counter, previous, replaces: [] };
     const body = encodeBody(ORDER_KIND, { nonce: original.nonce, at: original.at, action: original.action, decision });
@@ -58,13 +70,14 @@ export function inheritedOrders(old: ParticipantState, heir: OrderHeir): readonl
 }
 
 interface StoredDecision extends Pick<Order, "nonce" | "at" | "action"> {
+  readonly signer: NodeId;
   readonly counter: number;
 }
 
 function decisionsAmong(facts: Iterable<{ readonly message: SignedMessage }>): readonly StoredDecision[] {
   return [...facts].flatMap(({ message }) => {
     const order = message.kind === ORDER_KIND ? decodeBody(ORDER_KIND, message.body) : undefined;
-    return order?.decision === undefined ? [] : { ...order, counter: order.decision.counter };
+    return order?.decision === undefined ? [] : { ...order, signer: message.signer, counter: order.decision.counter };
   });
 }
 

@@ -13,7 +13,7 @@ import {
 import { ifMissing } from "../../../system/files/index.ts";
 import { LwwMap } from "../desk/index.ts";
 import { KEY_END, lockSoon, MACHINE, openStore, section, type Store } from "../store/index.ts";
-import { teamsIn } from "./store.ts";
+import { teamsIn, TeamStore } from "./store.ts";
 
 const LOCK_WAIT_MS = 30_000;
 /** The guests' address, a team's login on a node, and the repositories whose commits are submitted. */
@@ -51,6 +51,17 @@ async function copyPeople(old: Store, { contest, signer, store, keepsRoster, by 
   const skipped = new Set(records.filter(({ value }) => isOfAnother(value)).map(({ key }) => key));
   const inherited = inheritedRegistrations(records, signer, contest, dropped);
   await section(store, MACHINE).write(inherited.filter(({ key }) => !skipped.has(key)));
+}
+
+/** Merges a standby's edits of teams into the successor's desk. No one returns who was removed on either side. */
+export async function mergeTeams(old: LwwMap, desk: LwwMap): Promise<void> {
+  const [participations, people] = [old.section("participation"), old.section("person")];
+  await desk.merge(participations.ids().flatMap((id) => participations.entryOf(id) ?? []));
+  const teams = new TeamStore(desk);
+  const named = new Set(participations.ids().map((id) => teams.participationOf(id as NodeId)?.person));
+  const kept = people.ids().filter((id) => named.has(id) || desk.section("person").has(id));
+  await desk.merge(kept.flatMap((id) => people.entryOf(id) ?? []));
+  await teams.follow();
 }
 
 export async function inheritFiles(from: string, to: string): Promise<void> {

@@ -32,10 +32,10 @@ export async function serveAsSuccessor(
   );
 }
 
-/** Makes one attempt. The sage proves its key, so no one else can send a node to another contest. */
+/** Makes one attempt. Without `id`, anyone at these addresses may answer, so the caller must check the answer. */
 export async function askForSuccessor(
   contest: ContestId,
-  sage: { readonly id: NodeId; readonly addresses: readonly string[] },
+  sage: { readonly id?: NodeId; readonly addresses: readonly string[] },
 ): Promise<ContestId | undefined> {
   const host = await createHost({
     privateKey: libp2pPrivateKey(randomBytes(32)),

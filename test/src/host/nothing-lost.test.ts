@@ -162,3 +162,83 @@ test("two machines edit one team while apart: both edits stay, and a field that 
   assert.match(await teamAt(laptop), /South/);
   assert.doesNotMatch((await laptop.ok("decide")).stdout, /two machines/);
 });
+
+const changeStatement = async (folder) =>
+  await writeFile(`${folder}/sum/problem_statement/problem.en.tex`, "\\problemname{Sum}\nAdd two integers.\n");
+
+/** Destroys a machine right after a backup, and continues that on an empty one. */
+async function restored(world, old, name) {
+  const [machine, file] = [world.machine(name), world.at(`${name}.dikast-backup`)];
+  const { key } = (await old.ok("backup", "--key", "--yes", "--json")).lines.at(-1);
+  await old.ok("backup", file);
+  await old.kill();
+  assert.equal((await machine.command(["restore", file, "--continue"], `${key}\n`)).code, 0);
+  await machine.start(["sage"]);
+  return machine;
+}
+
+test("change of problems: the standby brings along what was saved there, and follows a restored laptop", async (t) => {
+  const { world, laptop, spare, sage, addStandby } = await hosting(t, "login_addresses: [10.1.0.0/16]\n");
+  await addStandby();
+  await spare.ok("notice", "Bring a pencil.");
+  await world.settled();
+  world.cutOff(spare);
+  await spare.ok("notice", "Bring an eraser.");
+  await spare.ok("team", "edit", "Ada", "--seat", "77");
+  await spare.ok("team", "devices", "--addresses", "10.2.0.0/16");
+  await changeStatement(world.at("round"));
+  const { contest } = await laptop.start([...sage, "--replace"]);
+  const heir = await restored(world, laptop, "heir");
+
+  world.heal();
+  await world.until("the standby has followed", () => spare.known(contest)?.isRunning);
+  await world.settled();
+  assert.match(await teamAt(heir), /"77"/);
+  assert.equal((await heir.call(contest, "devices")).addresses, "10.2.0.0/16");
+  const { notices } = await heir.call(contest, "clarifications");
+  assert.deepEqual(notices.map(({ text }) => text).sort(), ["Bring a pencil.", "Bring an eraser."]);
+});
+
+test("both machines are restored before they have met again: they find each other", async (t) => {
+  const { world, laptop, spare, addStandby } = await hosting(t);
+  await addStandby();
+  world.cutOff(spare, world.machine("second"));
+  const [first, second] = [await restored(world, laptop, "first"), await restored(world, spare, "second")];
+  await second.ok("team", "edit", "Ada", "--seat", "77");
+
+  world.heal();
+  await world.until("the edit has arrived", async () => (await teamAt(first)).includes('"77"'));
+});
+
+test("change of problems: edits of teams stay, in a class and beside a roster.csv that was only touched", async (t) => {
+  const world = await openWorld(t);
+  const list = "Name,Username\nAda,ada\n";
+  await writeFile(world.at("list.csv"), list);
+  for (const [name, settings] of Object.entries({ lesson: "class: Tuesday\n", cup: "" })) {
+    const laptop = world.machine(`${name}-laptop`);
+    await laptop.ok("class", "new", "Tuesday");
+    await laptop.ok("class", "import", "Tuesday", world.at("list.csv"));
+    const folder = await contestFolder(world.at(name), name, settings, { "roster.csv": list });
+    await laptop.start(["sage", folder]);
+    await laptop.ok("team", "edit", "ada", "--seat", "77");
+    await world.pass(1_000);
+    await changeStatement(folder);
+    await writeFile(`${folder}/roster.csv`, list);
+    await laptop.start(["sage", folder, "--replace"]);
+    assert.match(await teamAt(laptop), /"77"/, name);
+    await laptop.kill();
+  }
+});
+
+test("a club: someone whom the standby adds is no newcomer to the laptop, which first hears only her name", async (t) => {
+  const world = await openWorld(t);
+  const [laptop, spare] = [world.machine("laptop"), world.machine("spare")];
+  await laptop.ok("class", "new", "Tuesday", "--club");
+  const { contest } = await laptop.start(["sage", await contestFolder(world.at("round"), "Round", "class: Tuesday\n")]);
+  await spare.start(["join", (await laptop.call(contest, "standby-invite")).invite]);
+  await world.settled();
+  await spare.ok("team", "add", "Gus", "--username", "gus");
+  await world.pass(1_000);
+  await world.settled();
+  assert.match(await teamAt(laptop), /"gus"/);
+});

@@ -40,6 +40,22 @@ export const CONTEST = {
     isErasedWithPerson: false,
     affectsGrades: false,
   },
+  /** By earlier contest: what was taken from it. A standby that follows adds what only it has, by the same rules. */
+  replacement: {
+    key: "replacement/",
+    shape: json(
+      v.object({
+        keepsRoster: v.boolean(),
+        droppedProblems: listOf(v.string()),
+        lastDecisions: v.record(v.string(), v.number()),
+      }),
+    ),
+    merge: "latest",
+    isEscrowed: true,
+    survivesReplacement: true,
+    isErasedWithPerson: false,
+    affectsGrades: false,
+  },
   /** The recovery key under which a standby's secret was first used, by the secret's hash. */
   enrollment: {
     key: "enrollment/",
