@@ -23,6 +23,32 @@ for (const [seed, kinds] of MONTHS)
     assert.deepEqual(missing, [], "if the plans have changed, choose another seed with `run.ts --with`");
   });
 
+/** Orders that few seeds reach. A step is its kind, its machine, and a number that chooses among its variants. */
+const SITUATIONS = {
+  "a message is greylisted, and its sender crashes": ["mailing 0 0", "wait 0 1", "crash 0 1"],
+  "a standby misses a report, and the judge restarts": [
+    "start 0 0",
+    "meet 0 0",
+    "crash 1 1",
+    "submit 0 1",
+    "crash 0 1",
+  ],
+};
+
+for (const [name, lines] of Object.entries(SITUATIONS))
+  test(`campaign: ${name}: nothing that was saved is lost`, async () => {
+    const steps = lines
+      .map((line) => line.split(" "))
+      .map(([kind, at, what]) => ({ kind, at: Number(at), who: 0, what: Number(what) }));
+    const plan = { seed: 1, list: "roster", hasStandby: true, fields: [], steps };
+    const result = await play(plan);
+    assert.equal(result.failure, undefined, reportOf(plan, result));
+    assert.deepEqual(
+      result.outcomes,
+      steps.map(({ kind }) => kind),
+    );
+  });
+
 async function keyAndDateWith(seed) {
   const world = await openWorld(undefined, { seed });
   try {

@@ -85,7 +85,7 @@ export class Month {
     if (this.isOn(machine)) return;
     const [ended] = machine.processes;
     if (ended !== undefined) throw new Failure("a process has ended", `${machine.name}: ${ended.stderr()}`);
-    const { contest } = this.round;
+    const contest = this.contestAt(machine);
     if (machine.known(contest) === undefined) await this.start(machine, ["web"], "page");
     else await this.start(machine, ["sage", "--contest", contest]);
   }
@@ -122,12 +122,17 @@ export class Month {
     return (await this.read(machine, args, input)).at(-1);
   }
 
+  /** A standby that has not followed a replacement yet still offers the round under its earlier id. */
+  contestAt(machine, { contest, replaced } = this.round) {
+    return [contest, ...replaced].find((id) => machine.known(id) !== undefined) ?? contest;
+  }
+
   async runInRound(machine, ...args) {
-    return await this.run(machine, [...args, "--contest", this.round.contest]);
+    return await this.run(machine, [...args, "--contest", this.contestAt(machine)]);
   }
 
   async readRound(machine, round, ...args) {
-    return await this.read(machine, [...args, "--contest", round.contest]);
+    return await this.read(machine, [...args, "--contest", this.contestAt(machine, round)]);
   }
 
   /** The current round's teams, by username. */

@@ -39,23 +39,14 @@ async function turnOff(month, machine, signal) {
 /** `old` is gone, and an empty machine at its address continues from the backup. */
 async function restore(month, old, file, key) {
   const machine = month.newMachine(`restored-${month.unique()}`, old.place);
+  if (month.isSplit) month.world.cutOff(machine);
   await month.run(machine, ["restore", file, "--continue"], `${key}\n`);
-  month.places[old.place] = Object.assign(machine, { isRestored: true });
+  month.places[old.place] = machine;
   for (const round of month.rounds) {
     if (round.hosts.has(old)) round.hosts.add(machine);
     if (round.maker === old) round.maker = machine;
   }
   await month.turnOn(machine);
-}
-
-/**
- * A replacement comes on a network that works. The machine that stays must know the current round and the current other
- * machine, because it looks only for those.
- */
-async function beforeLoss(month) {
-  const isBehind = (machine) => machine.known(month.round.contest) === undefined;
-  const hasStranger = month.machines.length > 1 && month.machines.some(({ isRestored }) => isRestored);
-  if (month.isSplit || hasStranger || month.machines.some(isBehind)) await meet(month);
 }
 
 const backupKeyOf = async (month, machine) => (await month.run(machine, ["backup", "--key", "--yes"])).key;
@@ -115,7 +106,6 @@ export const FAULT_STEPS = {
 export const LOSS_STEPS = {
   /** The machine is destroyed right after a backup. */
   async restore(month, { at }) {
-    await beforeLoss(month);
     const machine = await month.machineAt(at);
     const [key, file] = [await backupKeyOf(month, machine), await backUp(month, machine)];
     await turnOff(month, machine, "SIGKILL");
@@ -127,7 +117,6 @@ export const LOSS_STEPS = {
     if (month.machines.length < 2) return "skipped";
     const setting = [month.round.contest, ...month.machines.map(({ name }) => name)].join();
     if (month.oldBackup?.setting !== setting) {
-      await beforeLoss(month);
       const machine = await month.machineAt(at);
       month.oldBackup = {
         setting,
@@ -147,7 +136,6 @@ export const LOSS_STEPS = {
 
   /** The first such step plugs a stick in. The second restores from it. */
   async stick(month, { at }) {
-    await beforeLoss(month);
     const machine = month.machines.find(({ stick }) => stick !== undefined) ?? (await month.machineAt(at));
     await month.turnOn(machine);
     if (machine.stick === undefined) {
@@ -195,7 +183,6 @@ export const LOSS_STEPS = {
   },
 
   async move(month, { at }) {
-    await beforeLoss(month);
     const machine = await month.machineAt(at);
     const key = await backupKeyOf(month, machine);
     await turnOff(month, machine, "SIGTERM");

@@ -72,7 +72,10 @@ export const PEOPLE_STEPS = {
     const machine = await month.machineAt(at);
     const person = newPerson(month);
     const details = ["--username", person.username, "--email", person.email];
-    const { team } = await month.runInRound(machine, "team", "add", person.name, ...details);
+    const { team } = await month.runInRound(machine, "team", "add", person.name, ...details).catch((error) => {
+      if (error.message.includes("once this machine has caught up")) noteAdded(month, machine, person);
+      throw error;
+    });
     noteAdded(month, machine, { ...person, password: team.password });
   },
 

@@ -20,6 +20,7 @@ async function host(month, machine, folder, name) {
   month.rounds.push({
     name,
     contest,
+    replaced: [],
     entryCode,
     phase: "waiting",
     maker: machine,
@@ -89,7 +90,8 @@ export const PHASE_STEPS = {
   async start(month, { at }) {
     if (month.round.phase !== "waiting") return "skipped";
     const machine = await month.machineAt(at);
-    await insist(month, async () => await month.runInRound(machine, "contest", "start"));
+    // She starts the round that she has changed, which a standby may not have yet.
+    await insist(month, async () => await month.run(machine, ["contest", "start", "--contest", month.round.contest]));
     await awaitPhase(month, machine, "running");
   },
 
@@ -145,7 +147,8 @@ export const ROUND_STEPS = {
     const statement = path.join(folder, "sum/problem_statement/problem.en.tex");
     await writeFile(statement, `\\problemname{Sum}\nAdd $a$ and $b$ (version ${month.unique()}).\n`);
     const replace = async () => await month.start(machine, ["sage", folder, "--replace", "--lead", "0"]);
-    month.round.contest = (await insist(month, replace)).contest;
+    const { contest } = await insist(month, replace);
+    Object.assign(month.round, { contest, replaced: [month.round.contest, ...month.round.replaced] });
   },
 
   async notice(month, { at }) {
