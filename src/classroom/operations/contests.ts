@@ -5,7 +5,14 @@ import { writeIn } from "../../../system/files/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { gradesAt, hasComments, hasDrafts, nextEndOf } from "../../api/classes/index.ts";
 import { type PracticeHub, saveRoundWork } from "../practice/index.ts";
-import { GRADES_FILE, type Mentions, MENTIONS_FILE, readRegistry, type SavedGrades } from "../store/index.ts";
+import {
+  GRADES_FILE,
+  type Mentions,
+  MENTIONS_FILE,
+  readRegistry,
+  type SavedGrades,
+  withMemberIds,
+} from "../store/index.ts";
 import { contestsIn, type KnownContest } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 
@@ -61,7 +68,7 @@ function isOlderFormat({ weight, startsAt, logAt, open, warnings }: SavedGrades)
 export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise<void> {
   const { dataDirectory } = node.settings;
   const grades = node.organizing.isOrganizer
-    ? await gradesAt(node)
+    ? await gradesToSave(node)
         .catch(ifError(["ApiError"]))
         .catch(logFailure("compute the grades"))
     : undefined;
@@ -72,6 +79,13 @@ export async function saveGrades(node: RunningNode, isCurrent: boolean): Promise
     else await GRADES_FILE.write(dataDirectory, { isCurrent, expiresAt: nextEndOf(node), grades });
   });
   if (grades !== undefined) await saveRoundWork(node);
+}
+
+async function gradesToSave(node: RunningNode): Promise<SavedGrades> {
+  const grades = await gradesAt(node);
+  const { club, root } = node.organizing.classLink;
+  if (club === undefined) return grades;
+  return { ...grades, teams: withMemberIds(grades.teams, node.settings.dataDirectory, readRegistry(root), club.id) };
 }
 
 function mentionsAt(node: RunningNode, { teams }: SavedGrades): Mentions {

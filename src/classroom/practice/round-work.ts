@@ -10,6 +10,7 @@ import { judged, type LedgerSubmission } from "../../../protocol/ledger/submissi
 import { confirmationStatus } from "../../../protocol/ledger/views.ts";
 import type { PracticeAttempt } from "../../api/views/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
+import { readRegistry, withMemberIds } from "../store/index.ts";
 import { isSolved } from "./catalog.ts";
 
 export interface RoundAttempt extends Pick<PracticeAttempt, "id" | "at" | "language" | "verdict" | "isSolved"> {
@@ -28,6 +29,7 @@ export interface RoundWork {
     readonly person?: string | undefined;
     /** The names in its row of the scoreboard. */
     readonly members?: readonly string[] | undefined;
+    readonly memberIds?: readonly (string | null)[];
     readonly attempts: readonly RoundAttempt[];
   }[];
 }
@@ -53,20 +55,22 @@ export function hasRoundWork(directory: string): boolean {
 /** Does nothing unless this machine organizes a club's round that has ended. */
 export async function saveRoundWork(node: RunningNode): Promise<void> {
   const { organizing, settings } = node;
-  const ledger = organizing.isOrganizer && organizing.classLink.club !== undefined && logOf(node.state)?.ledger;
+  const { club, root } = organizing.classLink;
+  const ledger = organizing.isOrganizer && logOf(node.state)?.ledger;
   const { phase, frozen, startsAt } = node.status();
-  if (!ledger || phase !== "ended") return;
+  if (!ledger || club === undefined || phase !== "ended") return;
 
   const counted = [...ledger.submissions.values()].filter((each) => counts(ledger, each));
-  const teams = Array.from(
+  const rows = Array.from(
     Map.groupBy(counted, ({ submitter }) => submitter),
     ([team, own]) => ({
       team,
       person: organizing.access.personOf(team),
-      members: organizing.roster.recordOf(team)?.isErased ? undefined : ledger.standings.teams.get(team)?.members,
+      members: organizing.roster.recordOf(team)?.isErased ? [] : (ledger.standings.teams.get(team)?.members ?? []),
       attempts: own.map((each) => attemptOf(ledger, each)),
     }),
   );
+  const teams = withMemberIds(rows, settings.dataDirectory, readRegistry(root), club.id);
   const { name, problems } = ledger.basis.manifest;
   const titles = node.named(problems).map((each) => ({ id: each.id, label: each.label, name: each.name }));
   const work = { name, startsAt: startsAt ?? 0, isFrozen: frozen, problems: titles, teams };

@@ -20,7 +20,7 @@ const latest = new Map<string, { readonly input: string; readonly curves: Return
 export function ratingsOf(
   club: string,
   rounds: readonly ContestGrades[],
-  membersOf: (row: EntrantGrade) => readonly Pick<RatedMember, "id" | "name">[],
+  membersOf: (row: EntrantGrade) => readonly { readonly id: string; readonly name?: string }[],
 ): readonly RatedMember[] {
   const names = new Map<string, string>();
   const placings = rounds.map((round) => {
@@ -31,7 +31,7 @@ export function ratingsOf(
         // Someone who is in two rows has the better place.
         if (!seen.has(id)) members.push(id);
         seen.add(id);
-        names.set(id, name);
+        if (name !== undefined) names.set(id, name);
       }
       // An erased team stays as a rival, so that no one else's rating changes.
       return [{ members: members.length > 0 ? members : [`unnamed/${grade.person ?? grade.team}`], rank }];

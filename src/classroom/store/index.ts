@@ -11,7 +11,7 @@ export {
 } from "./file.ts";
 export { ClassLink, classOfFolder, keepInitialClass } from "./link.ts";
 export { isPseudonym } from "./pseudonyms.ts";
-export { createMemberFinder, type TeamMember } from "./team-members.ts";
+export { createMemberFinder, type TeamMember, withMemberIds } from "./team-members.ts";
 export { type Mentions, MENTIONS_FILE, mentionsIn } from "./mentions.ts";
 export { MemberAccess } from "./member-access.ts";
 export { type ClubRound, roundsOfClub } from "./rounds.ts";

@@ -11,6 +11,8 @@ export interface EntrantGrade extends TeamGrade, Entrant {
   /** These two are as on the scoreboard. Grades that 0.11.0 or earlier saved lack them. */
   readonly isUnofficial?: true;
   readonly members?: readonly string[];
+  /** In a club, the person behind each of those names, if it has one. */
+  readonly memberIds?: readonly (string | null)[];
 }
 
 export interface ContestGrades {

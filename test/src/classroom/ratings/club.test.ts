@@ -52,4 +52,23 @@ test("ratings: a club: a team's win rates its members once the scoreboard is rev
   );
   assert.deepEqual(await ownOf(ada), [["Ada", [rows[0][2]]]]);
   assert.equal((await ownOf(red)).length, 2);
+
+  // The round's log keeps the names that the members had then.
+  const ratings = async () => (await listed()).map(([, name, rating]) => [name, rating]);
+  const [best, worst] = [rows[0][2], rows[2][2]];
+  await command(laptop, "class", "edit", "Ada", "--rename", "Ada King");
+  await world.pass(5_000);
+  assert.deepEqual(await ratings(), [
+    ["Ada King", best],
+    ["Bo", best],
+    ["Cy", worst],
+  ]);
+  const grid = await laptop.ask(null, "practice-grid", { class: "Tuesday" });
+  assert.equal(grid.rows.find(({ name }) => name === "Ada King").solved, 1);
+  await command(laptop, "class", "erase", "Ada King", "--yes");
+  await world.pass(5_000);
+  assert.deepEqual(await ratings(), [
+    ["Bo", best],
+    ["Cy", worst],
+  ]);
 });
