@@ -67,7 +67,7 @@ export class Coach {
         name: problem.name,
         places: problem.places.map((place) => place.name),
         uses: problem.uses,
-        version: problem.sharesTests ? versionOf(problem) : null,
+        version: problem.offersTests ? versionOf(problem) : null,
         state: states.get(problem.id) ?? null,
       })),
       verdicts: attemptsOf(this.#options.root, person).flatMap(({ id, verdict, isSolved }) =>

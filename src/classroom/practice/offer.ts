@@ -9,7 +9,9 @@ export interface OfferedProblem extends BankProblem {
   readonly places: { readonly group: string; readonly name: string }[];
   /** Each is a `roundProblem`. */
   readonly uses: string[];
-  /** Whether a member's node may have its tests. */
+  /** What members are told. It stays the same when a round reuses the problem, or it would tell them that. */
+  offersTests: boolean;
+  /** Whether a member's node may fetch its tests now. */
   sharesTests: boolean;
 }
 
@@ -41,8 +43,9 @@ export async function offerOf(root: string, club: string): Promise<Offer> {
   const offer = (id: string, group: string, name: string, sharesTests: boolean): OfferedProblem | undefined => {
     const known = bank.problems.get(id);
     if (known === undefined) return undefined;
-    const problem = problems.get(id) ?? { ...known, places: [], uses: [], sharesTests: false };
+    const problem = problems.get(id) ?? { ...known, places: [], uses: [], offersTests: false, sharesTests: false };
     problem.places.push({ group, name });
+    problem.offersTests ||= sharesTests;
     // The round that reuses a problem may have more tests than members have seen.
     problem.sharesTests ||= sharesTests && !reserved.has(id);
     problems.set(id, problem);

@@ -88,6 +88,16 @@ test("practice: the next round has listed problems: a new one is kept back, and 
   ]);
 });
 
+test("practice: the next round reuses an old problem: a member's catalog does not show it", async (t) => {
+  const { club, hold, add, newCoach } = await rig(t);
+  const ada = await add("Ada");
+  await hold("Published", files("a", "Coins"), { schedule: { testsGivenOut: { a: "published" } } });
+  const offered = async () => (await newCoach().catalogFor({ id: club, name: "" }, ada)).problems;
+  const before = await offered();
+  await hold("Next", files("a", "Coins"), { schedule: UPCOMING });
+  assert.deepEqual(await offered(), before);
+});
+
 test("practice: work for a running round's problem, or for one that no list has: it gets no verdict", async (t) => {
   const { root, club, hold, drop, list, add, newCoach, work } = await rig(t);
   const [ada, inRound, unlisted, listed] = [
