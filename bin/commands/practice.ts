@@ -3,12 +3,13 @@ import path from "node:path";
 import process from "node:process";
 import type { Command } from "commander";
 import { currentTime, delay } from "../../system/clock/index.ts";
+import { expectError } from "../../system/errors/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";
 import { type Instant, LANGUAGES, nameKey } from "../../protocol/model/index.ts";
 import { SOURCE_BYTES_MAX } from "../../protocol/model/limits.ts";
 import type { ApiClient } from "../../src/api/client/index.ts";
 import type { PracticeState, ProblemPage } from "../../src/api/views/index.ts";
-import { Membership, membershipsIn, outcomeOf, pageOf } from "../../src/classroom/practice/index.ts";
+import { Membership, membershipsIn, outcomeOf, pageOf, roundProblem } from "../../src/classroom/practice/index.ts";
 import { keyOf } from "../../src/host/key.ts";
 import { contestsIn, isFinished, type KnownContest, loadSettings, shortNameOf } from "../../src/node/config/index.ts";
 import { fastSigner } from "../../src/node/identity/index.ts";
@@ -37,6 +38,8 @@ import { submit } from "./submit.ts";
 const OPENED_ROUNDS_MAX = 5;
 const POLL_MS = 50;
 const POLLS_MAX = 200;
+const LACKS_TESTS = "no verdict yet: this machine has not received the problem's hidden tests";
+const KEPT = "your program is saved, and your organizer's machine judges it when dikast is next connected to it";
 
 interface PracticeOptions extends SharedOptions {
   readonly language?: string;
@@ -65,6 +68,7 @@ export function registerPractice(program: Command): void {
       `
 This machine judges your program at once, without a network, and exits with 0 if it is accepted and 3 if not.
 In a club, your organizer sees your practice: it is sent when dikast is next connected to one of her machines.
+Until she has given out a problem's tests, your program waits for her machine's verdict.
 
 Examples:
   dikast practice
@@ -95,7 +99,17 @@ async function practice(
   }
   const { id, name, round, membership } = entry;
   if (round !== undefined && membership?.shelf.about(id) === undefined) {
-    if (files.length > 0) return await submit(files, { ...options, ...round, watch: true, isPractice: true }, command);
+    if (files.length > 0)
+      return await submit(files, { ...options, ...round, watch: true, isPractice: true }, command).catch(
+        async (error: unknown) => {
+          expectError(error, "DIKAST_NOT_RUNNING");
+          const club = membership ?? memberships.find((each) => each.hasRound(round.contest));
+          const problem = membership === undefined ? roundProblem(round.contest, round.problem) : id;
+          if (club !== undefined) await keepForOrganizer(root, club, problem, files, options);
+          const next = club === undefined ? (error as Error).message : KEPT;
+          throw new CommandError("DIKAST_PROBLEM_SEALED", `${LACKS_TESTS}; ${next}`);
+        },
+      );
     const page = await withReading({ ...options, ...round }, async (api) => await pageInRound(api, round.problem));
     return options.json === true
       ? printJson({ type: "problem", page })
@@ -185,6 +199,23 @@ function printList(entries: readonly Entry[], { json }: SharedOptions): void {
   );
 }
 
+async function keepForOrganizer(
+  root: string,
+  membership: Membership,
+  problem: string,
+  paths: readonly string[],
+  options: PracticeOptions,
+): Promise<void> {
+  const { language, files } = await readProgramFiles(paths, options.language, SOURCE_BYTES_MAX);
+  // Without the tests, the queue fails before it needs a sandbox, and leaves the submission without a result.
+  const queue = membership.createQueue(fastSigner(await keyOf(root)).id, async () => await sandboxIn(root));
+  await queue.submit(problem, language, files, currentTime() as Instant).finally(async () => await queue.stop());
+}
+
+async function sandboxIn(root: string): Promise<Sandbox> {
+  return await openSandbox(await loadSettings(settingsSources({ dataDirectory: root })), undefined, true);
+}
+
 async function judge(
   root: string,
   membership: Membership,
@@ -197,7 +228,7 @@ async function judge(
   const { language, files } = await readProgramFiles(paths, options.language, bytesMax);
   if (problem.outputOnly !== undefined || problem.languages?.includes(language) === false)
     throw new CommandError("DIKAST_NO_LANGUAGE", `this problem cannot be practised in ${language}`, EXIT_USAGE);
-  const sandbox = await openSandbox(await loadSettings(settingsSources({ dataDirectory: root })), undefined, true);
+  const sandbox = await sandboxIn(root);
   const queue = membership.createQueue(
     fastSigner(await keyOf(root)).id,
     async (): Promise<Sandbox> => await Promise.resolve(sandbox),

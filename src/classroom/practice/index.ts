@@ -12,4 +12,5 @@ export { Membership, membershipsIn } from "./membership.ts";
 export { RoundPractice } from "./round-practice.ts";
 export { hasRoundWork, saveRoundWork } from "./round-work.ts";
 export { pageOf } from "./shelf.ts";
+export { roundProblem } from "./work.ts";
 export { erasePractice } from "./work-store.ts";

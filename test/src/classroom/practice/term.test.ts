@@ -157,3 +157,24 @@ test("practice: a node meets only the standby: the coach's machine gets the work
   await bob.start(["join"]);
   await world.until("Bob has her verdict", async () => (await listOf(bob))[0].state === "tried", 120_000);
 });
+
+test("practice: a node leaves before the round is final: its upsolving waits for the coach's verdict", async (t) => {
+  const world = await openWorld(t);
+  const term = await termIn(world);
+  const { coach } = term;
+  const bob = world.machine("bob");
+  await command(coach, "class", "new", "Tuesday", "--club");
+  const first = await term.announce("Tuesday 1", "Roads", { nodes: { Bob: bob } });
+  await coach.open(first.contest);
+  await world.settled();
+  await coach.end(first.contest);
+  await world.pass(30_000);
+  await bob.kill("SIGTERM");
+
+  const { code, stderr } = await bob.command(["practice", "roads", term.right]);
+  assert.equal(code, 1);
+  assert.match(stderr, /has not received the problem's hidden tests; your program is saved/);
+  assert.equal((await listOf(bob))[0].state, "waiting");
+  await term.announce("Tuesday 2", "Trees", { nodes: { Bob: bob } });
+  await term.untilState("Bob", "Roads", "upsolved");
+});
