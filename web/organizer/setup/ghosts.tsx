@@ -36,7 +36,7 @@ export function Ghosts({ setup }: { readonly setup: Setup }) {
   const shownFault = fault ?? reply.fault;
   return (
     <>
-      <button type="button" class="button plain" onClick={() => setOpen(true)}>
+      <button type="button" class="button plain ghosts-button" onClick={() => setOpen(true)}>
         {ghosts === null ? words.add : words.summary(ghosts.teams, ghosts.name)}
       </button>
       {isOpen && (
