@@ -33,7 +33,7 @@ const STOP_MS_MAX = 30_000;
  */
 const OF_FIRST_CONTEST: Readonly<Record<string, RegExp>> = {
   "": /^(?:store(?:\.partial|\.rebuilt)?|damaged|bundles|editor|guest-drafts|upsolving|contest-source|for-guests|own-contestant|read-only|api\.sock|(?:contest|resume|schedule|history|guests|helpers|login|classroom|appearance|initial-roster|initial-ghosts|last-import|initial-class|due-date|grades|round-work|mentions|season|hooks|damage|replaced-problems)\.json(?:\..*)?)$/,
-  problems: /^[0-9a-f]{64}/,
+  problems: /^(?:[0-9a-f]{64}|(?:source|bundle)-hashes\.json$)/,
   log: /^dikast.*\.log/,
 };
 /** These go last, so that an interrupted deletion leaves a contest that stays off and can be deleted again. */

@@ -9,6 +9,7 @@
 export { move, replaceFile, type WriteOptions, writeAll, writeAtomic } from "./atomic.ts";
 export { BROKER_VARIABLE, expectFiles, type FilePart, readPart, serveFiles } from "./broker.ts";
 export { allowWrites, writeIn } from "./folder-writes.ts";
+export { KnownHashes } from "./known-hashes.ts";
 export { attempt, exists, ifMissing, ifUnreadable, isFile, isFolder, statOf } from "./missing.ts";
 export { decodeState, encodeState, readStateText, SPARE, type StateFile, stateFile } from "./state-file.ts";
 export { replaceFileNow, replaceFileSync } from "./sync.ts";

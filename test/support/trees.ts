@@ -1,4 +1,5 @@
 /** Folders from and to plain values. */
+import { statSync, utimesSync, writeFileSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 
@@ -42,3 +43,13 @@ export const PACKAGE: Tree = {
   "input_validators/check.py": "import sys\nsys.exit(42)\n",
   "notes.txt": "for the jury\n",
 };
+
+/** Edits a file in place, and gives it back its modification time, as `cp -p` would. `text` has the old length. */
+export function rewriteUnnoticed(file: string, text: string): void {
+  const { atime, mtime, ctimeMs } = statSync(file);
+  // The change time advances only with the clock's ticks.
+  do {
+    writeFileSync(file, text);
+    utimesSync(file, atime, mtime);
+  } while (statSync(file).ctimeMs === ctimeMs);
+}

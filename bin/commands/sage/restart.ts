@@ -74,8 +74,9 @@ export async function reportChanges(
       ...node.profile.languages.filter((id) => !node.profile.packs?.some(({ language }) => language === id)),
       ...(manifest.packs ?? []).map(({ language }) => language),
     ];
-    const replaced = REPLACED_FILE.read(node.settings.dataDirectory);
-    const signed = { manifest, files, folderNames, replaced, problemKeys };
+    const { dataDirectory } = node.settings;
+    const replaced = REPLACED_FILE.read(dataDirectory);
+    const signed = { dataDirectory, manifest, files, folderNames, replaced, problemKeys };
     const changes = await changesSince({ ...signed, contest, languages, overrides });
     // The ghosts name the signed problems, so they follow the folder only while it has those.
     if (changes.length === 0 && !("entries" in contest)) {

@@ -15,7 +15,7 @@ export { bundledFiles } from "./contents.ts";
 export { BundleError } from "./errors.ts";
 export { type BundleEntry, type BundleIndex, contentHashOf } from "./format.ts";
 export { OPEN_PART_BYTES_MAX, type OpenPart, planOpenBundle, readOpenPart } from "./open-part.ts";
-export { type BundlePlan, type ExtraFiles, packBundle, planBundle, planPackageBundle } from "./pack.ts";
-export { readBundle, readBundleIndex, unpackBundle } from "./unpack.ts";
+export { type BundlePlan, type ExtraFiles, indexOfPackage, packBundle, planBundle, planPackageBundle } from "./pack.ts";
+export { readBundle, readBundleFile, readBundleIndex, unpackBundle } from "./unpack.ts";
 /** Imported directly, because `../index.ts` would make every node load the package readers. */
 export { NO_WORST_SCORE, PackageError } from "../errors.ts";

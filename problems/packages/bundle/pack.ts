@@ -2,8 +2,10 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { join } from "node:path";
+import { fromHex, toHex } from "../../../protocol/model/bytes.ts";
 import type { Hash } from "../../../protocol/model/ids.ts";
-import { scanPackage } from "../tree.ts";
+import type { KnownHashes } from "../../../system/files/index.ts";
+import { compareNames, scanPackage } from "../tree.ts";
 import { bundledFiles } from "./contents.ts";
 import { BundleError } from "./errors.ts";
 import { type BundleEntry, type BundleIndex, contentBytesOf, contentHashOf, encodeHead } from "./format.ts";
@@ -39,14 +41,25 @@ export async function planPackageBundle(
   return await planBundle(tree.directory, [...bundledFiles(tree).filter(keeps), ...needed], extra);
 }
 
+/** The index of a package's `bundledFiles`. It reads only those that `known` does not know. @throws as above */
+export async function indexOfPackage(directory: string, known: KnownHashes): Promise<BundleIndex> {
+  const tree = await scanPackage(directory);
+  const files: BundleEntry[] = [];
+  for (const [path, name] of byBundlePath(bundledFiles(tree))) {
+    const file = join(tree.directory, name);
+    const sha256 = await known.of(file, async () => toHex((await measure(createReadStream(file))).sha256));
+    files.push({ path, size: tree.sizeOf(name), sha256: fromHex(sha256) });
+  }
+  return { version: 1, files: files.sort((a, b) => compareNames(a.path, b.path)) };
+}
+
 /** A bundle of some files of a folder and of `extra`. */
 export async function planBundle(
   directory: string,
   files: readonly string[],
   extra: ExtraFiles = {},
 ): Promise<BundlePlan> {
-  // macOS may store accented letters decomposed. A bundle has one spelling on every system.
-  const onDisk = new Map(files.map((file) => [file.normalize("NFC"), file]));
+  const onDisk = byBundlePath(files);
   const paths = [...new Set([...onDisk.keys(), ...Object.keys(extra)])].sort();
   const open = (path: string): AsyncIterable<Uint8Array> => {
     const made = Object.hasOwn(extra, path) ? extra[path] : undefined;
@@ -77,6 +90,11 @@ export async function* packBundle(plan: BundlePlan): AsyncGenerator<Uint8Array> 
     if (left !== 0 || !hash.digest().equals(entry.sha256))
       throw new BundleError("DIKAST_BUNDLE_CHANGED", `"${entry.path}" changed while it was packed: pack again`);
   }
+}
+
+/** macOS may store accented letters decomposed. A bundle has one spelling on every system. */
+function byBundlePath(files: readonly string[]): ReadonlyMap<string, string> {
+  return new Map(files.map((file) => [file.normalize("NFC"), file]));
 }
 
 async function measure(content: AsyncIterable<Uint8Array>): Promise<{ size: number; sha256: Uint8Array }> {

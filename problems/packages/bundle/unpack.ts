@@ -62,6 +62,25 @@ export async function readBundleIndex(source: AsyncIterable<Uint8Array>): Promis
   }
 }
 
+/** Reads the list of files and one of them, and stops there. @throws BundleError as `unpackBundle`. */
+export async function readBundleFile(
+  source: AsyncIterable<Uint8Array>,
+  path: string,
+): Promise<{ readonly index: BundleIndex; readonly bytes: Uint8Array }> {
+  const stream = new ByteSource(source);
+  try {
+    const index = await readIndex(stream);
+    for (const entry of index.files) {
+      const bytes = await stream.read(entry.size);
+      checkHash(createHash("sha256").update(bytes).digest(), entry);
+      if (entry.path === path) return { index, bytes };
+    }
+    throw new BundleError("DIKAST_BUNDLE_BAD_FORMAT", `has no file "${path}"`);
+  } finally {
+    await stream.stop();
+  }
+}
+
 /** Unpacks a small bundle into memory: at most `bytesMax` bytes of files. @throws BundleError as `unpackBundle`. */
 export async function readBundle(
   source: AsyncIterable<Uint8Array>,

@@ -8,7 +8,7 @@ import type { JudgedSubmission } from "../../../protocol/contest/index.ts";
 import { judged } from "../../../protocol/ledger/submission.ts";
 import type { Problem } from "../../../protocol/model/index.ts";
 import { fastVerifier } from "../../node/identity/index.ts";
-import { PROBLEM_FILE, type ProblemKeys } from "../../node/packing/index.ts";
+import { copyStatement, PROBLEM_FILE, type ProblemKeys } from "../../node/packing/index.ts";
 import type { OpenProblem } from "../../node/practice/index.ts";
 import { ApiError } from "../client/errors.ts";
 
@@ -42,21 +42,29 @@ export async function openArchivedContest(
   const problems = new Map<string, OpenProblem>();
   const statements = new Map<string, OpenProblem>();
   for (const { id } of audited.manifest.problems) {
-    const last = audited.log.revisions.get(id)?.length ?? 0;
+    const revisions = audited.log.revisions.get(id) ?? [];
+    const last = revisions.length;
     let opened = await problemIn(problemDirectory(directory, id, last));
     if (opened !== undefined) {
+      const corrected = revisions.findLastIndex(({ sealedBundle }) => sealedBundle !== null) + 1;
+      const statement = corrected === 0 ? undefined : await statementIn(problemDirectory(directory, id, corrected));
+      if (statement !== undefined && statement.directory !== opened.directory)
+        await copyStatement(statement.directory, opened.directory);
       problems.set(id, opened);
       continue;
     }
     // The organizer withheld the keys. The revision that starts the final tests has no statement of its own.
-    for (let revision = last; revision >= 0; revision -= 1) {
-      const earlier = problemDirectory(directory, id, revision);
-      opened ??= (await problemIn(`${earlier}.statement`)) ?? (await problemIn(earlier));
-    }
+    for (let revision = last; revision >= 0; revision -= 1)
+      opened ??= await statementIn(problemDirectory(directory, id, revision));
     if (opened !== undefined) statements.set(id, opened);
   }
   const counted = [...audited.ledger.submissions.values()].filter(({ practice, dismissed }) => !practice && !dismissed);
   return { ...audited, problems, statements, counted: counted.map((each) => judged(each)) };
+}
+
+/** What contestants read in a revision. It has a folder of its own if the tests are secret. */
+async function statementIn(revision: string): Promise<OpenProblem | undefined> {
+  return (await problemIn(`${revision}.statement`)) ?? (await problemIn(revision));
 }
 
 export async function problemIn(directory: string): Promise<OpenProblem | undefined> {

@@ -4,21 +4,29 @@ import { appendFile, copyFile, readdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { ifMissing, ifUnreadable } from "../../../system/files/index.ts";
 import { type Hash, parseHash } from "../../../protocol/model/index.ts";
-import { BundleFiles } from "../../node/bundles/index.ts";
+import { BundleFiles, knownBundlesIn } from "../../node/bundles/index.ts";
 import type { Checkup } from "./checkup.ts";
 
-export async function checkBundles(checkup: Checkup): Promise<void> {
+/** Unless `readsAll`, a bundle that has not changed since it was found intact is not read again. */
+export async function checkBundles(checkup: Checkup, readsAll: boolean): Promise<void> {
   const folder = path.join(checkup.directory, "bundles");
   const files = new BundleFiles(folder);
+  const known = knownBundlesIn(checkup.directory);
+  const verify = async (id: Hash): Promise<boolean> => {
+    if (readsAll) return await files.verify(id);
+    const read = async (): Promise<Hash | undefined> => ((await files.verify(id)) ? id : undefined);
+    return (await files.isComplete(id)) && (await known.of(files.pathOf(id), read)) === id;
+  };
   const names = await readdir(folder).catch(ifMissing<string[]>([]));
   const awaited = checkup.findings.flatMap(({ bundle, outcome }) => (outcome === "fetching" ? (bundle ?? []) : []));
   for (const id of new Set([...awaited, ...names.flatMap((name) => parseHash(path.parse(name).name) ?? [])])) {
     const isDownloading = names.includes(`${id}.bundle.partial`) && !names.includes(`${id}.bundle`);
     // An unfinished download is not damage. If it replaces a damaged bundle, though, the backup may be back by now.
     if (isDownloading && !awaited.includes(id)) continue;
-    const isIntact = await files.verify(id).catch(ifUnreadable(false));
+    const isIntact = await verify(id).catch(ifUnreadable(false));
     if (!isIntact) await repairBundle(checkup, files, id, names);
   }
+  known.save();
 }
 
 async function repairBundle(checkup: Checkup, files: BundleFiles, id: Hash, names: readonly string[]): Promise<void> {

@@ -18,6 +18,8 @@ export { forgottenIn } from "./store.ts";
 interface CheckOptions {
   /** A contest that is only read signs and judges nothing, so it is spared the slow check of its bundles. */
   readonly isReadOnly: boolean;
+  /** Also reads the bundles that have not changed since they were last checked. */
+  readonly readsAll?: boolean;
   /** Used instead of the backup folder. */
   readonly backup?: BackupSource | undefined;
 }
@@ -26,7 +28,7 @@ interface CheckOptions {
 export async function openCheckedStore(
   root: string,
   directory: string,
-  { isReadOnly, backup }: CheckOptions,
+  { isReadOnly, readsAll = false, backup }: CheckOptions,
 ): Promise<Store> {
   await using checkup = new Checkup(root, directory);
   if (backup !== undefined && !(await checkup.useBackup(backup)))
@@ -34,7 +36,7 @@ export async function openCheckedStore(
   await checkKey(checkup);
   await checkStateFiles(checkup);
   await checkPeople(checkup);
-  if (!isReadOnly) await checkBundles(checkup);
+  if (!isReadOnly) await checkBundles(checkup, readsAll);
   const store = await openRepairedStore(checkup);
   try {
     if (!isReadOnly && !(await holdsEarlierContest(directory, store))) await markIfCopied(directory, store);
@@ -63,7 +65,7 @@ export async function repairStopped(
 ): Promise<void> {
   await using held = new AsyncDisposableStack();
   held.adopt(await lockDirectory(directory), async (lock) => await lock.release());
-  const store = await openCheckedStore(root, directory, { isReadOnly: false, backup });
+  const store = await openCheckedStore(root, directory, { isReadOnly: false, readsAll: true, backup });
   held.defer(async () => await store.close());
   if (isOriginal) await confirmOriginal(store);
   if (!acceptsLoss) return;

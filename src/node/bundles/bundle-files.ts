@@ -7,7 +7,7 @@ import { readFileSync, statSync } from "node:fs";
 import { type FileHandle, mkdir, open, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { pipe } from "it-pipe";
-import { ifMissing, replaceFile, statOf, writeAll, writeAtomic } from "../../../system/files/index.ts";
+import { ifMissing, KnownHashes, replaceFile, statOf, writeAll, writeAtomic } from "../../../system/files/index.ts";
 import { codec, fromHex, type Hash, hashOf, toHex } from "../../../protocol/model/index.ts";
 import { BUNDLE_BYTES_MAX, BUNDLE_CHUNK_BYTES, BUNDLE_CHUNKS_MAX } from "../network/limits.ts";
 
@@ -41,13 +41,18 @@ export function chunkLength(index: BundleIndex, chunk: number): number {
   return Math.min(BUNDLE_CHUNK_BYTES, index.length - chunk * BUNDLE_CHUNK_BYTES);
 }
 
+/** The ids of the bundles that were intact when this contest's machine last wrote or read them. */
+export function knownBundlesIn(dataDirectory: string): KnownHashes {
+  return new KnownHashes(path.join(dataDirectory, "problems", "bundle-hashes.json"));
+}
+
 export class BundleFiles {
-  readonly #directory: string;
+  readonly directory: string;
   /** Bundles that are being fetched. The chunks that have arrived are already served to others. */
   readonly #partials = new Map<Hash, PartialBundle>();
 
   constructor(directory: string) {
-    this.#directory = directory;
+    this.directory = directory;
   }
 
   /** The chunks of a complete or partial bundle that this node can upload; undefined if it has none. */
@@ -76,8 +81,8 @@ export class BundleFiles {
 
   /** Stores an already sealed stream, and returns the bundle's id. */
   async add(source: AsyncIterable<Uint8Array>): Promise<Hash> {
-    await mkdir(this.#directory, { recursive: true });
-    const temporary = path.join(this.#directory, `new-${randomUUID()}`);
+    await mkdir(this.directory, { recursive: true });
+    const temporary = path.join(this.directory, `new-${randomUUID()}`);
     const file = await open(temporary, "wx");
     let length = 0;
     let hashes = "";
@@ -164,7 +169,7 @@ export class BundleFiles {
   async resume(id: Hash, encodedIndex: Uint8Array): Promise<PartialBundle | undefined> {
     const index = openIndex(id, encodedIndex);
     if (index === undefined) return undefined;
-    await mkdir(this.#directory, { recursive: true });
+    await mkdir(this.directory, { recursive: true });
     const name = `${this.#data(id)}.partial`;
     await (await open(name, "a")).close();
     // A full disk must not destroy an existing index.
@@ -215,11 +220,11 @@ export class BundleFiles {
   }
 
   #data(id: Hash): string {
-    return path.join(this.#directory, `${id}.bundle`);
+    return path.join(this.directory, `${id}.bundle`);
   }
 
   #index(id: Hash): string {
-    return path.join(this.#directory, `${id}.index`);
+    return path.join(this.directory, `${id}.index`);
   }
 }
 

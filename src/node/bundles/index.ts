@@ -10,7 +10,7 @@
  * await openSealed(files.chunks(sealedBundle), key, directory);
  * ```
  */
-export { BundleFiles, chunkLength, openIndex } from "./bundle-files.ts";
+export { BundleFiles, chunkLength, knownBundlesIn, openIndex } from "./bundle-files.ts";
 export { type FetchOptions, fetchBundle } from "./fetching.ts";
 export { askForHolding, isHeldAmong } from "./holding.ts";
 export { type BundleCounters, serveBundles } from "./serving.ts";

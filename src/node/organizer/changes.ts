@@ -2,12 +2,14 @@
  * Compares a contest's folder with the contest that was created from it. A contest is signed once, so later edits have
  * no effect, and the organizer is warned about them.
  */
+import path from "node:path";
 import { needsConfirmedAddress } from "../../../protocol/model/account.ts";
 import { CONTEST_SETTINGS, type ManifestField, type Setting } from "../../../protocol/contest/settings/index.ts";
 import { HIDDEN_FREEZE_MS } from "../../../protocol/model/hidden-scoreboard.ts";
 import type { Language, Manifest } from "../../../protocol/model/index.ts";
 import type { Contest } from "../../../problems/packages/index.ts";
-import { planPackageBundle } from "../../../problems/packages/bundle/index.ts";
+import { contentHashOf, indexOfPackage } from "../../../problems/packages/bundle/index.ts";
+import { KnownHashes } from "../../../system/files/index.ts";
 import { type PackedContest, titledEntriesOf } from "./contest-source.ts";
 import { partsOf, type ProblemParts } from "./corrections.ts";
 import type { AppliedPackage } from "./swapping.ts";
@@ -25,6 +27,7 @@ export interface ContestChange {
 }
 
 export interface ComparedContest {
+  readonly dataDirectory: string;
   readonly manifest: Manifest;
   /** The packages' fingerprints by short name, from when the contest was created. Absent if they were not stored. */
   readonly files: Readonly<Record<string, string>>;
@@ -59,7 +62,9 @@ export async function changesSince(compared: ComparedContest): Promise<readonly 
   const listed = (problems: readonly { readonly label: string; readonly id: string }[]): string =>
     problems.map(({ label, id }) => `${label} ${nameOf(id)}`).join(", ");
   settings.push(...changed("problems", listed(manifest.problems), listed(now)));
-  const files = await fingerprintsOf(contest);
+  const hashes = knownSourcesIn(compared.dataDirectory);
+  const files = await fingerprintsOf(contest, hashes);
+  hashes.save();
   const rootKey = (id: string) => compared.problemKeys?.find(({ problem }) => problem === id)?.key;
   const titles = openTitles(manifest.problems, { rootKey });
   for (const { id, label, name, ...entry } of manifest.problems) {
@@ -77,9 +82,15 @@ export async function changesSince(compared: ComparedContest): Promise<readonly 
   return settings;
 }
 
+/** The hashes of the files in the folder from which this data directory's contest was created. */
+export function knownSourcesIn(dataDirectory: string): KnownHashes {
+  return new KnownHashes(path.join(dataDirectory, "problems", "source-hashes.json"));
+}
+
 /** A fingerprint of what contestants and judges get from each package, by short name. */
 export async function fingerprintsOf(
   contest: Contest | PackedContest,
+  known: KnownHashes,
   onParts?: (id: string, parts: ProblemParts) => void,
 ): Promise<Readonly<Record<string, string>>> {
   const found: Record<string, string> = {};
@@ -88,9 +99,9 @@ export async function fingerprintsOf(
       found[id] = (finalTests ?? secretTests)?.content ?? content ?? "";
   else {
     for (const { id, package: read } of contest.problems) {
-      const plan = await planPackageBundle(read.directory);
-      found[id] = plan.contentHash;
-      onParts?.(id, partsOf(plan, read.problem));
+      const index = await indexOfPackage(read.directory, known);
+      found[id] = contentHashOf(index);
+      onParts?.(id, partsOf({ index }, read.problem));
     }
     found[PROBLEM_SETTINGS_FILE] = JSON.stringify(contest.problemSettings ?? {});
   }

@@ -7,6 +7,7 @@ import { toHex } from "../../../protocol/model/index.ts";
 import { type Language, LANGUAGES } from "../../../protocol/model/language.ts";
 import { LANGUAGE_NAMES } from "../../../protocol/model/language-table.ts";
 import { type Problem, testsOf } from "../../../protocol/model/problem.ts";
+import { STATEMENT_FILE } from "../packing/index.ts";
 
 /** The limits of a package, and digests of its other parts. */
 export const problemParts = v.object({
@@ -20,7 +21,6 @@ export const problemParts = v.object({
 });
 export type ProblemParts = v.InferOutput<typeof problemParts>;
 
-const STATEMENT = /^(?:(?:problem_)?statement\/|attachments\/|problem\.(?:pdf|html|txt|md|tex)$)/;
 const TESTS = /^data\/.*\.(?:in|ans|out)$/;
 const CHECKER = /^(?:output_validators?|graders|manager|include)\//;
 
@@ -35,7 +35,7 @@ export function partsOf({ index }: Pick<BundlePlan, "index">, { limits, root, ti
     timeMs: limits.timeMs,
     timeFactors: { ...timeFactors },
     memoryMiB: limits.memoryMiB,
-    statement: digestOf(STATEMENT),
+    statement: digestOf(STATEMENT_FILE),
     tests: digestOf(TESTS),
     checker: digestOf(CHECKER, [...flags]),
   };

@@ -22,7 +22,7 @@ import {
   type SourceStamp,
   stageOf,
 } from "../config/index.ts";
-import { fingerprintsOf } from "./changes.ts";
+import { fingerprintsOf, knownSourcesIn } from "./changes.ts";
 import { openContestSource } from "./contest-source.ts";
 import { loadOrganized } from "./organizer.ts";
 import { packedFolderNames } from "./packed-problems.ts";
@@ -37,8 +37,8 @@ interface Contents {
 interface Source {
   readonly path: string;
   readonly folderId: string | null;
-  /** Undefined if it cannot be read. */
-  readonly contents: () => Promise<Contents | undefined>;
+  /** Undefined if it cannot be read. The files whose hashes the contest in `directory` knows are not read. */
+  readonly contents: (directory: string) => Promise<Contents | undefined>;
 }
 
 /** What a folder has in common with a signed contest. */
@@ -130,7 +130,8 @@ async function sourceAt(folder: string, keyFile?: string, fingerprint = fingerpr
   return {
     path: await realPathOf(folder),
     folderId: folderIdIn(folder),
-    contents: async () => await (reading ??= contentsOf(folder, keyFile, fingerprint).catch(ifInvalid)),
+    contents: async (directory) =>
+      await (reading ??= contentsOf(folder, keyFile, directory, fingerprint).catch(ifInvalid)),
   };
 }
 
@@ -209,7 +210,7 @@ async function hasLostFolder(known: KnownContest, candidate: Source): Promise<bo
 
 /** Undefined if either cannot be read. */
 async function likenessOf(known: KnownContest, source: Source): Promise<Likeness | undefined> {
-  const [signed, now] = [await signedContentsOf(known), await source.contents()];
+  const [signed, now] = [await signedContentsOf(known), await source.contents(known.directory)];
   if (signed === undefined || now === undefined) return undefined;
   const shared = [...signed.problems].filter(([id]) => now.problems.has(id));
   const hasSameTitle = signed.name === now.name;
@@ -240,13 +241,14 @@ async function signedContentsOf({ directory }: KnownContest): Promise<Contents |
 async function contentsOf(
   source: string,
   keyFile: string | undefined,
+  directory: string,
   fingerprint: typeof fingerprintsOf,
 ): Promise<Contents> {
   const work = await mkdtemp(path.join(tmpdir(), "dikast-source-"));
   try {
     const opened = await openContestSource(source, work, keyFile);
     const contest = opened.type === "folder" ? await readContest(opened.directory) : opened.contest;
-    const fingerprints = await fingerprint(contest);
+    const fingerprints = await fingerprint(contest, knownSourcesIn(directory));
     const listed: readonly { readonly id: string }[] = "entries" in contest ? contest.entries : contest.problems;
     const names = "entries" in contest ? await packedFolderNames(contest) : {};
     return { name: contest.name, problems: new Map(listed.map(({ id }) => [names[id] ?? id, fingerprints[id]])) };

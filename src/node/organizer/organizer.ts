@@ -38,15 +38,16 @@ import {
   toHex,
 } from "../../../protocol/model/index.ts";
 import { RECOVERY_SECRET_BYTES, recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
+import { bundlesOfProblem } from "../../../protocol/model/secrecy.ts";
 import { fastSigner } from "../identity/index.ts";
 import type { Medals } from "../../../protocol/contest/index.ts";
 import { type Contest, type ContestPlan, folderNamesOf, withPublicIds } from "../../../problems/packages/index.ts";
-import type { BundleFiles } from "../bundles/index.ts";
+import { type BundleFiles, knownBundlesIn } from "../bundles/index.ts";
 import { packContestProblem } from "../packing/index.ts";
 import { reachableFrom, withFixedPort } from "./addresses.ts";
 import { keepAppearance } from "./appearance.ts";
 import type { PackedContest } from "./contest-source.ts";
-import { fingerprintsOf } from "./changes.ts";
+import { fingerprintsOf, knownSourcesIn } from "./changes.ts";
 import { type ProblemParts, problemParts } from "./corrections.ts";
 import { committedChain, linksFor } from "./bounds.ts";
 import { requireDockerContest } from "./docker-problems.ts";
@@ -181,6 +182,11 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   }
   if (!options.deterministic) await requireDockerContest(contest, options.dataDirectory);
 
+  // Later changes to the folder are found by these. They come first, so that they miss no edit during the packing.
+  const parts: Record<string, ProblemParts> = {};
+  const sources = knownSourcesIn(options.dataDirectory);
+  const files = await fingerprintsOf(contest, sources, (id, fingerprints) => (parts[id] = fingerprints));
+
   // The manifest names the sage's addresses, the problems' bundles and the packs, which hold compilers.
   const listen = await Promise.all(options.listen.map(withFixedPort));
   const addresses = options.announce.length > 0 ? options.announce : listen.flatMap(reachableFrom);
@@ -228,11 +234,12 @@ export async function organize(options: OrganizeOptions): Promise<OrganizedConte
   const fault = validateManifest(manifest);
   if (fault !== undefined) throw new OrganizerError("DIKAST_CONTEST_INVALID", `the contest cannot be run: ${fault}`);
 
-  // The fingerprints are stored with the signed manifest, so that later changes to the folder are noticed.
   const message = signManifest(signer, manifest);
   await keepAppearance(options.dataDirectory, contest);
-  const parts: Record<string, ProblemParts> = {};
-  const files = await fingerprintsOf(contest, (id, fingerprints) => (parts[id] = fingerprints));
+  const bundles = knownBundlesIn(options.dataDirectory);
+  for (const id of [...problems.flatMap(bundlesOfProblem), ...packs.map(({ bundle }) => bundle)])
+    bundles.note(options.files.pathOf(id), id);
+  for (const known of [sources, bundles]) known.save();
   return await keepOrganized(options.dataDirectory, {
     manifest: message,
     problemKeys,

@@ -23,7 +23,7 @@ import {
   withFeedback,
 } from "../../../problems/packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
-import { packContestProblem } from "../packing/index.ts";
+import { findStoredTests, packContestProblem } from "../packing/index.ts";
 import { correctionText, differsOnlyInStatement, judgesAlike, partsOf, type ProblemParts } from "./corrections.ts";
 import { requireDockerProblem } from "./docker-problems.ts";
 import { OrganizerError } from "./errors.ts";
@@ -34,7 +34,7 @@ import { loadOrganized, type OrganizedContest } from "./organizer.ts";
 import { revisedKeyOf, statementKeyOf } from "../../../protocol/model/secrecy.ts";
 import type { Manifest, ProblemEntry } from "../../../protocol/model/messages/manifest.ts";
 import type { Problem } from "../../../protocol/model/problem.ts";
-import { planPackageBundle } from "../../../problems/packages/bundle/index.ts";
+import { type BundlePlan, planPackageBundle } from "../../../problems/packages/bundle/index.ts";
 import { openTitle } from "../../../protocol/model/hidden-titles.ts";
 import { changesOnlyStatement } from "../../../protocol/model/statement-only.ts";
 import { rootOf } from "../config/index.ts";
@@ -166,7 +166,14 @@ export async function replacementOf(
     ...(shortName !== withGraders.id && { shortName }),
     ...(newTitle !== undefined && { newTitle }),
   };
-  const options = { evaluators: running?.evaluators, statementKey, hiddenTitle: signedEntry?.sealedTitle && name };
+  const lastReplacement = dataDirectory === undefined ? undefined : REPLACED_FILE.read(dataDirectory)?.[incoming.id];
+  const bundles = [...(lastReplacement?.tests ?? []), ...lockedBundlesIn(signedEntry ?? {})];
+  const options = {
+    evaluators: running?.evaluators,
+    statementKey,
+    hiddenTitle: signedEntry?.sealedTitle && name,
+    findTests: secretsKey && ((plan: BundlePlan) => findStoredTests(plan, { bundles, rootKey: secretsKey, files })),
+  };
   const packed = await packContestProblem(
     { ...withGraders, package: { ...withGraders.package, problem: renamedProblem } },
     secretsKey ?? statementKey,
@@ -180,7 +187,6 @@ export async function replacementOf(
   // Comparing with the previous package gives the text of the announcement.
   const plan = await planPackageBundle(incoming.package.directory);
   const [fingerprint, parts] = [plan.contentHash, partsOf(plan, problem.package.problem)];
-  const lastReplacement = dataDirectory === undefined ? undefined : REPLACED_FILE.read(dataDirectory)?.[id];
   const isSameProblem = shortName === (lastReplacement?.shortName ?? organized?.folderNames?.[id] ?? id);
   const earlierParts = await withFactors(
     lastReplacement === undefined ? organized?.parts?.[id] : lastReplacement.parts,
@@ -208,9 +214,10 @@ export async function replacementOf(
 
   const remember = async (): Promise<void> => {
     if (dataDirectory === undefined) return;
+    const tests = lockedBundlesIn(packed);
     await REPLACED_FILE.write(dataDirectory, {
       ...REPLACED_FILE.read(dataDirectory),
-      [id]: { name, fingerprint, shortName, directory: incoming.package.directory, at: currentTime(), parts },
+      [id]: { name, fingerprint, shortName, directory: incoming.package.directory, at: currentTime(), parts, tests },
     });
   };
   return {
@@ -223,6 +230,13 @@ export async function replacementOf(
     remember,
     wish: command,
   };
+}
+
+function lockedBundlesIn({
+  secretTests,
+  finalTests,
+}: Pick<ProblemEntry, "secretTests" | "finalTests">): LockedBundle[] {
+  return [secretTests, finalTests].filter((locked) => locked !== undefined);
 }
 
 /** Contests of 0.11.0 and earlier did not record their time factors, but their sealed problem has them. */

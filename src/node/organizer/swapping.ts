@@ -1,6 +1,7 @@
 /** Finds the package that takes a problem's place, and checks it against what the signed manifest has fixed. */
 import * as v from "valibot";
 import type { Contest, ContestProblem } from "../../../problems/packages/index.ts";
+import { type Hash, parseHash } from "../../../protocol/model/index.ts";
 import type { ProblemEntry } from "../../../protocol/model/messages/manifest.ts";
 import { withSignedIds } from "../../../protocol/model/swapped-problems.ts";
 import { stateFile } from "../../../system/files/index.ts";
@@ -10,6 +11,7 @@ import { OrganizerError } from "./errors.ts";
 const START_AGAIN =
   "apply the edited folder with `dikast sage FOLDER --replace` before the start, or create a new contest with --new";
 
+const savedHash = v.custom<Hash>((text) => typeof text === "string" && parseHash(text) !== undefined);
 const applied = v.object({
   name: v.string(),
   fingerprint: v.string(),
@@ -17,6 +19,8 @@ const applied = v.object({
   directory: v.optional(v.string()),
   at: v.optional(v.number()),
   parts: v.optional(problemParts),
+  /** Its locked bundles, which the next correction keeps if it leaves the tests alone. */
+  tests: v.optional(v.array(v.object({ bundle: savedHash, content: savedHash, keyHash: savedHash }))),
 });
 export type AppliedPackage = v.InferOutput<typeof applied>;
 /** By short name. A restarted sage compares its folder with these, and not with what it signed. */

@@ -35,7 +35,7 @@ const PASS_POINTS_MICROS = 100_000_000;
 const PASS_SCORE_MICROS = 1_000_000;
 const EXPECTED_COST_MS_MAX = 3_600_000;
 
-export interface ContestPackOptions extends Pick<PackOptions, "signal" | "onProgress"> {
+export interface ContestPackOptions extends Pick<PackOptions, "signal" | "onProgress" | "findTests"> {
   /** Who may judge. That decides whether the hidden tests get a key of their own. The default is `all`. */
   readonly evaluators?: Manifest["evaluators"] | undefined;
   /** Encrypts the title like the statement. A contest that has yet to start needs that. */

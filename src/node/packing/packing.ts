@@ -1,5 +1,8 @@
 /** Converts problem packages to the streams that are distributed, and back. */
-import { createHash } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
+import { type FileHandle, mkdir, open, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import path from "node:path";
 import { pipe } from "it-pipe";
 import type { Hash } from "../../../protocol/model/ids.ts";
 import {
@@ -19,10 +22,13 @@ import { opening, sealing } from "./sealed-stream.ts";
 import type { LockedBundle } from "../../../protocol/model/messages/manifest.ts";
 import { hashOf } from "../../../protocol/model/hashing.ts";
 import { testsKeyOf } from "../../../protocol/model/secrecy.ts";
-import { BUNDLE_BYTES_MAX } from "../network/limits.ts";
+import { writeAll } from "../../../system/files/index.ts";
+import { BUNDLE_BYTES_MAX, BUNDLE_CHUNK_BYTES } from "../network/limits.ts";
 
 /** Stores a stream under its content hash (`src/node/bundles`). */
 export interface BundleSink {
+  /** Where it stores them. Work files go there too, because the system's temporary folder is often small. */
+  readonly directory?: string;
   add(source: AsyncIterable<Uint8Array>): Promise<Hash>;
 }
 
@@ -41,6 +47,8 @@ export interface PackOptions {
   readonly keeps?: (path: string) => boolean;
   /** By default, as much as nodes download. */
   readonly compressedBytesMax?: number;
+  /** Finds a locked bundle that can stand for the planned one, which is then not packed. */
+  readonly findTests?: ((plan: BundlePlan) => Promise<LockedBundle | undefined>) | undefined;
   readonly signal?: AbortSignal;
   readonly onProgress?: (progress: { readonly doneBytes: number; readonly totalBytes: number }) => void;
 }
@@ -73,6 +81,8 @@ export async function packProblem(options: PackOptions, sink: BundleSink): Promi
 /** Packs tests under a key of their own. `options.key` is the problem's root key. @throws as `packProblem`. */
 export async function packLocked(options: PackOptions, sink: BundleSink): Promise<LockedBundle> {
   const plan = await planPackageBundle(options.directory, options.extra, options.needed, options.keeps);
+  const stored = await options.findTests?.(plan);
+  if (stored !== undefined) return stored;
   const key = testsKeyOf(options.key, plan.contentHash);
   const { sealedBundle } = await sealBundle(plan, key, sink, options);
   return { bundle: sealedBundle, content: plan.contentHash, keyHash: hashOf(key) };
@@ -89,25 +99,24 @@ async function sealBundle(
   sink: BundleSink,
   options: Pick<PackOptions, "name" | "compressedBytesMax" | "signal" | "onProgress">,
 ): Promise<SealedBundle> {
-  const compressed = (pass: 0 | 1): AsyncIterable<Uint8Array> =>
-    compressBundle(watched(packBundle(plan), plan.sizeBytes, pass, options));
-  return await sealStream(compressed, key, sink, options);
+  return await sealStream(compressBundle(watched(packBundle(plan), plan.sizeBytes, options)), key, sink, options);
 }
 
 /**
- * Seals a compressed bundle. It is produced twice rather than kept in memory or on disk: the sealed header needs the
- * compressed size first. The nonce is derived from the compressed bytes, so that another version of Zstandard cannot
- * reuse a nonce for different text.
+ * Seals a compressed bundle. It waits in a work file first, because the sealed header needs its size. The nonce is
+ * derived from the compressed bytes, so that another version of Zstandard cannot reuse a nonce for different text.
  */
 export async function sealStream(
-  compressed: (pass: 0 | 1) => AsyncIterable<Uint8Array>,
+  compressed: AsyncIterable<Uint8Array>,
   key: Uint8Array,
   sink: BundleSink,
-  { name, compressedBytesMax = BUNDLE_BYTES_MAX }: Pick<PackOptions, "name" | "compressedBytesMax">,
+  { name, signal, compressedBytesMax = BUNDLE_BYTES_MAX }: Pick<PackOptions, "name" | "signal" | "compressedBytesMax">,
 ): Promise<SealedBundle> {
+  await using work = await openWorkFile(sink.directory ?? tmpdir());
   const hash = createHash("sha256");
   let plainBytes = 0;
-  for await (const bytes of compressed(0)) {
+  for await (const bytes of compressed) {
+    await writeAll(work, bytes, plainBytes);
     hash.update(bytes);
     plainBytes += bytes.length;
     if (plainBytes > compressedBytesMax)
@@ -118,10 +127,11 @@ export async function sealStream(
   }
   let sealedBytes = 0;
   const sealedBundle = await pipe(
-    compressed(1),
+    contentOf(work, plainBytes),
     sealing({ key, plainBytes, contentHash: hash.digest() }),
     async function* counted(source) {
       for await (const bytes of source) {
+        signal?.throwIfAborted();
         sealedBytes += bytes.length;
         yield bytes;
       }
@@ -129,6 +139,25 @@ export async function sealStream(
     (source) => sink.add(source),
   );
   return { sealedBundle, sealedBytes };
+}
+
+/** The file loses its name at once, so that not even a killed process leaves unencrypted tests in the folder. */
+async function openWorkFile(directory: string): Promise<FileHandle> {
+  await mkdir(directory, { recursive: true });
+  const name = path.join(directory, `${randomUUID()}.partial`);
+  const file = await open(name, "wx+", 0o600);
+  await rm(name);
+  return file;
+}
+
+async function* contentOf(file: FileHandle, length: number): AsyncGenerator<Uint8Array> {
+  for (let position = 0; position < length; ) {
+    const piece = new Uint8Array(Math.min(BUNDLE_CHUNK_BYTES, length - position));
+    const { bytesRead } = await file.read(piece, 0, piece.length, position);
+    if (bytesRead === 0) throw new BundleError("DIKAST_BUNDLE_CUT", "its work file ends too early");
+    position += bytesRead;
+    yield piece.subarray(0, bytesRead);
+  }
 }
 
 /**
@@ -150,18 +179,16 @@ export async function openSealed(
   );
 }
 
-/** Each of the two passes counts as half of the progress. */
 async function* watched(
   source: AsyncIterable<Uint8Array>,
   totalBytes: number,
-  pass: 0 | 1,
   { onProgress, signal }: Pick<PackOptions, "signal" | "onProgress">,
 ): AsyncGenerator<Uint8Array> {
-  let readBytes = pass * totalBytes;
+  let doneBytes = 0;
   for await (const bytes of source) {
     signal?.throwIfAborted();
     yield bytes;
-    readBytes += bytes.length;
-    onProgress?.({ doneBytes: Math.floor(readBytes / 2), totalBytes });
+    doneBytes += bytes.length;
+    onProgress?.({ doneBytes, totalBytes });
   }
 }

@@ -23,7 +23,7 @@ export async function resealProblem(
   { read, oldKey, key, sink }: Resealing,
 ): Promise<ProblemEntry> {
   const reseal = async (bundle: Hash, keyOf: (root: Uint8Array) => Uint8Array): Promise<SealedBundle> =>
-    await sealStream(() => opening(keyOf(oldKey))(read(bundle)), keyOf(key), sink, { name: entry.name });
+    await sealStream(opening(keyOf(oldKey))(read(bundle)), keyOf(key), sink, { name: entry.name });
   const relock = async ({ bundle, content }: LockedBundle): Promise<LockedBundle> => ({
     bundle: (await reseal(bundle, (root) => testsKeyOf(root, content))).sealedBundle,
     content,

@@ -316,7 +316,8 @@ export class ProblemLibrary {
   async #reuse(entry: Entry, directory: string): Promise<Unpacked | undefined> {
     if (!existsSync(directory)) return undefined;
     const inspection = await inspectUnpacked(directory);
-    if (inspection.state === "intact") {
+    // Damage that was found while judging may have left the files' times as they were.
+    if (inspection.state === "intact" && entry.damage === null) {
       const problem = readProblem(directory, entry.problem);
       return { problem, directory, checksums: inspection.checksums, bytes: await bytesBelow(directory) };
     }

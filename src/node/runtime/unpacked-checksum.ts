@@ -4,11 +4,14 @@ import { createReadStream, writeFileSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import type { Checksums } from "../../../sandbox/index.ts";
-import { ifUnreadable } from "../../../system/files/index.ts";
+import { ifUnreadable, KnownHashes } from "../../../system/files/index.ts";
 import { toHex } from "../../../protocol/model/index.ts";
 import { jsonIn } from "../../../protocol/model/decoding.ts";
 
 const CHECKSUM_FILE = ".dikast/checksum";
+const KNOWN_FILE = ".dikast/known-hashes.json";
+/** A judge checks each of these whenever it reads it, so a start need only read those that have changed. */
+const HIDDEN_TESTS = "data/secret/";
 /** 0.5.0 stored one hash of the whole folder without this prefix, and verified it only at startup. */
 const PREFIX = "files ";
 
@@ -26,6 +29,10 @@ export function noteChecksum(
 ): Checksums {
   const checksums = Object.fromEntries(files.map((file) => [file.path, toHex(file.sha256)]));
   writeFileSync(path.join(folder, CHECKSUM_FILE), PREFIX + JSON.stringify(checksums));
+  const known = new KnownHashes(path.join(folder, KNOWN_FILE));
+  for (const [name, hash] of Object.entries(checksums))
+    if (name.startsWith(HIDDEN_TESTS)) known.note(path.join(folder, name), hash);
+  known.save();
   return checksums;
 }
 
@@ -38,14 +45,18 @@ export async function inspectUnpacked(folder: string): Promise<Inspection> {
   }
   const checksums = parseRecord(record);
   if (checksums === undefined) return { state: "outdated" };
-  if (await isUnchanged(folder, checksums)) return { state: "intact", checksums };
-  return { state: "damaged", mayHaveBeenUsed: false };
+  const known = new KnownHashes(path.join(folder, KNOWN_FILE));
+  if (!(await isUnchanged(folder, checksums, known))) return { state: "damaged", mayHaveBeenUsed: false };
+  known.save();
+  return { state: "intact", checksums };
 }
 
 /** Additional files, such as the `.DS_Store` of macOS, are never read and do no harm. */
-export async function isUnchanged(folder: string, checksums: Checksums): Promise<boolean> {
+export async function isUnchanged(folder: string, checksums: Checksums, known?: KnownHashes): Promise<boolean> {
   for (const [name, expected] of Object.entries(checksums)) {
-    const actual = await hashOfFile(path.join(folder, name)).catch(ifUnreadable(undefined));
+    const file = path.join(folder, name);
+    const read = async (): Promise<string | undefined> => await hashOfFile(file).catch(ifUnreadable(undefined));
+    const actual = known !== undefined && name.startsWith(HIDDEN_TESTS) ? await known.of(file, read) : await read();
     if (actual !== expected) return false;
   }
   return true;

@@ -64,7 +64,12 @@ test("hidden names: the folder is reordered and a package is corrected: it still
   const host = await hostOf(t);
   const source = path.join(host.dataDirectory, "source");
   const { manifest: _signed, ...organized } = host.node.organized;
-  const compared = { ...organized, manifest: host.node.manifest(), languages: host.node.manifest().languages };
+  const compared = {
+    ...organized,
+    dataDirectory: host.dataDirectory,
+    manifest: host.node.manifest(),
+    languages: host.node.manifest().languages,
+  };
   const changes = async () =>
     await host.settle(readContest(source).then((contest) => changesSince({ ...compared, contest, overrides: {} })));
   assert.deepEqual(await changes(), []);

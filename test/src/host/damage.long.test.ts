@@ -67,7 +67,7 @@ async function startOnce(machine, contest) {
     const tests = [];
     for (const { problem } of node.library.status()) {
       const { directory } = await node.library.use(problem, AbortSignal.timeout(30_000));
-      for (const name of filesIn(directory).filter((each) => !each.endsWith("checksum")))
+      for (const name of filesIn(directory).filter((each) => !/checksum$|known-hashes/.test(each)))
         tests.push([name, readFileSync(path.join(directory, name), "utf8")]);
     }
     const { board } = await machine.call(contest, "board", { full: true });

@@ -3,12 +3,15 @@ import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
+import { replaceClock } from "../../../../system/clock/index.ts";
 import { encodeState } from "../../../../system/files/index.ts";
 import { chooseBackupFolder } from "../../../../src/host/backup/folder.ts";
 import { backupAt } from "../../../../src/host/backup/read.ts";
 import { Checkup } from "../../../../src/host/damage/checkup.ts";
+import { BundleFiles } from "../../../../src/node/bundles/index.ts";
 import { saveMembership } from "../../../../src/node/config/index.ts";
 import { keepSpareKey } from "../../../../src/node/identity/key-file.ts";
+import { rewriteUnnoticed } from "../../../support/trees.ts";
 import { addContest } from "../backup/laptop.ts";
 import { contestFolder } from "./folder.ts";
 
@@ -92,6 +95,22 @@ test("damage: the key comes back from its spare", async (t) => {
   await start();
   assert.deepEqual([read(file("key")), findings()], [key, ["key is missing: repaired"]]);
   if (process.platform !== "win32") assert.equal(statSync(file("key")).mode & 0o777, 0o600);
+});
+
+test("damage: a bundle is read only if it has changed since the last start, or for a repair", async (t) => {
+  const { known, start, findings } = await contestFolder(t);
+  // A file that has only just changed is not remembered.
+  t.after(replaceClock({ currentTime: () => Date.now() + 60_000 }));
+  const { mock } = t.mock.method(BundleFiles.prototype, "verify");
+  const readsAt = async (options) => {
+    mock.resetCalls();
+    await start(options);
+    return mock.callCount();
+  };
+  assert.deepEqual([await readsAt(), await readsAt(), await readsAt({ readsAll: true })], [1, 0, 1]);
+  rewriteUnnoticed(known.bundle, "tests of two");
+  await start();
+  assert.match(findings().join(), /bundle is damaged/);
 });
 
 test("damage: a bundle gets a new index, waits for a download, or comes from the backup", async (t) => {

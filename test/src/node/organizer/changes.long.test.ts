@@ -68,6 +68,7 @@ async function changesOf({ folder, data, manifest }: Made, overrides = { cluster
   const { files = {}, folderNames, problemKeys } = (await loadOrganized(data)) ?? assert.fail();
   const contest = await readContest(folder);
   const compared = {
+    dataDirectory: data,
     manifest,
     files,
     folderNames,
@@ -172,6 +173,7 @@ test("organize: every row that the manifest holds: it is signed, also at its max
     const compared = { manifest: contest.manifest, files: {}, languages: ["python3", "cpp"], overrides: {} };
     const changes = await changesSince({
       ...compared,
+      dataDirectory: contest.data,
       contest: { ...packed, entries: contest.manifest.problems, keys: new Map() },
     });
     assert.deepEqual(
