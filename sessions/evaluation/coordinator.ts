@@ -140,7 +140,7 @@ export function onAbstention(
 ): Validity {
   const tally = live.tasks.get(taskId(body));
   if (tally === undefined || !tally.asked.has(signer)) return ignore("unknown-task");
-  if (!tally.commitments.has(signer)) tally.abstained.set(signer, body.reason);
+  if (!tally.commitments.has(signer)) tally.abstained.set(signer, { reason: body.reason, message });
   advance(m, live, tally);
   reportNoVerdictReason(m, live, tally);
   if (live.leader !== null && live.leader.leader !== m.self) forward(m, live.leader.leader, message);

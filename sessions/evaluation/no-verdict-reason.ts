@@ -20,7 +20,7 @@ const CHARACTERS_MAX = 300;
 /** The reason as a sentence, or an empty string. */
 export function failureReason({ abstained, asked, results }: CoordinatedTask): string {
   const counts = new Map<string, number>();
-  for (const reason of abstained.values()) counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  for (const { reason } of abstained.values()) counts.set(reason, (counts.get(reason) ?? 0) + 1);
   const [most] = [...counts].sort((a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : 1));
   const digests = new Set([...results.values()].map(({ statement }) => statement.digest));
   const differing = digests.size > 1 ? `${digests.size} different results` : "";

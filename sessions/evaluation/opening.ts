@@ -28,7 +28,7 @@ import { CHECKS_PER_TIMEOUT, TASK_TIMER_PREFIX, taskId } from "./task.ts";
 import { askMore, askProbationers, membersToAsk } from "./asking.ts";
 import { beginVoting } from "./coordinator.ts";
 import { votingRuleFor } from "./study-voting.ts";
-import { sendVerdict } from "./reports.ts";
+import { reportAgain } from "./reports.ts";
 
 /**
  * The maximum number of tasks at one cluster leader. The central leader spreads them, so more would indicate a fault.
@@ -66,9 +66,9 @@ function onAssigned(m: Machine, live: Live, body: Assignment, signer: NodeId): V
   const existing = live.tasks.get(id);
   // A late joiner may have entered the cluster since. If so, it is asked too.
   const isRefilled = existing?.certificate === null && existing.members.join() !== view.members.join();
-  // A repeated assignment starts nothing. The central leader may have missed the verdict, so that is sent again.
+  // A repeated assignment starts nothing. The central leader may have missed the outcome, so that is sent again.
   if (existing !== undefined && !isRefilled) {
-    if (existing.certificate !== null) sendVerdict(m, live, existing.certificate);
+    reportAgain(m, live, existing);
     return ACCEPT;
   }
 

@@ -1,11 +1,20 @@
 /** What a task's leader tells the central leader: the verdict, or why there is none. */
 import { DISPUTE_PANEL, type VerdictCertificate } from "../../protocol/model/index.ts";
-import { send } from "../effects.ts";
+import { forward, send } from "../effects.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
 import { failureReason } from "./no-verdict-reason.ts";
 
 export function sendVerdict(m: Machine, live: Live, certificate: VerdictCertificate): void {
   if (live.leader !== null) send(m, live.leader.leader, "verdict", certificate);
+}
+
+/**
+ * A judge abstains only once, and a central leader counts abstentions only for its own term. Without them, the next one
+ * would leave the task with a cluster that has declined it until the timeout, which can be eight minutes.
+ */
+export function reportAgain(m: Machine, live: Live, { certificate, abstained }: CoordinatedTask): void {
+  if (certificate !== null) sendVerdict(m, live, certificate);
+  else if (live.leader !== null) for (const { message } of abstained.values()) forward(m, live.leader.leader, message);
 }
 
 /** Asks the central leader to let the organizer's machines judge a cluster's task. */

@@ -35,8 +35,8 @@ export interface CoordinatedTask {
   readonly commitments: Map<NodeId, { readonly commitment: Hash; readonly signature: Uint8Array; frozen: boolean }>;
   /** Revealed results that match their commitments. */
   readonly results: Map<NodeId, SignedStatement>;
-  /** The members that abstained, with their reasons. */
-  readonly abstained: Map<NodeId, string>;
+  /** The members that abstained, with their reasons and their signed messages. */
+  readonly abstained: Map<NodeId, { readonly reason: string; readonly message: SignedMessage }>;
   /** The last reason for a missing verdict that was reported to the central leader, or an empty string. */
   noVerdictReason: string;
   certificate: VerdictCertificate | null;
