@@ -123,6 +123,7 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       if (collects(m) && live.ledger.secrecy.lockedOut.size > 0) notify(m, { type: "judges-changed" });
       break;
     case "admitted":
+      live.newcomers.delete(change.member.id);
       onAdmitted(m, change.member);
       break;
     case "recovered":

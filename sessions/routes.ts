@@ -43,6 +43,7 @@ import { learnCentralLeader, onCentralVote, onVoteRefused } from "./election/cen
 import { onCentralVoteRequest } from "./election/central-voter.ts";
 import { learnClusterLeader, onClusterVote } from "./election/cluster-election.ts";
 import { onClusterVoteRequest } from "./election/cluster-voter.ts";
+import { isNewcomer, noteNewcomer, onNewcomerSubmission } from "./submissions/newcomers.ts";
 import { countAbstention } from "./evaluation/abstentions.ts";
 import { onAbstention, onCommitment, onResult, onTaskProgress } from "./evaluation/coordinator.ts";
 import { onAssignments } from "./evaluation/opening.ts";
@@ -364,7 +365,10 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
       if (!hasOrHadAuthority(live, signer)) return ignore("not-a-sage");
       return takesPart(live.ledger.maps, body.node) ? ignore("known") : undefined;
     },
-    handle: (m, live, body, _signer, from, message) => onLateAdmission(m, live, body, message, from),
+    handle(m, live, body, _signer, from, message) {
+      noteNewcomer(m, live, body, message);
+      return onLateAdmission(m, live, body, message, from);
+    },
   }),
   [ORDER_KIND]: administrative(ORDER_KIND),
   merge: administrative("merge"),
@@ -388,9 +392,14 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
   [TRIAL_KIND]: members(TRIAL_KIND, { handle: (m, live, body) => onTrial(m, live, body) }),
 
   // A submission's way to its verdict.
-  [SUBMISSION_KIND]: participants(SUBMISSION_KIND, {
+  [SUBMISSION_KIND]: during(SUBMISSION_KIND, {
     isQuoted: true,
-    handle: (m, live, body, signer, from, message) => onSubmission(m, live, body, signer, from, message),
+    screen: (_m, live, _body, signer) =>
+      takesPart(live.ledger.maps, signer) || isNewcomer(live, signer) ? undefined : reject("not-in-roster"),
+    handle: (m, live, body, signer, from, message) =>
+      isNewcomer(live, signer)
+        ? onNewcomerSubmission(m, live, body, message)
+        : onSubmission(m, live, body, signer, from, message),
   }),
   // A submission waits because too few machines can judge it.
   shortage: members("shortage", {

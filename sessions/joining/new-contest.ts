@@ -59,6 +59,7 @@ export function newLive(
 
     // What is on its way into the log.
     uploads: new Map(),
+    newcomers: new Map(),
     attested: new Backlog(({ submission }) => submission),
     watched: new Map(),
 

@@ -37,6 +37,8 @@ interface Circumstances {
    * counts, so the checks that are only a courtesy to its submitter do not apply.
    */
   readonly isStamped?: boolean;
+  /** A sage has admitted the submitter as a contestant, although the log does not show that yet. */
+  readonly isAdmitted?: boolean;
 }
 
 /** `retryMs` is null if waiting will not help. */
@@ -45,11 +47,12 @@ export function validateSubmission(
   live: Live,
   body: Submission,
   submitter: NodeId,
-  { at = m.now, isPunctual = false, isStamped = false }: Circumstances = {},
+  { at = m.now, isPunctual = false, isStamped = false, isAdmitted = false }: Circumstances = {},
 ): { readonly code: Refusal; readonly retryMs: number | null } | undefined {
   // It keeps its time, but no one gets a verdict while the clock stands.
   const pause = isPaused(live.ledger.administration.timeline, at) ? "paused" : undefined;
-  const code = (isStamped ? pause : refusalAt(live, body, submitter, at)) ?? refusalOf(m, live, body, submitter);
+  const code =
+    (isStamped ? pause : refusalAt(live, body, submitter, at)) ?? refusalOf(m, live, body, submitter, isAdmitted);
   if (code !== undefined) return { code, retryMs: TEMPORARY.has(code) ? RETRY_OVERLOADED_MS : null };
   if (isStamped) return undefined;
   if (isOverFor(live.ledger.administration.timeline, submitter, at))
@@ -85,11 +88,11 @@ function refusalAt({ basis, ledger }: Live, body: Submission, signer: NodeId, at
   return isBeforeWindow(timeline, signer, at) ? "not-started" : undefined;
 }
 
-function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId): Refusal | undefined {
+function refusalOf(m: Machine, live: Live, body: Submission, signer: NodeId, isAdmitted: boolean): Refusal | undefined {
   const { manifest } = live.basis;
   if (!countersignatureHolds(cachingVerifierOf(m), m.contest, submission, body)) return "malformed";
   if (!hasRightHeader(m, live, body, signer)) return "malformed";
-  if (!isContestant(live.ledger, signer)) return "not-in-roster";
+  if (!isAdmitted && !isContestant(live.ledger, signer)) return "not-in-roster";
   const problem = manifest.problems.find((each) => each.id === body.problem);
   if (problem === undefined) return "unknown-problem";
   if (!(problem.languages ?? manifest.languages).includes(body.language)) return "language-not-allowed";

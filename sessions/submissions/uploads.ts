@@ -57,7 +57,12 @@ function announce(m: Machine, live: Live, item: OutboxItem): void {
   const { ledger, leader, chain } = live;
   const receivers = new Set<NodeId>([...ledger.administration.seats.holders(), ...chain.committed.councils.flat()]);
   if (leader !== null) receivers.add(leader.leader);
-  for (const receiver of receivers) forward(m, receiver, submission.header);
+  // Without a late joiner's admission, they would take her for a stranger (`newcomers.ts`).
+  const admission = takesPart(ledger.maps, item.message.signer) ? null : m.joining.admission;
+  for (const receiver of receivers) {
+    if (admission !== null) forward(m, receiver, admission);
+    forward(m, receiver, submission.header);
+  }
 }
 
 export function onHeader(m: Machine, live: Live, header: SignedMessage): Validity {
@@ -65,7 +70,7 @@ export function onHeader(m: Machine, live: Live, header: SignedMessage): Validit
   if (fact === undefined) return reject("malformed");
   const { ledger, basis, uploads } = live;
   // These two checks bound the number of slots.
-  if (!takesPart(ledger.maps, fact.team)) return ignore("not-in-roster");
+  if (!takesPart(ledger.maps, fact.team) && !live.newcomers.has(fact.team)) return ignore("not-in-roster");
   if (!basis.manifest.problems.some(({ id }) => id === fact.problem)) return ignore("unknown-problem");
   const known = uploads.get(slotOf(fact)) ?? [];
   // Headers are public, so a rival could send an old one again.

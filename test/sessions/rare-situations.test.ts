@@ -17,6 +17,7 @@ import { restoreCommitted } from "../../sessions/log/restoring.ts";
 import { followClock } from "../../sessions/session.ts";
 import { attest, deliverAttested, hold, mayAttest } from "../../sessions/submissions/attesting.ts";
 import { cutOffTime } from "../../sessions/submissions/cut-off-council.ts";
+import { isNewcomer, noteNewcomer, onNewcomerSubmission } from "../../sessions/submissions/newcomers.ts";
 import { deliver, keepSubmission } from "../../sessions/submissions/outbox.ts";
 import {
   ANN,
@@ -59,6 +60,24 @@ for (const [who, sage] of [
     continueJoining(m);
     assert.deepEqual(unlogged(), [m.joining.admission]);
   });
+
+test("joining: a newcomer submits before the log has her admission: only a sage's admission gets her an attestation", () => {
+  for (const [signer, role, isAttested] of [
+    [SAGE, "participant", true],
+    [SAGE, "juror", false],
+    [BOB, "participant", false],
+  ] as const) {
+    const { m, live, log, sent, unlogged } = loggedNode();
+    const admission = log.at(10).admission(STRANGER, { role }, signer);
+    const { message } = log.source(STRANGER);
+    noteNewcomer(m, live, bodyOf(admission), admission);
+    assert.equal(isNewcomer(live, STRANGER.id), isAttested);
+    if (!isAttested) continue;
+    onNewcomerSubmission(m, live, bodyOf(message), message);
+    assert.equal(sent().find(({ kind }) => kind === "attestation")?.at, log.now);
+    assert.ok(unlogged().includes(admission), "the sage delivers her admission, in case she leaves");
+  }
+});
 
 test("joining: a standby is appointed before the start: a registered node shows it its admission", () => {
   const { m, log, sent } = loggedNode(STRANGER, {}, { region: "" });

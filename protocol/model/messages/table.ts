@@ -179,7 +179,7 @@ export const MESSAGES = {
     REGISTER_BYTES_MAX,
     "normal",
     "sage",
-    "leader, newcomer",
+    "leader, newcomer, sages and council",
     "admits a node; logged if the contest is already running",
   ),
   removal: row(removal, REGISTER_BYTES_MAX, "normal", "sage, or the node itself", "sage", "takes a registration back"),
