@@ -79,10 +79,19 @@ export function checkForTakeover(m: Machine, live: Live, sages: readonly NodeId[
     greet(m, live, sample(m, live, LIVING_MAX));
     return undefined;
   }
+  if (cause === "failing" && mayHaveJustLostCouncil(m, live, rollCall.at)) return undefined;
   // The laptop and its standby notice together. They take turns, so that only one of them takes over.
   const turnMs = checkIntervalMs(m) * (0.5 + Math.min(2, rankAmongLiving(m, sages)));
   const waitedMs = m.now - rollCall.at;
   return waitedMs >= turnMs ? statementOf(m, live, sages, cause, waitedMs) : undefined;
+}
+
+/**
+ * The council has not answered the roll call, and does not count as out of reach yet. If the link has just failed, it
+ * would never learn that it was overruled, and its later receipts would lose their times.
+ */
+function mayHaveJustLostCouncil(m: Machine, live: Live, calledAt: number): boolean {
+  return councilHeardAt(m, live) < calledAt && live.recovery.unreachableAt < m.now;
 }
 
 function rankAmongLiving(m: Machine, sages: readonly NodeId[]): number {
