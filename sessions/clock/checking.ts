@@ -9,6 +9,7 @@ import type { Live, Machine } from "../state.ts";
 import { type ClockDecision, decideTime, isBeforeLog, otherSages } from "./decision.ts";
 import { clockWarningOf, disputingMachinesMs } from "./doubt.ts";
 import { agree, CLOCK_TIMER, type ClockCheck, keepSample, STEP_MS } from "./state.ts";
+import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import { setOffset } from "./stepping.ts";
 import { readClock } from "./reading.ts";
 
@@ -20,6 +21,11 @@ const WAIT = 2;
 const TRIES = 5;
 /** A member of a running contest has some event at least once in this many `deadMs`. */
 const QUIET = 4;
+
+/** Commands and submissions are dated only after the wait, so it must not be longer than a time may move. */
+function waitMs({ timing }: Machine): number {
+  return Math.min(WAIT * timing.deadMs, COUNCIL_LEAD_MS);
+}
 
 /** Whether the driver's clock has gone back, or further ahead than any timer explains. */
 export function hasJumped({ clock, live, timing }: Machine, at: Instant): boolean {
@@ -184,7 +190,7 @@ function compareClocks(m: Machine): void {
   const { check } = clock;
   if (check !== null) askTime(m, new Set([...otherSages(m), ...(check.isOutvoted ? [] : check.timeSources)]));
   const isWaiting = check?.isWaiting === true;
-  const inMs = (WAIT * m.timing.deadMs) / (isWaiting ? TRIES : 1);
+  const inMs = isWaiting ? waitMs(m) / TRIES : WAIT * m.timing.deadMs;
   clock.dueAtMs = clock.isSage || isWaiting ? clock.localMs + inMs : Number.POSITIVE_INFINITY;
   if (clock.isSage || isWaiting) setTimer(m, CLOCK_TIMER, inMs);
 }
@@ -200,7 +206,7 @@ function settle(m: Machine): void {
   const { clock } = m;
   const { check } = clock;
   if (check !== null) {
-    const isOverdue = !check.expectsOthers || clock.localMs - check.sinceMs >= WAIT * m.timing.deadMs;
+    const isOverdue = !check.expectsOthers || clock.localMs - check.sinceMs >= waitMs(m);
     const decision = clock.isSage ? decideTime(m, check, isOverdue) : undefined;
     if (decision !== undefined && givesWayTooSoon(m, check, decision)) return beginCheck(m, check, true);
     const isSeconded = [...clock.samples.values()].some(({ offsetMs }) => agree(offsetMs, clock.targetMs));
