@@ -76,18 +76,24 @@ export class LogModel {
   readonly #refilled = new Set<number>();
   /** A ban voids the votes of verdicts that are logged after it. */
   #hasBan = false;
+  /** The sandbox that the last `switch-sandbox` named, and that of each block's tasks. The first is undefined. */
+  #sandbox: Hash | undefined;
+  readonly #sandboxes = new Map<string | undefined, Hash | undefined>();
 
   /** Whether a leader's assignments may be void. */
   readonly #favours: (leader: NodeId) => boolean;
   /** Whether the nodes took a further review of a verdict. That depends on draws, which are not modelled. */
   readonly #isTaken: (statement: Statement, block: Block) => boolean;
   readonly #doubtful = new WeakSet<object>();
+  readonly #isSecret: boolean;
 
   constructor(
     proves: Proves,
     favours: (leader: NodeId) => boolean = () => false,
     isTaken: (statement: Statement, block: Block) => boolean = () => false,
+    isSecret = false,
   ) {
+    this.#isSecret = isSecret;
     this.#proves = proves;
     this.#favours = favours;
     this.#isTaken = isTaken;
@@ -96,8 +102,12 @@ export class LogModel {
   apply(committed: CommittedBlock): readonly ModelChange[] {
     const { block, message } = committed;
     const changes: ModelChange[] = [];
+    this.#sandboxes.set(committed.hash, this.#sandbox);
     for (const entry of block.entries) {
-      this.#hasBan ||= commandsIn(entry, block.at).some(({ action }) => action.type === "disqualify");
+      for (const { action } of commandsIn(entry, block.at)) {
+        this.#hasBan ||= action.type === "disqualify";
+        if (action.type === "switch-sandbox") this.#sandbox = action.judgeProfile;
+      }
       if (entry.type === "receipt") changes.push(this.#receive(entry));
       else if (entry.type === "assignment") this.#assign(entry, message.signer);
       else if (entry.type === "verdict") changes.push(this.#settle(entry, committed));
@@ -186,7 +196,21 @@ export class LogModel {
       this.#void.add(entry);
       return { type: "void", entry: "verdict" };
     }
-    return this.#review(submission, entry.certificate);
+    const { statement } = entry.certificate;
+    const before = submission.verdict;
+    const changesScore = statement.verdict !== before.verdict || statement.scoreMicros !== before.scoreMicros;
+    if (this.#areComparable(before, statement) || (this.#isSecret && changesScore))
+      return this.#review(submission, entry.certificate);
+    // "Such a hearing ends undecided. While tests are secret, a trusted judge can still replace a verdict or score."
+    this.#heard.add(submission);
+    submission.heard = statement;
+    return { type: "heard", submission, overturned: false };
+  }
+
+  /** "Results of different profiles, or from both sides of a switch, are never evidence" (administration.md). */
+  #areComparable(one: Statement, two: Statement): boolean {
+    const isSameProfile = one.profile === undefined || two.profile === undefined || one.profile === two.profile;
+    return isSameProfile && this.#sandboxes.get(one.block) === this.#sandboxes.get(two.block);
   }
 
   #confirm({ message }: EntryOf<"confirmation">, block: Block): readonly ModelChange[] {
@@ -210,7 +234,7 @@ export class LogModel {
     if (overturned) {
       // Trusted judges are never excluded, and their first verdict may have come from the pretests.
       const isHonestChange = before.cluster === TRUSTED || submission.rejudgedDigests.has(statement.digest);
-      submission.perjurers = isHonestChange ? [] : submission.voters;
+      submission.perjurers = isHonestChange || !this.#areComparable(before, statement) ? [] : submission.voters;
       submission.verdict = statement;
       submission.voters = votes.map(({ evaluator }) => evaluator);
     }

@@ -20,6 +20,7 @@ import { SeenMaps } from "./seen-maps.ts";
 import { Sometimes } from "./sometimes.ts";
 import { partsOf, withBatchesUnpacked } from "../contest/batches.ts";
 import { EARLY_TERM_MS } from "../../protocol/ledger/linked-block.ts";
+import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import { contestTime } from "../world/clock.ts";
 
 const NAME = "2-committed-log";
@@ -236,6 +237,7 @@ export class Referee {
           this.#takenReviews.add(name);
         return this.#takenReviews.has(name);
       },
+      isSecretLevel(contest.scenario),
     );
   }
 }
