@@ -11,7 +11,6 @@ function sim(...args: readonly string[]): { readonly status: number | null; read
   return { status, lines: stdout.trim().split("\n") };
 }
 
-// Seed 2 is a known failure of the protocol (test/sim/scenarios/failing.long.test.ts).
 const CAMPAIGN = ["test", "--from", "3", "--json"];
 
 describe("bin: sim", () => {

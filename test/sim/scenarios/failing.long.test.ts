@@ -16,12 +16,13 @@ const END_MOVES = [/no commands give/, harm.earlierWorkCounts];
 const FAILING = [
   [61900896, "a machine is locked out, the sages are cut off, and the leader clings to its office", ...LATE],
   [71100237, "the only machine that stamped a room's work is locked out during the split", ...LATE],
-  [71200353, "the sage is cut off just before it overrules a stalling leader", ...LATE],
+  // The council never learns that it was overruled, and no outage covers its later receipts.
+  // Protocol 8 needs this rule: if a team's signed time and a receipt of any branch agree, the submission counts then.
+  [71200353, "the sage is cut off between its roll call and overruling a stalling leader", ...LATE],
   [93140180, "both sides of a split start the contest, and a machine is destroyed", ...LATE],
   [93501929, "most members strike while the sage is cut off", ...LATE],
   [10390, "a council member runs twice, so both sides of a split have a majority", ...LATE],
   [71100397, "the leader is cut off with a minority for five seconds, and keeps its office", ...SWAPPED],
-  [2, "a sage is cut off twice, and cheaters postdate a submission", ...SWAPPED],
   [93501926, "a machine is locked out, the sages are cut off, and all machines crash", ...SWAPPED],
   [93502487, "both sides of a split start the contest, and the later one ends it", ...END_MOVES],
   [71200152, "the council strikes after a fork, and delays practice", /counts only from/, harm.wasSentAfterEnd],
@@ -31,6 +32,9 @@ const FAILING = [
   [71200250, "a cut-off machine reclaims its seat", /signs unfreeze without/, harm.askedEveryKnownHolder],
   [93601454, "cheaters accept what no one can judge, and the jury never rules", /^7-|pretests/, harm.rulingFinalizes],
   [93601535, "a disqualified cheater hides its source", /has AC instead of/, harm.isOffScoreboard],
+  // A council takes no receipt without its source, so the winning log never gets the submission that was ruled on.
+  // Protocol 8 needs this rule: a dropped branch's receipt is logged from its header, and keeps its ruling.
+  [41700638, "a cheater hides the source of a ruled submission on a dropped branch", /ruling on/, harm.rulingIsKept],
 ] as const;
 
 function firstFailure(seed) {

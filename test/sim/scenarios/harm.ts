@@ -119,6 +119,15 @@ export async function rulingFinalizes({ state, wait, answerAll }) {
   assert.notEqual(state().live.ledger.administration.finalized, null);
 }
 
+/** Only a cheater's own submission is missing, and the decision on it is still in force. */
+export function rulingIsKept({ contest, what, state, result }) {
+  const [, prefix] = /ruling on (\w+)/.exec(what);
+  const [id, { node }] = [...contest.plannedOf].find(([each]) => each.startsWith(prefix));
+  assert.ok(contest.scenario.cartel.members.includes(node));
+  assert.equal(state().live.ledger.submissions.has(id), false);
+  assert.equal(result().decided.inForce.get(`override/${id}`)?.action.type, "override");
+}
+
 export function isOffScoreboard({ state, truth }) {
   const { standings, administration } = state().live.ledger;
   assert.deepEqual([standings.teams.has(truth.team), administration.finalized], [false, null]);
