@@ -25,8 +25,8 @@ export interface SharingOptions {
   readonly dataDirectory: string;
   readonly desk: LwwMap;
   readonly link: Pick<ClassLink, "club" | "root">;
-  readonly organizers: () => readonly NodeId[];
-  readonly standbys: () => readonly NodeId[];
+  /** Whether this is the main machine, and there is another. */
+  readonly shares: () => boolean;
   readonly onError: (error: unknown) => void;
 }
 
@@ -100,10 +100,9 @@ export class SeasonSharing {
   }
 
   async #share(): Promise<void> {
-    const { contest: own, self, desk, link, organizers, standbys } = this.#options;
+    const { contest: own, self, desk, link, shares } = this.#options;
     const { club } = link;
-    if (club === undefined || organizers().length < 2) return;
-    if (organizers().find((id) => !standbys().includes(id)) !== self) return;
+    if (club === undefined || !shares()) return;
     const registry = readRegistry(link.root);
     const rounds = roundsOfClub(link.root, registry, club.id).filter(({ grades }) => grades.contest !== own);
     for (const { grades, isOver } of rounds) {

@@ -78,6 +78,10 @@ export class LwwMapSync {
     clearTimeout(this.#timer);
   }
 
+  syncNow(): void {
+    if (this.#timer !== undefined) this.#schedule(0);
+  }
+
   /** Synchronizes quickly until the returned function is called. */
   watch(): () => void {
     this.#watchers += 1;

@@ -64,7 +64,7 @@ export class EarlierRecords {
     await (this.#following = this.#following.then(follow, follow));
   }
 
-  /** Call this only when no machine of 0.11.0 can come to read them. */
+  /** Not for a contest that this release only reads, because 0.11.0 may have to finish it. */
   async remove(): Promise<void> {
     await this.follow();
     const sections = Object.values(this.#sections);

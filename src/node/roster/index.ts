@@ -27,14 +27,18 @@ export { Lookup } from "./lookup.ts";
 export { given, type Keys, numbered, type Participation } from "./participations.ts";
 export {
   amended,
+  classOfField,
+  columnIn,
   derived,
   earlierVersionOf,
+  fieldsOf,
   isErased,
   isPerson,
   issueOf,
   outlastsContest,
   type Person,
   personIn,
+  type Place,
   type Revised,
   revisionOf,
   type Tombstone,

@@ -53,6 +53,8 @@ export const UNPLACED = Number.MAX_SAFE_INTEGER;
 export const NO_LOGIN = { password: "", isGenerated: false, secret: "" } as const;
 /** Each place is a field of its own, so that changes in two classes do not conflict. */
 const PLACE = "place/";
+/** So is each column of her list: `#Email` has its index and her cells. If the heading repeats, `1#Email` follows. */
+const COLUMN = /^\d*#/;
 /** More removals than merges can cause, so that an erasure beats whatever happens elsewhere. */
 const ERASED = 2 ** 31;
 
@@ -81,21 +83,62 @@ export function issueOf({ secret }: Pick<Person, "secret">): string {
 /** The login is one field, so that a merge never pairs one reset's password with another's secret. */
 export function fieldsOf(entry: Person | Tombstone): Fields {
   if (!isPerson(entry)) return { mergedInto: entry.mergedInto };
-  const { id: _id, revision: _revision, password, isGenerated, secret, resets, places, ...rest } = entry;
+  const { id: _id, revision: _revision, password, isGenerated, secret, resets, places, listed, ...rest } = entry;
   return {
     ...rest,
     ...(secret !== "" && { login: { password, isGenerated, secret, resets } }),
     ...Object.fromEntries(Object.entries(places).map(([id, place]) => [PLACE + id, place])),
+    ...(listed && columnsOf(listed)),
   };
+}
+
+function columnsOf({ headings, rows }: ListedRows): Fields {
+  const columns: Record<string, unknown> = {};
+  for (const [index, heading] of headings.entries()) {
+    let name = `#${heading}`;
+    for (let repeats = 1; name in columns; repeats += 1) name = `${repeats}#${heading}`;
+    columns[name] = [index, ...rows.map((cells) => cells[index] ?? "")];
+  }
+  return columns;
+}
+
+interface Column {
+  readonly heading: string;
+  readonly index: number;
+  readonly cells: readonly string[];
+}
+
+/** Undefined if the field is no column of her list. */
+export function columnIn(field: string, value: unknown): Column | undefined {
+  if (!COLUMN.test(field)) return undefined;
+  const [index = 0, ...cells] = (value ?? []) as [number?, ...string[]];
+  return { heading: field.replace(COLUMN, ""), index, cells };
+}
+
+/** Undefined if the field is no place. */
+export function classOfField(field: string): string | undefined {
+  return field.startsWith(PLACE) ? field.slice(PLACE.length) : undefined;
+}
+
+function listedIn(columns: readonly Column[]): ListedRows {
+  const sorted = columns.toSorted((a, b) => a.index - b.index);
+  const length = Math.max(...columns.map(({ cells }) => cells.length));
+  const rows = Array.from({ length }, (_, row) => sorted.map(({ cells }) => cells[row] ?? ""));
+  return { headings: sorted.map(({ heading }) => heading), rows };
 }
 
 export function personIn(id: string, revision: number, fields: Fields): Person | Tombstone | undefined {
   if ("mergedInto" in fields) return { id, revision, mergedInto: fields.mergedInto as string | null };
   if (!("name" in fields)) return undefined;
   const [details, places]: [Record<string, unknown>, Record<string, unknown>] = [{}, {}];
-  for (const [name, value] of Object.entries(fields))
-    if (name.startsWith(PLACE)) places[name.slice(PLACE.length)] = value;
+  const columns: Column[] = [];
+  for (const [name, value] of Object.entries(fields)) {
+    const [classId, column] = [classOfField(name), columnIn(name, value)];
+    if (classId !== undefined) places[classId] = value;
+    else if (column !== undefined) columns.push(column);
     else if (name !== "login") details[name] = value;
+  }
+  if (columns.length > 0) details.listed = listedIn(columns);
   return { id, revision, ...details, ...(fields.login ?? NO_LOGIN), places } as Person;
 }
 

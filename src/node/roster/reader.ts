@@ -75,7 +75,7 @@ export class RosterReader {
     return this.#options.store.recordOf(id);
   }
 
-  /** The teams of one of a class's people. */
+  /** The teams of one person. */
   teamsOf(person: string): readonly TeamRecord[] {
     return this.#options.store.teamsOfPerson(person).flatMap((id) => this.recordOf(id) ?? []);
   }

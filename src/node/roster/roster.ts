@@ -6,6 +6,7 @@
  * state that the log describes, and exists from the contest's start.
  */
 import Mutex from "p-mutex";
+import { takesPart } from "../../../protocol/ledger/clusters/history.ts";
 import { isOver } from "../../../protocol/contest/index.ts";
 import { contactOf, ROSTER_TEAMS_MAX, type ImportAnswers, type RosterRow } from "../../classroom/rules/roster/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
@@ -235,6 +236,38 @@ export class Roster extends RosterReader {
     });
   }
 
+  /**
+   * Two machines that reset a team before the start give it two new keys, and so make two teams. This drops one. Only
+   * one machine may call it, or each could drop the team that the other keeps.
+   */
+  async dropDoubles(): Promise<void> {
+    const { machine, store } = this.#options;
+    for (const person of store.peopleWithTwoLogins())
+      await this.#editLock.withLock(async () => {
+        const ids = this.#teamsWithLogin(person).map(({ id }) => id);
+        const maps = machine.participant.live?.ledger.maps;
+        const logged = ids.filter((id) => maps !== undefined && takesPart(maps, id));
+        const kept = logged.length > 0 ? logged : [ids.find((id) => store.hasKeysOfLogin(id)) ?? ids[0]];
+        for (const id of ids) if (!kept.includes(id)) await store.markReplaced(id);
+      });
+  }
+
+  /** Call this when one of two logins has been chosen. It signs out the devices that have used the other. */
+  async fitKeysToLogin(person: string): Promise<void> {
+    const { store } = this.#options;
+    await this.#editSingle(async () => {
+      const teams = this.#teamsWithLogin(person);
+      if (teams.length < 2 && teams.every(({ id }) => store.hasKeysOfLogin(id))) return;
+      const renewed = (this.#hasStarted() ? teams : teams.slice(0, 1)).map((team) => this.#withNewKeys(team));
+      await store.write(renewed, this.#hasStarted() ? [] : teams.map(({ id }) => id));
+    });
+  }
+
+  /** Empty for one of a class's people, whose keys follow from her login. */
+  #teamsWithLogin(person: string): readonly TeamRecord[] {
+    return this.teamsOf(person).filter((team) => team.login !== null && team.person === undefined);
+  }
+
   /** @throws TeamError */
   async remove(id: NodeId): Promise<void> {
     await this.#edit(
@@ -339,11 +372,11 @@ export class Roster extends RosterReader {
   }
 
   /** An edit that reads no other team and does not wait for the log, so that a crowd can register at once. */
-  async #editSingle(work: () => Promise<NodeId>): Promise<NodeId> {
+  async #editSingle<T>(work: () => Promise<T>): Promise<T> {
     return await this.#editLock.withLock(async () => {
-      const id = await work();
+      const result = await work();
       await this.#publication.publishIfChanged();
-      return id;
+      return result;
     });
   }
 }

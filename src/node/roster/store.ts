@@ -7,7 +7,7 @@ import { section, type Store } from "../store/index.ts";
 import { EarlierRecords } from "./earlier-records.ts";
 import { mailboxOf } from "./mailbox.ts";
 import { detailsToPassOn, type Participation, recordsOf, selfMadeRecords } from "./participations.ts";
-import { fieldsOf, isPerson, outlastsContest, type Person, personIn, type Tombstone } from "./people.ts";
+import { fieldsOf, isPerson, issueOf, outlastsContest, type Person, personIn, type Tombstone } from "./people.ts";
 import type { Login, TeamRecord } from "./records.ts";
 import { isOwnTeam, passwordKey, type StoredTeam, TeamIndex } from "./team-index.ts";
 import { withVerifiers } from "./verifiers.ts";
@@ -150,6 +150,23 @@ export class TeamStore {
 
   teamsOfPerson(person: string): readonly NodeId[] {
     return this.#index.byPerson.get(person);
+  }
+
+  /** The people whom two machines have each given a new login. */
+  peopleWithTwoLogins(): readonly string[] {
+    return this.#people.conflicts().flatMap(({ id, field }) => (field === "login" ? [id] : []));
+  }
+
+  /** Whether the team's keys were made for the login that its person has now. */
+  hasKeysOfLogin(id: NodeId): boolean {
+    const held = this.participationOf(id);
+    const person = held && this.personOf(held.person);
+    return isPerson(person) && held?.keys?.issue === issueOf(person);
+  }
+
+  /** Takes a team out of use. Its seat and the like pass to its person's other team. */
+  async markReplaced(id: NodeId): Promise<void> {
+    await this.#participations.set(id, { ...this.#storedOf(id), keys: undefined, isReplaced: true });
   }
 
   /** The participations and their people as the desk stores them. */

@@ -142,8 +142,7 @@ export class Organizing {
       dataDirectory,
       desk,
       link,
-      organizers,
-      standbys: () => machine.seats()?.standbys() ?? [],
+      shares: () => organizers().length > 1 && this.#isMain,
       onError,
     });
 
@@ -301,9 +300,7 @@ export class Organizing {
     await this.divisionChoices.start();
     await this.ghosts.share();
     const { earlier } = this.#teams;
-    // A standby that still runs 0.11.0 needs the earlier records, and their removal would reach it.
-    const isFinal = this.#options.machine.participant.live?.ledger.administration.finalized != null;
-    if (this.isOrganizer && (isFinal || this.organizers().length === 1)) await earlier.remove();
+    if (this.isOrganizer) await earlier.remove();
     if (earlier.hadPlainPasswords) await this.#options.store.purge?.();
     await this.roster.start();
     await this.classLink.start();
@@ -314,7 +311,9 @@ export class Organizing {
   }
 
   onNotice(notice: { readonly type: string; readonly node?: NodeId }): void {
-    if (notice.type === "desk-changed") this.#teams.follow().catch(this.#options.onError);
+    if (notice.type === "desk-changed") this.#followDesk().catch(this.#options.onError);
+    // If the log's author is lost now, this desk must not be older than the log, or its next edit would not count.
+    if (notice.type === "contest-changed") this.#deskSync.syncNow();
     if (MAY_CARRY_OVER_AFTER.has(notice.type)) this.#carryOver(notice.type === "admitted" ? notice.node : undefined);
     this.roster.onNotice(notice);
     this.classLink.onNotice(notice);
@@ -326,6 +325,18 @@ export class Organizing {
     const isAwaited = notice.type === "block-committed" && this.#moveAwaitsLog;
     // Deferred, because the machine is in the middle of a step.
     if (notice.type === "roster" || isAwaited) setImmediate(() => this.#moveToDueDate());
+  }
+
+  async #followDesk(): Promise<void> {
+    await this.#teams.follow();
+    if (this.#isOnline && this.#teams.peopleWithTwoLogins().length > 0 && this.#isMain) await this.roster.dropDoubles();
+  }
+
+  /** True on one of the organizer's machines alone. */
+  get #isMain(): boolean {
+    const { machine, network } = this.#options;
+    const standbys = machine.seats()?.standbys() ?? [];
+    return this.organizers().find((id) => !standbys.includes(id)) === network.id;
   }
 
   /** A member of a class has one login in all of its contests. */

@@ -4,18 +4,18 @@ import type { Item, Plan } from "./item.ts";
 import type { Snapshot } from "./situation.ts";
 
 export function editItems({ editConflicts = [] }: Snapshot): readonly Item[] {
-  return editConflicts.map(({ place, what, whose, team, values, isSecret, affectsGrades }): Item => {
+  return editConflicts.map(({ places, what, whose, teams, values, isSecret, affectsGrades }): Item => {
     const [kept, other] = [phraseOf(values[0]), phraseOf(values[1])];
     const planFor = (choice: "kept" | "other"): Plan => ({
       label: say(choice === "kept" ? "keepValue" : "useOtherValue"),
       text: say(choice === "kept" ? "otherValueDropped" : "keptValueDropped"),
-      steps: [{ type: "settle-edit", ...place, choice }],
+      steps: places.map((place) => ({ type: "settle-edit", ...place, choice })),
     });
     return {
       kind: "conflicts",
-      subject: JSON.stringify([place, values]),
+      subject: JSON.stringify([places[0], values]),
       text: isSecret ? say("twoSecrets", what, whose) : say("twoValues", what, whose, kept, other),
-      teams: team === undefined ? [] : [team],
+      teams,
       isHarmless: !affectsGrades,
       accept: planFor("other"),
       decline: planFor("kept"),

@@ -12,7 +12,7 @@ export type Step =
   | { readonly type: "mark"; readonly team: NodeId; readonly problem: string; readonly decision: Decision | null }
   /** Notes on the organizers' desk that these are answered. */
   | { readonly type: "close"; readonly subjects: readonly string[] }
-  | ({ readonly type: "settle-edit"; readonly choice: "kept" | "other" } & EditConflict["place"])
+  | ({ readonly type: "settle-edit"; readonly choice: "kept" | "other" } & EditConflict["places"][number])
   | { readonly type: "settle"; readonly blocker: SettledType }
   | { readonly type: "decide-held"; readonly command: Hash; readonly decision: "confirm" | "discard" }
   | { readonly type: "answer-outages"; readonly answer: "give-back" | "decline" }

@@ -90,11 +90,12 @@ export interface DraftScore {
 
 /** A value on the desk that two machines have changed, each without knowing of the other. */
 export interface EditConflict {
-  readonly place: { readonly section: string; readonly id: string; readonly field: string | null };
+  /** Several if a value has copies, as a person's address has in the columns of her list. */
+  readonly places: readonly { readonly section: string; readonly id: string; readonly field: string | null }[];
   /** Such as "email" and "Ann Lee". `whose` is empty for a setting of the contest. */
   readonly what: string;
   readonly whose: string;
-  readonly team: NodeId | undefined;
+  readonly teams: readonly NodeId[];
   readonly values: readonly [kept: string, other: string];
   readonly isSecret: boolean;
   readonly affectsGrades: boolean;

@@ -2,7 +2,7 @@
 import { currentTime } from "../../../../system/clock/index.ts";
 import { personFieldsOf } from "../../rules/roster/index.ts";
 import type { Change, PeopleList } from "../../../node/roster/editing/index.ts";
-import { newSecretKey, passwordFields } from "../../../node/roster/index.ts";
+import { fieldsOf, newSecretKey, passwordFields } from "../../../node/roster/index.ts";
 import {
   CLASS_PEOPLE_MAX,
   type ClassRecord,
@@ -54,7 +54,7 @@ export function classList(
 
 /** @throws TeamError */
 export function savePerson(registry: Registry, person: Person): Person {
-  if (JSON.stringify(person).length > PERSON_CHARACTERS_MAX)
+  if (JSON.stringify(fieldsOf(person)).length > PERSON_CHARACTERS_MAX)
     throw refuse("DIKAST_TOO_MANY", `${person.name} has too many columns or is in too many classes`);
   put(registry.people, person);
   return person;

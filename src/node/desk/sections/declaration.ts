@@ -33,6 +33,8 @@ export interface Declaration<T = unknown> {
   /** Whether erasing a person removes her entries: those with her team in their id, or as their `teamOf`. */
   readonly isErasedWithPerson: boolean;
   readonly affectsGrades: boolean;
+  /** If given, only a conflict in one of these fields holds the results back. */
+  readonly resultFields?: readonly string[];
   teamOf?(this: void, value: T): NodeId | undefined;
   /** An open item never shows the values of these fields. */
   readonly secretFields?: readonly string[];

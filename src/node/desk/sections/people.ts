@@ -1,5 +1,6 @@
 /** The desk's sections for a contest's people (docs/internals/people.md). `src/node/roster` has their types. */
 import * as v from "valibot";
+import { PUBLIC_FIELDS } from "../../../classroom/rules/roster/index.ts";
 import { type Declaration, json, type Shape, words } from "./declaration.ts";
 
 /** The table of fields adds further ones. Each is optional, because a tombstone and a merged record have only some. */
@@ -32,7 +33,15 @@ const link = recordOf({ record: v.looseObject({ id: text, revision: count, name:
 /** An erasure leaves a tombstone and a nameless participation, which the class's link writes. */
 const KEPT = { isEscrowed: true, isErasedWithPerson: false } as const;
 const OF_CLASS = { ...KEPT, merge: "latest", survivesReplacement: false, affectsGrades: false } as const;
-const OF_TEAM = { ...KEPT, merge: "fields", survivesReplacement: "with-person", affectsGrades: true } as const;
+/** These go into the log, where they cannot be corrected once it is final. */
+const resultFields: readonly string[] = ["name", ...PUBLIC_FIELDS];
+const OF_TEAM = {
+  ...KEPT,
+  merge: "fields",
+  survivesReplacement: "with-person",
+  affectsGrades: true,
+  resultFields,
+} as const;
 /** The records of 0.11.0 and earlier, which only `src/node/roster/earlier-records.ts` reads. */
 const EARLIER = { ...OF_CLASS, shape: words } as const;
 

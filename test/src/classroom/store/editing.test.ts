@@ -26,6 +26,7 @@ import {
   put,
 } from "../../../../src/classroom/store/index.ts";
 import { mergesOf } from "../../../../src/classroom/store/records.ts";
+import { fieldsOf } from "../../../../src/node/roster/index.ts";
 import { copyOf, emptyRegistry, rowOf, rowsOf, school } from "./school.ts";
 
 const DETAILS = { members: ["Al"], category: "9a", organization: "Elm School", country: "DEU", unofficial: true };
@@ -238,7 +239,7 @@ test("limits: a class has at most 25000 people, and a person's record must fit i
   assert.throws(() => importList(registry, a, Array(25_001).fill(rowOf("Bo")), "replace"), tooMany);
   assert.throws(() => importList(registry, a, Array(25_000).fill(rowOf("Bo")), "add"), tooMany);
   const al = person("Al");
-  const withLength = (length) => ({ country: "x".repeat(length - JSON.stringify(al).length) });
+  const withLength = (length) => ({ country: "x".repeat(length - JSON.stringify(fieldsOf(al)).length) });
   changePerson(registry, al, withLength(2900));
   assert.throws(() => changePerson(registry, al, withLength(2901)), {
     code: "DIKAST_TOO_MANY",

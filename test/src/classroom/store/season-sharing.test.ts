@@ -50,9 +50,8 @@ test("season sharing: a large club's rounds arrive whole, follow changes and del
       return directory;
     };
     const dataDirectory = await add("Current");
-    const machines = { organizers: () => ["backup", "laptop"], standbys: () => ["backup"] };
     const options = { contest: CURRENT, self, dataDirectory, desk, link: { club, root }, onError: assert.ifError };
-    const sharing = new SeasonSharing({ ...options, ...machines });
+    const sharing = new SeasonSharing({ ...options, shares: () => self === "laptop" });
     sharing.start();
     t.after(() => sharing.stop());
     return { desk, add, rounds: () => roundsOfClub(root, readRegistry(root), club.id).map(({ grades }) => grades) };

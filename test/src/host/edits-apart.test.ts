@@ -1,0 +1,96 @@
+/** The laptop and its standby edit the same people, and one of them does not hear of it at once. */
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { test } from "node:test";
+import { openWorld } from "../../support/world/index.ts";
+import { command, contestFolder, guestAt, newStorage } from "./machine.ts";
+
+const [LAPTOP, SPARE] = ["127.0.0.1:8080", "127.0.0.1:8081"];
+const LIST = "Name,Username,Email,ID\nAda,ada,ada@example.org,S1\nBo,bo,bo@example.org,S2\nCy,cy,cy@example.org,S3\n";
+
+async function withStandby(t, { isClass = false } = {}) {
+  const world = await openWorld(t);
+  const [laptop, spare, list] = [world.machine("laptop"), world.machine("spare"), world.at("list.csv")];
+  await writeFile(list, LIST);
+  if (isClass) await command(laptop, "class", "new", "9A");
+  const folder = await contestFolder(world.at("quiz"), "Quiz", `evaluators: organizers\n${isClass ? "class: 9A" : ""}`);
+  const { contest } = await laptop.start(["sage", folder, "--guests", LAPTOP]);
+  await command(laptop, "team", "import", list);
+  await spare.start(["join", (await laptop.call(contest, "standby-invite")).invite, "--guests", SPARE]);
+  await world.settled();
+
+  const apart = async (atLaptop, atSpare) => {
+    world.cutOff(spare);
+    for (const line of atLaptop) await command(laptop, ...line.split(" "));
+    await world.pass(1_000);
+    for (const line of atSpare) await command(spare, ...line.split(" "));
+    world.heal();
+    await world.settled();
+  };
+  const conflicts = async () =>
+    (await command(laptop, "decide"))[0].items.flatMap(({ kind, text }) => (kind === "conflicts" ? [text] : []));
+  const adaWith = async (password, address = LAPTOP) => {
+    const guest = await guestAt(`http://${address}`, contest, newStorage());
+    await guest.signIn("ada", password);
+    return guest;
+  };
+  return { world, laptop, spare, contest, apart, conflicts, adaWith };
+}
+
+test("two resets: one team, one open item, and its answer signs the other password's devices out", async (t) => {
+  const { world, laptop, spare, contest, apart, conflicts, adaWith } = await withStandby(t);
+  for (const hasStarted of [false, true]) {
+    if (hasStarted) await laptop.open(contest);
+    await world.settled();
+    const [first, second] = [`plum-harbour-${hasStarted}`, `pear-harbour-${hasStarted}`];
+    await apart([`team reset ada --password ${first}`], [`team reset ada --password ${second}`]);
+    for (const machine of [laptop, spare]) assert.equal((await command(machine, "team", "list"))[0].teams.length, 3);
+    assert.deepEqual(await conflicts(), ['two machines changed "login" for Ada, and only one of the two values works']);
+
+    const device = await adaWith(second);
+    await command(laptop, "decide", "--accept", "conflicts", "--yes");
+    await world.settled();
+    assert.notEqual((await adaWith(first, SPARE)).name.peek(), null);
+    await assert.rejects(adaWith(second), { code: "DIKAST_WRONG_LOGIN" });
+    if (hasStarted) await assert.rejects(device.call("board"), { code: "DIKAST_LOGIN_RESET" });
+    else assert.notEqual((await adaWith(first)).id, device.id);
+  }
+});
+
+test("a class: columns merge one by one, and a conflict holds back only a grade that it concerns", async (t) => {
+  const { world, laptop, contest, apart, conflicts } = await withStandby(t, { isClass: true });
+  await laptop.open(contest);
+  await world.settled();
+  await apart(
+    ["team edit ada --email ", "team edit bo --email b1@example.org", "class edit cy --rename Cyd"],
+    ["class edit ada --set ID=S9", "team edit bo --email b2@example.org", "class edit cy --rename Cyril"],
+  );
+  assert.deepEqual((await conflicts()).sort(), [
+    'two machines changed "email" for Bo, and it is now "b2@example.org" instead of "b1@example.org"',
+    'two machines changed "name" for Cyril, and it is now "Cyril" instead of "Cyd"',
+  ]);
+
+  await laptop.end(contest);
+  const book = async () =>
+    (await command(laptop, "gradebook", "9A"))[0].rows.map((row) => [...row.slice(0, 4), row.at(-1)].join());
+  const settled = ["Ada,ada,,S9,", "Bo,bo,b2@example.org,S2,"];
+  assert.deepEqual(await book(), [...settled, "Cyril,cy,cy@example.org,S3,Pending: Quiz"]);
+  await command(laptop, "decide", "--accept", "conflicts", "--yes");
+  await world.settled();
+  assert.deepEqual(await book(), [settled[0], "Bo,bo,b1@example.org,S2,", "Cyd,cy,cy@example.org,S3,"]);
+});
+
+test("the laptop is lost just after a reset: the standby has the new login, and its next edit counts", async (t) => {
+  const { world, laptop, spare, contest, adaWith } = await withStandby(t);
+  await laptop.open(contest);
+  await world.jump(3_600_000);
+  await world.settled();
+  await command(laptop, "team", "reset", "ada", "--password", "plum-harbour-7");
+  await world.pass(200);
+  await laptop.kill();
+  await world.pass(60_000);
+
+  await command(spare, "team", "edit", "ada", "--unofficial");
+  const { board } = await (await adaWith("plum-harbour-7", SPARE)).call("board");
+  assert.equal(board.rows.find(({ displayName }) => displayName === "Ada").unofficial, true);
+});
