@@ -96,7 +96,7 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
   ],
   "test/web/organizer/open-items.long.test.ts": [
     "test/src/api/open-items/list.test.ts",
-    "test/web/organizer/dashboard/outage.long.test.ts",
+    "test/web/organizer/dashboard/outage.test.ts",
     "test/web/organizer/drafts.long.test.ts",
   ],
   "test/web/organizer/setup/rehearsal.long.test.ts": [

@@ -36,7 +36,8 @@ test("tiers: no quick file imports the helpers that start a browser or a dikast 
   const helpers = /^import (?!type).*(\b(startBrowser|openWorldWithBrowser)\b|support\/(dikast|main)\.ts)/m;
   // In a world, `command.ts` starts no real process.
   const isSlow = (text) =>
-    helpers.test(text) || (/^import (?!type).*support\/command\.ts/m.test(text) && !/openWorld\(/.test(text));
+    helpers.test(text) ||
+    (/^import (?!type).*support\/command\.ts/m.test(text) && !/openWorld(WithPages)?\(/.test(text));
   const files = globSync("test/**/*.test.ts", { cwd: ROOT }).filter((file) => !isLong(file));
   const slow = files.filter((file) => isSlow(readFileSync(path.join(ROOT, file), "utf8")));
   assert.deepEqual(slow, [], "use a world or support/in-process.ts, or name the file *.long.test.ts");

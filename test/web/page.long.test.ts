@@ -4,25 +4,25 @@ import { test } from "node:test";
 import type { BrowserContext, Page, Request } from "playwright-core";
 import { NO_BROWSER, startBrowser } from "./browser.ts";
 import { violations } from "./accessibility.ts";
-import { PageContest, READER, RIGHT, WRONG } from "../support/page-contest.ts";
+import { openCup, RIGHT, WRONG } from "./page-cup.ts";
 import { eventually } from "../support/eventually.ts";
 
 const LONG_MS = 60_000;
 
 test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, async (t) => {
-  const contest = await PageContest.open(t);
+  const { sage, ada } = await openCup(t);
   const browser = await startBrowser();
   t.after(() => browser.close());
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: "no-preference" });
   context.setDefaultTimeout(LONG_MS);
   const watch = watched(context);
   const page = await context.newPage();
-  await page.goto(await contest.page());
+  await page.goto(ada.page);
 
   await t.test("is open while the contest begins: the problems appear automatically", async () => {
     await page.getByRole("heading", { name: "Page Cup" }).waitFor();
     assert.equal(await page.getByRole("link", { name: "Double" }).count(), 0);
-    await contest.begin();
+    await sage.ok("contest", "start");
     await page.getByRole("link", { name: "Double" }).click();
     await page.getByRole("heading", { name: "A. Double" }).waitFor();
   });
@@ -92,12 +92,12 @@ test("page: a contest from the countdown to the verdict", { skip: NO_BROWSER }, 
   await t.test(
     "the node is killed: the page says so, queues a submission, and delivers it when it is back",
     async () => {
-      await contest.kill(READER);
+      await ada.kill();
       await page.locator(".banner").waitFor();
       await write(page, `// written alone\n${RIGHT}`);
       await page.keyboard.press("Control+Shift+Enter");
       await page.locator(".mine").getByText("Not delivered yet").waitFor();
-      contest.join(READER);
+      await ada.start(["join"]);
       await page.locator(".banner").waitFor({ state: "detached" });
       await page.getByText("Submissions (4)").waitFor();
       // A leader may have to be elected first.

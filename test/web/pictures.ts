@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import process from "node:process";
 import type { Page } from "playwright-core";
-import { violations } from "./accessibility.ts";
+import { isWindow, violations } from "./accessibility.ts";
 
 /** Chromium keeps listing the finished transitions inside a closed `<details>`, so only running ones count. */
 export const SETTLED = `(async () => {
@@ -15,6 +15,7 @@ export const SETTLED = `(async () => {
 })()`;
 
 export async function checkView(page: Page, name: string): Promise<void> {
+  if (isWindow(page)) return assert.deepEqual(await violations(page), [], name);
   const folder = process.env["SCREENSHOTS"];
   for (const [width, colorScheme] of [
     [390, "dark"],

@@ -11,7 +11,8 @@ import type { Page } from "playwright-core";
 import { lineOf, run, SHARED_EVALUATOR, start } from "../support/command.ts";
 import { temporaryDirectory } from "../support/directories.ts";
 import { eventually } from "../support/eventually.ts";
-import { PageContest, READER, RIGHT, WRONG } from "../support/page-contest.ts";
+import { openCup, RIGHT, WRONG } from "./page-cup.ts";
+import { until } from "../src/host/machine.ts";
 import { writeTree } from "../support/trees.ts";
 import { violations } from "./accessibility.ts";
 import { NO_BROWSER, startBrowser } from "./browser.ts";
@@ -20,26 +21,26 @@ import { write } from "./guests/actions.ts";
 const LONG_MS = 90_000;
 
 test("practice: after the contest", { skip: NO_BROWSER }, async (t) => {
-  const contest = await PageContest.open(t);
+  const { contest, folder, machines, sage, ada, grace } = await openCup(t);
   const directory = await temporaryDirectory(t);
   const archive = path.join(directory, "cup.dikast-archive");
   const browser = await startBrowser();
   t.after(() => browser.close());
   const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 } })).newPage();
   page.setDefaultTimeout(LONG_MS);
-  const submit = async (name: string, source: string) => {
+  const submit = async (machine, source) => {
     await writeFile(path.join(directory, "a.js"), source);
-    const args = ["--problem", "A", "--watch", "--json", "--data-dir", contest.directoryOf(name)];
+    const args = ["--problem", "A", "--watch", "--json", "--data-dir", machine.root];
     return await run("submit", path.join(directory, "a.js"), ...args);
   };
 
   await t.test("during the contest: a failed test stays hidden", async () => {
-    await contest.begin();
-    await page.goto(await contest.page());
+    await sage.ok("contest", "start");
+    await page.goto(ada.page);
     await page.getByRole("link", { name: "Double" }).waitFor();
-    assert.match((await submit(READER, WRONG)).stdout, /"verdict":"WA"/);
-    assert.match((await submit("Grace Hopper", RIGHT)).stdout, /"verdict":"AC"/);
-    await contest.command("notice", "Mind the zero");
+    assert.match((await submit(ada, WRONG)).stdout, /"verdict":"WA"/);
+    assert.match((await submit(grace, RIGHT)).stdout, /"verdict":"AC"/);
+    await sage.ok("notice", "Mind the zero");
     await page.getByRole("link", { name: "Submissions" }).click();
     await page.locator(".row-link").click();
     await page.locator(".test-facts").waitFor();
@@ -47,12 +48,13 @@ test("practice: after the contest", { skip: NO_BROWSER }, async (t) => {
   });
 
   await t.test("after finalizing, with every other machine off: the node judges alone and shows the test", async () => {
-    await contest.end();
-    await writeTree(path.join(contest.folder, "double"), { "solution/solution.en.md": "Multiply $n$ by **two**.\n" });
-    await contest.command("export", "--archive", archive, "--solutions", contest.folder);
+    await sage.end(contest);
+    await until("it is final", async () => await sage.ok("contest", "finalize", "--force"), 300_000);
+    await writeTree(path.join(folder, "double"), { "solution/solution.en.md": "Multiply $n$ by **two**.\n" });
+    await sage.ok("export", "--archive", archive, "--solutions", folder);
     await page.locator(".test-detail .differs").getByText("13").waitFor();
-    for (const name of ["sage", "Grace Hopper", "Ñandú"]) await contest.kill(name);
-    const judged = await submit(READER, RIGHT.replace("2 *", "(n => n === 21 ? 0 : 2 * n)(").replace(");\n", "));\n"));
+    for (const machine of machines) if (machine !== ada) await machine.kill();
+    const judged = await submit(ada, RIGHT.replace("2 *", "(n => n === 21 ? 0 : 2 * n)(").replace(");\n", "));\n"));
     assert.equal(judged.code, 3, judged.stdout + judged.stderr);
     await page.getByRole("link", { name: "Submissions" }).first().click();
     await eventually("the practice submission is listed", async () => (await page.locator(".row-link").count()) === 2);
@@ -60,7 +62,7 @@ test("practice: after the contest", { skip: NO_BROWSER }, async (t) => {
     await page.locator(".test-detail .output pre").getByText("21").waitFor();
     assert.match(await page.locator(".test-detail .differs").innerText(), /0[\s\S]*42/);
     await picture(page, "test");
-    await contest.kill(READER);
+    await ada.kill();
   });
 
   const received = Promise.withResolvers<unknown>();

@@ -20,7 +20,12 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
   const directory = await temporaryDirectory(t);
   laptop = new Machine(path.join(directory, "data"));
   const guests = `127.0.0.1:${await freePort()}`;
-  const folder = async (name) => await contestFolder(path.join(directory, name), name, CLASS, ROSTER);
+  // Problems with the same tests would be one entry of the library.
+  const folder = async (name) =>
+    await contestFolder(path.join(directory, name), name, CLASS, {
+      ...ROSTER,
+      "sum/data/secret/1.in": `20 22\n${name}\n`,
+    });
   const homework = await laptop.start([
     "sage",
     "--contest",
@@ -173,7 +178,7 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     );
     await pupil.goto(`http://${guests}/c/${lesson.contest.slice(0, 12)}/problems/A`);
     await pupil.locator(".editor-pane").waitFor();
-    assert.equal((await laptop.ask(null, "library")).problems.length, 3);
+    assert.equal((await laptop.ask(null, "library")).problems.length, 2);
   });
   assert.deepEqual(errors, []);
 });

@@ -1,4 +1,4 @@
-/** A person's machine: one data directory, and real `dikast` processes with the fake sandbox on loopback. */
+/** A person's machine: one data directory, and `dikast` processes, which are real unless a world is open. */
 import assert from "node:assert/strict";
 import path from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -89,11 +89,28 @@ export async function command(machine, ...given) {
   return output.split("\n").flatMap((line) => (line.startsWith("{") ? [JSON.parse(line)] : []));
 }
 
+/**
+ * Starts `sage` on the contest in `folder`, and lets the other machines join it under their names. All of them are
+ * killed with the test. `argsOf` gives a machine's further arguments.
+ */
+export async function gather(t, folder, [sage, ...nodes], argsOf = () => []) {
+  t.after(async () => await Promise.all([sage, ...nodes].map(async (machine) => await machine.kill())));
+  const ready = await sage.start(["sage", "--contest", folder, "--lead", "1", ...argsOf(sage)]);
+  await Promise.all(
+    nodes.map(async (node) => await node.start(["join", ready.invite, "--name", node.name, ...argsOf(node)])),
+  );
+  await until("all are registered", async () => sage.lines("admitted").length >= nodes.length, START_MS);
+  return ready;
+}
+
 export class Machine {
   processes = [];
 
-  constructor(root) {
+  /** All its processes get `environment`. */
+  constructor(root, environment = {}) {
+    this.environment = environment;
     this.root = root;
+    this.name = path.basename(root);
   }
 
   /** For `settled`. */
@@ -105,7 +122,7 @@ export class Machine {
   async start(args, type = "ready", environment = {}) {
     const running = start(
       [...args, "--json", "--no-open", "--data-dir", this.root],
-      { ...ENVIRONMENT, ...environment },
+      { ...ENVIRONMENT, ...this.environment, ...environment },
       1_800_000,
     );
     this.processes.push(running);
@@ -124,8 +141,26 @@ export class Machine {
     await Promise.all(this.processes.splice(0).map(({ ended }) => Promise.resolve(ended)));
   }
 
+  /** Unlike `kill`, it does not wait for the end, so it can stop and continue them. */
+  signal(signal) {
+    for (const { process: child } of this.processes) child.kill(signal);
+  }
+
+  /** What its last process has printed, of those types. */
+  lines(...types) {
+    const printed = this.processes.at(-1).stdout().split("\n").slice(0, -1);
+    return printed
+      .flatMap((line) => (line.startsWith("{") ? JSON.parse(line) : []))
+      .filter(({ type }) => types.includes(type));
+  }
+
+  /** Waits for the first line of that type. */
+  async said(type) {
+    return await until(`${this.name} says ${type}`, async () => this.lines(type)[0], 2 * WAIT_MS);
+  }
+
   async command(args, input = "") {
-    const running = start([...args, "--data-dir", this.root], ENVIRONMENT);
+    const running = start([...args, "--data-dir", this.root], { ...ENVIRONMENT, ...this.environment });
     running.process.stdin.end(input);
     return await running.ended;
   }

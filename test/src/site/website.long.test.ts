@@ -7,7 +7,8 @@ import { unpackZip } from "../../../problems/packages/archive/index.ts";
 import { run } from "../../support/in-process.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
-import { PageContest, READER, RIGHT, WRONG } from "../../support/page-contest.ts";
+import { openCup, RIGHT, WRONG } from "../../web/page-cup.ts";
+import { until } from "../host/machine.ts";
 import { writeTree } from "../../support/trees.ts";
 import { violations } from "../../web/accessibility.ts";
 import { NO_BROWSER, startBrowser, savedPath } from "../../web/browser.ts";
@@ -20,7 +21,7 @@ const PIXEL = Buffer.from(
 );
 
 test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t) => {
-  const contest = await PageContest.open(t, { hasOrganizerPage: true });
+  const { contest, folder, machines, sage, ada, grace } = await openCup(t);
   const directory = await temporaryDirectory(t);
   const [archive, site] = [path.join(directory, "cup.dikast-archive"), path.join(directory, "public")];
   const browser = await startBrowser();
@@ -32,16 +33,16 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
     each.on("console", (message) => void (/Content Security/.test(message.text()) && errors.push(message.text())));
     return each;
   };
-  await contest.begin();
+  await sage.ok("contest", "start");
   await eventually(
     "the contest has started",
-    async () => (await run("status", "--json", "--data-dir", contest.directoryOf(READER))).stdout.includes('"running"'),
+    async () => (await run("status", "--json", "--data-dir", ada.root)).stdout.includes('"running"'),
     60_000,
   );
-  for (const [name, source] of [
-    [READER, WRONG],
-    [READER, `// by Ada\n${RIGHT}`],
-    ["Grace Hopper", RIGHT],
+  for (const [machine, source] of [
+    [ada, WRONG],
+    [ada, `// by Ada\n${RIGHT}`],
+    [grace, RIGHT],
   ]) {
     await writeFile(path.join(directory, "a.js"), source);
     const { code, stdout, stderr } = await run(
@@ -51,22 +52,23 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
       "A",
       "--watch",
       "--data-dir",
-      contest.directoryOf(name),
+      machine.root,
     );
     assert.equal(code, source === WRONG ? 3 : 0, stdout + stderr);
   }
-  await contest.command("notice", "Well done, Grace");
-  await contest.end();
-  await writeTree(path.join(contest.folder, "double"), {
+  await sage.ok("notice", "Well done, Grace");
+  await sage.end(contest);
+  await until("it is final", async () => await sage.ok("contest", "finalize", "--force"), 300_000);
+  await writeTree(path.join(folder, "double"), {
     "solution/solution.en.md": "Multiply $n$ by **two**. ![dot](dot.png)\n",
     "solution/dot.png": PIXEL,
   });
-  await contest.command("export", "--archive", archive);
+  await sage.ok("export", "--archive", archive);
 
   await t.test("Results lists what becomes public, and downloads the site", async () => {
     const page = await visitor();
     page.setDefaultTimeout(180_000);
-    await page.goto(await contest.page("sage"));
+    await page.goto(sage.page);
     await page.getByRole("link", { name: "Results" }).first().click();
     await page.getByRole("button", { name: "Publish as a website" }).click();
     await page.getByText("The source code of 2 submissions").waitFor();
@@ -81,7 +83,7 @@ test("site: from Results to a visitor's browser", { skip: NO_BROWSER }, async (t
     await unpackZip(path.join(directory, "site.zip"), site);
     await page.close();
   });
-  for (const name of ["sage", READER, "Grace Hopper", "Ñandú"]) await contest.kill(name);
+  for (const machine of machines) await machine.kill();
   const server = await serveFolder(site);
   t.after(() => server.stop());
   const page = await visitor();

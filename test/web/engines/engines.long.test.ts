@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { eventually } from "../../support/eventually.ts";
-import { PageContest, RIGHT, WRONG } from "../../support/page-contest.ts";
+import { openCup, RIGHT, WRONG } from "../page-cup.ts";
 import { type Driver, ENGINES } from "./drivers.ts";
 
 const LONG_MS = 90_000;
@@ -12,8 +12,8 @@ const LONG_MS = 90_000;
 const [CONTROL, SHIFT, ENTER, DELETE] = ["\uE009", "\uE008", "\uE007", "\uE017"];
 
 test("page: other engines", { skip: ENGINES.every(({ skip }) => skip) && ENGINES[0]?.skip }, async (t) => {
-  const contest = await PageContest.open(t);
-  await contest.begin();
+  const { sage, ada } = await openCup(t);
+  await sage.ok("contest", "start");
   for (const { name, skip, start } of ENGINES) {
     await t.test(
       `${name}: from the statement to the verdict, the scoreboard and an announcement`,
@@ -21,7 +21,7 @@ test("page: other engines", { skip: ENGINES.every(({ skip }) => skip) && ENGINES
       async (t) => {
         const driver = await start(t);
         const { see, click, press, write, save } = userOf(driver, name);
-        await driver.goto(await contest.page());
+        await driver.goto(ada.page);
         await click("main a", "Double");
 
         await see(".statement .prose strong", "twice");
@@ -52,11 +52,11 @@ test("page: other engines", { skip: ENGINES.every(({ skip }) => skip) && ENGINES
         await click("nav a", "Scoreboard");
         await see("main", "Ada <b>Lovelace</b>");
         await save("scoreboard");
-        await contest.command("notice", `Hello ${name}`);
+        await sage.ok("notice", `Hello ${name}`);
         await click("nav a", "Clarifications");
         await see("main", `Hello ${name}`);
 
-        await driver.goto(new URL("/problems/A", await contest.page()).href);
+        await driver.goto(new URL("/problems/A", ada.page).href);
         await see(".editor-pane .cm-content", `/*${name}*/console.log(2`);
       },
     );

@@ -8,6 +8,8 @@ import path from "node:path";
 import { FakeSandbox } from "../../../sandbox/index.ts";
 import { GuestService } from "../../../src/api/service/index.ts";
 import { NodeService } from "../../../src/api/service/index.ts";
+import { HostedContestPage } from "../../../src/host/hosted-contest.ts";
+import { Helpers } from "../../../src/servers/helpers/index.ts";
 import { saveMembership } from "../../../src/node/config/index.ts";
 import { Client, newAccess, servePage } from "../../../src/servers/page/index.ts";
 import { Guests, serveGuests } from "../../../src/servers/guests/index.ts";
@@ -25,6 +27,8 @@ const NAME = hostname().toLowerCase();
 
 export const RIGHT = "# @FAKE@ sum\n";
 export const WRONG = "# @FAKE@ print 7\n";
+/** No machine can judge it. */
+export const UNJUDGED = "# @FAKE@ abstain\n";
 
 const FILES = {
   "contest/contest.yaml": "name: Class 9b\nduration: 1:00:00\nproblems: [sum]\nlanguages: [python3]\n",
@@ -49,7 +53,7 @@ export class Room {
     this.network = network;
   }
 
-  /** `yaml` is added to contest.yaml, and `files` to the contest's folder. */
+  /** `yaml` is added to contest.yaml, and `files` to the contest's folder. Files with a contest.yaml replace it. */
   static async open({
     yaml = "",
     files = {},
@@ -60,12 +64,14 @@ export class Room {
     problems = ["sum"],
     hasSecondSage = false,
     onNotice = () => {},
+    clusterSize = MACHINES,
+    timing = {},
   } = {}): Promise<Room> {
     const folder = await writeFolder({
-      ...FILES,
-      ...files,
+      ...(!("contest/contest.yaml" in files) && FILES),
       "contest/contest.yaml":
         FILES["contest/contest.yaml"].replace("python3", languages).replace("sum", problems.join()) + yaml,
+      ...files,
     });
     const { directory } = folder;
     const network = await LiveNetwork.start({
@@ -73,7 +79,8 @@ export class Room {
       contest: path.join(directory, "contest"),
       participants: machines,
       sessionMs,
-      clusterSize: MACHINES,
+      clusterSize,
+      timing,
       sandbox,
       hasSecondSage,
       onNotice,
@@ -84,7 +91,7 @@ export class Room {
       return (await room.service("sage").ask("machines", {})).machines.length >= machines;
     });
     const { contest } = network.node("sage");
-    await saveMembership(room.#at("sage"), { role: "sage", contest, sages: [], token: null });
+    await saveMembership(room.at("sage"), { role: "sage", contest, sages: [], token: null });
     return room;
   }
 
@@ -116,7 +123,7 @@ export class Room {
     const guests = await Guests.open({
       node: this.service("sage"),
       desk: new GuestService(this.#options("sage")),
-      directory: this.#at("sage"),
+      directory: this.at("sage"),
       client: this.#client,
       place: { address: "127.0.0.1", port: 0 },
       isAsked: false,
@@ -125,6 +132,24 @@ export class Room {
     const page = await servePage({ access: newAccess(), port: 0, client: this.#client, backend: guests });
     const earlier = this.#closing.get("sage");
     this.#closing.set("sage", async () => await Promise.all([page.close(), guests.close(), earlier?.()]));
+    return page.addressWithToken;
+  }
+
+  /** Serves a machine's page with the helpers' links and the editor of problems, but without guest access. */
+  async page(name: string): Promise<string> {
+    const { contest } = this.network.node("sage");
+    await saveMembership(this.at("sage"), {
+      role: "sage",
+      contest,
+      sages: [],
+      token: null,
+      source: this.at("contest"),
+    });
+    const helpers = await Helpers.open({ node: this.service(name), directory: this.at(name), client: this.#client });
+    const backend = new HostedContestPage(helpers, this.at(name), async () => new FakeSandbox());
+    const page = await servePage({ access: newAccess(), port: 0, client: this.#client, backend });
+    const earlier = this.#closing.get(name);
+    this.#closing.set(name, async () => await Promise.all([page.close(), helpers.close(), earlier?.()]));
     return page.addressWithToken;
   }
 
@@ -138,7 +163,7 @@ export class Room {
   /** Servers that start from now on have a build whose first script has this name. */
   async upgrade(script: string): Promise<void> {
     const files = await this.#client.files();
-    const directory = this.#at(script);
+    const directory = this.at(script);
     await cp(files.directory, directory, { recursive: true });
     await copyFile(path.join(directory, files.script), path.join(directory, script));
     this.#client = { files: async () => ({ ...files, directory, script, files: [...files.files, script] }) };
@@ -163,11 +188,11 @@ export class Room {
     await this.#folder[Symbol.asyncDispose]();
   }
 
-  #at(name: string): string {
+  at(name: string): string {
     return path.join(this.#folder.directory, name);
   }
 
   #options(name: string): ConstructorParameters<typeof GuestService>[0] {
-    return { node: this.network.node(name), dataDirectory: this.#at(name), version: "1" };
+    return { node: this.network.node(name), dataDirectory: this.at(name), version: "1" };
   }
 }

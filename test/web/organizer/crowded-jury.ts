@@ -3,11 +3,12 @@ import assert from "node:assert/strict";
 import { type LedgerSubmission, rescore } from "../../../protocol/ledger/submission.ts";
 import { hashOfText, type Instant } from "../../../protocol/model/index.ts";
 import { eventually } from "../../support/eventually.ts";
-import { Hall, RIGHT, WRONG } from "./dashboard/hall.ts";
+import { RIGHT, Room, WRONG } from "../guests/room.ts";
+import { springCup } from "./spring-cup.ts";
 
 /** Half of them are p1's wrong answers, and the others are p2's accepted solutions. */
-export async function crowdedHall(count: number): Promise<Hall> {
-  const hall = await Hall.open(3);
+export async function crowdedHall(count: number): Promise<Room> {
+  const hall = await Room.open(springCup(3));
   await hall.service("sage").ask("open-contest", { inMs: 0 });
   await hall.network.elected();
   for (const [name, source] of Object.entries({ p1: WRONG, p2: RIGHT }))

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { hashOfText } from "../../../protocol/model/index.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { crowdedHall } from "./crowded-jury.ts";
-import { RIGHT } from "./dashboard/hall.ts";
+import { RIGHT } from "../guests/room.ts";
 
 const COUNT = 20_000;
 

@@ -43,8 +43,9 @@ export async function closeTab(page) {
   return hasAsked;
 }
 
-export async function openSchool(t, pupils) {
-  const browser = await startBrowser();
+/** `ofWorld` is the browser of a world, if the test has one. */
+export async function openSchool(t, pupils, ofWorld) {
+  const browser = ofWorld ?? (await startBrowser());
   const faults = [];
   t.after(async () => {
     await Promise.all([browser.close(), teacher.kill()]);

@@ -7,13 +7,12 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
-import { callClassOperation } from "../../../src/classroom/operations/operations.ts";
 import { hasResult } from "../../../src/classroom/rules/grades/index.ts";
 import { openGuest } from "../../../src/guest-client/index.ts";
 import { ask } from "../../support/ask-page.ts";
 import { eventually } from "../../support/eventually.ts";
-import { run } from "../../support/in-process.ts";
-import { stageContest } from "./contest.ts";
+import { openWorld } from "../../support/world/index.ts";
+import { host } from "./actions.ts";
 import { openWindow } from "./window.ts";
 
 const SETTINGS = "name: Quiz\nproblems: [sum]\nevaluators: organizers\npoints_per_test: true\nscoring: ioi\n";
@@ -102,22 +101,18 @@ test("one round: every page, command and export agrees on each person's points a
   // The only judge gets a task that it cannot judge again after this long.
   process.env.DIKAST_TEST_TIMING = JSON.stringify({ evaluationSilentMs: 1_500 });
   t.after(() => void delete process.env.DIKAST_TEST_TIMING);
-  await using round = await stageContest(SETTINGS);
-  const root = path.join(round.directory, "sage");
-  const [node] = round.sage.parts;
-  const call = async (name, request = {}) => await ask(round.sage.page, name, request);
+  const sage = await host(await openWorld(t), SETTINGS);
+  const { root, contest } = sage;
+  const call = async (name, request = {}) => await ask(sage.page, name, request);
   const order = async (wish) => assert.equal((await call("order", { wish })).type, "ordered");
-  const dikast = async (...args) => {
-    const { code, stdout, stderr } = await run(...args, "--data-dir", root);
-    assert.equal(code, 0, stdout + stderr);
-    return stdout;
-  };
-  const classes = { options: { root }, opener: { withNode: async (_known, use) => await use(node) } };
-  const link = new URL(round.sage.guests[0]);
+  const dikast = async (...args) => (await sage.ok(...args)).stdout;
+  const status = async () => (await call("status")).status;
+  const submissions = async () => (await call("jury-submissions")).submissions;
+  const link = new URL(sage.guests[0]);
   const guests = {};
   for (const name of Object.keys(PEOPLE)) {
     guests[name] = await openGuest({ address: link.origin, storage: memoryStorage(), checks: false });
-    await guests[name].register(name, node.organized.token);
+    await guests[name].register(name, link.hash.split("token=")[1] ?? null);
   }
   const submit = async (name, line) => {
     const program = {
@@ -127,35 +122,38 @@ test("one round: every page, command and export agrees on each person's points a
       source: btoa(`// @FAKE@ ${line}\n// ${name}`),
     };
     const { submission } = await guests[name].ask("submit", program, () => {});
-    const phase = () => node.state.live.ledger.submissions.get(submission)?.phase;
-    await eventually(`${name} has a result`, () => ["settled", "dead-letter"].includes(phase()), 60_000);
+    const phase = async () => (await call("submission", { submission })).submission.phase;
+    await eventually(`${name} has a result`, async () => ["settled", "dead-letter"].includes(await phase()), 60_000);
     return submission;
   };
 
   await dikast("contest", "start");
-  await eventually("the problem opens", () => node.status().blocks > 0 && node.problems()[0].state === "open");
+  await eventually(
+    "the problem opens",
+    async () => (await status()).blocks > 0 && (await call("problems")).problems[0].state === "open",
+  );
   await Promise.all([submit("Mika", "sum"), submit("Dirk", "sum")]);
   const failing = submit("Erin", "abstain");
-  await eventually("Erin has a receipt", () => node.state.live.ledger.submissions.size === 3);
+  await eventually("Erin has a receipt", async () => (await submissions()).length === 3);
   await order({ type: "freeze" });
   const frozen = await submit("Fred", "sum");
   await dikast("team", "extra-time", "Fred", "1s", "--reason", "a broken keyboard");
   await dikast("team", "disqualify", "Dirk", "--reason", "shared his code");
   await order({ type: "end" });
-  await eventually("everyone's time is over", () => Date.now() > node.status().endsAt + 1_000);
+  await eventually("everyone's time is over", async () => Date.now() > (await status()).endsAt + 1_000);
   await Promise.all([failing, submit("Lena", "sum")]);
   await dikast("mark", "--count-late", "--deduct", "20");
   for (const points of ["50", "87.5"]) await dikast("mark", "Mika", "A", points);
   await dikast("decide", "--decline", "unheard");
-  const { class: added } = await callClassOperation(classes, "create-class", { name: "9A", kind: "class" });
-  await callClassOperation(classes, "group-contests", { only: { contest: node.contest, class: added.id } });
+  const { class: added } = await sage.ask(null, "create-class", { name: "9A", kind: "class" });
+  await sage.ask(null, "group-contests", { only: { contest, class: added.id } });
   const people = Object.entries(PEOPLE);
 
   await t.test("the commands and the exports", async () => {
     await dikast("grades", "--out", path.join(root, "grades.csv"));
     const grades = await readFile(path.join(root, "grades.csv"), "utf8");
     const [board, table] = [await dikast("export", "--format", "csv", "--full"), await dikast("board", "--full")];
-    const { book } = await callClassOperation(classes, "grade-book", { classes: [] });
+    const { book } = await sage.ask(null, "grade-book", { classes: [] });
     for (const [name, person] of people) {
       const summary = await dikast("jury", "--team", name, "--summary");
       const [cell] = book.rows.find((row) => row.name === name).cells;
@@ -179,7 +177,7 @@ test("one round: every page, command and export agrees on each person's points a
   });
 
   await t.test("the teacher's pages", async () => {
-    await using page = await openWindow(round.sage.page);
+    await using page = await openWindow(sage.page);
     await page.find("header nav a", "Grades");
     for (const [name, person] of people.filter(([, { board }]) => board !== null))
       await agrees(`Class, ${name}`, () => tableRow(page, name), [person.grade, expectedStates(person)]);

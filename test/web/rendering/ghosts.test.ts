@@ -5,17 +5,20 @@ import { readStandings } from "../../../problems/standings/index.ts";
 import { ghostsFileOf } from "../../../src/ghosts/index.ts";
 import { REGIONAL } from "../../src/ghosts/regional.ts";
 import { eventually } from "../../support/eventually.ts";
-import { stageContest } from "./contest.ts";
+import { openWorld } from "../../support/world/index.ts";
+import { host } from "./actions.ts";
 import { openWindow } from "./window.ts";
 
-test("ghosts: the scoreboard: a guest sees them as grey rows with her place, and can turn them off", async () => {
+test("ghosts: the scoreboard: a guest sees them as grey rows with her place, and can turn them off", async (t) => {
   const ghosts = ghostsFileOf(readStandings(new TextEncoder().encode(REGIONAL)), "");
-  await using round = await stageContest("name: Round\nproblems: [sum]\n", { "ghosts.json": JSON.stringify(ghosts) });
-  await using guest = await openWindow(round.sage.guests[0]);
+  const sage = await host(await openWorld(t), "name: Round\nproblems: [sum]\n", {
+    "ghosts.json": JSON.stringify(ghosts),
+  });
+  await using guest = await openWindow(sage.guests[0]);
   await guest.fill("Your name", "Grace");
   await guest.click("Join");
   await guest.click("Continue to the contest");
-  await round.command("sage", "contest", "start");
+  await sage.ok("contest", "start");
   (await guest.find("header nav a", "Scoreboard")).click();
 
   await guest.find(".board-rows > .ghost", "Swift");

@@ -1,14 +1,19 @@
 /** Judging errors on the dashboard. Every cluster must time out first, so the timeouts are short. */
 import { test } from "node:test";
 import { openWorld } from "../../support/world/index.ts";
-import { Hall, UNJUDGED } from "../organizer/dashboard/hall.ts";
+import { Room, UNJUDGED } from "../guests/room.ts";
+import { springCup } from "../organizer/spring-cup.ts";
 import { openWindow } from "./window.ts";
 
 const REASON = "the fake was told to";
 
 test("judge errors: they are shown with their reason, retried and dismissed", async (t) => {
   const world = await openWorld(t);
-  const hall = await Hall.open(4, { hasSecondSage: false, timing: { assignmentMs: 6000, evaluationSilentMs: 2000 } });
+  const hall = await Room.open({
+    ...springCup(4),
+    hasSecondSage: false,
+    timing: { assignmentMs: 6000, evaluationSilentMs: 2000 },
+  });
   t.after(async () => await hall.close());
   const sage = hall.service("sage");
   await sage.ask("open-contest", { inMs: null });

@@ -1,16 +1,16 @@
 /** Each role's main views show the contest. Layout and everything else that needs a browser is in the long tests. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
-import path from "node:path";
 import { test } from "node:test";
 import { ask } from "../../support/ask-page.ts";
-import { stageContest } from "./contest.ts";
+import { openWorld } from "../../support/world/index.ts";
+import { host } from "./actions.ts";
 import { openWindow } from "./window.ts";
 
 const SETTINGS = "name: Spring Cup\nproblems: [sum]\nevaluators: organizers\n";
 
-async function joinAsGuest(contest, name) {
-  const page = await openWindow(contest.sage.guests[0]);
+async function joinAsGuest(sage, name) {
+  const page = await openWindow(sage.guests[0]);
   await page.fill("Your name", name);
   await page.click("Join");
   await page.click("Continue to the contest");
@@ -28,11 +28,12 @@ async function helpOf(page) {
 }
 
 test("the page of a contest", async (t) => {
-  await using contest = await stageContest(SETTINGS);
-  const node = await contest.join("Ada");
-  await using guest = await joinAsGuest(contest, "Grace");
+  const world = await openWorld(t);
+  const [sage, node] = [await host(world, SETTINGS), world.machine("ada")];
+  await node.start(["join", sage.invite, "--name", "Ada"]);
+  await using guest = await joinAsGuest(sage, "Grace");
   await using contestant = await openWindow(node.page);
-  await using organizer = await openWindow(contest.sage.page);
+  await using organizer = await openWindow(sage.page);
 
   await t.test("before the start: a guest waits, and the organizer can start", async () => {
     await guest.find("main", "Locked until the start");
@@ -44,7 +45,7 @@ test("the page of a contest", async (t) => {
     assert.match(await helpOf(guest), /\?role=contest&screen=problems$/);
   });
 
-  await contest.command("sage", "contest", "start");
+  await sage.ok("contest", "start");
 
   await t.test("a guest: the statement, its sample and the editor", async () => {
     await guest.click("Two Numbers");
@@ -56,9 +57,9 @@ test("the page of a contest", async (t) => {
 
   await t.test("a contestant with a node: her verdict, her source, the scoreboard and the network", async () => {
     await contestant.find("main", "Two Numbers");
-    const source = path.join(contest.directory, "sum.py");
+    const source = world.at("sum.py");
     await writeFile(source, "# @FAKE@ sum\n");
-    await contest.command("Ada", "submit", source, "--problem", "A");
+    await node.ok("submit", source, "--problem", "A");
 
     await openTab(contestant, "Submissions");
     await contestant.find("main .verdict", "Accepted");
@@ -95,18 +96,18 @@ test("the page of a contest", async (t) => {
 
   await t.test("the jury: the unanswered question", async () => {
     const invitation = { name: "Jury", scopes: ["jury"], place: "machine" };
-    const { links } = await ask(contest.sage.page, "invite-helper", invitation);
+    const { links } = await ask(sage.page, "invite-helper", invitation);
     await using jury = await openWindow(links[0].url);
     await jury.click("Clarifications");
     await jury.find("main", "Can they be negative?");
   });
 });
 
-test("the page of a lesson: a pupil's problem, and the teacher's class and grades", async () => {
-  await using lesson = await stageContest(`${SETTINGS}points_per_test: true\nhide_scoreboard: true\n`);
-  await using pupil = await joinAsGuest(lesson, "Grace");
-  await using teacher = await openWindow(lesson.sage.page);
-  await lesson.command("sage", "contest", "start");
+test("the page of a lesson: a pupil's problem, and the teacher's class and grades", async (t) => {
+  const sage = await host(await openWorld(t), `${SETTINGS}points_per_test: true\nhide_scoreboard: true\n`);
+  await using pupil = await joinAsGuest(sage, "Grace");
+  await using teacher = await openWindow(sage.page);
+  await sage.ok("contest", "start");
 
   await pupil.find("main", "Two Numbers");
   await teacher.find('header a[href*="/manual/?role=teacher&"]', "");
@@ -120,8 +121,8 @@ for (const [kind, settings, role] of [
   ["an exam", "exam: true\n", "examiner"],
   ["homework", "points_per_test: true\nhide_scoreboard: true\nduration: 7d\n", "homework"],
 ])
-  test(`the page of ${kind}: Help opens its own guide`, async () => {
-    await using contest = await stageContest(SETTINGS + settings);
-    await using teacher = await openWindow(contest.sage.page);
+  test(`the page of ${kind}: Help opens its own guide`, async (t) => {
+    const sage = await host(await openWorld(t), SETTINGS + settings);
+    await using teacher = await openWindow(sage.page);
     await teacher.find(`header a[href*="/manual/?role=${role}&"]`, "");
   });

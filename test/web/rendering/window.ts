@@ -11,12 +11,13 @@ import { GlobalWindow } from "happy-dom";
 import { clientBuildOptions } from "../../../src/servers/page/client-build.ts";
 import { eventually } from "../../support/eventually.ts";
 import { currentWorld } from "../../support/world/current.ts";
+import { paste, pressKey } from "./locator.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../../..");
 /** From this path, `npm test -- FILE` learns that these tests load the page's files. */
 const ENTRY = "../../../web/main.tsx";
 /** Node's fetch needs Node's own classes. */
-const FROM_NODE = { AbortController, AbortSignal, Blob, Headers, Response, TransformStream, URL };
+const FROM_NODE = { AbortController, AbortSignal, Blob, File, Headers, Response, TransformStream, URL };
 
 /** It is larger than the rest of the page, and needs a canvas. */
 const WITHOUT_PDF_VIEWER = {
@@ -50,17 +51,17 @@ async function compile(input) {
 }
 
 /** Follows redirects itself, because they set the cookies. */
-function fetchWithCookies(origin, closed, cookies) {
+function fetchWithCookies(origin, closed, cookies, send) {
   return async function request(address, init = {}) {
     const url = new URL(address, origin);
-    assert.equal(url.hostname, "127.0.0.1", "a test's page may reach only loopback");
+    assert.ok(currentWorld() || url.hostname === "127.0.0.1", "a test's page may reach only loopback");
     const headers = new Headers(init.headers);
     headers.set("cookie", [...cookies.values()].join("; "));
     headers.set("sec-fetch-site", "same-origin");
     if (init.method === "POST") headers.set("origin", origin);
 
-    const signal = AbortSignal.any([closed, ...(init.signal ? [init.signal] : [])]);
-    const response = await fetch(url, { ...init, headers, signal, redirect: "manual" });
+    const signal = AbortSignal.any([init.keepalive ? [] : closed, init.signal ?? []].flat());
+    const response = await send(url, { ...init, headers, signal, redirect: "manual" });
     for (const cookie of response.headers.getSetCookie()) cookies.set(cookie.split("=")[0], cookie.split(";")[0]);
 
     const next = response.headers.get("location");
@@ -150,15 +151,16 @@ function timersUntil(closed) {
 }
 
 /** Requests that match `held` get no reply, as on a slow link. `prepare` gets the window before the page does. */
-export async function openWindow(link, { held, prepare, cookies = new Map() } = {}) {
+export async function openWindow(link, { held, prepare, cookies = new Map(), send = fetch } = {}) {
   const run = await (compiled ??= compile({ entryPoints: [path.join(import.meta.dirname, ENTRY)] }));
   const closing = new AbortController();
-  const request = fetchWithCookies(new URL(link).origin, closing.signal, cookies);
+  const request = fetchWithCookies(new URL(link).origin, closing.signal, cookies, send);
   const response = await request(link, { headers: { accept: "text/html" } });
   assert.equal(response.status, 200);
 
   const errors = [];
-  const settings = { disableCSSFileLoading: true, disableJavaScriptFileLoading: true };
+  const device = { prefersReducedMotion: "reduce" };
+  const settings = { disableCSSFileLoading: true, disableJavaScriptFileLoading: true, device };
   const window = new GlobalWindow({ url: response.address, settings });
   const { document } = window;
   document.write((await response.text()).replaceAll(/<script.*?<\/script>|<link.*?>/gs, ""));
@@ -246,9 +248,8 @@ export async function openWindow(link, { held, prepare, cookies = new Map() } = 
     /** Replaces the editor's text. */
     async write(text) {
       const editor = await find(".editor-pane .cm-content");
-      editor.dispatchEvent(new window.KeyboardEvent("keydown", { key: "a", ctrlKey: true, bubbles: true }));
-      const clipboardData = { types: ["text/plain"], files: [], getData: () => text };
-      editor.dispatchEvent(Object.assign(new window.Event("paste", { bubbles: true }), { clipboardData }));
+      pressKey(editor, "Control+a");
+      paste(editor, text);
       await delay(0);
     },
     /** Waits until the page leaves or reloads. happy-dom loads no other document, so a new window gets its storage. */

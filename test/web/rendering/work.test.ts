@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ask } from "../../support/ask-page.ts";
 import { eventually } from "../../support/eventually.ts";
-import { stageContest } from "./contest.ts";
+import { openWorld } from "../../support/world/index.ts";
+import { host } from "./actions.ts";
 import { openWindow, pageModules } from "./window.ts";
 
 const LESSON = "name: Lesson\nproblems: [sum]\nevaluators: organizers\npoints_per_test: true\nhide_scoreboard: true\n";
@@ -19,14 +20,14 @@ function press(element, keys) {
 }
 
 test("the pages of a lesson with a secret interactor", async (t) => {
-  await using lesson = await stageContest(LESSON, INTERACTIVE);
-  await using pupil = await openWindow(lesson.sage.guests[0]);
+  const sage = await host(await openWorld(t), LESSON, INTERACTIVE);
+  await using pupil = await openWindow(sage.guests[0]);
   await pupil.fill("Your name", "Grace");
   await pupil.click("Join");
   await pupil.click("Continue to the contest");
-  await lesson.command("sage", "contest", "start");
-  await using teacher = await openWindow(lesson.sage.page);
-  const status = async () => (await ask(lesson.sage.page, "status", {})).status;
+  await sage.ok("contest", "start");
+  await using teacher = await openWindow(sage.page);
+  const status = async () => (await ask(sage.page, "status", {})).status;
 
   await t.test("Run takes typed input, which starts as the sample's", async () => {
     await pupil.click("Two Numbers");
@@ -48,7 +49,7 @@ test("the pages of a lesson with a secret interactor", async (t) => {
   });
 
   await t.test("a pupil reads that she is hidden, unofficial or moved, and the audit log says so", async () => {
-    const [{ id }] = (await ask(lesson.sage.page, "roster", {})).teams;
+    const [{ id }] = (await ask(sage.page, "roster", {})).teams;
     (await pupil.find("header nav a", "Problems")).click();
     for (const [change, text] of [
       [{ hidden: true }, "hidden you from the scoreboard"],
@@ -57,14 +58,14 @@ test("the pages of a lesson with a secret interactor", async (t) => {
       [{ division: "Juniors" }, "moved you to the division Juniors"],
       [{ division: "" }, "out of your division"],
     ]) {
-      await ask(lesson.sage.page, "roster-edit", { teams: [id], ...change });
+      await ask(sage.page, "roster-edit", { teams: [id], ...change });
       await pupil.find(".decision", text);
     }
-    await ask(lesson.sage.page, "roster-edit", { teams: [id], email: "grace@example.org" });
+    await ask(sage.page, "roster-edit", { teams: [id], email: "grace@example.org" });
     const link = Object.assign(teacher.document.createElement("a"), { href: "/dashboard/orders" });
     teacher.document.body.appendChild(link).click();
     const entry = await teacher.find("main td a", "Roster updated: shown on the scoreboard, made unofficial");
-    assert.equal(entry.getAttribute("href"), `/submissions/team/${id}`);
+    assert.ok(entry.getAttribute("href").endsWith(`/submissions/team/${id}`));
     assert.match(entry.closest("tr").textContent, /Grace/);
     await teacher.find("main td a", "private details");
   });
@@ -77,13 +78,13 @@ test("the pages of a lesson with a secret interactor", async (t) => {
     await teacher.fill("Reason", "She is in year 12.");
     (await teacher.find("dialog button", "Save")).click();
     await eventually("it is saved", () => teacher.document.querySelector("dialog") === null);
-    await lesson.command("sage", "team", "edit", "Grace", "--no-unofficial", "--reason", "That was a mistake.");
+    await sage.ok("team", "edit", "Grace", "--no-unofficial", "--reason", "That was a mistake.");
     (await pupil.find("header nav a", "Clarifications")).click();
     for (const reason of ["She is in year 12.", "That was a mistake."]) await pupil.find(".entry", `Reason: ${reason}`);
   });
 
   await t.test("a renamed pupil's header has her new name", async () => {
-    await lesson.command("sage", "team", "edit", "Grace", "--rename", "Grace Hopper");
+    await sage.ok("team", "edit", "Grace", "--rename", "Grace Hopper");
     await pupil.find("header .account", "Grace Hopper");
   });
 
@@ -104,7 +105,7 @@ test("the pages of a lesson with a secret interactor", async (t) => {
     await pupil.fill("Question", "In time?");
     press(await pupil.find(".ask textarea"), { ctrlKey: true });
     await pupil.find(".entry", "In time?");
-    await lesson.command("sage", "contest", "end");
+    await sage.ok("contest", "end");
     await pupil.find(".ask", "The contest is over.");
     await pupil.fill("Question", "Too late?");
     press(await pupil.find(".ask textarea"), { ctrlKey: true });
@@ -115,19 +116,19 @@ test("the pages of a lesson with a secret interactor", async (t) => {
 
 test("the pages of a contest with a secret interactor", async (t) => {
   const files = { ...INTERACTIVE, "sum/output_validators/jury/jury.py": "# @FAKE@ exit 43\n" };
-  await using cup = await stageContest("name: Cup\nproblems: [sum]\nevaluators: organizers\n", files);
-  await using guest = await openWindow(cup.sage.guests[0]);
+  const sage = await host(await openWorld(t), "name: Cup\nproblems: [sum]\nevaluators: organizers\n", files);
+  await using guest = await openWindow(sage.guests[0]);
   await guest.fill("Your name", "Grace");
   await guest.click("Join");
   await guest.click("Continue to the contest");
 
   await t.test("the lobby counts no one while it is loading", async () => {
-    await using page = await openWindow(cup.sage.page, { held: /node\/machines/ });
+    await using page = await openWindow(sage.page, { held: /node\/machines/ });
     await page.find(".dashboard-columns > section", "Loading");
   });
 
   await t.test("a confirmation that is opened again has forgotten the cancelled choice", async () => {
-    await using page = await openWindow(cup.sage.page);
+    await using page = await openWindow(sage.page);
     await page.click("Start the contest");
     const delay = await page.find("dialog select");
     delay.value = delay.options[1].value;
@@ -137,10 +138,10 @@ test("the pages of a contest with a secret interactor", async (t) => {
     await page.click("Start the contest");
     assert.equal((await page.find("dialog select")).value, "0");
   });
-  await cup.command("sage", "contest", "start");
+  await sage.ok("contest", "start");
 
   await t.test("the dashboard and the problems say that they are loading", async () => {
-    await using page = await openWindow(cup.sage.page, { held: /node\/(machines|problems)/ });
+    await using page = await openWindow(sage.page, { held: /node\/(machines|problems)/ });
     await page.find(".dashboard-facts div", "Contestants in browsersLoading");
     (await page.find("header nav a", "Problems")).click();
     await page.find(".sheet:has(.below-problems) .loading");
@@ -158,14 +159,14 @@ test("the pages of a contest with a secret interactor", async (t) => {
   });
 
   await t.test("a verdict that the jury has changed to a limit does not change the measured time", async () => {
-    const [{ submission }] = (await ask(cup.sage.page, "submissions", {})).submissions;
-    await cup.command("sage", "jury", submission, "--override", "TLE", "--reason", "too slow by hand");
+    const [{ submission }] = (await ask(sage.page, "submissions", {})).submissions;
+    await sage.ok("jury", submission, "--override", "TLE", "--reason", "too slow by hand");
     (await guest.find("header nav a", "Submissions")).click();
     assert.match((await guest.find(".submissions tr", "Time limit exceeded")).textContent, /≤ [\d.]+\sm?s/);
   });
 
   await t.test("a team that has not scored has no rank among the results, as on the scoreboard", async () => {
-    await using page = await openWindow(cup.sage.page);
+    await using page = await openWindow(sage.page);
     (await page.find("header nav a", "Results")).click();
     assert.match((await page.find(".end-standings li", "Grace")).textContent, /^Grace/);
   });

@@ -4,43 +4,35 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ContestNetwork } from "../../../support/contest-network.ts";
 import { openWorld } from "../../../support/world/index.ts";
+import { ask, hasVerdicts, leaderAt, openPeers, statusOf, submit } from "./peers.ts";
 
 /** So many that those who are not cut off are a majority of evaluators without the one that submits. */
 const NAMES = ["Ada", "Bob", "Cyd", "Dan", "Eve", "Fay", "Gus"];
 
 test("network cut around the leader: the majority continues, the minority promises nothing, all is settled afterwards", async (t) => {
   const world = await openWorld(t);
-  const network = await ContestNetwork.open(t, { participants: NAMES });
-  await network.submit("Ada", "AC");
-  for (const name of NAMES) await network.settled(name, 1);
+  const { sage, nodes } = await openPeers(t, NAMES);
+  await submit(nodes[0], "AC");
+  for (const node of nodes) await hasVerdicts(node, 1);
 
-  const old = network.leaderAt("Ada") as string;
-  const companion = NAMES.find((name) => name !== old) as string;
-  const majority = NAMES.filter((name) => name !== old && name !== companion);
-  const [witness = ""] = majority;
+  const old = await leaderAt(nodes[0], nodes);
+  const [companion, ...majority] = nodes.filter((node) => node !== old);
+  const [witness] = majority;
   // The companion may be the one whose submission was judged before.
-  const receiptsOf = (name: string): number =>
-    network
-      .lines(name)
-      .filter((line) => line.type === "submission-accepted" && line["submitter"] === network.ids.get(name)).length;
-  const before = receiptsOf(companion);
-  world.cutOff(network.at(old), network.at(companion));
-  await network.submit(companion, "WA");
-  const leader = await network.isReplaced(witness, old);
-  assert.ok(majority.includes(leader), `${leader} leads the majority`);
-  await network.submit(witness, "AC");
-  for (const name of majority) await network.settled(name, 2);
-  assert.equal((await network.status(companion))?.judged, 1, "the minority has no verdict of its own");
-  assert.equal(
-    receiptsOf(companion),
-    before,
-    `${companion}, cut off with ${old}, has no receipt for what it submitted`,
-  );
+  const receipts = () => companion.lines("submission-accepted").filter(({ submitter }) => submitter === companion.id);
+  const before = receipts();
+  world.cutOff(old, companion);
+  await submit(companion, "WA");
+  await leaderAt(witness, majority);
+  await submit(witness, "AC");
+  for (const node of majority) await hasVerdicts(node, 2);
+  assert.equal((await statusOf(companion)).judged, 1, "the minority has no verdict of its own");
+  assert.deepEqual(receipts(), before, "the minority has no receipt for what it submitted");
 
   world.heal();
-  for (const name of NAMES) await network.settled(name, 3);
-  const boards = await Promise.all(["sage", ...NAMES].map((name) => network.board(name)));
+  for (const node of nodes) await hasVerdicts(node, 3);
+  await world.settled();
+  const boards = await Promise.all([sage, ...nodes].map((machine) => ask(machine, "board")));
   for (const board of boards) assert.deepEqual(board, boards[0]);
 });

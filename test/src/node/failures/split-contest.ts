@@ -2,27 +2,20 @@
  * A contest in two rooms whose link can be cut. The sage and one contestant are in the first room, and three
  * contestants in the second. Each room has a guest.
  */
-import assert from "node:assert/strict";
-import { ask } from "../../../../bin/support/api.ts";
-import { ContestNetwork } from "../../../support/contest-network.ts";
-import { run } from "../../../support/in-process.ts";
-import { guestAt, newStorage } from "../../host/machine.ts";
+import { guestAt, newStorage, programOf } from "../../host/machine.ts";
+import { ask, openPeers } from "./peers.ts";
 
-export const NODES = ["sage", "Ada", "Bob", "Cyd", "Dan"];
-export const RIGHT = "# @FAKE@ print hello\n";
-export const WRONG = "# @FAKE@ print bye\n";
 const GUESTS = { sage: "127.0.0.1:8080", Bob: "127.0.0.1:8081" };
 
 export async function openSplitContest(t, world) {
-  const network = await ContestNetwork.open(t, {
-    participants: NODES.slice(1),
+  const { contest, sage, nodes } = await openPeers(t, ["Ada", "Bob", "Cyd", "Dan"], {
     timing: { recoveryMs: 20_000 },
-    args: (name) => (name in GUESTS ? ["--guests", GUESTS[name]] : []),
+    argsOf: ({ name }) => (name in GUESTS ? ["--guests", GUESTS[name]] : []),
   });
-  const { contest } = await network.said("sage", "ready");
+  const [[ada, bob], all] = [nodes, [sage, ...nodes]];
   const guestOf = async (host, name) => {
-    const inRoom = (work) => world.on(network.at(host), work);
-    const guest = await inRoom(() => guestAt(`http://${GUESTS[host]}`, contest, newStorage()));
+    const inRoom = (work) => world.on(host, work);
+    const guest = await inRoom(() => guestAt(`http://${GUESTS[host.name]}`, contest, newStorage()));
     const call = (operation, request) => inRoom(() => guest.call(operation, request));
     await inRoom(() => guest.register(name, null));
     t.after(
@@ -42,28 +35,21 @@ export async function openSplitContest(t, world) {
           `${name} sees ${verdict}`,
           async () => (await own()).filter((each) => each.verdict === verdict).length >= count,
         ),
-      submit: (text) => call("submit", { problem: "hello", language: "python3", filename: "a.py", source: btoa(text) }),
+      submit: (verdict) => call("submit", programOf(verdict)),
     };
   };
-  const command = async (...args) => await run(...args.slice(0, 2), "--data-dir", network.at("sage"), ...args.slice(2));
   return {
-    network,
-    near: await guestOf("sage", "Near"),
-    far: await guestOf("Bob", "Far"),
-    life: async (name) => (await ask({ dataDir: network.at(name) }, { type: "life" })).life,
-    command,
-    order: async (...args) => {
-      const done = await command(...args);
-      assert.equal(done.code, 0, done.stderr);
-      return done;
-    },
-    submissions: async (name) =>
-      (await ask({ dataDir: network.at(name) }, { type: "submissions", countMax: 100 })).submissions,
-    cut: () => world.cutOff(network.at("sage"), network.at("Ada")),
-    takeover: () =>
-      world.until("the sage takes over", () => network.lines("sage").some(({ type }) => type === "council-recovered")),
+    sage,
+    bob,
+    all,
+    near: await guestOf(sage, "Near"),
+    far: await guestOf(bob, "Far"),
+    life: async (machine) => (await machine.call(contest, "life")).life,
+    submissions: async (machine) => (await machine.call(contest, "submissions", { countMax: 100 })).submissions,
+    timeRecords: async () => (await sage.call(contest, "time-records")).records,
+    cut: () => world.cutOff(sage, ada),
     boardsAgree: async () => {
-      const boards = await Promise.all(NODES.map(async (name) => JSON.stringify(await network.board(name))));
+      const boards = await Promise.all(all.map(async (machine) => JSON.stringify(await ask(machine, "board"))));
       return new Set(boards).size === 1;
     },
   };

@@ -8,7 +8,8 @@ import { eventually } from "../../../support/eventually.ts";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
 import { go } from "../tabs.ts";
 import { User } from "../user.ts";
-import { Hall, problemFiles, RIGHT } from "./hall.ts";
+import { RIGHT, Room } from "../../guests/room.ts";
+import { problemFiles, springCup } from "../spring-cup.ts";
 import * as steps from "./steps.ts";
 
 const LONG_MS = 30_000;
@@ -18,7 +19,7 @@ const SEEN_MS = 1_000;
 const NEEDED_CLICKS_MAX = 8;
 
 test("dashboard: every action, with its clicks counted", { skip: NO_BROWSER }, async (t) => {
-  const hall = await Hall.open();
+  const hall = await Room.open(springCup());
   t.after(async () => await hall.close());
   const browser = await startBrowser();
   t.after(async () => await browser.close());

@@ -7,7 +7,8 @@ import { PACKAGE_ZIP, readZip } from "../../../../problems/packages/archive/inde
 import { run } from "../../../support/command.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { NO_BROWSER, startBrowser, savedPath } from "../../browser.ts";
-import { Hall, problemFiles, RIGHT, WRONG } from "../dashboard/hall.ts";
+import { RIGHT, Room, WRONG } from "../../guests/room.ts";
+import { problemFiles, springCup } from "../spring-cup.ts";
 import { User } from "../user.ts";
 import * as steps from "./steps.ts";
 
@@ -18,7 +19,7 @@ const CLICKS_MAX = 10;
 const PHOTO = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mP8z8DwHwAFBQIAX8jx0gAAAABJRU5ErkJggg==";
 
 test("the end of a contest: every step by its clicks", { skip: NO_BROWSER }, async (t) => {
-  const hall = await Hall.open();
+  const hall = await Room.open(springCup());
   t.after(async () => await hall.close());
   const sage = hall.service("sage");
   await sage.ask("open-contest", { inMs: null });

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { mkdirSync } from "node:fs";
 import path from "node:path";
 import type { TestContext } from "node:test";
-import type { BrowserContextOptions, Page } from "playwright-core";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { lineOf, type Running, SHARED_EVALUATOR, start } from "../../../support/command.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
-import { violations } from "../../accessibility.ts";
+import { isWindow, violations } from "../../accessibility.ts";
 import { startBrowser } from "../../browser.ts";
 import { write } from "../../guests/actions.ts";
 import { SETTLED } from "../../pictures.ts";
@@ -19,10 +19,11 @@ export const laptop = {
   start: (args, environment, msMax) => start(args, { ...SHARED_EVALUATOR, ...environment }, msMax),
 };
 
-export async function openLaptop(t: TestContext) {
+/** With the `browser` of a world, the laptop is in that world, and has the fake sandbox. */
+export async function openLaptop(t: TestContext, ofWorld?: Browser) {
   const directory = await temporaryDirectory(t);
   const at = (...parts: readonly string[]): string => path.join(directory, ...parts);
-  const browser = await startBrowser();
+  const browser = ofWorld ?? (await startBrowser());
   const errors: string[] = [];
   const running = new Map<string, Running>();
   const stop = async (machine: string, signal: NodeJS.Signals = "SIGINT"): Promise<void> => {
@@ -30,7 +31,7 @@ export async function openLaptop(t: TestContext) {
     await running.get(machine)?.ended;
   };
   t.after(async () => {
-    if (process.env["SCREENSHOTS"] !== undefined)
+    if (process.env["SCREENSHOTS"] !== undefined && ofWorld === undefined)
       for (const [number, page] of browser
         .contexts()
         .flatMap((each) => each.pages())
@@ -57,7 +58,7 @@ export async function openLaptop(t: TestContext) {
       DIKAST_DATA_DIR: at(machine),
       DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0",
       DIKAST_GUESTS: "127.0.0.1:0",
-      DIKAST_SANDBOX: "wasm",
+      DIKAST_SANDBOX: ofWorld === undefined ? "wasm" : "fake",
     };
     const started = laptop.start([...args, "--no-open", "--json"], environment, 900_000);
     running.set(machine, started);
@@ -88,6 +89,7 @@ export async function downloadedRows(page: Page, press: () => Promise<void>) {
 /** Checks a view's accessibility and that it fits a phone. `SCREENSHOTS=FOLDER` also saves pictures of it. */
 export async function inspect(page: Page, name: string): Promise<void> {
   assert.deepEqual(await violations(page), [], name);
+  if (isWindow(page)) return;
   const folder = process.env["SCREENSHOTS"];
   for (const width of [390, 1280]) {
     await page.setViewportSize({ width, height: 800 });
@@ -108,6 +110,7 @@ export async function inspect(page: Page, name: string): Promise<void> {
 /** Inspects a view, and checks that it needs no scrolling on a laptop. */
 export async function fitsLaptop(page: Page, name: string): Promise<void> {
   await inspect(page, name);
+  if (isWindow(page)) return;
   await page.setViewportSize({ width: 1366, height: 768 });
   const folder = process.env["SCREENSHOTS"];
   if (folder !== undefined) await page.screenshot({ path: path.join(folder, `${name}-laptop.png`) });

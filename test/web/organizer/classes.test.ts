@@ -3,31 +3,21 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { contestsIn } from "../../../src/node/config/index.ts";
-import {
-  command,
-  contestFolder,
-  freePort,
-  guestAt,
-  Machine,
-  newStorage,
-  programOf,
-  until,
-} from "../../src/host/machine.ts";
-import { NO_BROWSER } from "../browser.ts";
+import { command, contestFolder, guestAt, newStorage, programOf, until } from "../../src/host/machine.ts";
 import { downloadedRows, inspect, openLaptop } from "./setup/laptop.ts";
 import { User } from "./user.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 
 const HEADINGS = "Last name,First name,Class,Student ID\n";
 const FIRST = ["Birchmore,Tomas,9A,S1002", "Elmsworth,Sam,9A,S1005", "Elmsworth,Sam,9A,S1007"];
 const SECOND = ["Birchmore,Thomas,9A,S1002", FIRST[2], FIRST[1], "Hazelcroft,Nadia,9A,S1006"];
 const SETTINGS = "hide_scoreboard: true\npoints_per_test: true\nevaluators: organizers\n";
 
-test("classes in the page", { skip: NO_BROWSER }, async (t) => {
-  const machine = new Machine("");
-  t.after(async () => await machine.kill());
-  const { at, newPage } = await openLaptop(t);
-  machine.root = at("data");
-  const address = `127.0.0.1:${await freePort()}`;
+test("classes in the page", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const machine = world.machine("data");
+  const { at, newPage } = await openLaptop(t, browser);
+  const address = "127.0.0.1:8080";
   await machine.start(["web", "--guests", address], "page");
   const page = await newPage(machine.pageOf(null));
   const teacher = new User(page);

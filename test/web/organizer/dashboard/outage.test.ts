@@ -1,18 +1,20 @@
-/** What the pages show after a fork and an outage, with real nodes. */
+/** What the pages show after a fork and an outage. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventually } from "../../../support/eventually.ts";
 import { settled } from "../../../support/settled.ts";
-import { NO_BROWSER, startBrowser } from "../../browser.ts";
 import { checkView } from "../../pictures.ts";
 import { go } from "../tabs.ts";
 import { User } from "../user.ts";
-import { Hall, RIGHT } from "./hall.ts";
+import { RIGHT, Room } from "../../guests/room.ts";
+import { springCup } from "../spring-cup.ts";
+import { openWorldWithPages } from "../../rendering/browser.ts";
 
 const LONG_MS = 90_000;
 
-test("a fork updates the pages, and the organizer accepts a delayed submission", { skip: NO_BROWSER }, async (t) => {
-  const hall = await Hall.open(4, { hasSecondSage: false, timing: { recoveryMs: 6000 } });
+test("a fork updates the pages, and the organizer accepts a delayed submission", async (t) => {
+  const { browser } = await openWorldWithPages(t);
+  const hall = await Room.open({ ...springCup(4), hasSecondSage: false, timing: { recoveryMs: 6000 } });
   t.after(async () => await hall.close());
   const { network } = hall;
   const sage = () => hall.service("sage");
@@ -36,8 +38,6 @@ test("a fork updates the pages, and the organizer accepts a delayed submission",
   await sage().ask("order", { wish: { type: "extend", byMs } });
   await eventually("the contest is over", () => network.node("sage").status().phase === "ended", LONG_MS);
 
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
   const [organizer, team] = [await browser.newPage(), await browser.newPage()];
   for (const page of [organizer, team]) page.setDefaultTimeout(LONG_MS);
   await organizer.goto(await hall.page("sage"));

@@ -1,5 +1,5 @@
 /**
- * A whole contest on a real network, from the first submission to the audit of its archive with every verdict executed
+ * A whole contest, from the first submission to the audit of its archive with every verdict executed
  * again.
  */
 import assert from "node:assert/strict";
@@ -13,14 +13,14 @@ import { fastVerifier } from "../../../src/node/identity/index.ts";
 import { packContestProblem } from "../../../src/node/packing/index.ts";
 import { readContest } from "../../../problems/packages/index.ts";
 import { toHex } from "../../../protocol/model/index.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
 import { LiveNetwork } from "../../support/live-network.ts";
 import { writeTree } from "../../support/trees.ts";
-import { sharedSandbox } from "../../support/sandbox.ts";
+import { FakeSandbox } from "../../../sandbox/index.ts";
+import { openWorld } from "../../support/world/index.ts";
 
-const RIGHT = "a, b = map(int, input().split())\nprint(a + b)\n";
-const WRONG = "a, b = map(int, input().split())\nprint(a - b)\n";
+const RIGHT = "# @FAKE@ sum\n";
+const WRONG = "# @FAKE@ print -1\n";
 
 function packageIn(folder: string): Readonly<Record<string, string>> {
   return {
@@ -48,10 +48,10 @@ async function final(
   return await promise;
 }
 
-test("a whole contest on a real network: question, rejudging, end, finalize, archive, audit, every verdict again", async (context) => {
-  const directory = await temporaryDirectory(context);
+test("a whole contest: question, rejudging, end, finalize, archive, audit, every verdict again", async (context) => {
+  const { directory } = await openWorld(context);
   await writeTree(directory, CONTEST);
-  const sandbox = await sharedSandbox();
+  const sandbox = new FakeSandbox();
   const contest = path.join(directory, "contest");
   const network = await LiveNetwork.start({ directory, contest, participants: 4, clusterSize: 4, sandbox });
   context.after(async () => {

@@ -1,4 +1,4 @@
-/** Real nodes on one port, of which one contest has a reverse proxy for nodes. */
+/** Nodes on one port, of which one contest has a reverse proxy for nodes. */
 import assert from "node:assert/strict";
 import { appendFile } from "node:fs/promises";
 import path from "node:path";
@@ -8,24 +8,24 @@ import { publicIdOf } from "../../../protocol/model/secrecy.ts";
 import { connectionNameOf, recoveryNameOf } from "../../../src/node/network/connection-name.ts";
 import { SharedPorts } from "../../../src/node/network/index.ts";
 import { loadGuests } from "../../../src/servers/guests/index.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
-import { freePort } from "../../support/ports.ts";
 import { answers, THROUGH_PROXY } from "../node/network/openings.ts";
-import { confineToLoopback } from "../inputs/loopback.ts";
 import { contestIn, LOCAL, startRun } from "../inputs/running.ts";
+import { openWorld } from "../../support/world/index.ts";
+
+/** Nothing listens there. The tests set the headers of a proxy themselves. */
+const PROXY_PORT = 8443;
 
 test("port reach: a round has a proxy for nodes: a later round inherits it, and a lesson does not", async (t) => {
-  const proxyPort = await confineToLoopback(t);
-  const directory = await temporaryDirectory(t);
+  const { directory } = await openWorld(t);
   const ports = new SharedPorts();
   const start = async (name, yaml, flags, options) => {
     const contest = await contestIn(path.join(directory, name));
     await appendFile(path.join(contest, "contest.yaml"), yaml);
     return await startRun("sage", path.join(directory, "data"), { ...LOCAL, ...flags }, { contest, ports, ...options });
   };
-  const port = await freePort();
-  const proxy = { websocket: `127.0.0.1:${port}`, websocketUrl: `ws://127.0.0.1:${proxyPort}` };
+  const port = 4002;
+  const proxy = { websocket: `127.0.0.1:${port}`, websocketUrl: `ws://127.0.0.1:${PROXY_PORT}` };
   await using round = await start("round", "", proxy);
   await using later = await start("later", "", {});
   await using lesson = await start("lesson", "duration: 1h\nhide_scoreboard: true\n", {});
@@ -46,8 +46,7 @@ test("port reach: a round has a proxy for nodes: a later round inherits it, and 
 });
 
 test("port reach: a round announces two addresses: a lesson inherits only the private one", async (t) => {
-  await confineToLoopback(t);
-  const [directory, ports] = [await temporaryDirectory(t), new SharedPorts()];
+  const [{ directory }, ports] = [await openWorld(t), new SharedPorts()];
   const start = async (name, yaml, flags) => {
     const contest = await contestIn(path.join(directory, name));
     await appendFile(path.join(contest, "contest.yaml"), yaml);
@@ -61,8 +60,8 @@ test("port reach: a round announces two addresses: a lesson inherits only the pr
 });
 
 test("port reach: a round from the page of a command with --guests-url: the proxy does not open it", async (t) => {
-  const [proxyPort, directory] = [await confineToLoopback(t), await temporaryDirectory(t)];
-  const flags = { ...LOCAL, web: "0", guests: "127.0.0.1:0", guestsUrl: `http://127.0.0.1:${proxyPort}` };
+  const { directory } = await openWorld(t);
+  const flags = { ...LOCAL, web: "0", guests: "127.0.0.1:0", guestsUrl: `http://127.0.0.1:${PROXY_PORT}` };
   const contest = await contestIn(directory);
   for (const startsInRoom of [true, false]) {
     await using round = await startRun("sage", path.join(directory, `${startsInRoom}`), flags, {

@@ -1,4 +1,4 @@
-/** What the organizer and a contestant see of confirmations, on real nodes whose sage is slow. */
+/** What the organizer and a contestant see of confirmations, on nodes whose sage is slow. */
 import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
@@ -6,10 +6,10 @@ import { falsified } from "../../../../bin/demo/lies.ts";
 import { FakeSandbox } from "../../../../sandbox/index.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { repeats } from "../../../support/forms.ts";
-import { NO_BROWSER, startBrowser } from "../../browser.ts";
 import { enter, newPage, submit } from "../../guests/actions.ts";
 import { RIGHT, Room, WRONG } from "../../guests/room.ts";
 import { checkView } from "../../pictures.ts";
+import { openWorldWithPages } from "../../rendering/browser.ts";
 
 const LONG_MS = 90_000;
 
@@ -34,11 +34,10 @@ class RiggedSandbox extends FakeSandbox {
 }
 
 async function play(t, program) {
+  const { browser } = await openWorldWithPages(t);
   const sandbox = new RiggedSandbox();
   const room = await Room.open({ sandbox, machines: 6 });
   t.after(async () => await room.close());
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
   const [ada, organizer] = [await newPage(browser), await newPage(browser)];
   for (const page of [ada, organizer]) page.setDefaultTimeout(LONG_MS);
   await ada.goto(await room.serveGuests("p1"));
@@ -66,7 +65,7 @@ async function play(t, program) {
   return { sandbox, ada, organizer, status, finalize };
 }
 
-test("results: finalizing waits for a correction, which both sides see", { skip: NO_BROWSER }, async (t) => {
+test("results: finalizing waits for a correction, which both sides see", async (t) => {
   const { sandbox, ada, organizer, status, finalize } = await play(t, WRONG);
   await checkView(organizer, "confirming");
   await t.test("the count is read again when the view opens", async () => {
@@ -96,7 +95,7 @@ test("results: finalizing waits for a correction, which both sides see", { skip:
 });
 
 test("results: the organizer stops waiting, and skips the confirmations", {
-  skip: NO_BROWSER || repeats("test/src/api/finalizing.test.ts").skip,
+  skip: repeats("test/src/api/finalizing.test.ts").skip,
 }, async (t) => {
   const { sandbox, organizer, finalize } = await play(t, RIGHT);
   await finalize();

@@ -1,20 +1,14 @@
 import assert from "node:assert/strict";
-import path from "node:path";
 import { test } from "node:test";
-import { temporaryDirectory } from "../../support/directories.ts";
-import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
 import { newPage } from "../../web/guests/actions.ts";
 import { inspect } from "../../web/organizer/setup/laptop.ts";
-import { contestFolder, Machine } from "./machine.ts";
+import { contestFolder } from "./machine.ts";
+import { openWorldWithPages } from "../../web/rendering/browser.ts";
 
-test("home page: a contest is left, joined again and deleted", { skip: NO_BROWSER }, async (t) => {
-  const browser = await startBrowser();
-  let laptop;
-  t.after(async () => await Promise.all([browser.close(), laptop.kill()]));
-  const work = await temporaryDirectory(t);
-  laptop = new Machine(path.join(work, "data"));
-  const host = async (name) =>
-    await laptop.start(["sage", "--contest", await contestFolder(path.join(work, name), name)]);
+test("home page: a contest is left, joined again and deleted", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const laptop = world.machine("laptop");
+  const host = async (name) => await laptop.start(["sage", "--contest", await contestFolder(world.at(name), name)]);
   const { contest } = await host("Week 1");
   const other = await host("Spring championship");
   const page = await newPage(browser);

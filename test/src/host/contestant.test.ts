@@ -3,14 +3,13 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { newAccess, saveAccess } from "../../../src/servers/page/index.ts";
-import { openWorldWithBrowser } from "../../support/world/browser.ts";
-import { NO_BROWSER } from "../../web/browser.ts";
 import { newPage, submit, write } from "../../web/guests/actions.ts";
 import { inspect } from "../../web/organizer/setup/laptop.ts";
 import { command, contestFolder, SOURCES, until } from "./machine.ts";
+import { openWorldWithPages } from "../../web/rendering/browser.ts";
 
-test("a contestant's season", { skip: NO_BROWSER }, async (t) => {
-  const { world, browser } = await openWorldWithBrowser(t);
+test("a contestant's season", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
   const at = (name) => world.at(name);
   const [club, dee] = [world.machine("club"), world.machine("dee")];
   const sage = async (name) =>

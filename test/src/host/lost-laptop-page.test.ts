@@ -4,21 +4,18 @@ import path from "node:path";
 import { test } from "node:test";
 import { backupKeyOf } from "../../../src/host/backup/secrets.ts";
 import { contestPath } from "../../../protocol/model/contest-path.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
-import { NO_BROWSER, startBrowser } from "../../web/browser.ts";
+import { isWindow } from "../../web/accessibility.ts";
 import { newPage } from "../../web/guests/actions.ts";
 import { inspect } from "../../web/organizer/setup/laptop.ts";
-import { command, contestFolder, Machine, until } from "./machine.ts";
+import { command, contestFolder, until } from "./machine.ts";
+import { openWorldWithPages } from "../../web/rendering/browser.ts";
 
 const GUESTS = { DIKAST_GUESTS: "127.0.0.1:0" };
 
-test("page: a standby joins, the key recovers the contest, and a backup continues", { skip: NO_BROWSER }, async (t) => {
-  const browser = await startBrowser();
-  let machines = [];
-  t.after(async () => await Promise.all([browser.close(), ...machines.map(async (each) => await each.kill())]));
-  const directory = await temporaryDirectory(t);
-  machines = ["laptop", "spare", "empty", "restored"].map((name) => new Machine(path.join(directory, name)));
-  const [laptop, spare, empty, restored] = machines;
+test("page: a standby joins, the key recovers the contest, and a backup continues", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const { directory } = world;
+  const [laptop, spare, empty, restored] = ["laptop", "spare", "empty", "restored"].map((name) => world.machine(name));
   const folder = await contestFolder(path.join(directory, "c"), "Final", "evaluators: organizers\n");
   const { contest } = await laptop.start(["sage", "--contest", folder], "ready", GUESTS);
   await command(laptop, "team", "add", "Ann");
@@ -64,9 +61,11 @@ test("page: a standby joins, the key recovers the contest, and a backup continue
   await page.getByRole("button", { name: "Show the recovery key" }).click();
   const key = await page.locator(".recovery-key").innerText();
   await inspect(page, "standbys-key");
-  await page.emulateMedia({ media: "print" });
-  await page.locator("main h1").waitFor({ state: "hidden" });
-  await page.locator(".recovery-key").waitFor();
+  if (!isWindow(page)) {
+    await page.emulateMedia({ media: "print" });
+    await page.locator("main h1").waitFor({ state: "hidden" });
+    await page.locator(".recovery-key").waitFor();
+  }
   await laptop.kill();
 
   await other.goto(new URL(`${contestPath(contest)}/network`, other.url()).href);

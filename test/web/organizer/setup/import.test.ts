@@ -1,18 +1,15 @@
 import assert from "node:assert/strict";
-import path from "node:path";
 import { test } from "node:test";
 import { CMS, HYDRO } from "../../../problems/packages/import/sources.ts";
 import { writeTree } from "../../../support/trees.ts";
-import { NO_BROWSER } from "../../browser.ts";
 import { User } from "../user.ts";
 import { openLaptop } from "./laptop.ts";
 import { beginContest } from "./steps.ts";
+import { openWorldWithPages } from "../../rendering/browser.ts";
 
-/** Set `PICTURES=DIR` to keep a screenshot. */
-const PICTURES = process.env["PICTURES"];
-
-test("setup shows the summary of an import, and saves only after it is confirmed", { skip: NO_BROWSER }, async (t) => {
-  const { at, command } = await openLaptop(t);
+test("setup shows the summary of an import, and saves only after it is confirmed", async (t) => {
+  const { browser } = await openWorldWithPages(t);
+  const { at, command } = await openLaptop(t, browser);
   await writeTree(at("round", "sum"), HYDRO);
   await writeTree(at("round", "talk"), { ...CMS, "check/manager.pas": "" });
   const page = await command("web");
@@ -23,7 +20,6 @@ test("setup shows the summary of an import, and saves only after it is confirmed
 
   await folder.setInputFiles(at("round"));
   assert.match(await dialog.innerText(), /round\/talk: check\/manager\.pas.*3 hidden, 1 sample.*100 in 2 groups/s);
-  if (PICTURES !== undefined) await page.screenshot({ path: path.join(PICTURES, "import.png") });
   await user.press("Cancel", dialog);
   await page.reload();
 

@@ -2,13 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { openGuest } from "../../../src/guest-client/index.ts";
-import { openWorldWithBrowser } from "../../support/world/browser.ts";
-import { NO_BROWSER } from "../../web/browser.ts";
 import { checkView } from "../../web/pictures.ts";
 import { command, contestFolder, newStorage, until, WAIT_MS } from "./machine.ts";
+import { openWorldWithPages } from "../../web/rendering/browser.ts";
 
-test("open items: answers are shared with a standby, and outlast the laptop", { skip: NO_BROWSER }, async (t) => {
-  const { world, browser } = await openWorldWithBrowser(t);
+test("open items: answers are shared with a standby, and outlast the laptop", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
   const [laptop, spare] = [world.machine("laptop"), world.machine("spare")];
   const rules = "languages: [python3]\nlate_registration: true\nevaluators: organizers\n";
   const folder = await contestFolder(world.at("c"), "Final", rules);
