@@ -1,4 +1,5 @@
 /** What a node does about each change that a committed block makes to its ledger. */
+import { forgetNewcomer } from "./submissions/newcomers.ts";
 import { isFullHost } from "./guests/carrying.ts";
 import { unattestedClaim } from "../protocol/ledger/attestation.ts";
 import {
@@ -123,7 +124,7 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       if (collects(m) && live.ledger.secrecy.lockedOut.size > 0) notify(m, { type: "judges-changed" });
       break;
     case "admitted":
-      live.newcomers.delete(change.member.id);
+      forgetNewcomer(live, change.member.id);
       onAdmitted(m, change.member);
       break;
     case "recovered":

@@ -233,7 +233,7 @@ export interface Live {
   readonly attested: Backlog<Attested>;
   /** The long submissions that were announced ahead, by team and problem. @owner submissions/ */
   readonly uploads: Map<string, readonly Upload[]>;
-  /** At an attestor: the admissions that late joiners have shown, until the log has them. */
+  /** At an attestor: the admissions that late joiners have shown, until the log has them. @owner submissions/ */
   readonly newcomers: Map<NodeId, SignedMessage>;
   /** At a council member: the requests that it expects the leader to log. @owner council/ */
   readonly watched: Map<

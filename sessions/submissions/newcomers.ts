@@ -19,6 +19,11 @@ export function noteNewcomer(m: Machine, live: Live, admission: Admission, messa
     live.newcomers.set(admission.node, message);
 }
 
+/** Call this once the log has her admission. */
+export function forgetNewcomer({ newcomers }: Live, node: NodeId): void {
+  newcomers.delete(node);
+}
+
 export function isNewcomer({ newcomers, ledger }: Live, node: NodeId): boolean {
   return newcomers.has(node) && !takesPart(ledger.maps, node);
 }
