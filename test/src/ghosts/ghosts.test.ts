@@ -50,7 +50,7 @@ test("ghosts: a round with points, or without their problems, has none and says 
 test("ghosts: at a time: no later try, and no result from the freeze", () => {
   const ghosts = ghostsFor(fileOf(REGIONAL), roundOf(["A sum"]));
   const results = (...time) => visibleAt(ghosts, ...time).tries.map(([, , , result]) => result);
-  assert.deepEqual(results(2 * MINUTE, null), ["AC"]);
+  assert.deepEqual(results(3 * MINUTE, null), ["AC"]);
   assert.deepEqual(results(60 * MINUTE, 50 * MINUTE), ["AC", "WA", "?"]);
 });
 
