@@ -72,8 +72,9 @@ test("an erasure is finished later: the files that were replaced since keep thei
   writeFileSync(at("term.csv"), "mine");
   t.mock.timers.enable({ apis: ["Date"], now: Date.now() });
   const copies = [await keepCopy(root, at("term.csv"))];
-  await erase(Date.now() + 1000);
-  t.mock.timers.tick(2000);
+  t.mock.timers.tick(1000);
+  await erase(Date.now());
+  t.mock.timers.tick(1000);
   copies.push(await keepCopy(root, at("term.csv")));
   await saveEdit(root, ({ erasing }) => erasing.add(contest));
   await finishErasing(host);
