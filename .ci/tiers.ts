@@ -38,7 +38,7 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
   "test/src/host/model/model.long.test.ts": [
     "test/src/host/many-contests.long.test.ts",
     "test/src/host/lost-laptop.long.test.ts",
-    "test/src/host/kinds/page.long.test.ts",
+    "test/src/host/kinds/page.test.ts",
   ],
   "test/src/host/model/term.long.test.ts": ["test/src/classroom/operations/classes.long.test.ts"],
   "test/src/site/demo.long.test.ts": [
@@ -83,16 +83,10 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
     "test/src/site/website.long.test.ts",
     "test/src/api/editor.test.ts",
   ],
-  "test/web/guests/several-hosts.long.test.ts": ["test/web/guests/guests.long.test.ts"],
   "test/web/organizer/bell.long.test.ts": [
     "test/src/api/outages.test.ts",
     "test/src/api/open-items/outages.test.ts",
     "test/web/organizer/drafts.long.test.ts",
-  ],
-  "test/web/organizer/club-round.long.test.ts": [
-    "test/web/organizer/exam.long.test.ts",
-    "test/web/organizer/setup/club.long.test.ts",
-    "test/src/api/published-programs.test.ts",
   ],
   "test/web/organizer/open-items.long.test.ts": [
     "test/src/api/open-items/list.test.ts",

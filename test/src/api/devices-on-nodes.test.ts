@@ -1,4 +1,4 @@
-/** Limits on logins, in a world. `test/web/organizer/official.long.test.ts` has the page and the commands. */
+/** Limits on logins, in a world. `test/web/organizer/official.test.ts` has the page and the commands. */
 import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";

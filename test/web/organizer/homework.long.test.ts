@@ -176,7 +176,7 @@ test("homework for one class runs during the lesson of another, and each gets it
   const asLesson = repeats(
     "test/web/organizer/setup/classroom.long.test.ts",
     "test/web/organizer/exam.long.test.ts",
-    "test/web/guests/guests.long.test.ts",
+    "test/web/guests/guests.test.ts",
   );
   await t.test("the lesson of 9c runs in a second tab", asLesson, async (lessonTest) => {
     const lesson = await lessonIn(await work.page.context().newPage());

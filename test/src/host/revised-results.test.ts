@@ -4,20 +4,19 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { describe, test } from "node:test";
 import { run } from "../../support/command.ts";
-import { openWorldWithBrowser } from "../../support/world/browser.ts";
 import { repeats } from "../../support/forms.ts";
-import { NO_BROWSER } from "../../web/browser.ts";
 import { newPage } from "../../web/guests/actions.ts";
 import { checkView } from "../../web/pictures.ts";
 import { command, contestFolder, programOf, until, WAIT_MS } from "./machine.ts";
 import { restoreFrom } from "./restoring.ts";
 import { publicYaml } from "../../support/public-settings.ts";
+import { openWorldWithPages } from "../../web/rendering/browser.ts";
 
 /** A takeover takes two minutes. */
 const LONG_MS = 4 * WAIT_MS;
 
 async function begin(t, names, duration) {
-  const { world, browser } = await openWorldWithBrowser(t);
+  const { world, browser } = await openWorldWithPages(t);
   const { directory } = world;
   const machines = ["laptop", ...names].map((name) => world.machine(name));
   const yaml = `name: Final\nproblems: [sum]\nduration: ${duration}\nlanguages: [python3]\nlate_registration: true\n`;
@@ -64,10 +63,10 @@ async function resultsPage(browser, machine, contest) {
   return page;
 }
 
-describe("revised results", { skip: NO_BROWSER }, () => {
+describe("revised results", () => {
   test(
     "a restored backup is finalized, a contestant returns, and the second finalization has the solve",
-    repeats("test/src/host/review-actions.long.test.ts", "test/sim/rules/review.test.ts"),
+    repeats("test/src/host/review-actions.test.ts", "test/sim/rules/review.test.ts"),
     async (t) => {
       const { machines, contest, ...w } = await begin(t, ["spare", "Ada", "Late"], "5h");
       const [laptop, spare, ada, late] = machines;

@@ -3,14 +3,13 @@ import assert from "node:assert/strict";
 import { cp, readFile } from "node:fs/promises";
 import path from "node:path";
 import { describe, test } from "node:test";
-import { openWorldWithBrowser } from "../../support/world/browser.ts";
 import { openWorld } from "../../support/world/index.ts";
 import { repeats } from "../../support/forms.ts";
-import { NO_BROWSER } from "../../web/browser.ts";
 import { enter, newPage, submit } from "../../web/guests/actions.ts";
 import { checkView } from "../../web/pictures.ts";
 import { command, contestFolder, guestAt, newStorage, programOf, SOURCES, until, WAIT_MS } from "./machine.ts";
 import { restoreFrom } from "./restoring.ts";
+import { openWorldWithPages } from "../../web/rendering/browser.ts";
 
 const SECRET = "evaluators: organizers\n";
 const FINAL_TESTS = `${SECRET}feedback: samples\n`;
@@ -81,10 +80,8 @@ function newAddress() {
 }
 
 describe("partial knowledge", () => {
-  test("page: the organizer starts waiting final tests, locks a standby out, rules on its commands and moves", {
-    skip: NO_BROWSER,
-  }, async (t) => {
-    const { world, browser } = await openWorldWithBrowser(t);
+  test("page: the organizer starts waiting final tests, locks a standby out, rules on its commands and moves", async (t) => {
+    const { world, browser } = await openWorldWithPages(t);
     const { laptop, spare, node, ...w } = await begin(world, FINAL_TESTS);
     await w.addStandby();
     await w.end(laptop);
@@ -193,9 +190,9 @@ describe("partial knowledge", () => {
   );
 
   test("browsers only: the standby's room is unheard: finalizing names it, and a second one counts it", {
-    skip: NO_BROWSER || repeats("test/sim/forks/guard.test.ts", "test/src/host/review-actions.long.test.ts").skip,
+    skip: repeats("test/sim/forks/guard.test.ts", "test/src/host/review-actions.test.ts").skip,
   }, async (t) => {
-    const { world, browser } = await openWorldWithBrowser(t);
+    const { world, browser } = await openWorldWithPages(t);
     const { laptop, spare, ...w } = await begin(world, SECRET);
     const address = await w.addStandby();
     await w.order(laptop, { type: "freeze" });

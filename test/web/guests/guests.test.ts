@@ -1,21 +1,20 @@
-/** Guests compete from phones (Chromium) on a real network, and their host dies during the contest. */
+/** Guests compete from phones, and their host dies during the contest. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BrowserContext, Page } from "playwright-core";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { User } from "../organizer/user.ts";
 import { openContest } from "../organizer/dashboard/steps.ts";
 import { violations } from "../accessibility.ts";
 import { codeIn, enter, PHONE, storageOf, write } from "./actions.ts";
 import { RIGHT, Room, WRONG } from "./room.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 
 const LONG_MS = 60_000;
 
-test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, async (t) => {
+test("guests: a class takes part with browsers alone", async (t) => {
+  const { browser } = await openWorldWithPages(t);
   const room = await Room.open();
   t.after(async () => await room.close());
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
   const faults: string[] = [];
   /** A browser's history keeps all of these, even those that the page has replaced. */
   const visited: string[] = [];
@@ -95,7 +94,7 @@ test("guests: a class takes part with browsers alone", { skip: NO_BROWSER }, asy
     await write(ada, "# half a thought\n");
     await ada.reload();
     await ada.locator(".cm-content").getByText("half a thought").waitFor();
-    assert.equal(await ada.evaluate("isSecureContext"), false, "as in a room, without locks and a clipboard");
+    assert.ok(!(await ada.evaluate("globalThis.isSecureContext")), "as in a room, without locks and a clipboard");
     const tab = await ada.context().newPage();
     await tab.goto(new URL("/submissions", home).href);
     await tab.getByText("Accepted").waitFor();

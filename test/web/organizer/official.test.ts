@@ -1,4 +1,4 @@
-/** Follows docs/guides/official-contests.md and the jury's links in Chromium, with the real command. */
+/** Follows docs/guides/official-contests.md and the jury's links. */
 import assert from "node:assert/strict";
 import path from "node:path";
 import { test } from "node:test";
@@ -6,11 +6,11 @@ import { lineOf, start } from "../../support/command.ts";
 import { eventually } from "../../support/eventually.ts";
 import { writeFolder } from "../../support/folders.ts";
 import { violations } from "../accessibility.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { write } from "../guests/actions.ts";
 import { go } from "./tabs.ts";
 import { User } from "./user.ts";
 import { publicYaml } from "../../support/public-settings.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 
 const YAML =
   "name: Exam\nevaluators: organizers\nfeedback: verdict\none_device: true\nlogin_addresses: [127.0.0.0/8]\n";
@@ -27,9 +27,8 @@ async function look(page, name) {
   assert.deepEqual(await violations(page), [], name);
 }
 
-test("an official contest: one device, allowed addresses, the verdict alone and a jury link", {
-  skip: NO_BROWSER,
-}, async (t) => {
+test("an official contest: one device, allowed addresses, the verdict alone and a jury link", async (t) => {
+  const { browser } = await openWorldWithPages(t);
   const folder = await writeFolder({
     "exam/contest.yaml": publicYaml(YAML),
     "exam/roster.csv": "Name,Username,Password\nTeam 1,team1,pear-lamp-7\n",
@@ -60,7 +59,6 @@ test("an official contest: one device, allowed addresses, the verdict alone and 
     );
   let node = host();
   const stop = async () => node.process.kill("SIGINT") && (await node.ended);
-  const browser = await startBrowser();
   t.after(async () => {
     await browser.close();
     await stop();

@@ -3,18 +3,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { GuestService } from "../../../src/api/service/index.ts";
 import { eventually } from "../../support/eventually.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { isWindow } from "../accessibility.ts";
 import { enter, newPage, submit } from "./actions.ts";
 import { crowdOf, fill } from "./crowd.ts";
 import { RIGHT, Room, WRONG } from "./room.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 
-test("guests: 500 teams: the page verifies, scrolls, filters and updates from small replies", {
-  skip: NO_BROWSER,
-}, async (t) => {
+test("guests: 500 teams: the page verifies, scrolls, filters and updates from small replies", async (t) => {
+  const { browser } = await openWorldWithPages(t);
   const room = await Room.open();
   t.after(async () => await room.close());
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
   const { network } = room;
   const page = await newPage(browser);
   page.setDefaultTimeout(30_000);
@@ -45,8 +43,10 @@ test("guests: 500 teams: the page verifies, scrolls, filters and updates from sm
   await page.locator(".pinned").getByText("Ada").waitFor();
   await network.submit("p3", "sum", "python3", RIGHT);
   await page.locator(".board-head").getByText("502").waitFor();
-  await page.locator(".legend").scrollIntoViewIfNeeded();
-  await rows.getByText("Team 00499").waitFor();
+  if (!isWindow(page)) {
+    await page.locator(".legend").scrollIntoViewIfNeeded();
+    await rows.getByText("Team 00499").waitFor();
+  }
 
   await page.getByRole("searchbox").fill("team 0025");
   await page.locator("[aria-rowcount='11']").waitFor();
@@ -62,13 +62,10 @@ test("guests: 500 teams: the page verifies, scrolls, filters and updates from sm
   assert.deepEqual(large(), ["standings"], "the past needs every submission");
 });
 
-test("guests: a full host, then no sage: the page moves to another host, and verifies against the log", {
-  skip: NO_BROWSER,
-}, async (t) => {
+test("guests: a full host, then no sage: the page moves to another host, and verifies against the log", async (t) => {
+  const { browser } = await openWorldWithPages(t);
   const room = await Room.open();
   t.after(async () => await room.close());
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
   const page = await newPage(browser);
   page.setDefaultTimeout(30_000);
   const full = await room.serveGuests("p1", { streams: 0 });

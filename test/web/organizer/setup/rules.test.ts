@@ -1,20 +1,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { NO_BROWSER } from "../../browser.ts";
 import { checkView } from "../../pictures.ts";
 import { User } from "../user.ts";
 import { openLaptop } from "./laptop.ts";
 import { beginContest } from "./steps.ts";
+import { openWorldWithPages } from "../../rendering/browser.ts";
 
-test("setup: clicks during a slow save all count, and the rules are summed up", { skip: NO_BROWSER }, async (t) => {
-  const { at, command } = await openLaptop(t);
+test("setup: clicks during a slow save all count, and the rules are summed up", async (t) => {
+  const { browser } = await openWorldWithPages(t);
+  const { at, command } = await openLaptop(t, browser);
   const page = await command("web");
   const home = page.url();
   const user = new User(page);
   // Someone who only looks at the form gets the same draft again.
   await user.press("Create a contest");
   await page.getByRole("heading", { name: "Contest 1" }).waitFor();
-  await page.goBack();
+  await page.goto(home);
   await beginContest(user, "Cup");
   await user.press("Change the rules");
   const gate = Promise.withResolvers();

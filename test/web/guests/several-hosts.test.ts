@@ -1,13 +1,11 @@
-/** A guest at one of several hosts, with real processes, the real sandbox and a browser. Her host is killed. */
+/** A guest at one of several hosts. Her host is killed. */
 import assert from "node:assert/strict";
-import { appendFile, readFile } from "node:fs/promises";
-import path from "node:path";
 import { test } from "node:test";
-import { lineOf, run, type Running, SHARED_EVALUATOR, start } from "../../support/command.ts";
+import { run } from "../../support/command.ts";
 import { eventually } from "../../support/eventually.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
-import { enter, PHONE, write } from "./actions.ts";
+import { contestFolder } from "../../src/host/machine.ts";
+import { enter, write } from "./actions.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 
 const LONG_MS = 120_000;
 
@@ -16,31 +14,19 @@ function guestsOf(ready: Readonly<Record<string, unknown>>): string {
   return String((ready["guests"] as string[])[0]);
 }
 
-test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (t) => {
-  const directory = await temporaryDirectory(t);
-  const at = (...parts: readonly string[]): string => path.join(directory, ...parts);
-  const running = new Map<string, Running>();
-  t.after(async () => {
-    for (const { process: child } of running.values()) child.kill("SIGKILL");
-    await Promise.all([...running.values()].map(async ({ ended }) => await ended));
-  });
-  const started = async (name: string, ...args: readonly string[]): Promise<Readonly<Record<string, unknown>>> => {
-    // Loopback stands in for the classroom network.
-    const local = ["--json", "--listen", "/ip4/127.0.0.1/tcp/0", "--guests", "127.0.0.1:0", "--data-dir", at(name)];
-    running.set(name, start([...args, ...local], SHARED_EVALUATOR, 900_000));
-    return await lineOf(running.get(name) as Running, "ready", LONG_MS);
-  };
+test("a guest keeps competing when her host dies", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const at = (...parts) => world.at(...parts);
+  const machines = ["sage", "lab 1", "lab 2", "lab 3"].map((name) => world.machine(name));
+  const started = async (index, ...args) => await machines[index].start([...args, "--guests", "127.0.0.1:0"]);
 
-  assert.equal((await run("contest", "new", at("class-9b"))).code, 0);
-  await appendFile(at("class-9b", "contest.yaml"), "evaluators: all\n");
-  const sage = await started("sage", "sage", "--contest", at("class-9b"));
+  await contestFolder(at("class-9b"), "Class 9b", "registration: token\n");
+  const sage = await started(0, "sage", "--contest", at("class-9b"));
   const labs = await Promise.all(
-    [1, 2, 3].map((lab) => started(`lab ${lab}`, "join", String(sage["invite"]), "--role", "juror", "--web", "off")),
+    [1, 2, 3].map((lab) => started(lab, "join", String(sage["invite"]), "--role", "juror", "--web", "off")),
   );
 
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
-  const context = await browser.newContext(PHONE);
+  const context = await browser.newContext();
   context.setDefaultTimeout(LONG_MS);
   const ada = await context.newPage();
   const home = guestsOf(labs[0] ?? {});
@@ -52,7 +38,7 @@ test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (
 
   await ada.getByRole("link", { name: "Sum" }).click();
   await ada.getByLabel("Language", { exact: true }).selectOption("python3");
-  await write(ada, await readFile(at("class-9b", "sum", "submissions", "accepted", "sum.py"), "utf8"));
+  await write(ada, "# @FAKE@ sum\n");
   await ada.getByRole("button", { name: "Run", exact: true }).click();
   await ada.getByText("All samples passed.").waitFor();
   await ada.getByRole("button", { name: "Submit", exact: true }).click();
@@ -62,7 +48,6 @@ test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (
 
   // Asks a question and opens the scoreboard.
   await ada.getByRole("link", { name: "Clarifications" }).click();
-  await ada.getByText("Ask the organizers").click();
   await ada.getByLabel("Question", { exact: true }).fill("May n be 0?");
   await ada.getByRole("button", { name: "Send" }).first().click();
   await eventually("the organizers have the question", async () => {
@@ -75,7 +60,7 @@ test("a guest keeps competing when her host dies", { skip: NO_BROWSER }, async (
   await ada.locator(".row-link").first().click();
 
   // Her host dies. Two of the three machines can still judge.
-  running.get("lab 1")?.process.kill("SIGKILL");
+  await machines[1].kill();
   await ada.waitForURL((url) => url.origin !== new URL(home).origin);
   await ada.getByText(/Signed by [23] of 3 judging machines and verified/).waitFor();
   await ada.getByRole("button", { name: "Open in editor" }).click();

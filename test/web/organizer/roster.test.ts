@@ -1,19 +1,18 @@
-/** Follows docs/guides/people.md in Chromium with the real command: from a dropped class list to a reset login. */
+/** Follows docs/guides/people.md: from a dropped class list to a reset login. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { lineOf, start } from "../../support/command.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
 import { packageFiles } from "../../support/folders.ts";
 import { zipOf } from "../../support/zips.ts";
-import { violations } from "../accessibility.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { isWindow, violations } from "../accessibility.ts";
 import { codeIn, PHONE, write } from "../guests/actions.ts";
 import { openContest } from "./dashboard/steps.ts";
 import * as steps from "./setup/steps.ts";
 import { go } from "./tabs.ts";
 import { User } from "./user.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 
 const CLASS_LIST = Buffer.from(
   "Klassenliste 2027\r\n\r\nName;Vorname;Klasse;Geburtstag\r\nMüller;Zoë;9b;1.2.2012\r\nLovelace;Ada;9a;10.12.2011\r\n<b>Bold;=1+1;9b;3.3.2012\r\n",
@@ -38,8 +37,9 @@ async function solve(page) {
   await page.getByText("Accepted").first().waitFor({ state: "attached" });
 }
 
-test("rosters: import, print, sign in, edit, filter and reset", { skip: NO_BROWSER }, async (t) => {
-  const directory = await temporaryDirectory(t);
+test("rosters: import, print, sign in, edit, filter and reset", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const { directory } = world;
   const files = packageFiles("name: sum\n", {
     "data/sample/1.in": "1\n",
     "data/sample/1.ans": "1\n",
@@ -54,9 +54,6 @@ test("rosters: import, print, sign in, edit, filter and reset", { skip: NO_BROWS
     { DIKAST_NEARBY: "off", DIKAST_GUESTS: "127.0.0.1:0" },
     400_000,
   );
-  t.after(async () => node.process.kill("SIGINT") && (await node.ended));
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
   const faults = [];
   const open = async (address, options = PHONE) => {
     const context = await browser.newContext({ ...options, reducedMotion: "reduce" });
@@ -111,9 +108,11 @@ test("rosters: import, print, sign in, edit, filter and reset", { skip: NO_BROWS
       .then((names) => names.includes("=1+1 <b>Bold")),
     true,
   );
-  await page.emulateMedia({ media: "print" });
-  assert.deepEqual([await card.isVisible(), await page.locator(".roster").isVisible()], [true, false]);
-  await page.emulateMedia({ media: "screen" });
+  if (!isWindow(page)) {
+    await page.emulateMedia({ media: "print" });
+    assert.deepEqual([await card.isVisible(), await page.locator(".roster").isVisible()], [true, false]);
+    await page.emulateMedia({ media: "screen" });
+  }
 
   const phone = await open(link);
   await phone.getByText("The problems will appear here when the contest starts.").waitFor();

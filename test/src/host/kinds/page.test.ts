@@ -1,16 +1,16 @@
-/** A guest and the jury with the new kinds of problem, in a browser. `SHOTS=DIR` saves pictures. */
+/** A guest and the jury with the new kinds of problem. */
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { zipEntries } from "../../../../protocol/model/zip.ts";
-import { temporaryDirectory } from "../../../support/directories.ts";
-import { NO_BROWSER, startBrowser, savedPath } from "../../../web/browser.ts";
+import { savedPath } from "../../../web/browser.ts";
 import { enter, newPage, write } from "../../../web/guests/actions.ts";
-import { command, contestFolder, freePort, Machine, programOf, until, WAIT_MS } from "../machine.ts";
+import { command, contestFolder, programOf, until, WAIT_MS } from "../machine.ts";
 import { KINDS } from "../model/kinds.ts";
 import { pointsOf } from "./contest.ts";
 import { publicYaml } from "../../../support/public-settings.ts";
+import { openWorldWithPages } from "../../../web/rendering/browser.ts";
 
 /** 6.9 MB of numbers in an order that compresses to 3 MB. */
 function largeAnswer() {
@@ -40,21 +40,13 @@ function problemOf(kind, id) {
   );
 }
 
-const see = async (where, text, picture) => {
-  await where
-    .getByText(text)
-    .first()
-    .waitFor()
-    .catch(async () => assert.fail(`no ${text} in: ${await where.locator("body").innerText()}`));
-  if (picture && process.env["SHOTS"])
-    await where.screenshot({ path: path.join(process.env["SHOTS"], `${picture}.png`) });
-};
+const see = async (where, text) => await where.getByText(text).first().waitFor();
 const file = (name, buffer) => ({ name, mimeType: "text/plain", buffer });
 
-test("answers, values and exact times in the page, at a secret level", { skip: NO_BROWSER }, async (t) => {
-  const [directory, browser] = await Promise.all([temporaryDirectory(t), startBrowser()]);
-  const [sage, ada] = ["sage", "ada"].map((name) => new Machine(path.join(directory, name)));
-  t.after(async () => await Promise.all([browser.close(), sage.kill(), ada.kill()]));
+test("answers, values and exact times in the page, at a secret level", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const { directory } = world;
+  const [sage, ada] = [world.machine("sage"), world.machine("ada")];
   const [large, answer] = [path.join(directory, "3.out"), largeAnswer()];
   await writeFile(large, answer);
   const folder = await contestFolder(path.join(directory, "contest"), "", "", {
@@ -66,7 +58,7 @@ test("answers, values and exact times in the page, at a secret level", { skip: N
       "name: Kinds\nproblems: [answers, values, sum]\nlanguages: [python3]\nevaluators: organizers\ntie_break: time\n",
     ),
   });
-  const guests = `127.0.0.1:${await freePort()}`;
+  const guests = "127.0.0.1:8080";
   const { invite, contest } = await sage.start(["sage", "--contest", folder, "--guests", guests]);
   const page = await newPage(browser);
   page.setDefaultTimeout(WAIT_MS);
@@ -107,7 +99,7 @@ test("answers, values and exact times in the page, at a secret level", { skip: N
     await press("Submit");
     await until("the answers add up", async () => pointsOf(await board(ada), "gil")[0] === 100);
     await go("Partially correct · 66.67/100");
-    await see(page, "3.out", "submission");
+    await see(page, "3.out");
   });
 
   await t.test("a frozen improvement moves no one's points", async () => {
@@ -115,7 +107,7 @@ test("answers, values and exact times in the page, at a secret level", { skip: N
     await see(page, "higher is better");
     await write(page, "# @FAKE@ print 10\n");
     await press("Submit");
-    await see(page, "Pretests passed · Value 10", "optimization");
+    await see(page, "Pretests passed · Value 10");
     await ada.call(contest, "submit", programOf("AC"));
     await until("the time is exact", async () => (await board(ada)).rows.some(({ measured }) => measured === 1000));
     await run(sage, "contest", "freeze");
@@ -133,11 +125,11 @@ test("answers, values and exact times in the page, at a secret level", { skip: N
 
   await t.test("the scoreboard and the rules explain it", async () => {
     await go("Scoreboard");
-    await see(page, /\d ms/, "scoreboard");
+    await see(page, /\d ms/);
     await go("Problems");
-    await see(page, "Output only", "problems");
+    await see(page, "Output only");
     await go("Rules");
-    await see(page, "your value ÷ the highest value that anyone has reached", "rules");
+    await see(page, "your value ÷ the highest value that anyone has reached");
   });
 
   await t.test("the jury sees the answers and each test", async () => {
@@ -149,6 +141,6 @@ test("answers, values and exact times in the page, at a secret level", { skip: N
     await see(page, "Dashboard");
     await page.goto(`${origin}${pathname}submissions/${submission}`);
     await see(page, "3.out");
-    await see(page, "secret/2", "jury");
+    await see(page, "secret/2");
   });
 });

@@ -5,18 +5,16 @@ import { test } from "node:test";
 import { backupKeyOf } from "../../../src/host/backup/secrets.ts";
 import { backupAt } from "../../../src/host/backup/read.ts";
 import { contestsIn } from "../../../src/node/config/index.ts";
-import { command, contestFolder, Machine, until } from "../../src/host/machine.ts";
+import { command, contestFolder, until } from "../../src/host/machine.ts";
 import { repeats } from "../../support/forms.ts";
-import { NO_BROWSER } from "../browser.ts";
 import { inspect, openLaptop } from "./setup/laptop.ts";
 import { User } from "./user.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 
-test("mistakes are caught or taken back in the page", { skip: NO_BROWSER }, async (t) => {
-  const [machine, spare] = [new Machine(""), new Machine("")];
-  t.after(async () => await Promise.all([machine.kill(), spare.kill()]));
-  const { at, newPage } = await openLaptop(t);
-  machine.root = at("data");
-  spare.root = at("spare");
+test("mistakes are caught or taken back in the page", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const [machine, spare] = [world.machine("data"), world.machine("spare")];
+  const { at, newPage } = await openLaptop(t, browser);
   await machine.start(["web"], "page");
   const page = await newPage(machine.pageOf(null));
   page.on("dialog", (dialog) => void dialog.accept());

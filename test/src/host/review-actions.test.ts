@@ -7,14 +7,13 @@ import { INSTANT_MAX } from "../../../protocol/model/messages/manifest.ts";
 import { openGuest } from "../../../src/guest-client/index.ts";
 import { audit } from "../../../src/library/audit.ts";
 import { run } from "../../support/in-process.ts";
-import { openWorldWithBrowser } from "../../support/world/browser.ts";
-import { NO_BROWSER } from "../../web/browser.ts";
 import { enter, newPage, write } from "../../web/guests/actions.ts";
 import { checkView } from "../../web/pictures.ts";
 import { command, contestFolder, newStorage, programOf, SOURCES, until, WAIT_MS } from "./machine.ts";
+import { openWorldWithPages } from "../../web/rendering/browser.ts";
 
 async function begin(t, names, settings) {
-  const { world, browser } = await openWorldWithBrowser(t);
+  const { world, browser } = await openWorldWithPages(t);
   const machines = ["laptop", ...names].map((name) => world.machine(name));
   const [laptop] = machines;
   const rules = `languages: [python3]\nlate_registration: true\n${settings}`;
@@ -78,7 +77,7 @@ async function signAlone(world, machine, others, sign) {
   await Promise.all([machine, ...others].map(async (each) => await each.kill()));
 }
 
-describe("the organizer's review", { skip: NO_BROWSER }, () => {
+describe("the organizer's review", () => {
   test("a node and a guest are cut off alone: both are named, and one action includes the work that returns", async (t) => {
     const { machines, contest, ...w } = await begin(t, ["Lone"], "evaluators: organizers\n");
     const [laptop, lone] = machines;

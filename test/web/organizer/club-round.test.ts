@@ -1,4 +1,4 @@
-/** A club's round in Chromium, with the changes that its organizer makes. `SCREENSHOTS=FOLDER` keeps pictures. */
+/** A club's round, with the changes that its organizer makes. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { cp, writeFile } from "node:fs/promises";
@@ -8,26 +8,20 @@ import { contestLink, contestPath } from "../../../protocol/model/contest-path.t
 import { entryCodeOf } from "../../../protocol/model/entry-code.ts";
 import { contestsIn } from "../../../src/node/config/index.ts";
 import { tunnelTo } from "../../internet/tunnel.ts";
-import { command, contestFolder, freePort, Machine, until, WAIT_MS } from "../../src/host/machine.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { command, contestFolder, until, WAIT_MS } from "../../src/host/machine.ts";
 import { submit } from "./setup/laptop.ts";
 import { publicYaml } from "../../support/public-settings.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 
 const press = async (within, name) => await within.getByRole("button", { name, exact: true }).first().click();
 
-async function look(page, name) {
-  if (process.env.SCREENSHOTS) await page.screenshot({ path: path.join(process.env.SCREENSHOTS, `${name}.png`) });
-}
-
-test("a club round: a forgotten problem, a wrong test, and the published programs", { skip: NO_BROWSER }, async (t) => {
-  const browser = await startBrowser();
-  t.after(async () => await Promise.all([browser.close(), host.kill()]));
-  const directory = await temporaryDirectory(t);
-  const host = new Machine(path.join(directory, "host"));
+test("a club round: a forgotten problem, a wrong test, and the published programs", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const { directory } = world;
+  const host = world.machine("host");
   const rules = "registration: token\nevaluators: organizers\nscoreboard_freeze_duration: 0:00:00\n";
   const folder = await contestFolder(path.join(directory, "cup"), "Cup", rules, { "sum/data/secret/1.ans": "43\n" });
-  const port = `127.0.0.1:${await freePort()}`;
+  const port = "127.0.0.1:8080";
   const { contest: first, guests } = await host.start(["sage", folder, "--guests", port, "--lead", "1"]);
   const link = contestLink(`http://${port}`, first, guests[0].split("#token=")[1]);
   const faults = [];
@@ -53,7 +47,6 @@ test("a club round: a forgotten problem, a wrong test, and the published program
   await page.getByRole("button", { name: /^Preview: A/ }).click();
   await page.getByRole("dialog").getByText(/^Add /).waitFor();
   await page.keyboard.press("Escape");
-  await look(page, "problems");
   await cp(path.join(folder, "sum"), path.join(folder, "more"), { recursive: true });
   await writeFile(
     path.join(folder, "contest.yaml"),
@@ -62,7 +55,6 @@ test("a club round: a forgotten problem, a wrong test, and the published program
   await press(page, "Change the problems");
   await press(page.getByRole("dialog"), "Change the problems");
   await page.getByText("Nothing changes until you apply it").waitFor();
-  await look(page, "draft");
   await press(page, "Apply the changes");
   await ada.locator(".problem-list tbody tr").nth(1).waitFor();
   await ada.getByRole("button", { name: /Signed in as Team Early/ }).waitFor();
@@ -80,7 +72,6 @@ test("a club round: a forgotten problem, a wrong test, and the published program
   await chooser.setFiles(answer);
   await press(page.getByRole("dialog"), "Replace tests");
   await page.getByText("1 of 1 verdicts changed.").waitFor();
-  await look(page, "preview");
   await press(page, "Apply");
   await press(page.getByRole("dialog"), "Apply");
   await ada.getByRole("link", { name: /^Clarifications/ }).click();
@@ -91,24 +82,20 @@ test("a club round: a forgotten problem, a wrong test, and the published program
   await until("it is final", async () => await command(host, "contest", "finalize", "--force"));
   await ada.getByRole("link", { name: "Scoreboard" }).first().click();
   await ada.locator("main").getByText("An announced correction changed your solved problems from 0 to 1.").waitFor();
-  await look(ada, "final");
   const friend = await open(link, 375);
   await friend.getByText("read the problems and practise").waitFor();
   await join(friend, "Friend");
   await friend.getByRole("link", { name: "Scoreboard" }).first().click();
   await friend.getByRole("button", { name: "A: Source" }).waitFor();
-  await look(friend, "phone");
   await friend.getByRole("button", { name: "A: Source" }).click();
   await friend.getByRole("dialog").getByText("the winning trick").waitFor();
-  await look(friend, "program");
   assert.deepEqual(faults, []);
 });
 
-test("a tunnel: its bare address opens a contest only with a code or a login", { skip: NO_BROWSER }, async (t) => {
-  const browser = await startBrowser();
-  t.after(async () => await Promise.all([browser.close(), host.kill()]));
-  const directory = await temporaryDirectory(t);
-  const [host, port] = [new Machine(path.join(directory, "host")), await freePort()];
+test("a tunnel: its bare address opens a contest only with a code or a login", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const { directory } = world;
+  const [host, port] = [world.machine("host"), 8080];
   const tunnel = tunnelTo({ port });
   await once(tunnel.listen(0, "127.0.0.1"), "listening");
   t.after(() => tunnel.close().closeAllConnections());
@@ -132,7 +119,6 @@ test("a tunnel: its bare address opens a contest only with a code or a login", {
   await page.getByLabel("Entry code").fill("BBBB-BBBB");
   await press(page, "Join");
   await page.getByText("The entry code is wrong.").waitFor();
-  await look(page, "outside");
   assert.doesNotMatch(await page.content(), /Club|Round|Lesson/);
   await page.getByLabel("Entry code").fill(entryCodeOf(token));
   await press(page, "Join");

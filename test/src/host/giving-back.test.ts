@@ -8,13 +8,12 @@ import { backupKeyOf } from "../../../src/host/backup/secrets.ts";
 import { keptBackupIn } from "../../../src/node/config/index.ts";
 import { start as run } from "../../support/command.ts";
 import { repeats } from "../../support/forms.ts";
-import { openWorldWithBrowser } from "../../support/world/browser.ts";
 import { openWorld } from "../../support/world/index.ts";
-import { NO_BROWSER } from "../../web/browser.ts";
 import { enter, newPage, submit } from "../../web/guests/actions.ts";
 import { checkView } from "../../web/pictures.ts";
 import { command, contestFolder, guestAt, newStorage, programOf, SOURCES, until } from "./machine.ts";
 import { restoreFrom } from "./restoring.ts";
+import { openWorldWithPages } from "../../web/rendering/browser.ts";
 
 async function homework(world, settings = "", files = {}) {
   const { directory } = world;
@@ -61,10 +60,8 @@ async function hasReceipts(guest, storage, count) {
   });
 }
 
-test("the stick is pulled out, the laptop is lost, and a page that stayed open returns the rest", {
-  skip: NO_BROWSER,
-}, async (t) => {
-  const { world, browser } = await openWorldWithBrowser(t);
+test("the stick is pulled out, the laptop is lost, and a page that stayed open returns the rest", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
   const { directory, laptop, spare, contest, address, pupil, results, start } = await homework(world);
   const ada = await pupil("Ada");
   await laptop.open(contest);
@@ -130,8 +127,8 @@ test("the stick is pulled out, the laptop is lost, and a page that stayed open r
   assert.equal((await run(["audit", archive]).ended).code, 0);
 });
 
-test("an open page takes a waiting submission to a replacement at another address", { skip: NO_BROWSER }, async (t) => {
-  const { world, browser } = await openWorldWithBrowser(t);
+test("an open page takes a waiting submission to a replacement at another address", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
   const { directory, laptop, spare, contest, address, pupil, results } = await homework(world);
   await pupil("Ada");
   await laptop.open(contest);
@@ -156,15 +153,13 @@ test("an open page takes a waiting submission to a replacement at another addres
   await restoreFrom(laptop, spare, file, "--continue");
   await spare.start(["sage", "--contest", contest, "--guests", elsewhere]);
   await bea.getByRole("button", { name: "Connect", exact: true }).click();
-  await bea.waitForURL(`http://${elsewhere}/**`);
+  await bea.waitForURL(({ host }) => host === elsewhere);
   const judged = (await results(spare, 2)).map(({ displayName, verdict }) => `${displayName} ${verdict}`);
   assert.deepEqual(judged, ["Bea WA", "Bea AC"]);
 });
 
-test("a lab computer returns the work of a pupil who has signed out, and leads the next class to its own contest", {
-  skip: NO_BROWSER,
-}, async (t) => {
-  const { world, browser } = await openWorldWithBrowser(t);
+test("a lab computer returns the work of a pupil who has signed out, and leads the next class to its own contest", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
   const { directory, laptop, spare, contest, address, results, start } = await homework(world, "", roster("ada"));
   await laptop.open(contest);
   const file = path.join(directory, "early.dikast-backup");
