@@ -12,8 +12,13 @@ const QUIET: ReadonlySet<string> = new Set([
   "verdicts-confirmed",
 ]);
 
-/** People pass their log on when they ask for help, also during a contest, so it must not open the problems. */
-function withoutKeys(notice: NodeNotice): object {
+/**
+ * People pass their log on when they ask for help, also during a contest, so it must not open the problems.
+ * Erasing a person does not rewrite it, so it has her id and not her name.
+ */
+function forLog(notice: NodeNotice): object {
+  if ("displayName" in notice) return { ...notice, displayName: undefined };
+  if ("code" in notice && notice.code === "name-taken") return { ...notice, reason: undefined };
   if (notice.type !== "keys-released" && notice.type !== "problem-replaced") return notice;
   return { ...notice, key: undefined, keys: undefined };
 }
@@ -47,7 +52,7 @@ export class NoticeHub {
   fromMachine(notice: NodeNotice, readable: NodeNotice | undefined): void {
     for (const listener of this.#unfiltered) listener(notice);
     if (readable === undefined) return;
-    this.#logger[QUIET.has(notice.type) ? "debug" : "info"](withoutKeys(notice), notice.type);
+    this.#logger[QUIET.has(notice.type) ? "debug" : "info"](forLog(notice), notice.type);
     for (const listener of this.#listeners) listener(readable);
   }
 }

@@ -9,14 +9,17 @@ const key = "5e".repeat(32);
 for (const notice of [
   { type: "keys-released", keys: [{ problem: "sum", key }] },
   { type: "problem-replaced", problem: "sum", revision: 1, key },
+  { type: "admitted", node: "id", displayName: "Ada", registered: 1 },
+  { type: "latecomer", node: "id", displayName: "Ada" },
+  { type: "rejected", node: "id", code: "name-taken", reason: "the name Ada is taken" },
 ]) {
-  test(`notices: ${notice.type}: listeners get the problem's key, and the log does not`, () => {
+  test(`notices: ${notice.type}: listeners get all of it, and the log no key and no name`, () => {
     const [lines, heard] = [[], []];
     const hub = new NoticeHub(pino({}, { write: (line) => lines.push(line) }));
     hub.subscribe((each) => heard.push(each));
     hub.fromMachine(notice, notice);
     assert.deepEqual(heard, [notice]);
     assert.equal(JSON.parse(lines[0]).type, notice.type);
-    assert.ok(!lines[0].includes(key));
+    assert.ok(!lines[0].includes(key) && !lines[0].includes("Ada"));
   });
 }
