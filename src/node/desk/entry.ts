@@ -70,7 +70,8 @@ export function entryOf({ key, at, by }: Omit<LwwEntry, "value">, { value, histo
 export function entryAfter(before: LwwEntry | undefined, change: Change, by: string, author: Author): LwwEntry {
   const { key, value, settles } = change;
   const [merge, at] = [mergeOf(key), Math.max(author.at, (before?.at ?? 0) + 1)];
-  if (merge === "latest") return before?.value === value && before.by === by ? before : { key, value, at, by };
+  if (merge === "latest")
+    return before?.value === value && before.by === by && !settles ? before : { key, value, at, by };
 
   const [old, fields] = [before && versionedOf(before), fieldsIn(change)];
   const isRemoval = Object.keys(fields).length === 0;

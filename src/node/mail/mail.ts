@@ -151,9 +151,11 @@ export class Mail {
     const { password, ...server } = checked;
     const endsRefusal = this.#refusal !== undefined && (isTested || !isSameAccount(this.settings, checked));
     const secret = desk.setting("mail-secret");
+    // If either changes, both are written. A merge could otherwise send another machine's password to this server.
+    const pair = isDeepStrictEqual(this.settings, checked) ? {} : { settles: [] };
     await desk.commit([
-      desk.setting("mail-server").change(server),
-      desk.setting("mail-password").change(password),
+      { ...desk.setting("mail-server").change(server), ...pair },
+      { ...desk.setting("mail-password").change(password), ...pair },
       secret.change(secret.get() ?? randomBytes(32).toString("hex")),
       ...(endsRefusal ? [desk.setting("mail-refusal").change(undefined)] : []),
     ]);

@@ -94,7 +94,7 @@ const failure = v.object({ team: nodeId, item: v.nullable(mailingItem), reason: 
 const server = v.object({ server: v.string(), from: v.string(), username: v.string(), perMinute: v.number() });
 
 export const MAIL = {
-  /** It merges like its password, so that the two stay a pair. */
+  /** It is written with its password and merges like it, so that the two stay a pair. */
   "mail-server": {
     key: "mail/server",
     shape: json(server),

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { applyMailFile } from "../../../../src/host/mail-file.ts";
+import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { mailServer, NEEDS_MAILPIT } from "../../../support/mail-server.ts";
 import { memoryNode } from "../../../support/memory-node.ts";
 
@@ -67,4 +68,19 @@ test("mail: --smtp-file: a new server gets one test message, and a restart keeps
     (await server.messages()).map(({ to, subject }) => [to, subject]),
     [["cup@example.org", "Test message from Winter Cup"]],
   );
+});
+
+test("mail: after edits on two machines, a server never gets the password of another", async (t) => {
+  const { node, settle, pass } = await memoryNode(t, YAML);
+  const { mail, desk } = node.organizing;
+  const own = { server: "127.0.0.1:1", from: "cup@example.org", username: "cup", password: "own" };
+  await settle(mail.configure(own));
+  const other = LwwMap.unstored();
+  await other.merge(desk.entries());
+  const server = { ...other.setting("mail-server").get(), server: "127.0.0.1:2" };
+  await other.commit([other.setting("mail-server").change(server), other.setting("mail-password").change("other")]);
+  await pass(1_000);
+  await settle(mail.configure({ ...own, perMinute: 1 }));
+  await settle(desk.merge(other.entries()));
+  assert.deepEqual(mail.settings, { ...own, perMinute: 1 });
 });
