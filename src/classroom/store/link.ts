@@ -31,6 +31,7 @@ import {
   type ClassRecord,
   isErased,
   isPerson,
+  mergedClass,
   type Person,
   personBehind,
   put,
@@ -277,16 +278,17 @@ export class ClassLink {
   async #followClass(initial: string | undefined, people: readonly string[]): Promise<Link | undefined> {
     const { contest, desk, store, isReadOnly } = this.#options;
     const before = this.#link();
-    const isNewer = ({ classes }: Registry): boolean =>
-      before !== undefined && before.record.revision > (classes.get(before.record.id)?.revision ?? 0);
     const known = readRegistry(this.root);
+    const own = before && known.classes.get(before.record.id);
+    const isNewer = before !== undefined && mergedClass(own, before.record) !== own;
     const added = known.contests.has(contest) ? undefined : (before?.record.id ?? initial);
     const hasClass = added !== undefined || known.contests.has(contest);
     const versions = hasClass ? newerOnDesk(known, desk, store, people) : [];
-    if (added !== undefined || versions.length > 0 || isNewer(known) || (!isReadOnly && hasPlainPasswords(this.root)))
+    if (added !== undefined || versions.length > 0 || isNewer || (!isReadOnly && hasPlainPasswords(this.root)))
       await this.#save((latest) => {
         if (added !== undefined && !latest.contests.has(contest)) latest.contests.set(contest, added);
-        if (before !== undefined && isNewer(latest)) latest.classes.set(before.record.id, before.record);
+        if (before !== undefined)
+          latest.classes.set(before.record.id, mergedClass(latest.classes.get(before.record.id), before.record));
         takeOver(latest, contest, versions);
       });
 

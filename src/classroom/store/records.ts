@@ -23,13 +23,40 @@ export const CLASS_PEOPLE_MAX = ROSTER_TEAMS_MAX;
 /** A person's whole record must fit into one entry of the organizers' shared map. */
 export const PERSON_CHARACTERS_MAX = 2_900;
 
-/** Organizers' machines exchange it through its contests, and the higher revision wins. */
+/** Organizers' machines exchange it through its contests (`mergedClass`). */
 export interface ClassRecord extends Revised {
   readonly name: string;
   /** A class has grades, and its contests log pseudonyms. A club has standings, and its contests log names. */
   readonly kind: "class" | "club";
   /** How many of each person's contests count. Null means all. */
   readonly best: number | null;
+  /** When each field was last changed. Without it, both are as old as the revision. */
+  readonly changedAt?: Readonly<Record<ClassField, number>>;
+}
+
+type ClassField = "name" | "best";
+
+export function changeTimeOf({ changedAt, revision }: ClassRecord, field: ClassField): number {
+  return changedAt?.[field] ?? revision;
+}
+
+/** Each field has its later value. Returns `own` if that has them all, and may replace `other`. */
+export function mergedClass(own: ClassRecord | undefined, other: ClassRecord): ClassRecord {
+  if (own === undefined) return other;
+  const laterIn = (field: ClassField): ClassRecord => {
+    const order = changeTimeOf(own, field) - changeTimeOf(other, field);
+    return order > 0 || (order === 0 && String(own[field]) >= String(other[field])) ? own : other;
+  };
+  const [named, counted] = [laterIn("name"), laterIn("best")];
+  const changedAt = { name: changeTimeOf(named, "name"), best: changeTimeOf(counted, "best") };
+  const hasAll = (each: ClassRecord): boolean =>
+    each.name === named.name &&
+    each.best === counted.best &&
+    changeTimeOf(each, "name") === changedAt.name &&
+    changeTimeOf(each, "best") === changedAt.best;
+  const [newer, older] = own.revision >= other.revision ? [own, other] : [other, own];
+  if (hasAll(newer) && (newer.revision > older.revision || hasAll(older))) return newer;
+  return { ...newer, revision: newer.revision + 1, name: named.name, best: counted.best, changedAt };
 }
 
 /** The last import, merge or deletion of a class, for undoing it. */

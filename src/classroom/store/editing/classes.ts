@@ -1,4 +1,5 @@
 /** Changes to a whole class. Each works on a registry in memory, and throws a `TeamError` to refuse. */
+import { currentTime } from "../../../../system/clock/index.ts";
 import type { ImportAnswers, RosterRow } from "../../rules/roster/index.ts";
 import { distinctName, nameKey } from "../../../../protocol/model/index.ts";
 import {
@@ -9,7 +10,17 @@ import {
   recognize,
 } from "../../../node/roster/editing/index.ts";
 import { derivingInBackground, needsVerifier, withVerifiers } from "../../../node/roster/index.ts";
-import { type ClassRecord, everyoneIn, isMember, newId, type Person, put, refuse, type Registry } from "../records.ts";
+import {
+  changeTimeOf,
+  type ClassRecord,
+  everyoneIn,
+  isMember,
+  newId,
+  type Person,
+  put,
+  refuse,
+  type Registry,
+} from "../records.ts";
 import { classList, saveChanges } from "./list.ts";
 import { sharedCategory } from "./people.ts";
 
@@ -27,8 +38,16 @@ export function createClass(registry: Registry, name: string, kind: ClassRecord[
 export function saveClass({ classes }: Registry, record: ClassRecord): ClassRecord {
   if ([...classes.values()].some(({ id, name }) => id !== record.id && nameKey(name) === nameKey(record.name)))
     throw refuse("DIKAST_NAME_TAKEN", `there is already a class ${record.name}`);
-  put(classes, record);
+  put(classes, withChangeTimes(record, classes.get(record.id)));
   return record;
+}
+
+function withChangeTimes(record: ClassRecord, before: ClassRecord | undefined): ClassRecord {
+  if (before === undefined || (before.name === record.name && before.best === record.best)) return record;
+  const now = Math.max(currentTime(), before.revision + 1);
+  const timeOf = (field: "name" | "best"): number =>
+    before[field] === record[field] ? changeTimeOf(before, field) : now;
+  return { ...record, changedAt: { name: timeOf("name"), best: timeOf("best") } };
 }
 
 /** People who are in no other class go with it. It can be undone. */
