@@ -36,7 +36,7 @@ export interface Participation extends ParticipationFields {
   readonly isOfClass?: true | undefined;
   /** No one has edited her, so her registration still has her details. */
   readonly isUnedited?: true | undefined;
-  /** A reset before the start has given her another team. This record stays for another machine's edits to it. */
+  /** A reset before the start has given her another team. It stays for another machine's edits, or its start. */
   readonly isReplaced?: true;
   /** What decides an erased person's rank stays, so that no one else moves on the scoreboard. */
   readonly erased?: Pick<PersonFields, "unofficial"> | undefined;

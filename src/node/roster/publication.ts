@@ -8,6 +8,7 @@
  */
 import Mutex from "p-mutex";
 import { delay, setTimeout } from "../../../system/clock/index.ts";
+import { takesPart } from "../../../protocol/ledger/clusters/history.ts";
 import { type NodeId, TEAMS_IN_COMMAND_MAX } from "../../../protocol/model/index.ts";
 import { writeIn } from "../../../system/files/index.ts";
 import { keepRosterCopy, keepUsersRoster } from "./files.ts";
@@ -57,6 +58,8 @@ export class Publication {
   /** The store's counters at the last publication. */
   #publishedRevision = 0;
   #copiedChanges = 0;
+  /** The log, and the store's revision, that `returnToLog` has last compared. */
+  #compared: { readonly ledger: unknown; readonly revision: number } | undefined;
   /** The teams that registered while they already had a record. */
   readonly #newcomers = new Set<NodeId>();
 
@@ -188,8 +191,20 @@ export class Publication {
     this.#publishSoon(inMs);
   }
 
+  /** Takes back the new teams of resets that were made without knowing of the start. Hold the edit lock. */
+  async returnToLog(): Promise<void> {
+    const { machine, store } = this.#options;
+    const ledger = machine.participant.live?.ledger;
+    if (ledger === undefined) return;
+    const [last, { revision }] = [this.#compared, store];
+    const teams = last?.ledger === ledger ? store.changedSince(last.revision) : store.all().keys();
+    await store.returnToLog([...teams, ...this.#newcomers], (id) => takesPart(ledger.maps, id));
+    this.#compared = { ledger, revision };
+  }
+
   /** Publishes the edited teams, or all of them if the circumstances have changed. Hold the edit lock. */
   async publishIfChanged(): Promise<void> {
+    await this.returnToLog();
     const isCurrent = this.#circumstances().every((value, index) => value === this.#publishedUnder?.[index]);
     if (!isCurrent) return await this.publishLocally();
     const changed = new Set([...this.#newcomers, ...this.#edited()]);

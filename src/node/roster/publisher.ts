@@ -52,11 +52,14 @@ export async function publishToSage(node: RosterNode, store: TeamStore, only?: r
   if (node.machine.sage()?.holdsSeat !== true) return;
   const registered = new Map((await registrationsAt(node, only)).map((each) => [each.node, each]));
   const stored = only === undefined ? [...store.all()] : storedAmong(store, only);
-  const teams = stored.filter(([id]) => registered.get(id)?.removed !== true);
   const ledger = node.machine.participant.live?.ledger;
+  // The member list that is being signed may have a team that was replaced. Everyone is published once it is known.
+  if (ledger === undefined && node.machine.sage()?.closed === true) return;
+  const isLogged = (id: NodeId): boolean => ledger !== undefined && takesPart(ledger.maps, id);
+  const teams = stored.filter(([id]) => registered.get(id)?.removed !== true && !store.isDouble(id, isLogged));
   for (const [id, { record }] of teams) {
     // A team that is already in the log would be disqualified by a ban.
-    if (record !== null || !registered.has(id) || (ledger !== undefined && takesPart(ledger.maps, id))) continue;
+    if (record !== null || !registered.has(id) || isLogged(id)) continue;
     await node.command({ type: "ban", node: id, reason: LOGIN_DROPPED });
   }
   const due = teams.flatMap(([id, { record }]) => {
@@ -100,6 +103,7 @@ export async function publishToLog(
   for (const { record, revision } of teams.values()) {
     if (record === null || !isDue(node, { id: record.id, revision })) continue;
     if (!takesPart(ledger.maps, record.id) && (record.login === null || banned.has(record.id))) continue;
+    if (store.isDouble(record.id, (id) => takesPart(ledger.maps, id))) continue;
     const details = entryOf(withLoggedId(record, ledger.administration.teams.get(record.id)?.externalId), revision);
     if (isFinal && !isNewLogin(ledger, details)) continue;
     // A leader must keep answering, even if no entry waits for a vault.

@@ -289,6 +289,7 @@ export class Roster extends RosterReader {
     const { store, dataDirectory } = this.#options;
     const isChanged = await this.#editLock.withLock(async () => {
       const { revision } = store;
+      await this.#publication.returnToLog();
       const { erases } = await work(this.#hasStarted());
       if (store.revision === revision) return false;
       // A class has its own undo, and an erased person must stay neither in this file nor in the roster's copy.

@@ -5,6 +5,7 @@ import { usernameKey } from "../../../protocol/model/login.ts";
 import { type Change, type LwwEntry, LwwMap, type Section, type Versioned } from "../desk/index.ts";
 import { section, type Store } from "../store/index.ts";
 import { EarlierRecords } from "./earlier-records.ts";
+import { type IsLogged, type Return, returnToLog } from "./logged-team.ts";
 import { mailboxOf } from "./mailbox.ts";
 import { detailsToPassOn, type Participation, recordsOf, selfMadeRecords } from "./participations.ts";
 import { fieldsOf, isPerson, issueOf, outlastsContest, type Person, personIn, type Tombstone } from "./people.ts";
@@ -166,7 +167,34 @@ export class TeamStore {
 
   /** Takes a team out of use. Its seat and the like pass to its person's other team. */
   async markReplaced(id: NodeId): Promise<void> {
-    await this.#participations.set(id, { ...this.#storedOf(id), keys: undefined, isReplaced: true });
+    await this.#participations.set(id, { ...this.#storedOf(id), isReplaced: true });
+  }
+
+  /** Whether this team must stay out of the log, which has another of its person's. */
+  isDouble(id: NodeId, isLogged: IsLogged): boolean {
+    return this.#returnOf(id, isLogged)?.doubles.includes(id) === true;
+  }
+
+  /** Gives the people of these teams the team back that the log has, if a reset has replaced it. */
+  async returnToLog(teams: Iterable<NodeId>, isLogged: IsLogged): Promise<void> {
+    const returns = new Map([...teams].flatMap((id) => this.#returnOf(id, isLogged) ?? []).map((due) => [due.id, due]));
+    if (returns.size === 0) return;
+    const changes = [...returns.values()].flatMap(({ id, participation, doubles }) => [
+      this.#participations.change(id, { ...participation }),
+      ...doubles.map((double) => this.#participations.change(double, { ...this.#storedOf(double), isReplaced: true })),
+    ]);
+    const passed = [...returns.values()].flatMap(({ id, doubles }) => doubles.map((from) => this.#passOn(from, id)));
+    await Promise.all([this.#desk.commit(changes), this.#participations.mergeVersioned(passed)]);
+    await this.earlier.follow();
+  }
+
+  #returnOf(team: NodeId, isLogged: IsLogged): Return | undefined {
+    const stored = this.#storedOf(team);
+    if (stored?.person === undefined) return undefined;
+    const ids = [...this.teamsOfPerson(stored.person), ...this.#index.replacedByPerson.get(stored.person)].sort();
+    const person = ids.length > 1 || stored.isReplaced ? this.personOf(stored.person) : undefined;
+    const own = ids.map((id) => [id, this.#storedOf(id) as Participation] as const);
+    return isPerson(person) ? returnToLog(person, own, isLogged) : undefined;
   }
 
   /** The participations and their people as the desk stores them. */
@@ -259,7 +287,7 @@ export class TeamStore {
       const before = this.participationOf(id);
       const heirId = held === undefined && before?.keys !== undefined ? heirs.get(before.person) : undefined;
       if (heirId !== undefined) {
-        changes.push(this.#participations.change(id, { ...before, keys: undefined, isReplaced: true }));
+        changes.push(this.#participations.change(id, { ...before, isReplaced: true }));
         passed.push(this.#passOn(id, heirId));
         continue;
       }

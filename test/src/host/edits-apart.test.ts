@@ -3,17 +3,18 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { openWorld } from "../../support/world/index.ts";
-import { command, contestFolder, guestAt, newStorage } from "./machine.ts";
+import { command, contestFolder, guestAt, newStorage, programOf } from "./machine.ts";
 
 const [LAPTOP, SPARE] = ["127.0.0.1:8080", "127.0.0.1:8081"];
 const LIST = "Name,Username,Email,ID\nAda,ada,ada@example.org,S1\nBo,bo,bo@example.org,S2\nCy,cy,cy@example.org,S3\n";
 
-async function withStandby(t, { isClass = false } = {}) {
+async function withStandby(t, kind = "roster") {
   const world = await openWorld(t);
   const [laptop, spare, list] = [world.machine("laptop"), world.machine("spare"), world.at("list.csv")];
   await writeFile(list, LIST);
-  if (isClass) await command(laptop, "class", "new", "9A");
-  const folder = await contestFolder(world.at("quiz"), "Quiz", `evaluators: organizers\n${isClass ? "class: 9A" : ""}`);
+  if (kind !== "roster") await command(laptop, "class", "new", "9A", ...(kind === "club" ? ["--club"] : []));
+  const settings = `evaluators: organizers\n${kind === "roster" ? "" : "class: 9A"}`;
+  const folder = await contestFolder(world.at("quiz"), "Quiz", settings);
   const { contest } = await laptop.start(["sage", folder, "--guests", LAPTOP]);
   await command(laptop, "team", "import", list);
   await spare.start(["join", (await laptop.call(contest, "standby-invite")).invite, "--guests", SPARE]);
@@ -57,8 +58,42 @@ test("two resets: one team, one open item, and its answer signs the other passwo
   }
 });
 
+for (const kind of ["roster", "class", "club"])
+  test(`a ${kind}: a reset on a standby that has missed the start keeps the team's row and work`, async (t) => {
+    const { world, laptop, spare, contest, conflicts, adaWith } = await withStandby(t, kind);
+    await command(laptop, "team", "reset", "ada", "--password", "plum-harbour-1");
+    await world.settled();
+    world.cutOff(spare);
+    await command(spare, "team", "reset", "ada", "--password", "pear-harbour-2");
+    await command(spare, "team", "edit", "ada", "--seat", "14");
+    await laptop.open(contest);
+    const device = await adaWith("plum-harbour-1");
+    await device.call("submit", programOf("AC"));
+    await world.pass(5_000);
+    world.heal();
+    await world.settled();
+
+    for (const [machine, address] of [
+      [laptop, LAPTOP],
+      [spare, SPARE],
+    ]) {
+      const ada = await adaWith("pear-harbour-2", address);
+      await ada.call("submit", programOf("WA", address));
+      const { rows } = (await ada.call("board")).board;
+      assert.deepEqual([ada.id, rows.length, rows.filter(({ solved }) => solved === 1).length], [device.id, 3, 1]);
+      await assert.rejects(adaWith("plum-harbour-1", address), { code: "DIKAST_WRONG_LOGIN" });
+      const [{ teams }] = await command(machine, "team", "list");
+      assert.deepEqual(
+        teams.map(({ name, seat }) => `${name} ${seat ?? ""}`.trim()),
+        ["Ada 14", "Bo", "Cy"],
+      );
+    }
+    await assert.rejects(device.call("board"), { code: "DIKAST_LOGIN_RESET" });
+    assert.deepEqual(await conflicts(), []);
+  });
+
 test("a class: columns merge one by one, and a conflict holds back only a grade that it concerns", async (t) => {
-  const { world, laptop, contest, apart, conflicts } = await withStandby(t, { isClass: true });
+  const { world, laptop, contest, apart, conflicts } = await withStandby(t, "class");
   await laptop.open(contest);
   await world.settled();
   await apart(
@@ -93,4 +128,16 @@ test("the laptop is lost just after a reset: the standby has the new login, and 
   await command(spare, "team", "edit", "ada", "--unofficial");
   const { board } = await (await adaWith("plum-harbour-7", SPARE)).call("board");
   assert.equal(board.rows.find(({ displayName }) => displayName === "Ada").unofficial, true);
+});
+
+test("one machine renames the class, and the other changes how many contests count: both hold", async (t) => {
+  const { world, laptop, spare } = await withStandby(t, "class");
+  world.cutOff(spare);
+  await laptop.ask(null, "edit-class", { class: "9A", name: "10A" });
+  await world.pass(1_000);
+  await spare.ask(null, "edit-class", { class: "9A", best: 3 });
+  world.heal();
+  await world.settled();
+  for (const machine of [laptop, spare])
+    assert.partialDeepStrictEqual((await machine.ask(null, "class-people", { class: "10A" })).class, { best: 3 });
 });

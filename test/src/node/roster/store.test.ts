@@ -35,6 +35,7 @@ async function twoMachines() {
 }
 
 const withPassword = (password) => ({ ...TEAM, login: { ...login, password, loginKey: `key of ${password}` } });
+const isLogged = (id) => id === "ada";
 const rename = async (store, name) => await store.write([{ ...store.records()[0], name }]);
 
 test("a later edit on the other machine does not bring an old password back", async () => {
@@ -92,6 +93,27 @@ test("a reset before the start gives the same person a new team, so an edit else
   }
   await stores[0].write([], ["newer"]);
   assert.doesNotMatch(JSON.stringify(maps[0].entries()), /S1|Ada/);
+});
+
+test("the log's team beats a reset's new one, in whichever order the other machine's records arrive", async () => {
+  for (const order of [
+    ["participation/ada", "participation/new", "people/ada"],
+    ["participation/new", "people/ada", "participation/ada"],
+    ["people/ada", "participation/new", "participation/ada"],
+  ]) {
+    const { maps, stores, meet } = await twoMachines();
+    await stores[1].write([{ ...TEAM, id: "new", login: { ...login, password: "first", key: "02" } }], ["ada"]);
+    for (const key of order) {
+      await maps[0].merge([maps[1].get(key)]);
+      assert.equal(stores[0].isDouble("new", isLogged), key === "participation/new");
+      await stores[0].returnToLog(stores[0].all().keys(), isLogged);
+    }
+    assert.deepEqual(await meet(), ["Ada: first", "Ada: first"]);
+    for (const store of stores) {
+      const teams = store.records().map(({ id, login }) => [id, login.key, login.loginKey !== null]);
+      assert.deepEqual(teams, [["ada", "01", true]]);
+    }
+  }
 });
 
 test("a removed team leaves no password behind", async () => {
