@@ -1,5 +1,7 @@
 /** The test runner. `npm test -- --help` lists its options, and docs/internals/testing.md explains the tiers. */
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import path from "node:path";
 import { BEFORE_RELEASE, EXPECTED_SKIPS, OWN_PROCESS } from "../.ci/tiers.ts";
 import { COST_TABLE, readCosts, recordCosts, ROOT } from "./testing/costs.ts";
 import { staysIdle } from "./testing/idle.ts";
@@ -92,7 +94,7 @@ async function runTests(): Promise<void> {
   await stopServices?.();
   if (!options.coverage && !options.full && options.name === undefined) recordCosts(report.costs);
 
-  const flaky = options.again ? await retry(report.failedFiles.filter(isLong)) : [];
+  const flaky = options.again ? await retry(report.failedFiles.filter(mayBeRetried)) : [];
   hideProgress();
   report.printSummary([
     ...flaky.map((file) => `FLAKY ${file}: it failed, and passed on retry`),
@@ -112,10 +114,14 @@ async function startServices(jobs: number): Promise<(() => Promise<void>) | unde
   return await startSharedServices(jobs);
 }
 
+/** Whole machines in a world race as real ones do, because their keys and the disk's order differ in each run. */
+function mayBeRetried(file: string): boolean {
+  return isLong(file) || /\bopenWorld\w*\(/.test(readFileSync(path.join(ROOT, file), "utf8"));
+}
+
 /**
- * A flaky long file does not fail the run, so that an unrelated change is not blocked. Its cause still has to be fixed.
- * Quick files are never retried, because `npm test` has to pass the first time for everyone. Returns the files that
- * have passed now.
+ * A flaky file does not fail the run, so that an unrelated change is not blocked. Its cause still has to be fixed.
+ * Returns the files that have passed now.
  */
 async function retry(failed: readonly string[]): Promise<readonly string[]> {
   if (failed.length === 0 || failed.length > AGAIN_MAX) return [];

@@ -209,7 +209,11 @@ async function keepForOrganizer(
   const { language, files } = await readProgramFiles(paths, options.language, SOURCE_BYTES_MAX);
   // Without the tests, the queue fails before it needs a sandbox, and leaves the submission without a result.
   const queue = membership.createQueue(fastSigner(await keyOf(root)).id, async () => await sandboxIn(root));
-  await queue.submit(problem, language, files, currentTime() as Instant).finally(async () => await queue.stop());
+  try {
+    await queue.submit(problem, language, files, currentTime() as Instant);
+  } finally {
+    await queue.stop();
+  }
 }
 
 async function sandboxIn(root: string): Promise<Sandbox> {

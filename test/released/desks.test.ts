@@ -14,7 +14,8 @@ test("released desks: every entry of every release belongs to a section, and has
     for (const file of globSync("**/store/CURRENT", { cwd: sample.directory })) {
       const store = await openStore(path.join(sample.directory, path.dirname(file)));
       const desk = new LwwMap(section(store, "desk/"), () => {});
-      await desk.load().finally(() => store.close());
+      await desk.load();
+      await store.close();
       for (const { key, value } of desk.entries()) {
         const declared = sectionOfKey(key);
         assert.ok(declared && (value === "" || declared.shape.read(value) !== undefined), `${commit}: ${key} ${value}`);

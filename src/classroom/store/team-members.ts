@@ -29,8 +29,8 @@ export function createMemberFinder(registry: Registry, club: string): (row: Team
 }
 
 /**
- * Notes who each member is, because a round's log keeps her name when she is renamed, merged or erased. What the summary
- * in the round's `directory` has noted stays.
+ * Notes who each member is, because a round's log keeps her name when she is renamed, merged or erased. What the
+ * summary in the round's `directory` has noted stays.
  */
 export function withMemberIds<Row extends Members>(
   rows: readonly Row[],

@@ -224,11 +224,12 @@ async function damagedBundle(directory: string, id: Hash, files: readonly FoundF
 const isIntact = (file: string): boolean =>
   attempt(() => decodeState(readStateText(file) ?? "", file) !== undefined, ifUnreadable(false));
 
+const isIntactCopy = ({ file }: FoundFile): boolean =>
+  attempt(() => isIntactJournal(file), ifUnreadable(false)) ?? true;
+
 /** One intact copy of a state file is enough, because a restored machine reads either. */
 function damagedStateFile(files: readonly FoundFile[]): string | undefined {
   const journals = files.filter(({ name }) => name === PEOPLE_FILE || name === PEOPLE_FILE + SPARE);
-  const isIntactCopy = ({ file }: FoundFile): boolean =>
-    attempt(() => isIntactJournal(file), ifUnreadable(false)) ?? true;
   if (journals.length > 0 && !journals.some(isIntactCopy)) return `${PEOPLE_FILE} is damaged`;
   for (const { file } of files.filter(({ name }) => STATE_FILE.test(name))) {
     const main = file.endsWith(SPARE) ? file.slice(0, -SPARE.length) : file;

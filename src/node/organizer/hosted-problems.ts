@@ -26,7 +26,7 @@ interface HostedEntry extends ProblemEntry {
   readonly key: Uint8Array;
   /** A hidden folder's name. */
   readonly shortName: string | undefined;
-  /** Of the package that was signed. */
+  /** The fingerprint of the package that was signed. */
   readonly fingerprint: string | undefined;
 }
 

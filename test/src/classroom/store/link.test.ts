@@ -318,10 +318,11 @@ test("class link: notices make it follow after 200 ms, and a machine without the
   assert.deepEqual([await followsAfter(3000), errors], [0, ["DIKAST_STARTING", "DIKAST_STARTING"]]);
 });
 
+const outcomeOf = (plan) => [plan.rows.map(({ row, known }) => `${row.username} ${known?.name}`), plan.notes];
+
 test("a class's roster: an import changes the class, and its preview changes nothing", async (t) => {
   const { editor, names, root } = await laptopOf(t);
   const rows = [rowOf("Bo"), rowOf("Di")];
-  const outcomeOf = (plan) => [plan.rows.map(({ row, known }) => `${row.username} ${known?.name}`), plan.notes];
   const expected = [["bo Bo", "di undefined"], ["This changes 9A in all of its contests."]];
   assert.deepEqual([outcomeOf(await editor.plan(rows)), names()], [expected, ["Al", "Bo"]]);
   assert.deepEqual([outcomeOf(await editor.import(rows)), names()], [expected, ["Al", "Bo", "Di"]]);

@@ -18,7 +18,7 @@ for (const [situation, starter, logged, expected] of [
     const live = { ledger: { administration }, chain: { committed: { at: 0 } } };
     const participant = { now, live, requests: new Map(), rosterCertificate: { votes: [{ sage: starter }] } };
     const organizing = new Organizing({
-      machine: { participant },
+      machine: { participant, manifest: () => null, seats: () => null },
       network: { id: "self" },
       store: new MemoryStore(),
       dataDirectory,
