@@ -13,6 +13,7 @@ import { CommandError, jsonText, print, printable, printNote } from "../support/
 import { checkAt, checkLine, listedDifferences } from "../support/result-check.ts";
 import { boardStatusText, noteLines, notesAt } from "../support/results-age.ts";
 import { IF_ORGANIZER_IS_LOST } from "../support/survival.ts";
+import { warnUnknown } from "../support/unknown.ts";
 
 interface BoardOptions extends SharedOptions {
   readonly watch?: true;
@@ -131,7 +132,8 @@ async function render(api: ApiClient, options: BoardOptions): Promise<Rendered> 
   if (json === true) return { text: jsonText({ type: "board", board }), age };
   if (board === null) return { text: "the scoreboard is not available yet", age };
   const request = { from: 0, count: withGhosts === true ? PART_ROWS_MAX : 0, full: full === true };
-  const { ghosts, mayHaveGhosts } = await api.call("ghost-board", request);
+  const asked = api.call("ghost-board", request);
+  const { ghosts = null, mayHaveGhosts } = (await (withGhosts ? asked : asked.catch(warnUnknown("the ghosts")))) ?? {};
   if (ghosts !== null) {
     const { name, rank, ranked, part } = ghosts;
     const place = `${rank === null ? "" : `you are ${ordinal(rank)} of `}${ranked}${rank === null ? " teams" : ""}`;

@@ -125,14 +125,15 @@ export const AREAS: Readonly<Record<string, Area>> = {
   audit: { promises: ["Audits"], sources: ["src/archive/**/*.ts"], nearestTests: /archive/ },
   backup: { promises: ["Backups"], sources: ["src/host/backup/**/*.ts"], nearestTests: /backup/ },
   classes: {
-    promises: ["Imports", "Erasure"],
+    promises: ["Imports", "Erasure", "Edits on two machines"],
     sources: [
+      "src/node/desk/{fields,section}.ts",
       "src/classroom/{rules/roster,store}/**/*.ts",
       "src/classroom/operations/erasing.ts",
       "src/api/handlers/erase-work.ts",
       "src/node/roster/editing/*.ts",
     ],
-    nearestTests: /classroom|roster/,
+    nearestTests: /classroom|roster|desk|edits-apart/,
   },
   // A file belongs to the first area that lists it, so these have what the others leave over.
   formats: { promises: [], sources: ["protocol/**/*.ts"], nearestTests: /^test\/protocol\// },

@@ -5,10 +5,10 @@
  * A problem is packed and unpacked as a contest would, so that both machines judge by the same files.
  */
 import { randomUUID } from "node:crypto";
-import { cp, mkdir, readdir, rename, rm, stat } from "node:fs/promises";
+import { cp, mkdir, readdir, rm, stat } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { ifMissing, stateFile } from "../../../system/files/index.ts";
+import { ifMissing, move, stateFile } from "../../../system/files/index.ts";
 import type { Hash, Language } from "../../../protocol/model/index.ts";
 import { renderPage } from "../../api/classes/index.ts";
 import type { ProblemPage } from "../../api/views/index.ts";
@@ -119,7 +119,7 @@ export class Shelf {
       try {
         await ABOUT_FILE.write(partial, { ...(await write(partial)), version });
         await rm(target, { recursive: true, force: true });
-        await rename(partial, target);
+        await move(partial, target);
       } finally {
         await rm(partial, { recursive: true, force: true });
       }
