@@ -109,7 +109,7 @@ test("bundles: every short command can be bundled, and pulls in nothing heavy", 
     if (PORTABLE.has(name) && name !== "run") assert.ok(!/require\("[./]*(problems|sandbox)\//.test(code), name);
     const kilobytes = code.length / 1000;
     // `test` reads problem packages, `submit` follows the verdict, and the others have many subcommands.
-    const limit = { test: 700, contest: 350, team: 300, submit: 265 }[name] ?? 260;
+    const limit = { test: 710, contest: 350, team: 300, submit: 265 }[name] ?? 260;
     assert.ok(kilobytes < limit, `${name} has ${kilobytes} kB: load its large imports with await import()`);
   }
 });

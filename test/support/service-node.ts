@@ -39,6 +39,7 @@ export function serviceNode(given: Partial<ServiceNode> = {}): ServiceNode {
       desk: new LwwMap(new MemoryStore(), () => undefined),
       roster: { recordOf: () => null, isShutOut: () => false },
       classLink: {},
+      ghosts: { known: async () => null },
       access: { visitorOf: () => undefined, isOutdated: () => false },
       nameOf(id) {
         return this.desk.get(`name/${id}`)?.value;

@@ -37,6 +37,8 @@ function filesIn(folder) {
   return entries.map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name))).sort();
 }
 
+const bundlesAt = ({ root }) => globSync("bundles/*.bundle", { cwd: root }).length;
+
 function flipBit(file, at = statSync(file).size >> 1, bit = 0) {
   const bytes = readFileSync(file);
   writeFileSync(file, bytes.with(at, bytes[at] ^ (1 << bit)));
@@ -120,6 +122,8 @@ test("damage: a sage that has judged twelve submissions", async (t) => {
   await sage.start(["sage", ...QUIET]);
   for (let count = 6; count < 12; count += 1) await judge(count === 11 ? "AC" : "WA", count);
   await sage.call(contest, "store-for-page", { key: "dikast/theme", text: '"dark"', at: 1 });
+  // A contestant's node is in no hurry to fetch the bundles that it only stores.
+  await until("Ada has every bundle", async () => bundlesAt(ada) === bundlesAt(sage));
   await world.settled();
   await Promise.all([sage.kill("SIGTERM"), ada.kill("SIGTERM")]);
   dropLocalBackup();

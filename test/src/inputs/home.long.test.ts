@@ -75,6 +75,7 @@ function worldOf(folder, known) {
   const byField = {
     bytes: lists.map((list) => Buffer.from(list).toString("base64")),
     source: [btoa("int a;")],
+    submission: ["0".repeat(64)],
     ...known,
   };
   return {
