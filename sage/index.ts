@@ -9,7 +9,7 @@
  */
 export { beaconChain, tipOf } from "./beacon-chain.ts";
 export { claimedExpiryOf, expiringToken, expiryOf } from "./expiring-token.ts";
-export { inheritedRegistrations } from "./inherited.ts";
+export { inheritedRegistrations, restoredAdmission } from "./inherited.ts";
 export { LOGIN_DROPPED } from "./registration.ts";
 export type {
   RegistrationView,

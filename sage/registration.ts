@@ -187,7 +187,7 @@ export function isEnrolled({ role, region }: Admission): boolean {
   return role === "guest" && region === ENROLLED;
 }
 
-const NO_CAPABILITIES = { languages: [], judgeProfile: "0".repeat(64) as Hash, slots: 0 };
+export const NO_CAPABILITIES = { languages: [], judgeProfile: "0".repeat(64) as Hash, slots: 0 };
 
 /** Admits or renames the teams of the roster. The organizer has checked the names. A removed team stays removed. */
 export function enroll(s: Sage, teams: readonly { readonly id: NodeId; readonly displayName: string }[]): void {

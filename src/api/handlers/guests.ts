@@ -59,15 +59,16 @@ export async function register(node: ServiceNode, message: SignedMessage, signal
 
 /**
  * Until the start, a host knows a guest only once she has registered there, even if its sage has admitted her. She may
- * come from a contest that was replaced or, behind a load balancer, from another machine.
+ * come from a contest that was replaced, from a machine that was lost or, behind a load balancer, from another one.
  */
 export async function inheritedRegistration(
   caller: { readonly node: ServiceNode; readonly signal: AbortSignal },
   guest: NodeId,
   isBalanced = false,
 ): Promise<{ readonly name: string; readonly isUnofficial: boolean } | undefined> {
-  const { organized, state } = caller.node;
-  const mayHaveMoved = isBalanced || organized?.predecessors !== undefined;
+  const { organized, organizing, state } = caller.node;
+  const joinedElsewhere = organized?.authorities !== undefined && organizing.roster.selfMadeLoginOf(guest) !== null;
+  const mayHaveMoved = isBalanced || joinedElsewhere || organized?.predecessors !== undefined;
   if (!mayHaveMoved || state.live !== null || state.guests.admissions.has(guest)) return undefined;
   // A standby is a sage only a moment after it has got its seat.
   const reply = await askMachine<"registrations">(caller, { type: "registrations", nodes: [guest] }).catch(

@@ -27,10 +27,11 @@ import {
 } from "../../node/config/index.ts";
 import { LwwMap } from "../../node/desk/index.ts";
 import { type OpenedEscrow, readEscrow, requestRecoverySecret } from "../../node/escrow/index.ts";
-import { fastVerifier } from "../../node/identity/index.ts";
+import { fastSigner, fastVerifier } from "../../node/identity/index.ts";
 import { endpointOf, hostAddress, withoutPeer } from "../../node/network/index.ts";
 import { PortMapper } from "../../node/network/port-mapping/index.ts";
 import { APPEARANCE_FILE, loadOrganized } from "../../node/organizer/index.ts";
+import { readmitGuests } from "../../node/roster/index.ts";
 import { rememberPeer } from "../../node/runtime/index.ts";
 import { askAround } from "../../node/sages/index.ts";
 import { section, type Store } from "../../node/store/index.ts";
@@ -169,11 +170,14 @@ export async function findRecoverable(
     );
   const seats = seatsIn(found.manifest, found.chain);
   assertCurrentKey(seats, secret);
+  const contest = found.contents.contest as ContestId;
+  const fill = async (_directory: string, store: Store): Promise<void> =>
+    await readmitGuests(store, fastSigner(machine.secretKey), contest);
   return {
-    contest: found.contents.contest as ContestId,
+    contest,
     name: found.name,
     isSageAlive: await holderAnswers(found, seats, machine),
-    takeOver: async () => await setUp("holder", found, machine, settings),
+    takeOver: async () => await setUp("holder", found, machine, settings, fill),
   };
 }
 

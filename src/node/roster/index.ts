@@ -22,7 +22,7 @@ export { mailboxOf } from "./mailbox.ts";
 export type { RosterNode } from "./publisher.ts";
 export { externalIdsIn, TeamStore } from "./store.ts";
 export { Roster } from "./roster.ts";
-export { type Heir, inheritFiles, inheritPeople, mergeTeams } from "./inheritance.ts";
+export { type Heir, inheritFiles, inheritPeople, mergeTeams, readmitGuests } from "./inheritance.ts";
 export { Lookup } from "./lookup.ts";
 export { given, type Keys, numbered, type Participation } from "./participations.ts";
 export {

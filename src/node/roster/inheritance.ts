@@ -1,7 +1,7 @@
-/** What a contest takes over from the one that it replaces before the start: its people and its addresses. */
+/** The people and addresses that a contest takes over: from the one that it replaces, or from its lost machines. */
 import { copyFile } from "node:fs/promises";
 import path from "node:path";
-import { inheritedRegistrations } from "../../../sage/index.ts";
+import { inheritedRegistrations, restoredAdmission } from "../../../sage/index.ts";
 import {
   type ContestId,
   decodeMessage,
@@ -51,6 +51,31 @@ async function copyPeople(old: Store, { contest, signer, store, keepsRoster, by 
   const skipped = new Set(records.filter(({ value }) => isOfAnother(value)).map(({ key }) => key));
   const inherited = inheritedRegistrations(records, signer, contest, dropped);
   await section(store, MACHINE).write(inherited.filter(({ key }) => !skipped.has(key)));
+}
+
+/**
+ * Admits those who joined by name again, from the logins on a recovered desk. Only the lost sages had their admissions.
+ * `signer` is the new machine, which must not be running yet.
+ */
+export async function readmitGuests(store: Store, signer: Signer, contest: ContestId): Promise<void> {
+  const desk = new LwwMap(section(store, "desk/"), () => {});
+  const [teams] = await Promise.all([teamsIn(store), desk.load()]);
+  const stored = section(store, MACHINE);
+  const held = await stored.read({ from: STORED.sageAdmission, to: STORED.sageAdmission + KEY_END });
+  const admitted = new Set(held.map(({ key }) => key.slice(STORED.sageAdmission.length)));
+  const admissions = [...teams.selfMadeLogins()].flatMap(([node, { username }]) => {
+    if (admitted.has(node) || desk.section("ban").get(node) !== undefined) return [];
+    const record = teams.recordOf(node);
+    const displayName = record?.pseudonym ?? record?.name ?? username;
+    const guest = {
+      ...teams.participationOf(node)?.keys?.choices,
+      node,
+      displayName,
+      isRenamed: displayName !== username,
+    };
+    return [restoredAdmission(guest, signer, contest)];
+  });
+  if (admissions.length > 0) await stored.write(admissions);
 }
 
 /** Merges a standby's edits of teams into the successor's desk. No one returns who was removed on either side. */

@@ -31,6 +31,7 @@ import { framesOf } from "../network/frames.ts";
 import type { Libp2pHost } from "../network/host.ts";
 import { peerIdOf } from "../network/peer-ids.ts";
 import { LastAnswer } from "./last-answer.ts";
+import type { Choices } from "./participations.ts";
 import { idOfKey, type Login, RETIRED } from "./records.ts";
 import type { TeamStore } from "./store.ts";
 import { vaultOf } from "./vaults.ts";
@@ -101,6 +102,7 @@ export interface LoginsOptions {
   readonly organizers: () => readonly NodeId[];
   /** Undefined unless this key has registered as a guest. */
   readonly guestName?: (guest: NodeId) => Promise<string | undefined>;
+  readonly guestChoices?: (guest: NodeId) => Promise<Choices | undefined>;
   readonly terms?: () => Terms;
   readonly now?: () => number;
 }
@@ -223,17 +225,17 @@ export class Logins {
 
   /** The key itself proves who asks, and each registered guest has one entry at most. */
   async #makeLogin(secret: Uint8Array, replyKey: Uint8Array): Promise<LoginAnswer> {
-    const { store, contest, guestName, members } = this.#options;
+    const { store, contest, guestName, guestChoices, members } = this.#options;
     const key = toHex(secret);
     if (BigInt(`0x${key}`) === 0n || key >= CURVE_ORDER) return { type: "wrong" };
     const id = idOfKey(key);
-    const username = await guestName?.(id);
+    const [username, choices] = await Promise.all([guestName?.(id), guestChoices?.(id)]);
     // A member who has come to practise has her club's login.
     const hasLogin = !store.mayMakeLogin(id) || members?.passOf(id) !== undefined;
     if (username === undefined || hasLogin) return { type: "wrong" };
     const password = passwordOfKey(contest, secret);
     const login: Login = { username, password, isGenerated: true, key, loginKey: null, isSelfMade: true };
-    if (store.selfMadeLoginOf(id) === null) await store.writeSelfMadeLogin(id, login);
+    if (store.selfMadeLoginOf(id) === null) await store.writeSelfMadeLogin(id, login, choices);
     return accepted({ ...login, name: username }, replyKey);
   }
 

@@ -13,11 +13,19 @@ import { derived, isPerson, issueOf, NO_LOGIN, type Person, type Tombstone } fro
 import { defaultDetails, type Login, newSecretKey, RETIRED, type TeamRecord } from "./records.ts";
 import { isSamePassword } from "./verifiers.ts";
 
+/** What a guest has chosen when she joined by name. */
+export interface Choices {
+  readonly unofficial?: true;
+  readonly division?: string;
+}
+
 export interface Keys extends Pick<Login, "key" | "loginKey" | "isSelfMade"> {
   /** Says which of the person's logins these keys belong to, or is {@link RETIRED}. */
   readonly issue: string;
   /** She joined by name. Her login stays out of the log until a reset, or until her club's round ends. */
   readonly isUnlogged?: true;
+  /** For admitting her again if every sage is lost. */
+  readonly choices?: Choices;
   /** This contest generated her password before it joined a class, so it keeps its vault. */
   readonly hasVault?: true;
 }
@@ -153,11 +161,12 @@ export function selfMadeRecords(
   { username, password, isGenerated, key }: Login,
   held: Participation = { person: id, isUnedited: true },
   known?: Person,
+  choices?: Choices,
 ): { readonly participation: Participation; readonly person: Person } {
   const blank = { id, revision: 0, name: username, ...defaultDetails(username, null), places: {} };
   const person = { ...(known ?? blank), username, password, isGenerated, secret: derived(key, "secret") };
   const keys = { key, loginKey: null, issue: issueOf(person), isSelfMade: true, isUnlogged: true } as const;
-  return { participation: { ...held, keys }, person };
+  return { participation: { ...held, keys: { ...keys, ...(choices && { choices }) } }, person };
 }
 
 /** A field that was cleared stays, because for some that differs from never having had a value. */

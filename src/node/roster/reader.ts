@@ -9,6 +9,7 @@ import { describedTeamOf, describedTeamsOf } from "../../../protocol/ledger/admi
 import { takesPart } from "../../../protocol/ledger/clusters/history.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { rosterCsv } from "../../classroom/rules/roster/index.ts";
+import type { Choices } from "./participations.ts";
 import { registrationsAt, type RosterNode } from "./publisher.ts";
 import { defaultDetails, type Login, RETIRED, type TeamRecord } from "./records.ts";
 import type { TeamStore } from "./store.ts";
@@ -92,6 +93,13 @@ export class RosterReader {
     if (logged !== undefined) return logged.displayName;
     const [registration] = await registrationsAt(this.#options, [id]);
     return registration?.role === "guest" && !registration.removed ? registration.displayName : undefined;
+  }
+
+  /** Undefined if she has chosen nothing. */
+  async guestChoicesOf(id: NodeId): Promise<Choices | undefined> {
+    const [{ unofficial, division } = {}] = await registrationsAt(this.#options, [id]);
+    if (unofficial === undefined && division === undefined) return undefined;
+    return { ...(unofficial && { unofficial }), ...(division && { division }) };
   }
 
   /** A ban during the contest is a disqualification, which the team must be able to read and the jury to undo. */

@@ -7,7 +7,7 @@ import { section, type Store } from "../store/index.ts";
 import { EarlierRecords } from "./earlier-records.ts";
 import { type IsLogged, type Return, returnToLog } from "./logged-team.ts";
 import { mailboxOf } from "./mailbox.ts";
-import { detailsToPassOn, type Participation, recordsOf, selfMadeRecords } from "./participations.ts";
+import { type Choices, detailsToPassOn, type Participation, recordsOf, selfMadeRecords } from "./participations.ts";
 import { fieldsOf, isPerson, issueOf, outlastsContest, type Person, personIn, type Tombstone } from "./people.ts";
 import type { Login, TeamRecord } from "./records.ts";
 import { isOwnTeam, passwordKey, type StoredTeam, TeamIndex } from "./team-index.ts";
@@ -227,6 +227,10 @@ export class TeamStore {
     return this.#index.selfMade.get(id) ?? null;
   }
 
+  selfMadeLogins(): ReadonlyMap<NodeId, Login> {
+    return this.#index.selfMade;
+  }
+
   mayMakeLogin(id: NodeId): boolean {
     const held = this.participationOf(id);
     if (held === undefined) return !this.hasDropped(id);
@@ -242,13 +246,14 @@ export class TeamStore {
     return Array.from(new Set(ids), (id) => ({ id, login: selfMade.get(id) as Login }));
   }
 
-  async writeSelfMadeLogin(id: NodeId, login: Login): Promise<void> {
+  async writeSelfMadeLogin(id: NodeId, login: Login, choices?: Choices): Promise<void> {
     const held = this.participationOf(id);
     const { participation, person } = selfMadeRecords(
       id,
       login,
       held,
       [this.personOf(held?.person ?? id)].find(isPerson),
+      choices,
     );
     await this.commit(new Map([[id, participation]]), [person]);
   }

@@ -165,6 +165,7 @@ export class Organizing {
       open: (box) => machine.participant.config.letterBox?.open(box),
       organizers: () => this.organizers(),
       guestName: async (guest) => await roster.guestNameOf(guest),
+      guestChoices: async (guest) => await roster.guestChoicesOf(guest),
       terms: () => ({ divisions: this.divisionChoices.names, hasMail: this.accounts.canSend }),
     });
     this.practiceStream = new PracticeStream(network.host, contest);

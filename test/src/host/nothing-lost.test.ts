@@ -141,6 +141,45 @@ test("takeover before the start: someone who was banned stays out", async (t) =>
   ]);
 });
 
+test("takeover before the start: guests who joined by name stay registered, with their passwords", async (t) => {
+  const { world, laptop, spare, contest, invite, recoverFrom } = await hosting(t);
+  const bob = world.machine("bob");
+  await bob.start(["join", invite, "--name", "Bob"]);
+  const joined = async (name, isUnofficial = false) => {
+    const storage = newStorage();
+    const guest = await guestAt(`http://${FIRST}`, contest, storage);
+    await guest.register(name, null, isUnofficial);
+    await guest.makeLogin();
+    return { id: guest.id, password: guest.password.peek(), storage };
+  };
+  const [gus, ida, eve] = [await joined("Gus"), await joined("Ida", true), await joined("Eve")];
+  await laptop.ok("team", "ban", "Eve");
+  await world.settled();
+
+  await recoverFrom(bob);
+  await world.settled();
+  const signIn = async (name, { password }) => {
+    const guest = await guestAt(`http://${SECOND}`, contest, newStorage());
+    await guest.signIn(name, password);
+    return guest.id;
+  };
+  const guests = async () => {
+    const { teams } = await spare.call(contest, "roster");
+    return teams.flatMap(({ name, unofficial }) => (name === "Bob" ? [] : [[name, unofficial]]));
+  };
+  const expected = Object.entries({ Ada: false, Gus: false, Ida: true });
+  assert.deepEqual(await guests(), expected);
+  const browser = await guestAt(`http://${SECOND}`, contest, gus.storage);
+  await until("Gus's browser is recognized", async () => browser.name.peek() === "Gus");
+  assert.equal(await signIn("Ida", ida), ida.id);
+  await assert.rejects(signIn("Eve", eve), { code: "DIKAST_WRONG_LOGIN" });
+
+  await world.until("the contest starts", async () => await spare.open(contest).then(() => true));
+  await world.settled();
+  assert.deepEqual(await guests(), expected);
+  assert.equal(await signIn("Gus", gus), gus.id);
+});
+
 test("two machines edit one team while apart: both edits stay, and a field that both changed is an open item", async (t) => {
   const { world, laptop, spare, addStandby } = await hosting(t);
   await command(laptop, "team", "edit", "Ada", "--email", "ada@example.org");
