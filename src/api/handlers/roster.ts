@@ -78,7 +78,7 @@ export function teamViews(teams: readonly TeamRecord[]): readonly RosterTeam[] {
 
 export async function rosterView(node: ServiceNode, named?: readonly string[]): Promise<readonly RosterTeam[]> {
   const roster = rosterOf(node);
-  const ids = named?.flatMap((text) => [text, ...roster.idsCalled(text)]);
+  const ids = named?.flatMap((text): readonly NodeId[] => [text as NodeId, ...roster.idsCalled(text)]);
   const teams = teamViews(await roster.teams(ids && [...new Set(ids)]));
   const keys = new Set(named && teams.flatMap(({ id, name, username }) => [id, name, username ?? ""].map(nameKey)));
   // The end of an id is searched for among all teams, and so is the name that a typing error is nearest to.
