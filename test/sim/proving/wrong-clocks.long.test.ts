@@ -185,6 +185,8 @@ test("wrong clock: a lone host restarts an hour behind: it continues from its la
   const s = contest({ participants: 1 });
   s.order({ type: "pause", reason: "" });
   s.world.crash(1);
+  // The restart then loses more time since the last block than two clocks may differ by.
+  s.until(s.world.now / 1e6 + 10);
   setClock(s, 0, -HOUR);
   s.until(60);
   const replies = s.command(0, { type: "trust-clock", clock: "own" });
