@@ -1,4 +1,5 @@
 /** The console output of a running node: event lines and, on a terminal, the time left below them. */
+import { processWide } from "../../../system/platform/index.ts";
 import { stripVTControlCharacters } from "node:util";
 import Mutex from "p-mutex";
 import { currentTime, poll, setTimeout, trackWork } from "../../../system/clock/index.ts";
@@ -33,7 +34,7 @@ const TROUBLE_DELAY_MS = 6_000;
 const GUEST_CLOCK_DELAY_MS = 50_000;
 
 /** The consoles that print to this process's own terminal. If there are several, each line names its contest. */
-const inOwnTerminal = new Set<NodeConsole>();
+const inOwnTerminal = processWide(() => new Set<NodeConsole>());
 
 type ClockChanged = Extract<Notice, { readonly type: "clock-changed" }>;
 
@@ -70,7 +71,7 @@ export class NodeConsole {
     this.#options = options;
     this.#names = new NodeNames(options.node);
     const { node, served } = options;
-    if (served !== undefined && otherTerminal.getStore() === undefined) inOwnTerminal.add(this);
+    if (served !== undefined && otherTerminal.getStore() === undefined) inOwnTerminal().add(this);
     const now = (): number => currentTime() + node.status().clock.offsetMs;
     this.#team = served && this.#inScope(() => new TeamConsole(served, this.#names, now, (text) => this.say(text)));
     const checkClock = (): void => this.#inScope(() => this.#checkClock());
@@ -79,7 +80,7 @@ export class NodeConsole {
     const untrack = trackWork(() => ({ busy: this.#printLock.isLocked ? ["printing a notice"] : [] }));
     // The process may live on for its other contests.
     served?.stopped.addEventListener("abort", () => {
-      inOwnTerminal.delete(this);
+      inOwnTerminal().delete(this);
       stopPolling();
       untrack();
       clearTimeout(this.#troubleTimer);
@@ -106,7 +107,7 @@ export class NodeConsole {
   }
 
   #named(text: string): string {
-    const name = inOwnTerminal.size > 1 && inOwnTerminal.has(this) ? this.#options.node.status().name : null;
+    const name = inOwnTerminal().size > 1 && inOwnTerminal().has(this) ? this.#options.node.status().name : null;
     return name === null || stripVTControlCharacters(text).startsWith(`${name} `)
       ? text
       : `[${printable(name)}] ${text}`;
@@ -222,7 +223,7 @@ export class NodeConsole {
 
   /** The contests in one terminal share its last line, which cannot be rewritten if it wraps. */
   #showCountdowns(): void {
-    const sharing = inOwnTerminal.has(this) ? [...inOwnTerminal] : [this];
+    const sharing = inOwnTerminal().has(this) ? [...inOwnTerminal()] : [this];
     const parts = sharing.flatMap((other) => (other.#countdown === undefined ? [] : other.#named(other.#countdown)));
     this.progress.show(fitted(parts.join("  "), (columns() || 80) - 1));
   }
