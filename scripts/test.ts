@@ -1,7 +1,5 @@
 /** The test runner. `npm test -- --help` lists its options, and docs/internals/testing.md explains the tiers. */
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { BEFORE_RELEASE, EXPECTED_SKIPS, OWN_PROCESS } from "../.ci/tiers.ts";
 import { COST_TABLE, readCosts, recordCosts, ROOT } from "./testing/costs.ts";
 import { staysIdle } from "./testing/idle.ts";
@@ -94,7 +92,7 @@ async function runTests(): Promise<void> {
   await stopServices?.();
   if (!options.coverage && !options.full && options.name === undefined) recordCosts(report.costs);
 
-  const flaky = options.again ? await retry(report.failedFiles.filter(mayBeRetried)) : [];
+  const flaky = options.again ? await retry([...report.failedFiles]) : [];
   hideProgress();
   report.printSummary([
     ...flaky.map((file) => `FLAKY ${file}: it failed, and passed on retry`),
@@ -114,14 +112,9 @@ async function startServices(jobs: number): Promise<(() => Promise<void>) | unde
   return await startSharedServices(jobs);
 }
 
-/** Whole machines in a world race as real ones do, because their keys and the disk's order differ in each run. */
-function mayBeRetried(file: string): boolean {
-  return isLong(file) || /\bopenWorld\w*\(/.test(readFileSync(path.join(ROOT, file), "utf8"));
-}
-
 /**
  * A flaky file does not fail the run, so that an unrelated change is not blocked. Its cause still has to be fixed.
- * Returns the files that have passed now.
+ * That includes quick files, because they share processes with worlds. Returns the files that have passed now.
  */
 async function retry(failed: readonly string[]): Promise<readonly string[]> {
   if (failed.length === 0 || failed.length > AGAIN_MAX) return [];

@@ -26,7 +26,7 @@ runs every quick file that imports it, however indirectly.
   --jobs=N          run N files at once
   --hang-after=N    fail a file in which no test ends for N seconds (60, and more on a busy machine)
   --strict          fail on a file without tests, and on a skip whose reason is not in .ci/tiers.ts
-  --again           retry a few failed files of whole machines once, and report those that pass as flaky
+  --again           retry a few failed files once, each alone, and report those that pass as flaky
   --record          rewrite the golden files of the chosen tests, such as the transcripts
   --coverage        report the product code that the tests did not run
   --verbose         print a line for every file and every slow test, and the output of tests that pass`;

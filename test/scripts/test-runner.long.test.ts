@@ -154,12 +154,13 @@ test("test runner: a failure in a shared suite: the file that uses it is retried
   assert.match(stdout, /Retrying, one at a time: test\/a.long.test.ts\n/);
 });
 
-test("test runner: a long file that passes on retry is called flaky, and a quick one is never retried", async () => {
+test("test runner: a file that passes on retry is called flaky, and none is retried unasked", async () => {
   const flaky = 'import fs from "node:fs"; if (!fs.existsSync("seen")) { fs.mkdirSync("seen"); process.exit(3); }';
   const { status, stdout } = await run({ "test/a.long.test.ts": PASSES + flaky }, "--long", "--again");
   assert.equal(status, 0);
   assert.match(stdout, /\nFLAKY test\/a.long.test.ts: .*\nThe run took .*\n.*\n$/);
-  assert.equal((await run({ "test/a.test.ts": PASSES + flaky }, "--again")).status, 1);
+  assert.match((await run({ "test/a.test.ts": PASSES + flaky }, "--again")).stdout, /\nFLAKY test\/a.test.ts: /);
+  assert.equal((await run({ "test/a.test.ts": PASSES + flaky })).status, 1);
 });
 
 test("test runner: a long file reports all its tests, even after a pause at its top level", async () => {
