@@ -51,12 +51,14 @@ import { recordSolves } from "./secrecy/solvers.ts";
 import { applyConfirmation } from "./confirmation/fold.ts";
 import { sessionStart } from "./clusters/session-clock.ts";
 import { applyAssignment, applyDeadLetter, applyVerdict } from "./tasks.ts";
+import { applyUpgrade } from "./upgrade.ts";
 
 export { assignedMembers, deservesRetry } from "./tasks.ts";
 
 /** Folds one committed block, and returns what it has changed. `verifier` checks the signatures in its entries. */
 export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): readonly LedgerChange[] {
   const changes: LedgerChange[] = [];
+  applyUpgrade(ledger, block);
   openBlock(ledger, block);
 
   // The council refuses the blocks of a banned leader, but it may learn of the ban a moment too late.

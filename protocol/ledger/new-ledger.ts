@@ -3,5 +3,5 @@ import { ledgerRulebookOf } from "./earlier/rulebook.ts";
 import { emptyLedger, type Ledger, type LedgerBasis } from "./state.ts";
 
 export function newLedger(basis: LedgerBasis): Ledger {
-  return emptyLedger({ basis, rulebook: ledgerRulebookOf(basis.manifest) });
+  return emptyLedger({ basis, rulebook: ledgerRulebookOf(basis.manifest), rulebookOf: ledgerRulebookOf });
 }

@@ -8,7 +8,7 @@
  * - A receipt records that a submission has arrived. A dead letter is a submission that no one could judge.
  * - A void entry is an invalid one, which every node skips.
  */
-import { scorePrecisionOf } from "../model/messages/manifest.ts";
+import { scorePrecisionOf, versionOf } from "../model/messages/manifest.ts";
 import { newStandings, type ScoringRules, type Standings, type Timeline } from "../contest/index.ts";
 import {
   type ContestId,
@@ -70,8 +70,12 @@ export interface LedgerBasis {
 
 export interface Ledger {
   readonly basis: LedgerBasis;
-  /** The functions that an older protocol replaces. It is empty for a current contest. */
-  readonly rulebook: Rulebook<"ledger">;
+  /** The version whose rules are in force: the manifest's, until a term names a later one (`upgrade.ts`). */
+  protocol: number;
+  /** The functions that this version replaces. It is empty for the current one. */
+  rulebook: Rulebook<"ledger">;
+  /** The rulebook of any version. It is passed in because the rulebooks import the fold. */
+  readonly rulebookOf: (version: { readonly protocol: number }) => Rulebook<"ledger">;
   /** The term of the last block, or −1 before the first. */
   term: number;
   /** The votes that elected the central leader. */
@@ -242,10 +246,13 @@ export type LedgerChange =
   | { readonly type: "void"; readonly entry: LogEntry["type"]; readonly fault: string };
 
 /** Use `newLedger`, which chooses the rulebook. */
-export const emptyLedger = rule(({ basis, rulebook }: Pick<Ledger, "basis" | "rulebook">): Ledger => {
+export const emptyLedger = rule((seed: Pick<Ledger, "basis" | "rulebook" | "rulebookOf">): Ledger => {
+  const { basis, rulebook, rulebookOf } = seed;
   return {
     basis,
+    protocol: versionOf(basis.manifest),
     rulebook,
+    rulebookOf,
     term: -1,
     central: null,
     council: [],

@@ -10,7 +10,8 @@
  */
 
 /** The protocol version of new contests. */
-export const PROTOCOL = 7;
+export const PROTOCOL = 8;
+/** A contest of this version continues under today's rules, from the first term that says so. */
 const OLDEST_RUNNING_PROTOCOL = 7;
 
 /** Each capability, with the version that introduced it. */
@@ -121,6 +122,20 @@ export const CAPABILITIES = {
   strictExclusions: 7,
   /** The result is a function of signed facts, and the log only carries them and schedules the work. */
   facts: 7,
+  /** If a team's signed time and a receipt agree, the submission counts then, until a person rejects that. */
+  finalReceipts: 8,
+  /** A submission names its device's previous one, and a dropped branch's receipt is logged from its header. */
+  linkedSubmissions: 8,
+  /** Three solvers of a problem are enough to judge it, in clusters that the one scheduler chooses from. */
+  solverClusters: 8,
+  /** A source opens only for the machines that the log assigns it to, and for the organizer's. */
+  sourceGrants: 8,
+  /** Once the tests are published, the clusters rerun what the organizer's machines judged alone. */
+  majorityReruns: 8,
+  /** One assignment, commitment and certificate cover many submissions. */
+  batchedTasks: 8,
+  /** A block stores what its entries have in common once. */
+  compactBlocks: 8,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

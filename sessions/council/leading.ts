@@ -8,6 +8,7 @@
  * block is committed, and then `active`. The tail is the uncommitted blocks, and the line is this node's uplink. `m` is
  * this node's whole state, and `live` is the part that exists once the member list is known.
  */
+import { upgradeFor } from "../../protocol/ledger/upgrade.ts";
 import {
   type Ack,
   type appendRefused,
@@ -164,7 +165,12 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
     m,
     live,
     leading,
-    [{ type: "term", certificate, council }, ...recovered, ...justificationFor(live, certificate), ...leaders],
+    [
+      { type: "term", certificate, council, ...upgradeFor(live.ledger) },
+      ...recovered,
+      ...justificationFor(live, certificate),
+      ...leaders,
+    ],
     [],
   );
 }

@@ -24,6 +24,7 @@ import {
   union,
 } from "../codec.ts";
 import { SUBMISSION_LANGUAGES } from "../language-table.ts";
+import { PROTOCOL } from "../protocol-versions.ts";
 import { SIGNATURE_BYTES, signedMessage } from "../signing.ts";
 import { ATTESTATIONS_MAX, DEPARTURES_MAX } from "./attendance.ts";
 import { BLOCKS_MAX, leaderCertificate, logHead, TERM_MAX } from "./election.ts";
@@ -47,6 +48,8 @@ const termEntry = struct({
   certificate: leaderCertificate,
   /** Sorted. */
   council: list(nodeId, COUNCIL_MAX, 1),
+  /** A contest of an earlier protocol follows this version's rules from this block on. */
+  protocol: optional(integer(8, PROTOCOL)),
 });
 /** The council changes inside a term (a member died). */
 const councilEntry = struct({ type: literal("council"), council: list(nodeId, COUNCIL_MAX, 1) });

@@ -11,6 +11,7 @@ const VARIATIONS = 8;
 export function variationsOf(name) {
   const fields = JSON.parse(readFileSync(new URL(`testdata/${name}.json`, import.meta.url), "utf8"));
   // Every campaign that has guests among its faults lets contestants host them.
-  const stored = plainScenario({ contestantsHost: true, ...fields });
+  // The version is part of the contest's id, which decides every lot. The first term moves the world to today's rules.
+  const stored = plainScenario({ contestantsHost: true, ...fields, manifest: { protocol: 7, ...fields.manifest } });
   return Array.from({ length: VARIATIONS }, (_, index) => ({ ...stored, diskMicros: stored.diskMicros + 300 * index }));
 }
