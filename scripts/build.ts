@@ -85,8 +85,8 @@ await build({
   platform: "node",
 });
 
-const headers = path.join(CHECKOUT_ONLY, "prebuild-header.ts");
-const precompiled = spawnSync(process.execPath, [headers, DIST], { cwd: ROOT, stdio: "inherit" });
+const prebuild = path.join(CHECKOUT_ONLY, "prebuild-compiler.ts");
+const precompiled = spawnSync(process.execPath, [prebuild, DIST], { cwd: ROOT, stdio: "inherit" });
 if (precompiled.status !== 0) process.exit(1);
 await packCompiler(path.join(DIST, "sandbox", "wasm", "clang", "prebuilt"), values.quick === true ? 3 : 19);
 

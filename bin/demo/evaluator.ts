@@ -3,18 +3,14 @@
  * accepts work. On the input line `warm LANGUAGE…` it loads those toolchains, and prints `warming` for each step
  * and `warmed` at the end. The argument `once` says that it will judge only the jury's solutions.
  */
-import { globSync } from "node:fs";
 import process from "node:process";
 import { createInterface } from "node:readline";
-import { monotonicTime, setInterval } from "../../system/clock/index.ts";
+import { monotonicTime } from "../../system/clock/index.ts";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 import { serveEvaluator } from "../../sandbox/index.ts";
-import { defaultCacheDirectory } from "../../sandbox/wasm/evaluator/index.ts";
 import { LANGUAGE_NAMES } from "../../protocol/model/language-table.ts";
 import type { Language } from "../../protocol/model/index.ts";
 import { printJson } from "../support/output.ts";
-
-const STEP_POLL_MS = 500;
 
 const [socket, workers, mode] = process.argv.slice(2);
 if (socket === undefined || workers === undefined) throw new RangeError("usage: evaluator SOCKET WORKERS [once]");
@@ -34,18 +30,11 @@ async function warm(language: Language): Promise<void> {
   const startedMs = monotonicTime();
   const report = (step: string): void => printJson({ type: "warming", language, step });
   if (language === "cpp") {
-    report("preparing C++, step 1 of 3: loading clang");
+    report("preparing C++, step 1 of 2: loading clang");
     await host.warm(["c"]).catch(logRoutine(FILE_ERRORS, "load the C compiler"));
+    report("preparing C++, step 2 of 2: starting clang on the standard headers");
   } else report(`loading ${LANGUAGE_NAMES[language]}`);
-  const timer = language === "cpp" ? setInterval(() => report(cppStep()), STEP_POLL_MS) : undefined;
   // If this fails, the first submission reports the error.
   await host.warm([language]).catch(logRoutine(FILE_ERRORS, "load a compiler"));
-  clearInterval(timer);
   printJson({ type: "warmed", language, tookMs: Math.round(monotonicTime() - startedMs) });
-}
-
-/** The compiler works without a pause in another process, so its cache is what shows how far it is. */
-function cppStep(): string {
-  const hasHeader = globSync("clang-stdc++.pch-*.bin", { cwd: defaultCacheDirectory() }).length > 0;
-  return `preparing C++, step ${hasHeader ? "3 of 3: starting clang on" : "2 of 3: compiling"} the standard headers`;
 }

@@ -13,10 +13,10 @@ export function needsCompilerAtOnce(args) {
   return JUDGING_COMMANDS.includes(args[0]) || args.some((arg) => CPP_ARGUMENT.test(arg) || arg.endsWith(".C"));
 }
 
-/** Builds the precompiled C++ header and the compiler snapshot, which only the published package ships. */
+/** Builds the compiler's snapshot, which only the published package ships. */
 export async function prepareCompiler(binary, { inBackground, environment }) {
-  say(`preparing the C++ compiler${inBackground ? " in the background" : ""} (once, half a minute) …`);
-  const script = fileURLToPath(new URL("prebuild-header.ts", import.meta.url));
+  say(`preparing the C++ compiler${inBackground ? " in the background" : ""} (once, ten seconds) …`);
+  const script = fileURLToPath(new URL("prebuild-compiler.ts", import.meta.url));
   const child = spawn(binary, [script], {
     // In the background it may outlive a short command, so it must not hold on to its pipes.
     stdio: inBackground ? "ignore" : ["ignore", 2, 2],

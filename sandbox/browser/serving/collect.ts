@@ -25,8 +25,6 @@ export async function collect(language: Language, pack: Pack | undefined, cacheD
     installedFile(PRICES_FILE);
     const compile = startRecording();
     const clang = createClangToolchain({ cacheDirectory });
-    // A browser would need half a minute to build it.
-    clang.loadHeader();
     // C does not use the compiler's snapshot. That would add a third to the download, and a browser makes it quickly.
     await clang.c.compile(SAMPLES.c.slice(0, 1), FREE_RUN_COMPILE_LIMITS);
     return { run, compile };

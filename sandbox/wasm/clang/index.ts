@@ -11,7 +11,7 @@
  * cpp.compile([{ name: "a.cc", bytes }], { timeMs: 10_000, memoryMiB: 512 });
  */
 export { type ClangOptions, type ClangToolchain, createClangToolchain } from "./toolchain.ts";
-export { shipHeader } from "./shipping.ts";
+export { shipSnapshot } from "./shipping.ts";
 export { fixedPrices } from "./fixed-prices.ts";
 export { NULL_BYTES, OVERDRAFT_MAX, STACK_BYTES } from "./flags.ts";
 export { SAMPLES } from "./samples.ts";

@@ -5,7 +5,8 @@
  * - `runtime.br` holds the objects of `runtime/`. A test checks that they are reproducible.
  * - `sites.br` lists where the compiler's own module is counted.
  * - `calls.br` lists the calls that are open in the compiler's snapshot. It is never built automatically.
- * - The precompiled header and the snapshot have 100 MB, so only the published package has them (`npm run build`).
+ * - `stdc++.pch.packed` is the precompiled header. Each new one adds 12 MB to the repository, so collect its changes.
+ * - The snapshot takes only seconds to make, so only the published package has it (`npm run build`).
  *
  * Run `node scripts/prebuild-runtime.ts` after a change to the headers, the runtime, the flags or the compiler.
  */
@@ -72,7 +73,7 @@ export function prebuiltCalls(version: string): readonly OpenCall[] | undefined 
   return bytes && (JSON.parse(Buffer.from(bytes).toString()) as readonly OpenCall[]);
 }
 
-/** One of the files that only the published package has. A damaged one is ignored, and the caller builds it instead. */
+/** One of the packed files. A damaged one is ignored, and the caller builds it instead. */
 export function packaged(name: string, madeOf: string, cache: DiskCache): Uint8Array | undefined {
   return stamped(() => compilerFile(name, cache)?.read() ?? Buffer.alloc(0), madeOf);
 }

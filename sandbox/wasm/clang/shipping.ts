@@ -10,13 +10,14 @@ import { fileAt } from "./trees.ts";
 import { PRICES_FILE } from "./fixed-prices.ts";
 import { openInstallation } from "./installation.ts";
 import { countedVersion, Llvm } from "./llvm.ts";
-import { CALLS_FILE, type Contents, hashOf, prebuiltRuntime, RUNTIME_FILE, SITES_FILE, stampOf } from "./prebuilt.ts";
+import { CALLS_FILE, type Contents, hashOf, RUNTIME_FILE, SITES_FILE, stampOf } from "./prebuilt.ts";
 import type { OpenCall } from "./resumable.ts";
 import { openingOf, SNAPSHOT_FILE, storedSnapshot } from "./snapshot.ts";
 import { HEADER_FILE, RUNTIME_OBJECTS, sysroot } from "./sysroot.ts";
-import { madeUnder, runtimeVersion } from "./toolchain.ts";
+import { madeUnder, prebuiltParts, runtimeVersion } from "./toolchain.ts";
 
 export const PREBUILT_PATH = installedPath(RUNTIME_FILE);
+export const HEADER_PATH = installedPath(`clang/prebuilt/${HEADER_FILE}.packed`);
 
 export function packRuntime(profile: string, objects: ReadonlyMap<string, Uint8Array>): Uint8Array {
   const contents: Contents = {
@@ -26,8 +27,8 @@ export function packRuntime(profile: string, objects: ReadonlyMap<string, Uint8A
   return brotliCompressSync(Buffer.concat([Buffer.from(`${JSON.stringify(contents)}\n`), ...objects.values()]));
 }
 
-/** Puts the precompiled header and the snapshot into the built package at `root`. Blocks for up to half a minute. */
-export function shipHeader(cacheDirectory: string, root: string): void {
+/** Puts the snapshot into the built package at `root`. Blocks for some seconds. */
+export function shipSnapshot(cacheDirectory: string, root: string): void {
   const cache = new DiskCache(cacheDirectory);
   const installation = openInstallation(cache);
   const profile = madeUnder(installation);
@@ -39,9 +40,8 @@ export function shipHeader(cacheDirectory: string, root: string): void {
     llvm: () => llvm,
     cache,
     profile,
-    prebuilt: prebuiltRuntime(runtimeVersion(installation)),
+    prebuilt: prebuiltParts(installation, cache),
   });
-  writePackaged(root, HEADER_FILE, profile, fileAt(kit, HEADER_FILE) ?? new Uint8Array(0));
   const { madeOf, bytes } = storedSnapshot(llvm, { usr, kit }, cache, profile);
   writePackaged(root, SNAPSHOT_FILE, madeOf, bytes);
 }
@@ -53,9 +53,11 @@ export function shipSites(cacheDirectory: string, calls: readonly OpenCall[]): v
   writeStamped(CALLS_FILE, countedVersion(llvmHash), Buffer.from(JSON.stringify(calls)));
 }
 
-/** Builds the runtime's objects and finds the compiler's open calls, for the repository. Blocks for about a minute. */
+/** Builds the header and the runtime, and finds the compiler's open calls, for the repository. Blocks for a minute. */
 export function buildRuntime(cacheDirectory: string): {
   readonly profile: string;
+  /** Begins with its stamp. */
+  readonly header: Uint8Array;
   readonly objects: ReadonlyMap<string, Uint8Array>;
   readonly calls: readonly OpenCall[];
 } {
@@ -67,7 +69,8 @@ export function buildRuntime(cacheDirectory: string): {
   const directory = sysroot({ runtime, usr, llvm: () => llvm, cache, profile, prebuilt: new Map() });
   const objects = RUNTIME_OBJECTS.map((name) => [name, fileAt(directory, name) ?? new Uint8Array(0)] as const);
   const calls = llvm.callsAt(openingOf({ usr, kit: directory }));
-  return { profile: runtimeVersion(installation), objects: new Map(objects), calls };
+  const header = Buffer.concat([stampOf(profile), fileAt(directory, HEADER_FILE) ?? new Uint8Array(0)]);
+  return { profile: runtimeVersion(installation), header, objects: new Map(objects), calls };
 }
 
 export function writeFixedPrices(prices: readonly FixedPrice[]): void {

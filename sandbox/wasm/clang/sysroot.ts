@@ -77,23 +77,8 @@ export interface SysrootSources {
   readonly prebuilt: ReadonlyMap<string, Uint8Array>;
 }
 
-/** The precompiled header takes half a minute to build, and C does not need it. Its file is empty until then. */
-export interface LazySysroot {
-  readonly kit: DirectoryNode;
-  /** Does nothing the second time. */
-  buildHeader(): void;
-  /** Whether a compilation has seen the empty file. It must then be repeated, to get every other machine's result. */
-  wasHeaderMissed(): boolean;
-}
-
 /** @throws SandboxError when the toolchain cannot compile its own parts: a damaged installation. */
-export function sysroot(sources: SysrootSources): DirectoryNode {
-  const lazy = lazySysroot(sources);
-  lazy.buildHeader();
-  return lazy.kit;
-}
-
-export function lazySysroot({ runtime, usr, llvm, cache, profile, prebuilt }: SysrootSources): LazySysroot {
+export function sysroot({ runtime, usr, llvm, cache, profile, prebuilt }: SysrootSources): DirectoryNode {
   const kit = sharedTree();
   const bytesOf = (name: string, madeOf: readonly (string | Uint8Array)[]): Uint8Array => {
     const hash = createSha256().update(`${profile}\n${name}`);
@@ -102,35 +87,20 @@ export function lazySysroot({ runtime, usr, llvm, cache, profile, prebuilt }: Sy
     const key = `clang-${name}-${hash.digest("hex").slice(0, 32)}`;
     return prebuilt.get(name) ?? cache.readOrMake(key, () => make({ runtime, usr }, llvm(), kit.root, name));
   };
-  let state: "unbuilt" | "missed" | "built" = "unbuilt";
   // These two come first, so that their inodes and the snapshot stay the same when the runtime changes.
-  const empty = kit.newFile(false);
-  kit.place(HEADER_FILE, () => ({
-    ...empty,
-    get size() {
-      state = "missed";
-      return 0;
-    },
-  }));
-  const buildHeader = (): void => {
-    if (state === "built") return;
-    const bytes = bytesOf(HEADER_FILE, []);
-    kit.place(HEADER_FILE, () => ({ ...empty, bytes, size: bytes.length }));
-    state = "built";
-  };
+  kit.addFile(HEADER_FILE, bytesOf(HEADER_FILE, []));
   kit.addFile(MAIN, Buffer.from(SNAPSHOT_SOURCE));
   for (const part of RUNTIME) {
     const source = runtime.get(`${part.name}.cc`) ?? new Uint8Array(0);
     const headers = [...runtime].filter(([name]) => name.endsWith(".h")).map(([, bytes]) => bytes);
     const included = latin1(source).includes('#include "') ? headers : [];
     const name = `${part.name}.o`;
-    if (part.precompiled === true && !prebuilt.has(name)) buildHeader();
     kit.addFile(name, bytesOf(name, [JSON.stringify([part, X87_FUNCTIONS]), source, ...included]));
   }
   kit.addFile(ALLOCATOR_FILE, renamedAllocator(usr));
   for (const name of ["heap.o", ALLOCATOR_FILE, "bytes.o"])
     kit.addFile(`inner-${name}`, asInnerLayer(fileAt(kit.root, name) ?? new Uint8Array(0)));
-  return { kit: kit.root, buildHeader, wasHeaderMissed: () => state === "missed" };
+  return kit.root;
 }
 
 function make(

@@ -27,7 +27,7 @@ import { fixedPrices } from "./fixed-prices.ts";
 import { EXTENSION_PARTS } from "./gnu-extensions.ts";
 import { COUNTING_VERSION } from "./instrument.ts";
 import { SNAPSHOT_PARTS, snapshotOf } from "./snapshot.ts";
-import { HEADER_FILE, type LazySysroot, lazySysroot, RUNTIME_PARTS } from "./sysroot.ts";
+import { HEADER_FILE, RUNTIME_PARTS, sysroot } from "./sysroot.ts";
 import { Llvm } from "./llvm.ts";
 import { LP64_PARTS } from "./lp64.ts";
 import type { CompilerSnapshot } from "./snapshot-format.ts";
@@ -54,8 +54,6 @@ export interface ClangToolchain {
    * necessary.
    */
   compilerModule(): WebAssembly.Module;
-  /** Reads or builds the precompiled header, which otherwise waits for the first program in C++. */
-  loadHeader(): void;
 }
 
 /** Hashes the installation, unless its hash is cached (0.3 s). Nothing is compiled until `warm` or `compile`. */
@@ -64,15 +62,15 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
   const installation = openInstallation(cache);
   const parts = partsOf(installation);
   let llvm: Llvm | undefined;
-  let prepared: (Prepared & LazySysroot) | undefined;
+  let prepared: Prepared | undefined;
 
   const loadLlvm = (): Llvm => (llvm ??= new Llvm(installation, cache, { module: options.module }));
 
   /** Sets up the compiler on first use. The snapshot is made only when a compilation asks for it. */
-  const prepare = (): Prepared & LazySysroot => {
+  const prepare = (): Prepared => {
     const profile = madeUnder(installation);
     const { usr, runtime, extensions } = installation;
-    const sysroot = lazySysroot({
+    const kit = sysroot({
       runtime,
       usr,
       llvm: loadLlvm,
@@ -82,20 +80,15 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
     });
 
     let cachedSnapshot: CompilerSnapshot | undefined;
-    const snapshot = (): CompilerSnapshot =>
-      (cachedSnapshot ??= snapshotOf(loadLlvm(), { usr, kit: sysroot.kit }, cache, profile));
-    return { ...sysroot, llvm: loadLlvm(), usr, extensions, snapshot, onlyChecks: options.onlyChecks === true };
+    const snapshot = (): CompilerSnapshot => (cachedSnapshot ??= snapshotOf(loadLlvm(), { usr, kit }, cache, profile));
+    return { kit, llvm: loadLlvm(), usr, extensions, snapshot, onlyChecks: options.onlyChecks === true };
   };
 
-  const compilerFor = (language: "c" | "cpp"): Prepared & LazySysroot => {
-    prepared ??= prepare();
-    if (language === "cpp") prepared.buildHeader();
-    return prepared;
-  };
+  const loadCompiler = (): Prepared => (prepared ??= prepare());
 
   /** Compiles one sample, and returns whether more warming is useful. */
   const warmPart = (language: "c" | "cpp", step: number): boolean => {
-    const compiler = compilerFor(language);
+    const compiler = loadCompiler();
     const samples = SAMPLES[language];
     // A compiler that has done this many compilations before the first step needs no further samples.
     const isWarmAlready = step === 0 && compiler.llvm.compiles >= samples.length;
@@ -115,13 +108,7 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
       signal?: AbortSignal,
     ): Promise<CompileOutcome> {
       signal?.throwIfAborted();
-      const compiler = compilerFor(language);
-      let outcome = compile(compiler, language, sources, limits);
-      // The header is built only for C++, but a source in C can name its file, for example in `#embed`.
-      if (compiler.wasHeaderMissed()) {
-        compiler.buildHeader();
-        outcome = compile(compiler, language, sources, limits);
-      }
+      const outcome = compile(loadCompiler(), language, sources, limits);
 
       // The compiler cleans up after the outcome is returned, so that no job waits for that.
       later(() => loadLlvm().tidy());
@@ -136,12 +123,11 @@ export function createClangToolchain(options: ClangOptions): ClangToolchain {
     c: toolchain("c"),
     cpp: toolchain("cpp"),
     compilerModule: () => loadLlvm().module,
-    loadHeader: () => void compilerFor("cpp"),
   };
 }
 
 /** The runtime's objects and the precompiled header, as far as the installation ships them in the right version. */
-function prebuiltParts(installation: Installation, cache: DiskCache): ReadonlyMap<string, Uint8Array> {
+export function prebuiltParts(installation: Installation, cache: DiskCache): ReadonlyMap<string, Uint8Array> {
   const header = packaged(HEADER_FILE, madeUnder(installation), cache);
   const objects = prebuiltRuntime(runtimeVersion(installation));
   return header === undefined ? objects : new Map([...objects, [HEADER_FILE, header]]);

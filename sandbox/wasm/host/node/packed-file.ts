@@ -25,7 +25,7 @@ export const RAW_BYTES_TOKEN = 0;
 const HEADER_BYTES_MAX = 256;
 const UNPACKED_BYTES_MAX = 256 * 1024 * 1024;
 
-/** The packed form of the file `name`. Undefined in a checkout, which ships none. */
+/** The packed form of the file `name`. A checkout has only the precompiled header in this form. */
 export function packedFile(name: string): string | undefined {
   const file = path.join(import.meta.dirname, "..", "..", "clang", "prebuilt", `${name}.packed`);
   return existsSync(file) ? file : undefined;

@@ -8,11 +8,12 @@ import { fixedPrices, pricesOf } from "../../../../sandbox/wasm/clang/fixed-pric
 import { openInstallation } from "../../../../sandbox/wasm/clang/installation.ts";
 import { countedVersion } from "../../../../sandbox/wasm/clang/llvm.ts";
 import { prebuiltCalls, prebuiltRuntime } from "../../../../sandbox/wasm/clang/prebuilt.ts";
-import { buildRuntime } from "../../../../sandbox/wasm/clang/shipping.ts";
+import { buildRuntime, HEADER_PATH } from "../../../../sandbox/wasm/clang/shipping.ts";
+import { unpackFile } from "../../../../sandbox/wasm/host/node/packed-file.ts";
 import { DiskCache } from "../../../../sandbox/wasm/interpreter/disk-cache.ts";
 
 const { cacheDirectory } = workerData as { readonly cacheDirectory: string };
-const { profile, objects, calls } = buildRuntime(cacheDirectory);
+const { profile, header, objects, calls } = buildRuntime(cacheDirectory);
 const shipped = prebuiltRuntime(profile);
 const differing = [...objects].filter(
   ([name, bytes]) => Buffer.compare(bytes, shipped.get(name) ?? Buffer.alloc(0)) !== 0,
@@ -22,6 +23,7 @@ const hasPrices = isDeepStrictEqual(pricesOf(objects), fixedPrices());
 const hasCalls = isDeepStrictEqual(calls, prebuiltCalls(countedVersion(llvmHash)));
 parentPort?.postMessage([
   ...differing.map(([name]) => name),
+  ...(unpackFile(HEADER_PATH).equals(header) ? [] : ["header"]),
   ...(hasCalls ? [] : ["calls"]),
   ...(hasPrices ? [] : ["prices"]),
 ]);

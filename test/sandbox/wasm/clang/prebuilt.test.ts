@@ -10,14 +10,15 @@ import { DiskCache } from "../../../../sandbox/wasm/interpreter/disk-cache.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { openInstallation } from "../../../../sandbox/wasm/clang/installation.ts";
 import { countedVersion } from "../../../../sandbox/wasm/clang/llvm.ts";
-import { runtimeVersion } from "../../../../sandbox/wasm/clang/toolchain.ts";
-import { RUNTIME_OBJECTS } from "../../../../sandbox/wasm/clang/sysroot.ts";
+import { prebuiltParts } from "../../../../sandbox/wasm/clang/toolchain.ts";
+import { HEADER_FILE, RUNTIME_OBJECTS } from "../../../../sandbox/wasm/clang/sysroot.ts";
 
-test("clang: shipped objects of the runtime: are those of this version (else run scripts/prebuild-runtime.ts)", async (t) => {
-  const installation = openInstallation(new DiskCache(await temporaryDirectory(t)));
+test("clang: shipped header and runtime: are those of this version (else run scripts/prebuild-runtime.ts)", async (t) => {
+  const cache = new DiskCache(await temporaryDirectory(t));
+  const installation = openInstallation(cache);
   const version = countedVersion(installation.llvmHash);
   assert.ok(prebuiltSites(version) && prebuiltCalls(version));
-  assert.equal(prebuiltRuntime(runtimeVersion(installation)).size, RUNTIME_OBJECTS.length);
+  assert.deepEqual([...prebuiltParts(installation, cache).keys()], [...RUNTIME_OBJECTS, HEADER_FILE]);
 });
 
 test("clang: shipped objects, another profile: none are used", () => {

@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, describe, test } from "node:test";
 import { createClangToolchain } from "../../../../sandbox/wasm/clang/index.ts";
-import { temporaryDirectory } from "../../../support/directories.ts";
 import { IS_FULL, repeats } from "../../../support/forms.ts";
 import { CACHE_DIRECTORY, ClangWorker } from "./harness.ts";
 
@@ -43,32 +42,6 @@ describe("clang, as a part of the evaluator", () => {
     }
   });
 
-  test("clang: C does not build the C++ header, and gets the same bytes even if it reads that file", async (t) => {
-    const cache = await temporaryDirectory(t);
-    const text =
-      'const char a[] = {\n#embed "/kit/stdc++.pch" limit(4)\n};\nint main(int n, char **v) { return a[n]; }';
-    const reading = { ...source(0), files: { "a.c": text } };
-    const reference = new ClangWorker();
-    t.after(async () => await reference.close());
-    await compiledBytes(reference);
-    const copy = (kind) => {
-      for (const name of readdirSync(CACHE_DIRECTORY))
-        if (name.startsWith(kind) && name.endsWith(".bin")) cpSync(join(CACHE_DIRECTORY, name), join(cache, name));
-    };
-    copy("clang-module-");
-    const worker = new ClangWorker(cache);
-    t.after(async () => await worker.close());
-    const assertSame = async (job) => {
-      const [expected, found] = [await reference.run(job), await worker.run(job)];
-      assert.equal(found.type, "compiled", found.log);
-      assert.ok(Buffer.from(found.module).equals(expected.module));
-    };
-    await assertSame(source(1));
-    assert.doesNotMatch(readdirSync(cache).join(), /pch/);
-    copy("clang-stdc++.pch-");
-    await assertSame(reading);
-  });
-
   test("clang: cached header, snapshot and machine code damaged: made again, the same bytes", {
     ...repeats("test/sandbox/wasm/interpreter/cache.test.ts"),
     timeout: 600_000,
@@ -77,8 +50,8 @@ describe("clang, as a part of the evaluator", () => {
     const expected = await compiledBytes(reference);
     await reference.close();
     cpSync(CACHE_DIRECTORY, directory, { recursive: true });
-    const entries = readdirSync(directory).filter((name) => name.startsWith("clang-"));
-    for (const kind of ["clang-stdc++.pch-", "clang-code-", "clang-paused-"])
+    const entries = readdirSync(directory).filter((name) => /^(?:clang|unpacked)-/.test(name));
+    for (const kind of ["unpacked-stdc++.pch", "clang-code-", "clang-paused-"])
       assert.ok(
         entries.some((name) => name.startsWith(kind)),
         kind,

@@ -1,11 +1,11 @@
 /**
- * Builds the precompiled C++ header and clang's snapshot into the sandbox's cache, which takes half a minute the first
- * time on a machine. Given the folder of a built package, it copies both into that package.
+ * Builds clang's snapshot into the sandbox's cache, which takes some seconds the first time on a machine. Given the
+ * folder of a built package, it copies the snapshot into that package.
  */
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { isMainThread, Worker, workerData } from "node:worker_threads";
-import { createClangToolchain, shipHeader } from "../../../sandbox/wasm/clang/index.ts";
+import { createClangToolchain, shipSnapshot } from "../../../sandbox/wasm/clang/index.ts";
 import { SHORT_LIVED_COMPILE_PROCESS_FLAGS, defaultCacheDirectory } from "../../../sandbox/wasm/evaluator/index.ts";
 
 /** Clang recurses over deeply nested sources. */
@@ -24,5 +24,5 @@ if (isMainThread && process.execArgv.join() !== SHORT_LIVED_COMPILE_PROCESS_FLAG
     console.error(error);
     process.exitCode = 1;
   });
-} else if (typeof workerData === "string") shipHeader(defaultCacheDirectory(), workerData);
+} else if (typeof workerData === "string") shipSnapshot(defaultCacheDirectory(), workerData);
 else await createClangToolchain({ cacheDirectory: defaultCacheDirectory() }).cpp.warmPart?.(0);
