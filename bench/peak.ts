@@ -2,8 +2,9 @@
  * The highest rate of submissions that a host, a leader and its council sustain as real processes, with the fake
  * sandbox. Guests submit through their real client. It needs Linux.
  *
- *     node bench/peak.ts [--nodes 5] [--guests 400] [--warm-up 30] [--seconds 15] [--steps 6]
+ *     node bench/peak.ts [--nodes 5] [--standbys 0] [--guests 400] [--warm-up 30] [--seconds 15] [--steps 6]
  *
+ *     --costs RATE       measures what one submission costs at this rate instead, in half a minute; it needs `ss`
  *     --against FOLDER   also measures another checkout, and prints the ratios
  *     --etcd PROGRAM     also measures five members of etcd, with writes of a submission's size
  *     --overload         offers this checkout three times its rate for 30 seconds, and waits for every verdict
@@ -22,17 +23,21 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import path from "node:path";
 import { parseArgs } from "node:util";
+import type { Costs } from "./peak/costs.ts";
 import { etcdWritesPerSecond } from "./peak/etcd.ts";
 import type { Climbed, Plan } from "./peak/run.ts";
 import { round3 } from "./support/statistics.ts";
 
 const isQuick = process.argv.includes("--quick");
+const isCosts = process.argv.includes("--costs");
 const { values } = parseArgs({
   options: {
     nodes: { type: "string", default: "5" },
-    guests: { type: "string", default: "400" },
-    "warm-up": { type: "string", default: isQuick ? "18" : "30" },
-    seconds: { type: "string", default: isQuick ? "8" : "15" },
+    standbys: { type: "string", default: "0" },
+    guests: { type: "string", default: isCosts ? "200" : "400" },
+    costs: { type: "string" },
+    "warm-up": { type: "string", default: isCosts ? "8" : isQuick ? "18" : "30" },
+    seconds: { type: "string", default: isCosts ? "12" : isQuick ? "8" : "15" },
     steps: { type: "string", default: isQuick ? "3" : "6" },
     against: { type: "string" },
     etcd: { type: "string" },
@@ -60,7 +65,9 @@ function planFor(checkout: string): Plan {
   return {
     checkout: path.resolve(checkout),
     nodes: Number(values.nodes),
+    standbys: Number(values.standbys),
     guests: Number(values.guests),
+    costsAt: values.costs === undefined ? undefined : Number(values.costs),
     profile: isOwn ? values.profile : undefined,
     warmUpSeconds: Number(values["warm-up"]),
     from: values.from === undefined ? undefined : Number(values.from),
@@ -73,14 +80,15 @@ function planFor(checkout: string): Plan {
   };
 }
 
-async function measure(checkout: string): Promise<Climbed | undefined> {
+async function measure(checkout: string): Promise<Partial<Climbed & Costs> | undefined> {
   const script = path.join(import.meta.dirname, "peak", "run.ts");
   const timeout = Math.max(1, Math.round(endAt - Date.now()));
   const child = fork(script, [JSON.stringify(planFor(checkout))], { timeout });
   const name = checkout === HERE ? "this" : checkout;
-  let climbed: Climbed | undefined;
+  let figures: Climbed | Costs | undefined;
   child.on("message", (line: object) => {
-    if ("sustainedPerSecond" in line) climbed = line as Climbed;
+    if ("sustainedPerSecond" in line) figures = line as Climbed;
+    if ("costs" in line) figures = line.costs as Costs;
     print({ checkout: name, ...line });
   });
   await once(child, "close");
@@ -88,7 +96,7 @@ async function measure(checkout: string): Promise<Climbed | undefined> {
     print({ checkout: name, hasFailed: true, isOutOfTime: Date.now() >= endAt });
     process.exitCode = 1;
   }
-  return climbed;
+  return figures;
 }
 
 const etcd = values.etcd === undefined ? undefined : await etcdWritesPerSecond(values.etcd, SUBMISSION_BYTES);
@@ -96,10 +104,13 @@ if (etcd !== undefined) print({ etcd: { bytes: SUBMISSION_BYTES, writesPerSecond
 const other = values.against === undefined ? undefined : await measure(values.against);
 const own = await measure(HERE);
 if (own !== undefined && other !== undefined) {
-  const names = ["sustainedPerSecond", "leaderCpuMs", "nodesCpuMs", "idleVerdictMs"] as const;
-  print({ ratios: Object.fromEntries(names.map((name) => [name, round3(own[name] / other[name])])) });
+  const names = isCosts
+    ? (["nodesCpuMs", "busiestThreadMs", "leaderSentBytes", "logBytes"] as const)
+    : (["sustainedPerSecond", "leaderCpuMs", "nodesCpuMs", "idleVerdictMs"] as const);
+  const ratios = names.map((name) => [name, round3(Number(own[name]) / Number(other[name]))] as const);
+  print({ ratios: Object.fromEntries(ratios) });
 }
 if (etcd !== undefined) {
-  const shareOf = (found: Climbed | undefined): number | undefined => found && round3(found.sustainedPerSecond / etcd);
+  const shareOf = (found: typeof own): number | undefined => found && round3(Number(found.sustainedPerSecond) / etcd);
   print({ shareOfEtcd: { this: shareOf(own), other: shareOf(other) } });
 }

@@ -1,6 +1,6 @@
 /**
- * A contest of real processes with the fake sandbox, run from any checkout. The sage is the guests' host. This process
- * runs the guests with that checkout's client, and retries nothing itself.
+ * A contest of real processes with the fake sandbox, run from any checkout. The sage and its standbys share the guests.
+ * This process runs the guests with that checkout's client, and retries nothing itself.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -23,6 +23,7 @@ const JOINING_AT_ONCE = 20;
 export interface Setup {
   readonly checkout: string;
   readonly nodes: number;
+  readonly standbys: number;
   readonly guests: number;
   /** A folder for a processor profile of each node. */
   readonly profile: string | undefined;
@@ -40,6 +41,8 @@ export interface Sent {
 export interface Contest {
   /** The processes by role. */
   readonly roles: () => Promise<Readonly<Record<"guests" | "host" | "leader" | "members", readonly number[]>>>;
+  readonly blocks: () => Promise<number>;
+  readonly sageDirectory: string;
   readonly unjudged: ReadonlySet<Sent>;
   readonly submit: () => Sent;
   /** Lets the nodes write their profiles. */
@@ -68,7 +71,7 @@ async function startNodes(setup: Setup) {
   });
   const start = async (name: string, command: readonly string[]): Promise<Ready & { readonly pid: number }> => {
     const profile =
-      setup.profile === undefined ? [] : ["--cpu-prof", "--cpu-prof-interval=10000", `--cpu-prof-dir=${setup.profile}`];
+      setup.profile === undefined ? [] : ["--cpu-prof", "--cpu-prof-interval=2000", `--cpu-prof-dir=${setup.profile}`];
     const flags = ["--json", "--stop-with-input", "--web", "off", "--sandbox", "fake", "--slots", "16"];
     const places = ["--listen", "/ip4/127.0.0.1/tcp/0", "--data-dir", path.join(directory, name)];
     const args = [...profile, path.join(setup.checkout, "bin/main.ts"), ...command, ...flags, ...places];
@@ -93,10 +96,17 @@ async function startNodes(setup: Setup) {
   const sage = await start("sage", ["sage", "--contest", contest, "--guests", "127.0.0.1:0"]);
   const names = Array.from({ length: setup.nodes }, (_, index) => `n${index + 1}`);
   const nodes = await Promise.all(names.map((name) => start(name, ["join", sage.invite, "--name", name])));
-  const api = await (await load<typeof Api>(setup, "src/api/client/index.ts")).connectApi(path.join(directory, "sage"));
+  const sageDirectory = path.join(directory, "sage");
+  const api = await (await load<typeof Api>(setup, "src/api/client/index.ts")).connectApi(sageDirectory);
+  const standbys = await Promise.all(
+    Array.from({ length: setup.standbys }, async (_, index) => {
+      const { invite } = await api.call("standby-invite", {});
+      return await start(`standby${index + 1}`, ["join", invite, "--guests", "127.0.0.1:0"]);
+    }),
+  );
   const stop = (): Promise<unknown> =>
     Promise.all(children.filter((child) => child.kill()).map((child) => once(child, "exit")));
-  return { sage, nodes, api, stop };
+  return { hosts: [sage, ...standbys], nodes, api, stop, sageDirectory };
 }
 
 /** Returns the function that submits as this guest. */
@@ -146,21 +156,25 @@ async function joinGuest(client: typeof GuestClient, address: string, name: stri
 export async function startContest(setup: Setup, onStage: (stage: string) => unknown): Promise<Contest> {
   useLightBrowser();
   await load(setup, "src/node/identity/system-hash.ts");
-  const [client, { sage, nodes, api, stop }] = await Promise.all([
+  const [client, { hosts, nodes, api, stop, sageDirectory }] = await Promise.all([
     load<typeof GuestClient>(setup, "src/guest-client/index.ts"),
     startNodes(setup),
   ]);
   const status = async () => (await api.request({ type: "status" })).status;
-  const areRegistered = async (): Promise<boolean> => (await api.call("machines", {})).machines.length >= setup.nodes;
+  const areRegistered = async (): Promise<boolean> => {
+    const listed = JSON.stringify((await api.call("machines", {})).machines);
+    return nodes.every(({ node }) => listed.includes(node));
+  };
   await eventually("the nodes are registered", areRegistered, START_MS_MAX);
   onStage("the nodes are up");
   const unjudged = new Set<Sent>();
-  const { origin } = new URL(sage.guests[0] ?? "");
+  const originOf = (guest: number): string => new URL(hosts[guest % hosts.length]?.guests[0] ?? "").origin;
   const guests: Awaited<ReturnType<typeof joinGuest>>[] = [];
   while (guests.length < setup.guests) {
     const length = Math.min(JOINING_AT_ONCE, setup.guests - guests.length);
-    const names = Array.from({ length }, (_, index) => `guest ${guests.length + index}`);
-    guests.push(...(await Promise.all(names.map((name) => joinGuest(client, origin, name, unjudged)))));
+    const numbers = Array.from({ length }, (_, index) => guests.length + index);
+    const joining = numbers.map((number) => joinGuest(client, originOf(number), `guest ${number}`, unjudged));
+    guests.push(...(await Promise.all(joining)));
   }
   onStage("the guests have registered");
   await api.call("open-contest", { inMs: 1000 });
@@ -178,12 +192,12 @@ export async function startContest(setup: Setup, onStage: (stage: string) => unk
     const { central } = await status();
     const leader = nodes.filter(({ node }) => node === central?.leader).map(({ pid }) => pid);
     const members = nodes.map(({ pid }) => pid).filter((pid) => !leader.includes(pid));
-    return { guests: [process.pid], host: [sage.pid], leader, members };
+    return { guests: [process.pid], host: hosts.map(({ pid }) => pid), leader, members };
   };
   // The first verdict waits for the problem to be downloaded and opened.
   const first = submit();
   await eventually("the first verdict", () => unjudged.size === 0, START_MS_MAX);
   if (first.lostWith !== undefined) throw new Error(`the first submission was refused: ${first.lostWith}`);
   onStage("the first verdict has come");
-  return { roles, unjudged, submit, stop };
+  return { roles, blocks: async () => (await status()).blocks, sageDirectory, unjudged, submit, stop };
 }

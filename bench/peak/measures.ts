@@ -28,7 +28,7 @@ function peakMebibytesOf(pid: number): number {
 }
 
 /** Returns fewer submissions than planned if this process cannot keep up. */
-async function offer(contest: Contest, perSecond: number, seconds: number): Promise<readonly Sent[]> {
+export async function offer(contest: Contest, perSecond: number, seconds: number): Promise<readonly Sent[]> {
   const [began, total] = [performance.now(), perSecond * seconds];
   const sent: Sent[] = [];
   while (sent.length < total && performance.now() - began < (seconds + 1) * 1000) {
@@ -49,7 +49,7 @@ function judgedPerSecond(sent: readonly Sent[], from: number, to: number): numbe
 }
 
 /** Returns a function that gives each role's processor time since now, divided by `count`. */
-async function watchProcessors(contest: Contest) {
+export async function watchProcessors(contest: Contest) {
   const roles = await contest.roles();
   const before = new Map(Object.values(roles).flatMap((pids) => pids.map((pid) => [pid, cpuMsOf(pid)] as const)));
   return (count: number) => {

@@ -1,9 +1,12 @@
 /** One contest of `bench/peak.ts`, in a process of its own. Its argument is a {@link Plan} in JSON. */
 import { type Setup, startContest } from "./contest.ts";
+import { costs } from "./costs.ts";
 import { drain, idleVerdictMs, overload, stall, type Step, step, warmUp } from "./measures.ts";
 
 export interface Plan extends Setup {
   readonly warmUpSeconds: number;
+  /** Measures only the costs, at this rate. */
+  readonly costsAt: number | undefined;
   /** Without it, the steps begin at the rate that the warm-up has reached. */
   readonly from: number | undefined;
   readonly seconds: number;
@@ -53,6 +56,11 @@ async function climb(from: number): Promise<{ readonly best: Step | undefined; r
 
 function rateOf(found: Step | undefined): number {
   return found === undefined ? 0 : Math.min(found.perSecond, found.judgedPerSecond);
+}
+
+if (plan.costsAt !== undefined) {
+  await report(await costs(contest, plan.costsAt, plan.warmUpSeconds, plan.seconds));
+  process.exit(0);
 }
 
 const warmRate = await warmUp(contest, plan.warmUpSeconds);
