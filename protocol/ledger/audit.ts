@@ -122,6 +122,7 @@ const REASONS: Readonly<Record<string, string>> = {
   "not-the-leader": "its signer does not lead its term",
   "term-without-certificate": "its term begins without a certificate",
   "unexpected-term-entry": "it begins a term in the middle of one",
+  "unexpected-upgrade": "it names a version of the protocol that this contest cannot move to",
   "bad-certificate": "the votes for its leader are invalid",
   "ignores-sealed-head": "its leader left out blocks that its voters held",
   "bad-council": "it sets an invalid council",

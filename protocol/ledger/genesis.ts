@@ -1,5 +1,6 @@
 /** The state before the first block, from which every node and every auditor starts. */
 import type { Instant, Verifier } from "../model/index.ts";
+import { versionOf } from "../model/protocol-versions.ts";
 import type { SageSeats } from "./certificates/recovery.ts";
 import { type Chain, newChain } from "./chain.ts";
 import type { LogRules } from "./linked-block.ts";
@@ -24,6 +25,7 @@ export function genesisOf(
     at: 0 as Instant,
     base: basis.rosterHash,
     recovered: 0,
+    protocol: versionOf(basis.manifest),
   });
   return { ledger, chain, rules: logRulesOf(ledger, { verifier, seats, current }) };
 }

@@ -36,6 +36,7 @@ import {
   type Verifier,
   verifyMessage,
 } from "../model/index.ts";
+import { isEarlierProtocol, PROTOCOL } from "../model/protocol-versions.ts";
 import { evidenceHolds } from "./certificates/evidence.ts";
 import { type CertificateCheck, validateCentralCertificate } from "./certificates/leader.ts";
 import { majorityOfEach } from "./certificates/quorum.ts";
@@ -53,6 +54,8 @@ export interface LogView {
   readonly base: Hash;
   /** The attempt number of the recovery since then, or 0. */
   readonly recovered: number;
+  /** The version whose rules this block follows. The ledger has that of the committed log only. */
+  readonly protocol: number;
 }
 
 export interface LinkedBlock extends ParsedBlock {
@@ -65,7 +68,9 @@ export interface LogRules extends CertificateCheck {
   readonly isCouncil: (council: readonly NodeId[]) => boolean;
   /** Whether enough sages or members signed it. For another branch, `commonIndex` is the last block that both have. */
   readonly isRecovery: (recovery: Recovery, commonIndex?: number) => boolean;
+  /** That of the manifest's version. {@link rulesAt} gives the one for a later block. */
   readonly rulebook: Rulebook<"ledger">;
+  readonly rulebookOf: (version: Pick<LogView, "protocol">) => Rulebook<"ledger">;
   /** When the session of this term begins. */
   readonly startOfTerm: (term: number) => number;
   /** Whether the lot gives this council, according to the ledger of the committed log. */
@@ -83,6 +88,7 @@ export type LinkError =
   | "term-without-certificate"
   | "unexpected-term-entry"
   | "unexpected-recovery"
+  | "unexpected-upgrade"
   | "bad-certificate"
   | "ignores-sealed-head"
   | "unjustified-vote"
@@ -136,11 +142,29 @@ function isSameEnd(a: LogView, b: LogView): boolean {
 export function linkBlock(rules: LogRules, view: LogView, parsed: ParsedBlock): LinkedBlock | LinkError {
   const known = links.get(parsed.message);
   if (known !== undefined && known.verifier === rules.verifier && isSameEnd(known.from, view)) return known.next;
-  const next = checkedLink(rules, view, parsed);
+  const upgrade = upgradeIn(parsed.block);
+  if (upgrade !== undefined && (upgrade <= view.protocol || isEarlierProtocol(view))) return "unexpected-upgrade";
+  const next = checkedLink(rulesAt(rules, { protocol: upgrade ?? view.protocol }), view, parsed);
   // Who may form a council depends on more than the log's end.
   const isPlain = typeof next !== "string" && next.block.term === view.term && councilsSetBy(next.block).length === 0;
   if (isPlain) links.set(parsed.message, { from: view, verifier: rules.verifier, next });
   return next;
+}
+
+/** A branch or a tail may be under other rules than the committed log. */
+export function rulesAt(rules: LogRules, version: Pick<LogView, "protocol">): LogRules {
+  const rulebook = rules.rulebookOf(version);
+  return rulebook === rules.rulebook ? rules : { ...rules, rulebook };
+}
+
+/** The version to which a term's first block moves the contest (`upgrade.ts`). */
+export function upgradeIn({ entries: [first] }: Block): number | undefined {
+  return first?.type === "term" ? first.protocol : undefined;
+}
+
+/** What a leader adds to the first entry of its term. It therefore never writes a block under older rules. */
+export function upgradeAfter({ protocol }: LogView): Pick<EntryOf<"term">, "protocol"> {
+  return protocol < PROTOCOL ? { protocol: PROTOCOL } : {};
 }
 
 /** A leader's clock can be corrected by this much after its election. */
@@ -178,6 +202,7 @@ export function linked(view: LogView, parsed: ParsedBlock): LinkedBlock {
       at: next.at as Instant,
       base: view.base,
       recovered: recoveryIn(next)?.statement.attempt ?? view.recovered,
+      protocol: upgradeIn(next) ?? view.protocol,
     },
   };
 }

@@ -1,5 +1,6 @@
 /** The checks of a block that depend on the ledger: who may form a council, and who may replace one. */
 import { type NodeId, type Recovery, rule, sessionOfTerm, type Verifier } from "../model/index.ts";
+import { versionOf } from "../model/protocol-versions.ts";
 import { isByFormerSages, recoveryHolds, type SageSeats } from "./certificates/recovery.ts";
 import { councilByLot } from "./clusters/attendance.ts";
 import { electorsAfter } from "./clusters/electors.ts";
@@ -19,7 +20,8 @@ export const firstCouncil = rule((ledger: Ledger): readonly NodeId[] => {
   return councilByLot(ledger);
 });
 
-export const logRulesOf = rule(({ basis, rulebook }: Ledger, { verifier, seats, current }: LogContext): LogRules => {
+export const logRulesOf = rule((ledger: Ledger, { verifier, seats, current }: LogContext): LogRules => {
+  const { basis, rulebookOf } = ledger;
   const { contest } = basis;
   const isOfSages = (council: readonly NodeId[]): boolean => {
     const known = seats() ?? current().administration.seats;
@@ -44,7 +46,8 @@ export const logRulesOf = rule(({ basis, rulebook }: Ledger, { verifier, seats, 
   return {
     verifier,
     contest,
-    rulebook,
+    rulebook: rulebookOf({ protocol: versionOf(basis.manifest) }),
+    rulebookOf,
     isRecovery,
     startOfTerm: (term) => sessionStart(basis, sessionOfTerm(term)),
     isEarlierBlock: ({ index, hash }) => current().history.previous[index + 1] === hash,

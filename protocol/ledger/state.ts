@@ -72,6 +72,8 @@ export interface Ledger {
   readonly basis: LedgerBasis;
   /** The version whose rules are in force: the manifest's, until a term names a later one (`upgrade.ts`). */
   protocol: number;
+  /** The block that began that term. */
+  upgradedIn: number | null;
   /** The functions that this version replaces. It is empty for the current one. */
   rulebook: Rulebook<"ledger">;
   /** The rulebook of any version. It is passed in because the rulebooks import the fold. */
@@ -251,6 +253,7 @@ export const emptyLedger = rule((seed: Pick<Ledger, "basis" | "rulebook" | "rule
   return {
     basis,
     protocol: versionOf(basis.manifest),
+    upgradedIn: null,
     rulebook,
     rulebookOf,
     term: -1,

@@ -1,17 +1,24 @@
-/** Moves a running contest of an earlier protocol to today's rules (older-contests.md, "Protocol 7"). */
-import type { Block, EntryOf } from "../model/index.ts";
-import { isEarlierProtocol, PROTOCOL } from "../model/protocol-versions.ts";
+/** Moves a running contest of protocol 7 to today's rules (older-contests.md, "Protocol 7"). */
+import type { Block } from "../model/index.ts";
+import { PROTOCOL, versionOf } from "../model/protocol-versions.ts";
+import { upgradeIn } from "./linked-block.ts";
 import type { Ledger } from "./state.ts";
 
-/** What a leader adds to the first entry of its term. It therefore never writes a block under older rules. */
-export function upgradeFor(ledger: Ledger): Pick<EntryOf<"term">, "protocol"> {
-  return ledger.protocol < PROTOCOL ? { protocol: PROTOCOL } : {};
+/** Called before anything else of the block is folded, because its leader already followed the new rules. */
+export function applyUpgrade(ledger: Ledger, block: Block): void {
+  const protocol = upgradeIn(block);
+  if (protocol === undefined) return;
+  ledger.upgradedIn = block.index;
+  followProtocol(ledger, protocol);
 }
 
-/** Called before anything else of the block is folded, because its leader already followed the new rules. */
-export function applyUpgrade(ledger: Ledger, { entries: [first] }: Block): void {
-  const protocol = first?.type === "term" ? first.protocol : undefined;
-  if (protocol === undefined || protocol <= ledger.protocol || isEarlierProtocol(ledger)) return;
+/** Switches the rulebook, and nothing else. */
+export function followProtocol(ledger: Ledger, protocol: number = PROTOCOL): void {
   ledger.protocol = protocol;
   ledger.rulebook = ledger.rulebookOf(ledger);
+}
+
+/** The version whose rules were in force before this block. */
+export function protocolBefore({ basis, protocol, upgradedIn }: Ledger, index: number): number {
+  return upgradedIn !== null && index <= upgradedIn ? versionOf(basis.manifest) : protocol;
 }

@@ -8,7 +8,6 @@
  * block is committed, and then `active`. The tail is the uncommitted blocks, and the line is this node's uplink. `m` is
  * this node's whole state, and `live` is the part that exists once the member list is known.
  */
-import { upgradeFor } from "../../protocol/ledger/upgrade.ts";
 import {
   type Ack,
   type appendRefused,
@@ -38,7 +37,7 @@ import { justificationFor } from "../evidence/justification.ts";
 import { nextRound } from "../election/central-election.ts";
 import { roundBound } from "../election/intervals.ts";
 import { endOf, moveCommitted } from "../../protocol/ledger/chain.ts";
-import { linked } from "../../protocol/ledger/linked-block.ts";
+import { linked, upgradeAfter } from "../../protocol/ledger/linked-block.ts";
 import { applyCommitted, keepTail } from "../log/following.ts";
 import type { InFlight, Leading, Live, Machine, Proposal, Rival } from "../state.ts";
 import { majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
@@ -166,7 +165,7 @@ function openTerm(m: Machine, live: Live, leading: Leading): void {
     live,
     leading,
     [
-      { type: "term", certificate, council, ...upgradeFor(live.ledger) },
+      { type: "term", certificate, council, ...upgradeAfter(endOf(live.chain)) },
       ...recovered,
       ...justificationFor(live, certificate),
       ...leaders,

@@ -16,6 +16,7 @@ import {
   type append,
   type codec,
   type NodeId,
+  PROTOCOL,
   type SignedMessage,
   termOfCertificate,
 } from "../../protocol/model/index.ts";
@@ -64,6 +65,8 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   if (typeof tail === "string") return reject(tail);
   const end = tail.at(-1);
   if (end?.view.leader !== signer || end.view.term !== body.term) return reject("not-the-leader");
+  // Otherwise a leader could keep the contest under rules that it prefers, and that no node follows any more.
+  if (end.view.protocol < PROTOCOL) return reject("old-rules");
   // Suppose that a lying leader sends one block 12 to Ann and Bob, and then another block 12, with a block 13 on top,
   // to Bob and Cid. If Bob took the longer tail, both logs would have a majority in one term. So he keeps what he has.
   if (supersedes(live.chain, tail) && forksTerm(live.chain, tail)) return ignore("forked");

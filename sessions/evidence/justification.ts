@@ -4,7 +4,7 @@
  * also after the log has excluded the liar.
  */
 import { endOf } from "../../protocol/ledger/chain.ts";
-import { isInOffice, justifies } from "../../protocol/ledger/linked-block.ts";
+import { isInOffice, justifies, rulesAt } from "../../protocol/ledger/linked-block.ts";
 import {
   decodeBody,
   encodeBody,
@@ -24,7 +24,8 @@ export function justificationOf({ justification, chain }: Live): Evidence | unde
 
 /** The evidence need not have been checked. */
 export function keepJustification(m: Machine, live: Live, found: Evidence): void {
-  if (justificationOf(live) !== undefined || !justifies(live.rules, endOf(live.chain), found)) return;
+  const end = endOf(live.chain);
+  if (justificationOf(live) !== undefined || !justifies(rulesAt(live.rules, end), end, found)) return;
   live.justification = found;
   store(m, { key: STORED.justification, value: encodeBody("evidence", found) });
 }

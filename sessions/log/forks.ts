@@ -2,6 +2,7 @@
  * Finds out whether a peer is on another branch of the log, and which branch counts (protocol.md §5, "Forks"). A claim
  * proves nothing: the peer must show committed blocks, starting from the last block that both logs share.
  */
+import { protocolBefore } from "../../protocol/ledger/upgrade.ts";
 import { type Chain, commit, linkTail, newChain } from "../../protocol/ledger/chain.ts";
 import { chooseBranch } from "../../protocol/ledger/fork-choice.ts";
 import {
@@ -140,10 +141,10 @@ function readRival(
   groups: readonly Committed[],
 ): { readonly rival: Rival | null; readonly last: number } | "earlier" | "invalid" {
   // The lot and the late joiners of the other branch are checked after a switch, when there is a ledger for it.
-  const { verifier, contest, rulebook, startOfTerm } = live.rules;
+  const { verifier, contest, rulebook, rulebookOf, startOfTerm } = live.rules;
   let rival = before;
   const isRecovery = (found: Recovery): boolean => live.rules.isRecovery(found, (rival?.index ?? 0) - 1);
-  const rules = { verifier, contest, rulebook, isRecovery, startOfTerm, isCouncil: () => true };
+  const rules = { verifier, contest, rulebook, rulebookOf, isRecovery, startOfTerm, isCouncil: () => true };
   let last = -1;
   for (const group of groups) {
     const blocks = parseBlocks(group.blocks);
@@ -191,6 +192,7 @@ function chainBefore(live: Live, { block, message }: ParsedBlock, group: readonl
     at: (times[block.index - 1] ?? 0) as Instant,
     base: base !== undefined && hashAt(live, base.index) === base.hash ? base.hash : block.previous,
     recovered: 0,
+    protocol: protocolBefore(live.ledger, block.index),
   });
 }
 

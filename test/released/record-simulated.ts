@@ -15,7 +15,7 @@ const load = async (file) => await import(pathToFileURL(path.resolve(checkout, f
 const { campaignScenario } = await load("sim/randomized/campaign.ts");
 const { runScenario } = await load("sim/randomized/run.ts");
 const { idealKeys } = await load("sim/crypto/ideal.ts");
-const { readingOf } = await readerAt(checkout);
+const { audited, readingOf } = await readerAt(checkout);
 
 const { codec, committed, LOG_RANGE_BYTES_MAX } = await load("protocol/model/index.ts");
 const { parseBlock } = await load("protocol/ledger/linked-block.ts");
@@ -62,7 +62,7 @@ function record(scenario) {
   if (host === undefined) return undefined;
   const { basis } = contest.stateOf(host).live.ledger;
   const log = { seed, signers: [...signers], basis, groups: groupsIn(host.disk) };
-  const expected = readingOf(log);
+  const expected = readingOf(audited(log));
   return expected.error === undefined && expected.entries.assignment <= ASSIGNMENTS_MAX
     ? { ...log, expected }
     : undefined;

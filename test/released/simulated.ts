@@ -23,6 +23,8 @@ export async function readerAt(checkout) {
   const { codec, committed, LOG_RANGE_BYTES_MAX } = await load("protocol/model/index.ts");
   const { auditCommitted, auditedContest } = await load("protocol/ledger/audit.ts");
   const { genesisOf } = await load("protocol/ledger/genesis.ts");
+  const { compareResults } = await load("protocol/ledger/comparison/compare.ts");
+  const { hasLateFacts } = await load("protocol/ledger/facts/finalizing.ts");
   const { idealKeys } = await load("sim/crypto/ideal.ts");
 
   function audited({ seed, signers, basis, groups }) {
@@ -38,8 +40,7 @@ export async function readerAt(checkout) {
     return audit;
   }
 
-  function readingOf(log) {
-    const audit = audited(log);
+  function readingOf(audit) {
     const { board, boardHash, finalized, unfinished, excluded, disputes, timeline } = auditedContest(audit);
     const submissions = [...audit.ledger.submissions.values()].map((each) => {
       const time = audit.ledger.facts.result.outcomes.get(each.id)?.time;
@@ -71,6 +72,8 @@ export async function readerAt(checkout) {
       // A later release may count more kinds of unfinished work, but must find none of those here.
       unfinished: Object.entries(unfinished).filter(([, count]) => count > 0 || count?.length > 0),
       finalized: finalized && [finalized.at, finalized.board],
+      isOutdated: hasLateFacts(audit.ledger),
+      differences: compareResults(audit.ledger).differences.map(({ type, basis }) => [type, basis]),
       board,
       boardHash,
     };

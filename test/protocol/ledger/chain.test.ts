@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { auditCommitted, auditedContest, beginLogAudit, validateReadAccess } from "../../../protocol/ledger/audit.ts";
 import { commit, endOf, forksTerm, linkTail, supersedes } from "../../../protocol/ledger/chain.ts";
 import { parseBlocks } from "../../../protocol/ledger/linked-block.ts";
-import { codec, hashOf, hashOfText, memberList, Seats, termOf } from "../../../protocol/model/index.ts";
+import { codec, hashOf, hashOfText, memberList, PROTOCOL, Seats, termOf } from "../../../protocol/model/index.ts";
 import {
   ANN,
   contest,
@@ -179,6 +179,7 @@ test("audit: only the acknowledgements of a majority of the council commit, and 
     at: minute(1),
     base: head.hash,
     recovered: 0,
+    protocol: PROTOCOL,
   });
 });
 
@@ -384,4 +385,23 @@ test("audit: a contestant may export the log only when the contest is over and n
   );
   log.at(60).order({ type: "unfreeze" });
   assert.deepEqual(refusals(60), [undefined, undefined]);
+});
+
+test("links: only a contest of protocol 7 moves to today's rules, once, and its ledger only when that is committed", () => {
+  const upgrading = ({ term, block }, round, after) =>
+    block([{ ...term(round, after && { head: headOf(after) }), protocol: PROTOCOL }], { term: round, after });
+  for (const protocol of [6, PROTOCOL]) {
+    const log = begun({ protocol });
+    assert.equal(log.faultOf(upgrading(log, 2)), "unexpected-upgrade");
+  }
+
+  const log = begun({ protocol: 7 });
+  const { ledger } = log.audit;
+  const step = upgrading(log, 2);
+  assert.equal(log.faultOf(step, upgrading(log, 3, step)), "unexpected-upgrade");
+  const versions = log.link(step, log.block([], { after: step })).map(({ view }) => view.protocol);
+  assert.deepEqual([versions, ledger.protocol], [[PROTOCOL, PROTOCOL], 7]);
+  assert.equal(log.append(step), undefined);
+  assert.deepEqual([ledger.protocol, ledger.upgradedIn], [PROTOCOL, 1]);
+  assert.equal(ledger.rulebook, ledger.rulebookOf({ protocol: PROTOCOL }));
 });

@@ -19,8 +19,9 @@ const checks = {
   isRecovery: () => false,
   startOfTerm: () => 0,
 };
-const protocol2 = { ...checks, rulebook: ledgerRulebookOf({ protocol: 2 }) };
-const protocol3 = { ...checks, rulebook: ledgerRulebookOf({ protocol: 3 }) };
+const [protocol2, protocol3] = [2, 3].map((protocol) => {
+  return { ...checks, protocol, rulebook: ledgerRulebookOf({ protocol }), rulebookOf: ledgerRulebookOf };
+});
 
 const sign = (signer, kind, body) => signMessage(signer, contest, kind, encodeBody(kind, body));
 const ballot = { cluster: null, session: 0, round: 7, candidate: candidate.id, head };
@@ -38,7 +39,7 @@ function outcomeOf(rules, more, mark = { dropped: true }) {
   const certificate = { cluster: null, session: 0, round: 7, leader: candidate.id, votes };
   const entries = [{ type: "term", certificate, council }, ...more];
   const message = sign(candidate, "block", { index: 5, term: 7, previous: head.hash, at: 3, entries });
-  const linked = linkBlock(rules, view, parseBlock(message));
+  const linked = linkBlock(rules, { ...view, protocol: rules.protocol }, parseBlock(message));
   return typeof linked === "string" ? linked : "valid";
 }
 
