@@ -57,8 +57,7 @@ export { assignedMembers, deservesRetry } from "./tasks.ts";
 
 /** Folds one committed block, and returns what it has changed. `verifier` checks the signatures in its entries. */
 export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): readonly LedgerChange[] {
-  const changes: LedgerChange[] = [];
-  applyUpgrade(ledger, block);
+  const changes: LedgerChange[] = [...applyUpgrade(ledger, block)];
   openBlock(ledger, block);
 
   // The council refuses the blocks of a banned leader, but it may learn of the ban a moment too late.

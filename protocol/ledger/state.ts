@@ -273,7 +273,7 @@ export const emptyLedger = rule((seed: Pick<Ledger, "basis" | "rulebook" | "rule
     judged: 0,
     verdicts: [],
     administration: newAdministration(plannedTimeline(basis), basis.manifest),
-    facts: newFactBook(basis),
+    facts: newFactBook(basis, rulebook),
     disputes: newDisputeBook(),
     quarantine: newQuarantineBook(),
     secrecy: newSecrecyBook(),

@@ -8,7 +8,7 @@
  * machine first had a team's fact. An outcome says whether a submission counts, and at which time.
  */
 import type { Timeline } from "../contest/index.ts";
-import { type Hash, type Instant, type NodeId, unreachable } from "../model/index.ts";
+import { type Hash, type Instant, type NodeId, type Rulebook, unreachable } from "../model/index.ts";
 import { addLink, type Authority, type Departures, hasAuthority, newAuthority, setDepartures } from "./authority.ts";
 import { applyDecision, compareDecisions, copyOfDecided, decide, type Decided } from "./decisions.ts";
 import type {
@@ -27,6 +27,10 @@ import { type BelievedTime, believedTime, type StampHeader, type Stamps } from "
 
 export interface Result extends Stamps {
   readonly basis: ResultBasis;
+  /** The ledger's. */
+  rulebook: Rulebook<"ledger">;
+  /** The facts that it had when it moved to today's rules, if it was finalized by then. They keep their times. */
+  finalBeforeUpgrade: ReadonlySet<Hash>;
   /** The facts, together with the stamps. */
   readonly authority: Authority;
   readonly teamFacts: Map<Hash, TeamFact>;
@@ -52,6 +56,8 @@ export function resultOf(basis: ResultBasis, facts: Iterable<Fact>, departures: 
   const decided = decide(basis, []);
   const result: Result = {
     basis,
+    rulebook: new Map(),
+    finalBeforeUpgrade: new Set(),
     authority: newAuthority(),
     teamFacts: new Map(),
     starts: new Map(),
@@ -122,6 +128,15 @@ export function changeDepartures(result: Result, departures: Departures): Change
   const changed: Changed = new Set();
   setDepartures(result.authority, departures);
   deriveAll(result, changed);
+  return changed;
+}
+
+/** The contest has moved to another version of the protocol. */
+export function changeRules(result: Result, rulebook: Result["rulebook"], isFinal: boolean): Changed {
+  const changed: Changed = new Set();
+  result.rulebook = rulebook;
+  if (isFinal) result.finalBeforeUpgrade = new Set(result.teamFacts.keys());
+  else deriveAll(result, changed);
   return changed;
 }
 

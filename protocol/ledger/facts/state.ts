@@ -33,9 +33,9 @@ export interface FactBook {
   ignored: number;
 }
 
-export function newFactBook({ manifest, startsAt }: ResultBasis): FactBook {
+export function newFactBook({ manifest, startsAt }: ResultBasis, rulebook: Result["rulebook"]): FactBook {
   return {
-    result: resultOf({ manifest, startsAt }, []),
+    result: { ...resultOf({ manifest, startsAt }, []), rulebook },
     final: null,
     late: new Set(),
     loggedAt: new Map(),
