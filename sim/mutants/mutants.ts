@@ -20,6 +20,7 @@ import { SCORE_MUTANTS } from "./scores.ts";
 import { STOPPING_MUTANTS } from "./stopping.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
 import { FEEDBACK_MUTANTS } from "./feedback.ts";
+import { UPGRADE_MUTANTS } from "./upgrade.ts";
 import { UNLOGGED_MUTANTS } from "./unlogged.ts";
 import { GUARD_MUTANTS } from "./guard.ts";
 
@@ -57,6 +58,7 @@ function withoutAssertion(condition: string, mutant: Mutant): Mutant {
 
 export const MUTANTS: readonly Mutant[] = [
   ...CONFIRMATION_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...UPGRADE_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...RESULT_MUTANTS.map((mutant) => singleEdit(...mutant)),
   singleEdit(
     "late-work-unexplained",

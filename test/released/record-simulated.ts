@@ -3,12 +3,10 @@
  *
  *     npm run tool -- test/released/record-simulated.ts CHECKOUT
  */
-import { writeFileSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { pathToFileURL } from "node:url";
-import { brotliCompressSync, constants } from "node:zlib";
-import { readerAt, SIMULATED, toJson } from "./simulated.ts";
+import { readerAt, record, SIMULATED, toJson } from "./simulated.ts";
 
 const [checkout] = process.argv.slice(2);
 const load = async (file) => await import(pathToFileURL(path.resolve(checkout, file)).href);
@@ -47,7 +45,7 @@ function groupsIn(disk) {
   });
 }
 
-function record(scenario) {
+function logOf(scenario) {
   const { seed } = scenario;
   const keys = idealKeys(seed);
   const signers = new Set();
@@ -76,11 +74,10 @@ for (const [kind, count, fitsScenario, fitsLog] of WANTED) {
     const { sages, participants, jurors, protocol = 7 } = scenario;
     if (protocol !== 7 || sages + participants + jurors > NODES_MAX || !fitsScenario(scenario)) continue;
     if (logs.some((each) => each.kind === kind && each.seed === seed)) continue;
-    const log = record(scenario);
+    const log = logOf(scenario);
     if (log === undefined || !fitsLog(log.expected)) continue;
     console.log(kind, seed, log.basis.manifest.evaluators, toJson(log.expected.entries));
     logs.push({ kind, ...log });
   }
 }
-const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
-writeFileSync(SIMULATED, brotliCompressSync(toJson(logs), { params }));
+record(SIMULATED, logs);

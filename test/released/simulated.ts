@@ -1,8 +1,8 @@
 /** What a checkout reads from a simulated log. The recorder loads a release's modules, and the tests load today's. */
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { brotliDecompressSync } from "node:zlib";
+import { brotliCompressSync, brotliDecompressSync, constants } from "node:zlib";
 
 export const SIMULATED = path.resolve(import.meta.dirname, "../fixtures/released/2379cfc.simulated.json.br");
 
@@ -10,6 +10,11 @@ export function toJson(value) {
   return JSON.stringify(value, function (key, each) {
     return this[key] instanceof Uint8Array ? { base64: Buffer.from(this[key]).toString("base64") } : each;
   });
+}
+
+export function record(file, value) {
+  const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
+  writeFileSync(file, brotliCompressSync(toJson(value), { params }));
 }
 
 export function recordedIn(file) {

@@ -27,6 +27,8 @@ const CASES = [
   ["working-judge-given-up", "../rules/interruptions", "needs minutes"],
   ["ignored-report-unshown", "../rules/interruptions", "about a true AC"],
   ["unjudged-escapes", "../rules/interruptions", "gives no verdict: finalizing stops"],
+  ["upgrade-unnamed", "../../released/upgrades", "before the start"],
+  ["old-rules-acknowledged", "../../released/upgrades", "keeps the old rules"],
   ["held-back-escapes", "../rules/interruptions", "held back"],
 ];
 
