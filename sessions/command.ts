@@ -106,7 +106,7 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
       reply(m, request, { type: "slots-set" }, true);
       return;
     case "set-team":
-      setTeam(m, command.proof);
+      setTeam(m, command.proof, command.agreement);
       reply(m, request, { type: "team-set" }, true);
       return;
     case "register-guest":

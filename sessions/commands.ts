@@ -9,6 +9,7 @@
  * lost. The final tests are secret tests that run after the end.
  */
 import type { ErrorDetails } from "../protocol/model/error-details.ts";
+import type { KeyAgreement } from "../protocol/model/secrecy.ts";
 import type { TeamProof } from "../protocol/model/messages/mandates.ts";
 import type { Board } from "../protocol/contest/index.ts";
 import type { Hash, Language, NodeId, Rejection, SignedMessage, SourceFile } from "../protocol/model/index.ts";
@@ -57,8 +58,11 @@ export type ParticipantCommand =
   | { readonly type: "allow-final-tests"; readonly forMs: number }
   /** Asks the sages to sign the verdicts so far. The reply does not wait for them. */
   | { readonly type: "request-checkpoint" }
-  /** The owner has signed in as a team, or out (null). The node then takes the team's mandate. Reply: `team-set`. */
-  | { readonly type: "set-team"; readonly proof: TeamProof | null }
+  /**
+   * The owner has signed in as a team, or out (null). The node then takes the team's mandate. With `agreement` for the
+   * key of the team's login, it also gives the grants for the team's sources. Reply: `team-set`.
+   */
+  | { readonly type: "set-team"; readonly proof: TeamProof | null; readonly agreement?: KeyAgreement["own"] }
   /** Changes how many submissions this node judges at a time. Reply: `slots-set`. */
   | { readonly type: "set-slots"; readonly slots: number }
   /**

@@ -126,7 +126,7 @@ export { finalTestsOrder } from "./secrecy/automatic-orders.ts";
 export { programOf, protectDetail } from "./secrecy/judging.ts";
 export { plainDetailOf } from "./evaluation/evaluator.ts";
 export type { SecrecyStatus } from "./secrecy/status.ts";
-export { problemsSharedWithSolvers } from "./secrecy/pool.ts";
+export { problemsSharedWithSolvers } from "./secrecy/shares.ts";
 export { judgesView, type JudgesView, type JudgeView, secrecyStatus } from "./secrecy/view.ts";
 export { announcementsFor, recipientsPerCommand } from "./administration/messages.ts";
 export { administrationView, noticesOf, questionsOf } from "./administration/view.ts";

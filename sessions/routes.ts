@@ -48,7 +48,7 @@ import { countAbstention } from "./evaluation/abstentions.ts";
 import { onAbstention, onCommitment, onResult, onTaskProgress } from "./evaluation/coordinator.ts";
 import { onAssignments } from "./evaluation/opening.ts";
 import { onStalled, onVerdict } from "./evaluation/dispatch.ts";
-import { onAsked } from "./evaluation/evaluator.ts";
+import { onAsked, resumeHeldJobs } from "./evaluation/evaluator.ts";
 import { onCommitmentSet } from "./evaluation/revealing.ts";
 import { onShortage } from "./evaluation/shortage.ts";
 import { onDeputyResult } from "./evaluation/deputy.ts";
@@ -93,7 +93,9 @@ import { onDroppedLog, onRivalList } from "./joining/rival-list.ts";
 import { onJudgeRequest } from "./secrecy/approval.ts";
 import { reportStatus } from "./secrecy/duties.ts";
 import { onJudgeAbstained, onJudgeFinished, onJudgeStatus } from "./secrecy/judge-queue.ts";
+import { onGrantRequest, onGrants } from "./secrecy/grants.ts";
 import { onKeyRequest, onKeys } from "./secrecy/key-exchange.ts";
+import { onShares } from "./secrecy/shares.ts";
 import { onAttestation } from "./submissions/attesting.ts";
 import { onInTime } from "./submissions/last-moment.ts";
 import { onStatementRequest } from "./administration/windows.ts";
@@ -478,6 +480,22 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
     handle(m, live, body, signer) {
       const validity = onKeys(m, live, body, signer);
       if (validity === ACCEPT) reportStatus(m, live);
+      resumeHeldJobs(m, live);
+      return validity;
+    },
+  }),
+  shares: evaluators("shares", {
+    handle(m, live, body, signer) {
+      const validity = onShares(m, live, body, signer);
+      resumeHeldJobs(m, live);
+      return validity;
+    },
+  }),
+  "grant-request": evaluators("grant-request", { handle: onGrantRequest }),
+  grants: evaluators("grants", {
+    handle(m, live, body, signer) {
+      const validity = onGrants(m, live, body, signer);
+      resumeHeldJobs(m, live);
       return validity;
     },
   }),

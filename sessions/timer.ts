@@ -20,7 +20,7 @@ import { CLUSTER_ELECTION_TIMER } from "./election/cluster-scope.ts";
 import { onHedgeTimer, onTaskTimer } from "./evaluation/coordinator.ts";
 import { HEDGE_TIMER_PREFIX, TASK_TIMER_PREFIX } from "./evaluation/task.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer, resendOldAssignments } from "./evaluation/dispatch.ts";
-import { EVALUATION_TIMER_PREFIX, onEvaluationTimer } from "./evaluation/evaluator.ts";
+import { EVALUATION_TIMER_PREFIX, onEvaluationTimer, resumeHeldJobs } from "./evaluation/evaluator.ts";
 import { onGuardTimer } from "./administration/command.ts";
 import { askWitnesses } from "./guard/restored.ts";
 import { GUARD_TIMER } from "./guard/waiting.ts";
@@ -54,6 +54,7 @@ import { onClosingTimer, onRecoveryTimer } from "./recovery/recovery.ts";
 import { END_TIMER, followClock, MAP_TIMER, onMapTimer, SESSION_TIMER } from "./session.ts";
 import { deliver, OUTBOX_TIMER } from "./submissions/outbox.ts";
 import { onSecrecyTimer, SECRECY_TIMER } from "./secrecy/duties.ts";
+import { HELD_JOBS_TIMER, tickHeldJobs } from "./secrecy/held-jobs.ts";
 import { ATTESTED_TIMER, deliverAttested } from "./submissions/attesting.ts";
 import { requestStatements, STATEMENTS_TIMER } from "./administration/windows.ts";
 import { onRepairTimer, REPAIR_TIMER, SUSPENDED_TIMERS } from "./repair/repair.ts";
@@ -113,6 +114,10 @@ const LIVE_HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [FORK_TIMER]: endProbe,
   [KEYS_TIMER]: onKeysTimer,
   [STATEMENTS_TIMER]: requestStatements,
+  [HELD_JOBS_TIMER](m, live) {
+    resumeHeldJobs(m, live);
+    tickHeldJobs(m, live);
+  },
 };
 
 const PREFIX_HANDLERS: readonly (readonly [string, (m: Machine, live: Live, id: string) => void])[] = [

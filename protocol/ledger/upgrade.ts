@@ -4,6 +4,7 @@ import { PROTOCOL, versionOf } from "../model/protocol-versions.ts";
 import { type Changed, changeRules } from "../result/result.ts";
 import { showOutcomes } from "./facts/showing.ts";
 import { upgradeIn } from "./linked-block.ts";
+import { retireSolversKeys } from "./secrecy/source-keys.ts";
 import type { Ledger, LedgerChange } from "./state.ts";
 
 /** Called before anything else of the block is folded, because its leader already followed the new rules. */
@@ -11,6 +12,7 @@ export function applyUpgrade(ledger: Ledger, block: Block): readonly LedgerChang
   const protocol = upgradeIn(block);
   if (protocol === undefined) return [];
   ledger.upgradedIn = block.index;
+  retireSolversKeys(ledger);
   return showOutcomes(ledger, ledger.facts, followProtocol(ledger, protocol));
 }
 

@@ -21,7 +21,7 @@ const ROUNDING_STEPS = 10;
  */
 export function blurStatement(
   statement: Statement,
-  sourceKey: Uint8Array,
+  digestKey: Uint8Array,
   limits: MeterLimits | undefined,
   exact?: Measure,
 ): Statement {
@@ -31,13 +31,13 @@ export function blurStatement(
     costMax: exact === "time" ? statement.costMax : roundedUp(statement.costMax, limits?.cost),
     memoryBytesMax:
       exact === "memory" ? statement.memoryBytesMax : roundedUp(statement.memoryBytesMax, limits?.memoryBytes),
-    digest: keyedDigest(sourceKey, submission, digest),
-    witness: witness === null ? null : keyedDigest(sourceKey, submission, witness),
+    digest: keyedDigest(digestKey, submission, digest),
+    witness: witness === null ? null : keyedDigest(digestKey, submission, witness),
   };
 }
 
-export function keyedDigest(sourceKey: Uint8Array, submission: Hash, digest: string): Hash {
-  return toHex(deriveKey(sourceKey, "digest", `${submission}/${digest}`)) as Hash;
+export function keyedDigest(digestKey: Uint8Array, submission: Hash, digest: string): Hash {
+  return toHex(deriveKey(digestKey, "digest", `${submission}/${digest}`)) as Hash;
 }
 
 function roundedUp(value: number, limit: number | undefined): number {

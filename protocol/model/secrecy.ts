@@ -3,8 +3,8 @@
  *
  * Each problem has one random root key, which only sages hold. Its statement key, the keys of its locked bundles and
  * its source key are hashes of the root key. A submitter and the holders of the source key share a *channel key*, by
- * Diffie-Hellman between the submitter's identity and the source key. It encrypts the source, the test details and the
- * frozen verdict. Because it depends on the submitter's identity, a copy of a rival's ciphertext does not decrypt.
+ * Diffie-Hellman between the submitter's identity and the source key. The keys of each source (`grants.ts`), of its
+ * test details and of its frozen verdict follow from that.
  */
 import { xchacha20, xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import * as secp from "@noble/secp256k1";
@@ -75,6 +75,11 @@ export function testsKeyOf(root: Uint8Array, content: Hash): Uint8Array {
   return deriveKey(root, "tests", content);
 }
 
+/** Keys the digests of results. Every judge of these tests can derive it, and it does not open them. */
+export function digestKeyOf(testsKey: Uint8Array): Uint8Array {
+  return deriveKey(testsKey, "digest-key");
+}
+
 /** The secp256k1 secret key for which a problem's sources are encrypted. */
 export function sourceKeyOf(root: Uint8Array, index = 0): Uint8Array {
   return deriveKey(root, "source", index === 0 ? "" : `${index}`);
@@ -122,6 +127,8 @@ export interface KeyAgreement {
   readonly own: (peer: NodeId) => Uint8Array;
   /** The same for another secret key that this node holds. */
   readonly of: (secretKey: Uint8Array, peer: NodeId) => Uint8Array;
+  /** The public half of such a key. @throws if the bytes are no secret key */
+  readonly idOf: (secretKey: Uint8Array) => NodeId;
 }
 
 const nobleSharedPoint: SharedPoint = (secretKey, publicKey) => secp.getSharedSecret(secretKey, publicKey, true);
@@ -131,9 +138,12 @@ export function sharedSecret(secretKey: Uint8Array, peer: NodeId, sharedPoint = 
   return hashBytesOf(sharedPoint(secretKey, publicKeyOf(peer)));
 }
 
+const GENERATOR = secp.Point.BASE.toBytes(true);
+
 export function keyAgreement(secretKey: Uint8Array, sharedPoint = nobleSharedPoint): KeyAgreement {
   const of = (key: Uint8Array, peer: NodeId): Uint8Array => sharedSecret(key, peer, sharedPoint);
-  return { own: (peer) => of(secretKey, peer), of };
+  const idOf = (key: Uint8Array): NodeId => nodeIdOfPublicKey(sharedPoint(key, GENERATOR));
+  return { own: (peer) => of(secretKey, peer), of, idOf };
 }
 
 export function channelKeyOf(shared: Uint8Array, contest: ContestId, problem: string, submitter: NodeId): Uint8Array {
@@ -234,15 +244,20 @@ function programKeyOf(channel: Uint8Array, nonce: Uint8Array): Uint8Array {
 
 export type Detail = ShapeOf<typeof detail>;
 
+/** Encrypts one submission's test results and nothing else, so that it can be given to the judges. */
+export function reportKeyOf(channel: Uint8Array, submission: Hash): Uint8Array {
+  return deriveKey(channel, "detail", submission);
+}
+
 /** A guest's test results and compiler output pass through other contestants' nodes, which must not read them. */
-export function sealDetail(channel: Uint8Array, plain: Detail): Detail {
+export function sealDetail(reportKey: Uint8Array, plain: Detail): Detail {
   const { submission, attempt } = plain;
   const encoded = encode(detail, plain);
   // The length would reveal whether the program compiled, and on which sample it failed.
   const length = Math.ceil((encoded.length + 1) / DETAIL_BLOCK_BYTES) * DETAIL_BLOCK_BYTES;
   const padded = new Uint8Array(length);
   padded.set(concat(encoded, fromHex("80")));
-  const sealed = encryptDeterministic(deriveKey(channel, "detail", submission), padded);
+  const sealed = encryptDeterministic(reportKey, padded);
   return { submission, attempt, tests: [], compileLog: "", sealed };
 }
 
@@ -267,7 +282,7 @@ export function trimmedDetail(plain: Detail, padded: Detail): Detail | undefined
 }
 
 export function openDetail(channel: Uint8Array, submission: Hash, sealed: Uint8Array): Detail | undefined {
-  const padded = decryptDeterministic(deriveKey(channel, "detail", submission), sealed);
+  const padded = decryptDeterministic(reportKeyOf(channel, submission), sealed);
   return padded && decode(detail, padded.subarray(0, padded.lastIndexOf(0x80)), DETAIL_BYTES_MAX);
 }
 
@@ -287,10 +302,7 @@ export function withoutDetailPadding(channel: Uint8Array, submission: Hash, seal
 export function withDetailPadding(channel: Uint8Array, submission: Hash, cut: Uint8Array, length: number): Uint8Array {
   if (cut.length >= length) return cut;
   const tag = cut.subarray(0, TAG_BYTES);
-  const sealed = concat(
-    tag,
-    streamed(deriveKey(channel, "detail", submission), tag, new Uint8Array(length - TAG_BYTES)),
-  );
+  const sealed = concat(tag, streamed(reportKeyOf(channel, submission), tag, new Uint8Array(length - TAG_BYTES)));
   sealed.set(cut);
   return sealed;
 }

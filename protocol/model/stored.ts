@@ -13,6 +13,8 @@ export const STORED = {
   problemKeys: "session/problem-keys",
   /** Keys that this node was sent as a trusted judge or a solver, by their hash. */
   judgeKey: "session/judge-key/",
+  /** This solver's share of the key of a problem's tests, by that key's hash. */
+  keyShare: "session/key-share/",
   /** This node's admission, and a late joiner's signed one. */
   admission: "session/admission",
   signedAdmission: "session/signed-admission",

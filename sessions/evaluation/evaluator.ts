@@ -37,6 +37,7 @@ import type { EvaluationJob, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, cachingVerifierOf, type Validity } from "../routing.ts";
 import { isDecidedAlone, isReservedCluster } from "../../protocol/ledger/secrecy/route.ts";
 import { evaluationOf, mayAskDirectly, protectDetail, samplesOf, hidesTests } from "../secrecy/judging.ts";
+import { holdForKeys, releaseHeldJobs } from "../secrecy/held-jobs.ts";
 import { keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 import { silenceLeftMs, timeLeftMs } from "./hung-judges.ts";
 import { addJob } from "./task-order.ts";
@@ -115,13 +116,21 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     progressAt: m.now,
   };
   const queueMax = body.message.body.length <= SMALL_BYTES_MAX ? PENDING_MAX : QUEUE_MAX;
-  if (live.evaluator.queue.size >= queueMax) {
+  if (live.evaluator.queue.size + m.secrets.held.size >= queueMax) {
     abstain(m, job, "too many evaluations are queued on this node", true);
     return ACCEPT;
   }
+  if (holdForKeys(m, live, id, job)) return ACCEPT;
   addJob(live, id, job);
   startNext(m, live);
   return ACCEPT;
+}
+
+/** Queues the jobs whose keys have come. One that has waited in vain is queued too, and then abstains. */
+export function resumeHeldJobs(m: Machine, live: Live): void {
+  const released = releaseHeldJobs(m, live);
+  for (const [id, job] of released) addJob(live, id, job);
+  if (released.length > 0) startNext(m, live);
 }
 
 /** Why the signer may not ask this node for this task, or undefined if it may. */

@@ -350,8 +350,9 @@ export const signedKeys = codec.struct({
 }) as codec.Shape<SignedMessage>;
 
 /** The owner has signed in as a team, or out. */
-export function setTeam(m: Machine, proof: TeamProof | null): void {
+export function setTeam(m: Machine, proof: TeamProof | null, agreement?: Machine["joining"]["teamAgreement"]): void {
   m.joining.teamProof = proof;
+  m.joining.teamAgreement = agreement;
   m.joining.attempt = 0;
   continueJoining(m);
 }

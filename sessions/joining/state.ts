@@ -18,6 +18,8 @@ export interface Joining {
   isNameRefused?: boolean;
   /** Set while the owner is signed in as a team. The driver sets it again after a restart. */
   teamProof?: TeamProof | null;
+  /** Diffie-Hellman with the key of that team's login. */
+  teamAgreement?: ((peer: NodeId) => Uint8Array) | undefined;
   /** The team's other nodes that have reported to this one as the mandate's holder, the latest first. */
   teammates?: readonly { readonly node: NodeId; readonly proof: TeamProof }[];
 }

@@ -10,6 +10,7 @@ import { sendAll, setTimer } from "../effects.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";
 import { requestApproval } from "./approval.ts";
 import { owesFreeze, sendAutomaticCommand } from "./automatic-orders.ts";
+import { offerGrants } from "./grants.ts";
 import { expireJudges, feedJudges, lineUp, watchJudges } from "./judge-queue.ts";
 import { lockedProblems, requestKeys } from "./key-exchange.ts";
 import { coordinatePanel, watchPanels } from "./panels.ts";
@@ -96,6 +97,11 @@ export function onSecrecyEvent(m: Machine, event: InternalEvent): void {
 function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
   const isInvolved = live.leading !== null || isTrustedJudge(live.ledger, m.self);
   if (!isInvolved && !keepsSecrets(live.ledger)) return;
+  offerGrants(
+    m,
+    live,
+    changes.flatMap((change) => (change.type === "assigned" ? [change.submission] : [])),
+  );
   let isDue = false;
   for (const change of changes) {
     if (change.type === "ordered" || change.type === "authority" || change.type === "merged") isDue = true;
@@ -109,7 +115,7 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
     if (live.leading !== null) coordinatePanel(m, live, change.submission);
     isDue ||= isInvolved && !m.secrets.isTicking;
   }
-  // A rival's solve may have filled the pool of a problem that this node solved long ago.
+  // This node may have become a solver, or have been given its first work.
   isDue ||= !m.secrets.isTicking && changes.length > 0 && lockedProblems(m, live).length > 0;
   if (isDue) onSecrecyTimer(m);
   else if (m.secrets.isTicking) feedJudges(m, live);

@@ -2,6 +2,7 @@
 import {
   type EvaluationOutcome,
   type EvaluationRequest,
+  type Hash,
   hashOfText,
   type NodeId,
   sourceFilesOf,
@@ -9,6 +10,7 @@ import {
   type Submission,
   type Task,
 } from "../../protocol/model/index.ts";
+import { channelByGrant, channelBySourceKey, oneTimeSecretOf, sealSource } from "../../protocol/model/grants.ts";
 import { blurStatement, type MeterLimits, resultKeyOf, sealStatement } from "../../protocol/model/sealed-verdict.ts";
 import {
   type Detail,
@@ -16,8 +18,9 @@ import {
   keyIndexOf,
   openProgram,
   type Program,
+  reportKeyOf,
   sealDetail,
-  sealProgram,
+  sourceKeysOf,
 } from "../../protocol/model/secrecy.ts";
 import { isTrustedJudge, keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 import { isSolver } from "../../protocol/ledger/secrecy/solvers.ts";
@@ -26,24 +29,45 @@ import { testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { ignore, type Validity } from "../routing.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
-import { channelFor, entryOf, sourceKeyFor, testsKeyFor } from "./keyring.ts";
+import { grantFor } from "./grants.ts";
+import { agreementOf, channelFor, digestKeyFor, entryOf, sourceKeyFor, testsKeyFor } from "./keyring.ts";
+import type { CheckedGrant } from "./state.ts";
 import { isFull } from "../../protocol/contest/index.ts";
 import { hasTestValues } from "../../protocol/model/messages/manifest.ts";
 import { verdictAlone } from "../../protocol/model/feedback.ts";
 
 /** This node's own submission as it travels: encrypted for the problem's judges, if it has any. */
 export function sealOwnSubmission(m: Machine, plain: Submission): Submission {
-  const { problem, nonce } = plain;
-  const keyIndex = m.live === null ? 0 : currentSourceKey(m.live.ledger, problem);
-  const channel = channelFor(m, { problem, submitter: m.self, keyIndex });
-  return channel === undefined ? plain : { ...plain, ...sealProgram(channel, nonce, plain, keyIndex) };
+  const { problem } = plain;
+  const index = m.live === null ? 0 : currentSourceKey(m.live.ledger, problem);
+  const named = sourceKeysOf(entryOf(m, problem))[index];
+  const channel = channelFor(m, { problem, submitter: m.self, keyIndex: index });
+  if (named === undefined || channel === undefined) return plain;
+  const owner = { contest: m.contest, problem, submitter: m.self };
+  return { ...plain, ...sealSource(agreementOf(m), owner, channel, { id: named.id, index }, plain) };
 }
 
-/** The files of a submission. Undefined if this node has no key for it, or it does not decrypt. */
-export function programOf(m: Machine, submitter: NodeId, body: Submission): Program | undefined {
+/** The channel that a source is encrypted with, at its submitter and at the holders of the source key. */
+function sourceChannelOf(m: Machine, submitter: NodeId, body: Submission): Uint8Array | undefined {
+  const { problem, oneTimeKey, nonce } = body;
+  const keyIndex = keyIndexOf(body) ?? 0;
+  const owner = { contest: m.contest, problem, submitter };
+  const sourceKey = sourceKeyFor(m, problem, keyIndex);
+  if (sourceKey !== undefined) return channelBySourceKey(agreementOf(m).of, owner, sourceKey, body);
+  const own = channelFor(m, { problem, submitter, keyIndex });
+  const named = sourceKeysOf(entryOf(m, problem))[keyIndex];
+  if (own === undefined || named === undefined || oneTimeKey === undefined) return own;
+  return channelByGrant(agreementOf(m), owner, oneTimeSecretOf(own, nonce), named.id, body);
+}
+
+/**
+ * The files of a submission. Undefined if this node has no key for it, or it does not decrypt. A grant opens a source
+ * for the sandbox, and not for this node's user.
+ */
+export function programOf(m: Machine, submitter: NodeId, body: Submission, grant?: CheckedGrant): Program | undefined {
   const entry = entryOf(m, body.problem);
   if (entry?.sourceKey === undefined) return body;
-  const channel = channelFor(m, { problem: entry.id, submitter, keyIndex: keyIndexOf(body) });
+  const channel = grant?.channel ?? sourceChannelOf(m, submitter, body);
   return channel && openProgram(channel, body, entry.sourceBytesMax);
 }
 
@@ -67,7 +91,7 @@ export function mayAskDirectly(m: Machine, live: Live, task: Task, signer: NodeI
   return ledger.pending.has(task.submission) ? undefined : ignore("not-pending");
 }
 
-/** Every judge reaches this result for a source that does not decrypt. */
+/** Every judge reaches this result for a source that does not decrypt with its one right key. */
 export const UNREADABLE_SOURCE = {
   verdict: "CE",
   scoreMicros: 0,
@@ -85,12 +109,13 @@ export function evaluationOf(
 ): EvaluationRequest | EvaluationOutcome {
   const { problem, language } = submission;
   const { secretTests } = testsAt(ledger, problem, revision);
+  const grant = grantFor(m, task.split("/")[0] as Hash, submitter, submission);
   if (isSecretLevel(basis.manifest)) {
     const hasTests = secretTests !== undefined && testsKeyFor(m, problem, secretTests) !== undefined;
-    const hasSource = sourceKeyFor(m, problem, keyIndexOf(submission) ?? 0) !== undefined;
+    const hasSource = (grant ?? sourceKeyFor(m, problem, keyIndexOf(submission) ?? 0)) !== undefined;
     if (!hasTests || !hasSource) return { type: "abstained", reason: NO_KEY };
   }
-  const program = programOf(m, submitter, submission);
+  const program = programOf(m, submitter, submission, grant);
   if (program === undefined) return { type: "judged", result: UNREADABLE_SOURCE };
   const bundle = secretTests === undefined ? {} : { bundle: secretTests.bundle };
   return { task, problem, revision, language, files: sourceFilesOf(program), ...bundle };
@@ -117,12 +142,12 @@ export function protectStatement(
   const ranked = isRanked ? logged?.measure : undefined;
   const told = rules.feedback === "verdict" ? verdictAlone(statement, rules, ranked) : statement;
   if (!isSecretLevel(basis.manifest)) return told;
-  const sourceKey = logged && sourceKeyFor(m, logged.problem, logged.keyIndex ?? 0);
-  if (logged === undefined || sourceKey === undefined) return undefined;
-  const blurred = blurStatement(told, sourceKey, limits, ranked);
-  const channel = logged.sealed === true ? channelFor(m, logged) : undefined;
-  if (channel === undefined) return blurred;
-  return sealStatement(blurred, resultKeyOf(channel, logged.id), rules.type, hasTestValues(problem));
+  const digestKey = logged && digestKeyFor(m, ledger, logged, statement.attempt);
+  if (logged === undefined || digestKey === undefined) return undefined;
+  const blurred = blurStatement(told, digestKey, limits, ranked);
+  if (logged.sealed !== true) return blurred;
+  const channel = channelFor(m, logged);
+  return channel && sealStatement(blurred, resultKeyOf(channel, logged.id), rules.type, hasTestValues(problem));
 }
 
 /** Whether the feedback level forbids reports on hidden tests. */
@@ -132,10 +157,14 @@ export function hidesTests({ basis, administration }: Live["ledger"]): boolean {
 
 /** At a secret level, or if tests are hidden, the submitter gets the results of the samples only. */
 export function protectDetail(m: Machine, { ledger }: Live, logged: LedgerSubmission, detail: Detail): Detail {
-  const channel = channelFor(m, logged);
   const samples = samplesOf(detail);
-  if (channel === undefined) return hidesTests(ledger) ? samples : detail;
-  return ledger.maps.guests.has(logged.submitter) ? sealDetail(channel, samples) : samples;
+  if (entryOf(m, logged.problem)?.sourceKey === undefined) return hidesTests(ledger) ? samples : detail;
+  if (!ledger.maps.guests.has(logged.submitter)) return samples;
+  const channel = channelFor(m, logged);
+  const reportKey =
+    channel === undefined ? m.secrets.grants.get(logged.id)?.reportKey : reportKeyOf(channel, logged.id);
+  // A guest's report passes through rivals' nodes, and a compiler quotes the source.
+  return reportKey === undefined ? { ...detail, tests: [], compileLog: "" } : sealDetail(reportKey, samples);
 }
 
 const SAMPLES_MAX = 100;

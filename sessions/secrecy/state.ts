@@ -1,5 +1,7 @@
 /** The keys that a node holds, and the central leader's view of the trusted judges (docs/guides/secrecy.md). */
-import type { BodyOf, Hash, Instant, NodeId } from "../../protocol/model/index.ts";
+import type { BodyOf, Hash, Instant, NodeId, TaskId } from "../../protocol/model/index.ts";
+import type { Grant } from "../../protocol/model/messages/secrecy.ts";
+import type { EvaluationJob } from "../evaluation/state.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import type { Standings } from "../../protocol/contest/index.ts";
@@ -10,6 +12,13 @@ export interface Secrets {
   readonly rootKeys: Map<string, Uint8Array>;
   /** Keys that this node was sent as a trusted judge or a solver, by their hash. Bounded by what the log names. */
   readonly keys: Map<Hash, Uint8Array>;
+  /** At a solver: its own share and those that it has been shown, by the key's hash and the contestant. */
+  readonly shares: Map<Hash, Map<NodeId, Uint8Array>>;
+  /** Grants that have not been checked against their source yet, by submission and giver. */
+  readonly offers: Map<string, Grant>;
+  readonly grants: Map<Hash, CheckedGrant>;
+  /** Jobs that wait for a grant or the tests. They count toward the length of the evaluator's queue. */
+  readonly held: Map<TaskId, { readonly job: EvaluationJob; ticks: number }>;
   /** At a sage: the secret behind the judges' invite, if the problems' keys become public at the start. */
   inviteSecret: Uint8Array | undefined;
   /** At the organizer's machines: the secret behind that invite once the recovery key has been replaced. */
@@ -43,6 +52,11 @@ export interface Secrets {
     readonly access: string;
     readonly copy: StandingsCopy;
   } | null;
+}
+
+export interface CheckedGrant {
+  readonly channel: Uint8Array;
+  readonly reportKey: Uint8Array;
 }
 
 /** A sage's standings with the frozen verdicts, and the ledger's lists that they were made from. */
@@ -84,6 +98,10 @@ export function newSecrets(): Secrets {
   return {
     rootKeys: new Map(),
     keys: new Map(),
+    shares: new Map(),
+    offers: new Map(),
+    grants: new Map(),
+    held: new Map(),
     inviteSecret: undefined,
     isTicking: false,
     applicants: new Map(),

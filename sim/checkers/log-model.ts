@@ -23,6 +23,8 @@ import { openConfirmation } from "../../protocol/model/messages/confirmation.ts"
 export interface ModelSubmission {
   readonly id: Hash;
   readonly submitter: NodeId;
+  /** The key of its team's login, after a reset. */
+  readonly login?: NodeId | undefined;
   readonly problem: string;
   readonly at: number;
   /**
@@ -120,11 +122,12 @@ export class LogModel {
     return changes;
   }
 
-  #receive(entry: Pick<EntryOf<"receipt">, "submission" | "submitter" | "problem" | "at">): ModelChange {
+  #receive(entry: Pick<EntryOf<"receipt">, "submission" | "submitter" | "login" | "problem" | "at">): ModelChange {
     if (this.submissions.has(entry.submission)) return { type: "void", entry: "receipt" };
     const submission: ModelSubmission = {
       id: entry.submission,
       submitter: entry.submitter,
+      login: entry.login,
       problem: entry.problem,
       at: entry.at,
       attempts: [],

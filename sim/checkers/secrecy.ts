@@ -1,9 +1,9 @@
 /**
  * Invariant 11: no node receives anything while it can still improve its own result (secrecy.md). Who is entitled
- * follows from the committed blocks alone, not from the production fold.
+ * follows from the committed blocks alone, not from the production fold. `secrecy-across-forks.ts` checks that a solver
+ * also has been given work.
  */
 import type { ParticipantReply } from "../../sessions/index.ts";
-import { solversNeeded } from "../../protocol/contest/index.ts";
 import {
   decodeBody,
   type EntryOf,
@@ -19,7 +19,7 @@ import {
 import { isSecretLevel, keyIndexOf, sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import { claimOf, METER_LIMITS } from "../contest/judge.ts";
 import { GUEST_KEYS_FROM, nodesFrom } from "../contest/scenario.ts";
-import { keysIn, openedStatement, rootKeysOf, secretsOfProblem } from "../contest/secrets.ts";
+import { grantsIn, keysIn, openedStatement, rootKeysOf, secretsOfProblem, sharesIn } from "../contest/secrets.ts";
 import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
 import { commandsIn, removesMachine, type LoggedCommand, newHoldersIn } from "./logged-facts.ts";
@@ -144,6 +144,15 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }
 
   const onSend = (host: Host, to: NodeId, message: SignedMessage): void => {
     if (message.kind === "keys") onKeys(host, to, message);
+    const access = { node: to, blocks: blocksAt(host), head: headAt(host) };
+    if (message.kind === "shares")
+      for (const { problem } of sharesIn(contest.contest, host.id, to, message))
+        accesses.push({ ...access, problem, what: "was sent a share of the tests" });
+    if (message.kind === "grants")
+      for (const { submission } of grantsIn(contest.contest, host.id, to, message)) {
+        const problem = contest.stateOf(host)?.live?.ledger.submissions.get(submission)?.problem ?? "no problem";
+        accesses.push({ ...access, problem, what: "was sent the grant for a source" });
+      }
     const progress = message.kind === "progress" ? decodeBody("progress", message.body) : undefined;
     const submitter = progress && model.submissions.get(progress.submission)?.submitter;
     const isGuests = submitter !== undefined && contest.guests.ids.has(submitter);
@@ -164,9 +173,6 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }
     return logged.some((entry) => newHoldersIn(entry).includes(node));
   };
 
-  const solversBefore = (problem: string, index: number): number =>
-    [...entitled].filter(([name, since]) => name.endsWith(`/${problem}`) && since < index).length;
-
   const checkAccesses = (): void => {
     for (const [judge, index] of removed)
       if (encrypted.some(({ key, blocks: then }) => index < then && delivered.has(`${judge}/${key}`)))
@@ -175,16 +181,13 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }
       const since = Math.min(entitled.get(`${node}/*`) ?? then, entitled.get(`${teamOf(node)}/${problem}`) ?? then);
       if (since >= then && !isSeatedBy(head, node))
         fail(`node ${contest.nodeOf.get(node)} ${what} of ${problem} without being entitled`);
-      const isTrusted = (entitled.get(`${node}/*`) ?? then) < then;
-      if (!isTrusted && solversBefore(problem, then) < solversNeeded(scenario.clusterSize) && !isSeatedBy(head, node))
-        fail(`node ${contest.nodeOf.get(node)} ${what} of ${problem} before a panel could be drawn`);
     }
     accesses = accesses.filter((each) => each.blocks > blocks);
   };
 
   return {
     name: NAME,
-    kinds: ["keys", "problem-keys", "progress"],
+    kinds: ["keys", "shares", "grants", "problem-keys", "progress"],
     stepped(host, _event, effects) {
       if (!isHonest(host.index) || isPublic) return;
       for (const effect of effects) {

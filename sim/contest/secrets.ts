@@ -1,6 +1,7 @@
 /** The secrets of a simulated contest: its keys, the organizer's orders about them, and contestants who pry. */
 import { type AdminCommand, type ParticipantReply, type ParticipantState, unloggedOf } from "../../sessions/index.ts";
 import {
+  codec,
   concat,
   type ContestId,
   decodeBody,
@@ -17,6 +18,15 @@ import {
   toHex,
 } from "../../protocol/model/index.ts";
 import { SPARE_SOURCE_KEYS } from "../../protocol/model/messages/manifest.ts";
+import {
+  type Grant,
+  grants,
+  GRANTS_ASKED_MAX,
+  type KeyShare,
+  keyShares,
+  parcel,
+  PARCEL_BYTES_MAX,
+} from "../../protocol/model/messages/secrecy.ts";
 import { openFinding, resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
 import {
   channelKeyOf,
@@ -51,7 +61,7 @@ export function rootKeysOf(scenario: Scenario): readonly { readonly problem: str
 }
 
 /** Looks like a node id, but need not be a point of the curve. */
-function idealIdOf(secretKey: Uint8Array): NodeId {
+export function idealIdOf(secretKey: Uint8Array): NodeId {
   return nodeIdOfPublicKey(concat(Uint8Array.of(2), hashBytesOf(secretKey)));
 }
 
@@ -61,15 +71,28 @@ function sharedBy(one: NodeId, other: NodeId): Uint8Array {
 
 /** Stands in for Diffie-Hellman. It is secret by construction: a machine is only given its own. */
 export function idealAgreement(self: NodeId): KeyAgreement {
-  return { own: (peer) => sharedBy(self, peer), of: (secretKey, peer) => sharedBy(idealIdOf(secretKey), peer) };
+  const of = (secretKey: Uint8Array, peer: NodeId): Uint8Array => sharedBy(idealIdOf(secretKey), peer);
+  return { own: (peer) => sharedBy(self, peer), of, idOf: idealIdOf };
+}
+
+function plainOf(contest: ContestId, from: NodeId, to: NodeId, { body }: SignedMessage): Uint8Array {
+  const sent = codec.decode(parcel, body, body.length);
+  const key = sent && deriveKey(sharedBy(from, to), "keys", `${contest}/${toHex(sent.nonce)}`);
+  return (sent && key && decryptOnce(key, sent.box)) ?? new Uint8Array();
 }
 
 /** The keys in a `keys` message. */
 export function keysIn(contest: ContestId, from: NodeId, to: NodeId, message: SignedMessage): readonly Uint8Array[] {
-  const body = decodeBody("keys", message.body);
-  const key = body && deriveKey(sharedBy(from, to), "keys", `${contest}/${toHex(body.nonce)}`);
-  const plain = (body && key && decryptOnce(key, body.box)) ?? new Uint8Array();
+  const plain = plainOf(contest, from, to, message);
   return nodesFrom(0, plain.length / 32).map((index) => plain.subarray(32 * index, 32 * index + 32));
+}
+
+export function sharesIn(contest: ContestId, from: NodeId, to: NodeId, message: SignedMessage): readonly KeyShare[] {
+  return codec.decode(keyShares, plainOf(contest, from, to, message), PARCEL_BYTES_MAX) ?? [];
+}
+
+export function grantsIn(contest: ContestId, from: NodeId, to: NodeId, message: SignedMessage): readonly Grant[] {
+  return codec.decode(grants, plainOf(contest, from, to, message), PARCEL_BYTES_MAX) ?? [];
 }
 
 /** What the manifest says about a problem's secrets. */
@@ -88,22 +111,36 @@ export function secretsOfProblem(scenario: Scenario, index: number): Partial<Pro
   };
 }
 
-/** The key that a submitter shares with a problem's judges, or undefined if sources are not encrypted. */
-export function channelIn(scenario: Scenario, contest: ContestId, problem: string, submitter: NodeId, keyIndex = 0) {
+/**
+ * The key that a submitter shares with the trusted judges, or undefined if sources are not encrypted. `reader` is the
+ * key of its login, after a reset.
+ */
+export function channelIn(
+  scenario: Scenario,
+  contest: ContestId,
+  problem: string,
+  submitter: NodeId,
+  keyIndex = 0,
+  reader = submitter,
+) {
   const root = isSecretLevel(scenario) ? rootKeysOf(scenario).find((each) => each.problem === problem) : undefined;
   return (
-    root && channelKeyOf(sharedBy(idealIdOf(sourceKeyOf(root.key, keyIndex)), submitter), contest, problem, submitter)
+    root && channelKeyOf(sharedBy(idealIdOf(sourceKeyOf(root.key, keyIndex)), reader), contest, problem, submitter)
   );
 }
 
 /** Checkers see through the freeze. */
 export function openedStatement(
   { scenario, contest }: { readonly scenario: Scenario; readonly contest: ContestId },
-  { problem, submitter }: { readonly problem: string; readonly submitter: NodeId },
+  {
+    problem,
+    submitter,
+    login,
+  }: { readonly problem: string; readonly submitter: NodeId; readonly login?: NodeId | undefined },
   statement: Statement,
 ): Statement {
   for (let keyIndex = 0; statement.sealed !== undefined && keyIndex <= SPARE_SOURCE_KEYS; keyIndex += 1) {
-    const channel = channelIn(scenario, contest, problem, submitter, keyIndex);
+    const channel = channelIn(scenario, contest, problem, submitter, keyIndex, login);
     const finding = channel && openFinding(statement.sealed, resultKeyOf(channel, statement.submission));
     if (finding !== undefined) return { ...statement, ...finding };
   }
@@ -167,14 +204,21 @@ export class SecretsScript {
     });
   }
 
-  /** One contestant after the other asks every node for all keys, as a modified client would. */
+  /** One contestant after the other asks every node for all keys and grants, as a modified client would. */
   #pry(turn: number): void {
     const { scenario, world, keys, contest } = this.#at;
     world.after(PRY_EVERY_MICROS, () => this.#pry(turn + 1));
     const host = world.hosts[scenario.sages + (turn % scenario.participants)];
     if (host?.status !== "up" || !isParticipant(scenario, host.index)) return;
     const body = encodeBody("key-request", { problems: nodesFrom(0, scenario.problems).map(problemId) });
-    const message = signMessage(keys.signer(host.index), contest, "key-request", body);
-    for (const { id } of world.hosts) if (id !== host.id) world.send(host, id, message);
+    const messages = [signMessage(keys.signer(host.index), contest, "key-request", body)];
+    // A council member has its rivals' encrypted sources.
+    const sources = [...(this.#at.stateOf(host)?.live?.bodies.values() ?? [])].slice(0, GRANTS_ASKED_MAX);
+    const submissions = sources.flatMap((source) => decodeBody("submission", source.body) ?? []);
+    if (submissions.length > 0)
+      messages.push(
+        signMessage(keys.signer(host.index), contest, "grant-request", encodeBody("grant-request", { submissions })),
+      );
+    for (const { id } of world.hosts) if (id !== host.id) for (const message of messages) world.send(host, id, message);
   }
 }

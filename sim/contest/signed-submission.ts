@@ -1,12 +1,13 @@
 /** Signs a submission outside of a node, as a browser or a cheater's own program does. */
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { ContestId, SignedMessage, Signer, Verdict } from "../../protocol/model/index.ts";
-import { sealProgram } from "../../protocol/model/secrecy.ts";
+import { sealSource } from "../../protocol/model/grants.ts";
+import { sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
 import { sourceOf } from "./judge.ts";
 import { languageOf } from "./kinds.ts";
 import type { Scenario } from "./scenario.ts";
-import { channelIn, problemId } from "./secrets.ts";
+import { channelIn, idealAgreement, problemId } from "./secrets.ts";
 
 interface Program {
   readonly signer: Signer;
@@ -29,12 +30,18 @@ export function signProgram(
   const nonce = new Uint8Array(16);
   new DataView(nonce.buffer).setUint32(0, serial);
   const program = { filename: "main.cpp", source: sourceOf(verdict, costMs, serial), companions: [] };
-  const keyIndex = secrecy.sourceKeys.get(problem);
-  const channel = channelIn(scenario, contest, problem, signer.id, keyIndex);
+  const keyIndex = secrecy.sourceKeys.get(problem) ?? 0;
+  const channel = channelIn(scenario, contest, problem, signer.id, keyIndex, login?.id);
+  const named = sourceKeysOf(manifest.problems[index])[keyIndex];
+  const owner = { contest, problem, submitter: signer.id };
+  const sealed =
+    channel &&
+    named &&
+    sealSource(idealAgreement(signer.id), owner, channel, { id: named.id, index: keyIndex }, { ...program, nonce });
   const plain = {
     problem,
     language: languageOf(scenario, problem),
-    ...(channel === undefined ? program : sealProgram(channel, nonce, program, keyIndex)),
+    ...(sealed ?? program),
     nonce,
     at,
   };

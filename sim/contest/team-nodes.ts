@@ -7,6 +7,7 @@ import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 import type { GuestCrowd } from "./guests.ts";
 import { GUEST_KEYS_FROM, type PlannedTeamNode, type Scenario } from "./scenario.ts";
+import { idealAgreement } from "./secrets.ts";
 
 interface TeamWorld {
   readonly scenario: Scenario;
@@ -34,5 +35,6 @@ function keepSignedIn(at: TeamWorld, node: number, planned: PlannedTeamNode): vo
   const login = planned.isLockedOut === true ? undefined : guests.logins.get(team.id);
   const known = at.stateOf(host)?.joining.teamProof;
   if (known != null && known.login?.key === login?.id) return;
-  world.command(node, { type: "set-team", proof: proveTeamNode(contest, host.id, team, login) } as never);
+  const proof = proveTeamNode(contest, host.id, team, login);
+  world.command(node, { type: "set-team", proof, agreement: idealAgreement((login ?? team).id).own } as never);
 }

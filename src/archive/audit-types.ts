@@ -50,8 +50,9 @@ export interface StoredSubmission {
   readonly files: readonly { readonly name: string; readonly file: string }[];
   /** Folder of the problem's opened package. */
   readonly directory: string;
-  /** At a secret level, certified digests are keyed with it. */
+  /** At a secret level: the key that opens the signed source, and the one that its certified digest is keyed with. */
   readonly sourceKey?: Uint8Array | undefined;
+  readonly digestKey?: Uint8Array | undefined;
   /** The figure of its verdict that ranks the team, if any. */
   readonly measure?: Measure | undefined;
   /** Whether the scoreboard uses its verdict's `testValues`. */

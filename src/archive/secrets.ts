@@ -1,12 +1,16 @@
 /** Decrypts a contest's sources and frozen verdicts for exports and audits, with the problems' root keys. */
 import { openVerdicts } from "../../protocol/ledger/secrecy/freeze.ts";
-import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
+import { isDigestKeyedBySource, readerOf } from "../../protocol/ledger/secrecy/source-keys.ts";
+import { problemOf, testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import { channelBySourceKey } from "../../protocol/model/grants.ts";
 import { type Hash, hashOf, type NodeId, type Submission } from "../../protocol/model/index.ts";
 import type { LockedBundle } from "../../protocol/model/messages/manifest.ts";
 import { resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
 import {
   channelKeyOf,
+  digestKeyOf,
   keyIndexOf,
   openProgram,
   type Program,
@@ -19,6 +23,8 @@ import type { ProblemKeys } from "../node/packing/index.ts";
 
 /** Returns a submission's files, or undefined if they are encrypted and cannot be opened. */
 export type SourceOpener = (submitter: NodeId, submission: Submission) => Program | undefined;
+
+const agree = (key: Uint8Array, peer: NodeId): Uint8Array => sharedSecret(key, peer, fastSharedPoint);
 
 export class ContestSecrets {
   readonly #ledger: Ledger;
@@ -53,10 +59,22 @@ export class ContestSecrets {
     return root === undefined ? this.#ledger.secrecy.publicKeys.get(keyHash) : testsKeyOf(root, content);
   }
 
+  /** The key of the digest in a submission's result on this revision of the tests. */
+  digestKey(id: Hash, revision: number): Uint8Array | undefined {
+    const logged = this.#ledger.submissions.get(id);
+    if (logged === undefined || !this.isEncrypted(logged.problem)) return undefined;
+    if (isDigestKeyedBySource(this.#ledger, logged)) return this.sourceKey(logged.problem, logged.keyIndex);
+    const { secretTests } = testsAt(this.#ledger, logged.problem, revision);
+    const testsKey = secretTests && this.testsKey(logged.problem, secretTests);
+    return testsKey && digestKeyOf(testsKey);
+  }
+
   readonly open: SourceOpener = (submitter, submission) => {
     const entry = problemOf(this.#ledger, submission.problem);
     if (entry?.sourceKey === undefined) return submission;
-    const channel = this.#channel(entry.id, submitter, keyIndexOf(submission));
+    const key = this.sourceKey(entry.id, keyIndexOf(submission));
+    const owner = { contest: this.#ledger.basis.contest, problem: entry.id, submitter };
+    const channel = key && channelBySourceKey(agree, owner, key, submission);
     return channel && openProgram(channel, submission, entry.sourceBytesMax);
   };
 
@@ -65,15 +83,16 @@ export class ContestSecrets {
     const { secrecy, submissions } = this.#ledger;
     const keys = [...secrecy.sealed].flatMap((id: Hash) => {
       const logged = submissions.get(id);
-      const channel = logged && this.#channel(logged.problem, logged.submitter, logged.keyIndex);
+      const channel = logged && this.#channel(logged);
       return channel === undefined ? [] : [{ submission: id, key: resultKeyOf(channel, id) }];
     });
     openVerdicts(this.#ledger, keys);
   }
 
-  #channel(problem: string, submitter: NodeId, keyIndex = 0): Uint8Array | undefined {
+  #channel(logged: LedgerSubmission): Uint8Array | undefined {
+    const { problem, submitter, keyIndex } = logged;
     const key = this.sourceKey(problem, keyIndex);
     if (key === undefined) return undefined;
-    return channelKeyOf(sharedSecret(key, submitter, fastSharedPoint), this.#ledger.basis.contest, problem, submitter);
+    return channelKeyOf(agree(key, readerOf(this.#ledger, logged)), this.#ledger.basis.contest, problem, submitter);
   }
 }

@@ -31,6 +31,7 @@ import {
 import { letterText } from "../../protocol/model/swapped-problems.ts";
 import { problemDirectory } from "./bundle-audit.ts";
 import { claimedVerdicts, uncertifiedFigures } from "./final-results.ts";
+import { keyIndexOf } from "../../protocol/model/secrecy.ts";
 import { Fault } from "./fault.ts";
 import { ContestSecrets } from "./secrets.ts";
 import type { AuditOptions, StoredSubmission } from "./audit-types.ts";
@@ -179,7 +180,8 @@ export class SourceAudit {
       ...(finalFigures && { finalFigures }),
       files,
       directory: problemDirectory(this.#context.options.directory, submission.problem, submission.revision),
-      sourceKey: this.#context.secrets.sourceKey(submission.problem, submission.keyIndex),
+      sourceKey: this.#context.secrets.sourceKey(submission.problem, keyIndexOf(body)),
+      digestKey: this.#context.secrets.digestKey(submission.id, submission.revision),
       ...rankedFigures(this.#context.manifest, submission.problem, finalFigures ?? submission.statement),
       ...(beganWithOtherPrices(this.#context.manifest) && { hadOtherPrices: true }),
     });

@@ -14,6 +14,8 @@ export interface GuestKey {
   /** Countersigns only the entry to a host. */
   readonly pass?: Signer | undefined;
   readonly signer: Signer;
+  /** The first one encrypts. After a reset that is the login key, and the team's own key opens what came before. */
+  readonly readingSecrets: readonly [Uint8Array, ...Uint8Array[]];
   readonly box: SealingBox;
 }
 
@@ -45,12 +47,14 @@ export function knownKey(text: string): GuestKey {
 function keyFrom(text: string): GuestKey | undefined {
   const [secret, second] = text.split(/\W/).map(fromHex) as [Uint8Array, Uint8Array?];
   const isPass = text.includes("~");
+  const readingSecrets = second === undefined || isPass ? ([secret] as const) : ([second, secret] as const);
   return unlessMalformed(() => ({
     text,
     secret,
     login: undefined,
     [isPass ? "pass" : "login"]: second && nobleSigner(second),
     signer: nobleSigner(secret),
+    readingSecrets,
     box: sealedBox(secret, secretBytes),
   }));
 }

@@ -1,15 +1,16 @@
 /** At a secret level the host may be a rival's machine, so the browser encrypts and decrypts for the guest. */
 import type { SubmissionView } from "../../sessions/index.ts";
 import { fromHex } from "../../protocol/model/bytes.ts";
-import type { ContestId } from "../../protocol/model/ids.ts";
+import { oneTimeChannelOf, oneTimeSecretOf, sealSource } from "../../protocol/model/grants.ts";
+import type { ContestId, NodeId } from "../../protocol/model/ids.ts";
 import { sourceBytesOf, sourceFilesOf, type Submission } from "../../protocol/model/messages/evaluation.ts";
 import type { Manifest } from "../../protocol/model/messages/manifest.ts";
 import { openFinding, resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
 import {
   channelKeyOf,
+  keyAgreement,
   openDetail,
   openProgram,
-  sealProgram,
   sharedSecret,
   sourceKeysOf,
 } from "../../protocol/model/secrecy.ts";
@@ -28,29 +29,32 @@ export interface SecretContext {
 /** A key agreement takes a phone tens of milliseconds, and there is one for each problem. */
 const channels = new WeakMap<GuestKey, Map<string, Uint8Array>>();
 
-/** Undefined if the contest does not encrypt sources. */
-function channelOf({ key, contest, manifest }: SecretContext, problem: string, index: number): Uint8Array | undefined {
-  const reader = sourceKeysOf(manifest.problems.find(({ id }) => id === problem))[index]?.id;
-  if (reader === undefined) return undefined;
+function channelOf(
+  { key, contest }: SecretContext,
+  problem: string,
+  sourceKey: NodeId,
+  secret: Uint8Array,
+): Uint8Array {
   const known = channels.get(key) ?? new Map<string, Uint8Array>();
   channels.set(key, known);
-  const name = `${contest}/${problem}/${index}`;
-  const channel = known.get(name) ?? channelKeyOf(sharedSecret(key.secret, reader), contest, problem, key.signer.id);
+  const name = `${contest}/${problem}/${sourceKey}/${key.readingSecrets.indexOf(secret)}`;
+  const channel = known.get(name) ?? channelKeyOf(sharedSecret(secret, sourceKey), contest, problem, key.signer.id);
   known.set(name, channel);
   return channel;
 }
 
-/** Tries the problem's source keys in turn. A ciphertext opens under one of them only. */
+/** Tries the problem's source keys in turn, with each of the guest's keys. A ciphertext opens under one pair only. */
 function firstOpened<T>(
   context: SecretContext,
   problem: string,
-  open: (channel: Uint8Array) => T | undefined,
+  open: (channel: Uint8Array, sourceKey: NodeId) => T | undefined,
 ): T | undefined {
-  for (let index = 0; ; index += 1) {
-    const channel = channelOf(context, problem, index);
-    const opened = channel && open(channel);
-    if (channel === undefined || opened !== undefined) return opened;
-  }
+  for (const { id } of sourceKeysOf(context.manifest.problems.find((each) => each.id === problem)))
+    for (const secret of context.key.readingSecrets) {
+      const opened = open(channelOf(context, problem, id, secret), id);
+      if (opened !== undefined) return opened;
+    }
+  return undefined;
 }
 
 /** @throws NodeError for what the host would refuse if it could read the submission */
@@ -61,15 +65,18 @@ export function sealedSubmission(context: SecretContext, plain: Submission, keyI
     throw new NodeError("DIKAST_UNKNOWN_PROBLEM", `there is no problem ${plain.problem}`);
   // A host that names a key which does not exist must not get the source unencrypted.
   const index = sourceKeysOf(problem)[keyIndex] === undefined ? 0 : keyIndex;
-  const channel = channelOf(context, plain.problem, index);
-  if (problem === undefined || channel === undefined) return plain;
+  const id = sourceKeysOf(problem)[index]?.id;
+  if (problem === undefined || id === undefined) return plain;
   if (sourceBytesOf(plain) > problem.sourceBytesMax)
     throw new NodeError("DIKAST_SOURCE_TOO_LARGE", `at most ${problem.sourceBytesMax} bytes are allowed`, {
       bytesMax: problem.sourceBytesMax,
     });
   const names = sourceFilesOf(plain).map(({ filename }) => filename);
   if (new Set(names).size !== names.length) throw new NodeError("DIKAST_BAD_FILENAME", "two files have the same name");
-  return { ...plain, ...sealProgram(channel, plain.nonce, plain, index) };
+  const { key, contest } = context;
+  const channel = channelOf(context, problem.id, id, key.readingSecrets[0]);
+  const owner = { contest, problem: problem.id, submitter: key.signer.id };
+  return { ...plain, ...sealSource(keyAgreement(key.secret), owner, channel, { id, index }, plain) };
 }
 
 /** Fills in the frozen verdict and the sample results, which the host passes on encrypted. */
@@ -118,9 +125,13 @@ type Source = ReplyOf<"source">;
 /** The guest's own files, from the encrypted submission that the host has stored. @throws NodeError */
 export function openedFiles(context: SecretContext, sealed: NonNullable<Source["encrypted"]>): Source["files"] {
   const body = { source: fromHex(sealed.source), nonce: fromHex(sealed.nonce) };
-  const program = firstOpened(context, sealed.problem, (channel) =>
-    openProgram(channel, body, Number.POSITIVE_INFINITY),
-  );
+  const { key, contest } = context;
+  const owner = { contest, problem: sealed.problem, submitter: key.signer.id };
+  const program = firstOpened(context, sealed.problem, (channel, sourceKey) => {
+    const oneTime = oneTimeChannelOf(keyAgreement(key.secret), owner, oneTimeSecretOf(channel, body.nonce), sourceKey);
+    // Release 0.11.0 encrypted with the guest's own channel.
+    return openProgram(oneTime, body, Number.POSITIVE_INFINITY) ?? openProgram(channel, body, Number.POSITIVE_INFINITY);
+  });
   if (program === undefined) throw new NodeError("DIKAST_NO_SOURCE", "the source from the host could not be decrypted");
   return sourceFilesOf(program).flatMap(
     ({ filename, source }) =>

@@ -12,6 +12,8 @@ import { askMachine, type ServiceNode, type TeamClient, type TeamLogin } from ".
 import type { Guest } from "../guest-client/index.ts";
 import { stateFile } from "../../system/files/index.ts";
 import type { NodeId } from "../../protocol/model/index.ts";
+import { keyAgreement } from "../../protocol/model/secrecy.ts";
+import { fastSharedPoint } from "../node/identity/index.ts";
 import { proveTeamNode, type TeamProof } from "../../protocol/model/messages/mandates.ts";
 import type { OwnHost } from "./own-host.ts";
 import { version } from "./version.ts";
@@ -165,16 +167,17 @@ class StoredLogin implements TeamLogin {
     });
   }
 
-  async #setTeam(proof: TeamProof | null): Promise<void> {
-    await askMachine({ node: this.#node }, { type: "set-team", proof });
+  async #setTeam(proof: TeamProof | null, secret?: Uint8Array): Promise<void> {
+    const agreement = secret && { agreement: keyAgreement(secret, fastSharedPoint).own };
+    await askMachine({ node: this.#node }, { type: "set-team", proof, ...agreement });
   }
 
   async #use(saved: Saved, guest: Guest): Promise<void> {
     const { knownKey } = await import("../guest-client/index.ts");
-    const { signer, login } = knownKey(guest.exportKey());
+    const { signer, login, readingSecrets } = knownKey(guest.exportKey());
     const proof = proveTeamNode(this.#node.contest, this.#node.id, signer, login);
     // A contest that is only being read takes no commands, and needs no mandate.
-    await this.#setTeam(proof).catch(logRoutine(FETCH_ERRORS, "sign the node in as its team"));
+    await this.#setTeam(proof, readingSecrets[0]).catch(logRoutine(FETCH_ERRORS, "sign the node in as its team"));
     this.#saved = saved;
     clearInterval(this.#returnTimer);
     this.#returnTimer = setInterval(

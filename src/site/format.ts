@@ -98,8 +98,9 @@ export interface SiteSubmission
   /** The result that the judges signed, and their signatures. If names are replaced, only the organizers' are kept. */
   readonly statement: string;
   readonly votes: readonly { readonly evaluator: NodeId; readonly signature: string }[];
-  /** At a secret level. The contest's log has published both. */
+  /** At a secret level. They follow from the keys that the contest's log has published. */
   readonly sourceKey?: string;
+  readonly digestKey?: string;
   readonly resultKey?: string;
   /** The jury's ruling, which counts instead of the result. */
   readonly override?: Verdict;

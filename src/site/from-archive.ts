@@ -247,6 +247,7 @@ async function withSignatures(
       statement: toBase64(codec.encode(statementShape, (certificate?.statement ?? statement) as Statement)),
       votes: votes.map(({ evaluator, signature }) => ({ evaluator, signature: toBase64(signature) })),
       ...(stored.sourceKey && { sourceKey: toBase64(stored.sourceKey) }),
+      ...(stored.digestKey && { digestKey: toBase64(stored.digestKey) }),
       ...(resultKey && { resultKey: toBase64(resultKey) }),
       measure: stored.measure,
       hasTestValues: stored.hasTestValues === true,

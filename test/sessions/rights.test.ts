@@ -102,6 +102,9 @@ const RIGHTS = [
   ["judge-request", "organizer", ANYONE, "not-a-sage"],
   ["key-request", "organizer", JUDGING, "not-entitled"],
   ["keys", "follower", JUDGING, "known"],
+  ["shares", "follower", JUDGING, "no-solvers"],
+  ["grant-request", "organizer", JUDGING, "not-entitled"],
+  ["grants", "follower", JUDGING, "no-solvers"],
 
   // Administration. Only contests before protocol 7 take a merge.
   ["order", "leader", ["sage"], "ok"],

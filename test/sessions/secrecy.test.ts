@@ -20,15 +20,9 @@ import {
 } from "../../protocol/model/secrecy.ts";
 import { taskId } from "../../sessions/evaluation/task.ts";
 import { onJudgeRequest, planJudge, plannedJudges } from "../../sessions/secrecy/approval.ts";
+import { deliveryKeyOf } from "../../sessions/secrecy/delivery.ts";
 import { updateJudgeRoll } from "../../sessions/secrecy/judge-roll.ts";
-import {
-  deliveryKeyOf,
-  lockedProblems,
-  onKeyRequest,
-  onKeys,
-  requestKeys,
-  restoreKey,
-} from "../../sessions/secrecy/key-exchange.ts";
+import { lockedProblems, onKeyRequest, onKeys, requestKeys, restoreKey } from "../../sessions/secrecy/key-exchange.ts";
 import { holdRootKeys, lockedBundlesOf } from "../../sessions/secrecy/keyring.ts";
 import { dropPlannedApprovals } from "../../sessions/secrecy/lock-out.ts";
 import { watchPanels } from "../../sessions/secrecy/panels.ts";

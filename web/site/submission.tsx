@@ -9,6 +9,7 @@ import {
   type Signatures,
   statementOf,
 } from "../../src/archive/rerun/index.ts";
+import { fromBase64 } from "../../protocol/model/base64.ts";
 import type { Hash } from "../../protocol/model/index.ts";
 import type { SiteContest, SiteSubmission, SiteTests } from "../../src/site/index.ts";
 import { errorText } from "../error-text.ts";
@@ -107,7 +108,12 @@ async function runAgain(
   const { sandbox } = await siteContest();
   return await rerun(
     sandbox,
-    { ...submission, task, statement, sourceKey: evidence.sourceKey },
+    {
+      ...submission,
+      task,
+      statement,
+      digestKey: submission.digestKey === undefined ? undefined : fromBase64(submission.digestKey),
+    },
     (language) => (reproduces(site.profile, contest, language) ? "bits" : "verdicts"),
     { signal, onProgress },
   );

@@ -42,7 +42,7 @@ import { isFreezeScheduled, latestTimeline } from "./latest.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, revive, startRejudging } from "./rejudging.ts";
 import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX } from "./state.ts";
 import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } from "../secrecy/orders.ts";
-import { rotateSourceKey } from "../secrecy/source-keys.ts";
+import { onSolvesInDoubt } from "../secrecy/source-keys.ts";
 import { isFinalReset, describedTeamsOf, validateTeams } from "./teams.ts";
 import { validateOverride } from "./overrides.ts";
 import { validateExtraTime, validateRestart } from "./windows.ts";
@@ -330,8 +330,7 @@ export const carryOut = rule((ledger: Ledger, command: LoggedAdminCommand): void
       const { type: _type, reason: _reason, problem, ...bundles } = action;
       const revision = { ...bundles, at };
       administration.revisions.set(problem, [...(administration.revisions.get(problem) ?? []), revision]);
-      // Solvers hold the key to this problem's sources. Their solves were on the old tests, so the key is replaced.
-      if (ledger.secrecy.solves.has(problem)) rotateSourceKey(ledger, problem);
+      onSolvesInDoubt(ledger, problem);
       return;
     }
     default:

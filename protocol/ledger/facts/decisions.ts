@@ -24,7 +24,7 @@ import { carryOut, validateAction } from "../administration/orders.ts";
 import { applyRejudging, cancelRejudging } from "../administration/rejudging.ts";
 import { mayApply } from "../administration/settling.ts";
 import { validateAgainstSecrecy } from "../secrecy/orders.ts";
-import { rotateSourceKey } from "../secrecy/source-keys.ts";
+import { onSolvesInDoubt } from "../secrecy/source-keys.ts";
 import { problemOf } from "../secrecy/tests.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { showEverything, showFreeze, showOutcomes, showRules, showSomeTeams, showTeams } from "./showing.ts";
@@ -236,7 +236,7 @@ function restoreFirstTests(ledger: Ledger, problem: string, at: Instant): void {
   const { sealedBundle, secretTests, finalTests } = first;
   const locked = { ...(secretTests && { secretTests }), ...(finalTests && { finalTests }) };
   revisions.set(problem, [...replaced, { sealedBundle, package: first.package, key: null, at, ...locked }]);
-  if (ledger.secrecy.solves.has(problem)) rotateSourceKey(ledger, problem);
+  onSolvesInDoubt(ledger, problem);
 }
 
 /** Call this after anything that may have completed a finalization or taken its authority away. */

@@ -11,7 +11,7 @@ import { contestantOf, nodeOf } from "../clusters/mandates.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import { currentRevision, judgedRevision, problemOf, testsAt } from "./tests.ts";
-import { rotateSourceKey } from "./source-keys.ts";
+import { onSolvesInDoubt } from "./source-keys.ts";
 import { measureOf } from "../../model/messages/manifest.ts";
 import { canJudgeIn } from "../../model/language-table.ts";
 
@@ -84,7 +84,7 @@ export const revokeSolve = rule((ledger: Ledger, change: LedgerChange): void => 
   if (solve?.submission !== id || solve.isRevoked === true) return;
   if (override === undefined && isFullScore(ledger, submission, verdict)) return;
   solves?.set(submitter, { ...solve, isRevoked: true });
-  rotateSourceKey(ledger, problem);
+  onSolvesInDoubt(ledger, problem);
 });
 
 export function isSolver(ledger: Ledger, node: NodeId, problem: string): boolean {

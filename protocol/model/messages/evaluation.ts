@@ -66,6 +66,8 @@ export const submission = struct({
   ...sourceFile,
   /** The program's other files. */
   companions: list(struct(sourceFile), COMPANIONS_MAX),
+  /** Since protocol 8, at a secret level: the key that the source is encrypted with (`grants.ts`). */
+  oneTimeKey: optional(nodeId),
   /** Distinguishes two submissions of the same source. */
   nonce: bytes(16, 16),
   at: integer(0, INSTANT_MAX),

@@ -10,12 +10,14 @@ import {
   nullable,
   oneOf,
   optional,
+  type ShapeOf,
   struct,
   text,
 } from "../codec.ts";
+import { SHARE_BYTES } from "../key-shares.ts";
 import { LANGUAGES } from "../language.ts";
 import { AUTHORITIES_MAX } from "./authority.ts";
-import { ATTEMPTS_MAX } from "./evaluation.ts";
+import { ATTEMPTS_MAX, submission } from "./evaluation.ts";
 import { PROBLEMS_MAX, SHORT_NAME } from "./manifest.ts";
 import { DISPLAY_NAME, DISPLAY_NAME_CHARACTERS_MAX, SLOTS_MAX } from "./registration.ts";
 
@@ -73,3 +75,21 @@ export const keyRequest = struct({ problems: list(problem, PROBLEMS_MAX, 1) });
 export const KEYS_SENT_MAX = 512;
 /** Concatenated keys, encrypted for the receiver, which recognizes each by the hash that the log names. */
 export const keyDelivery = struct({ nonce: bytes(16, 16), box: bytes(KEYS_SENT_MAX * 32 + 16) });
+
+/** `holder` is the contestant whose share it is, and `keyHash` names the tests. */
+export const keyShare = struct({ problem, keyHash: hash, holder: nodeId, value: bytes(SHARE_BYTES, SHARE_BYTES) });
+export type KeyShare = ShapeOf<typeof keyShare>;
+export const keyShares = list(keyShare, PROBLEMS_MAX, 1);
+
+/** `secret` opens one source, and `reportKey` encrypts its test results. */
+const grant = struct({ submission: hash, secret: key, reportKey: key });
+export type Grant = ShapeOf<typeof grant>;
+export const GRANTS_SENT_MAX = 128;
+export const grants = list(grant, GRANTS_SENT_MAX, 1);
+
+export const GRANTS_ASKED_MAX = 64;
+export const grantRequest = struct({ submissions: list(submission, GRANTS_ASKED_MAX, 1) });
+
+export const PARCEL_BYTES_MAX = 32 * 1024;
+/** {@link keyShares} or {@link grants}, encrypted for the receiver. */
+export const parcel = struct({ nonce: bytes(16, 16), box: bytes(PARCEL_BYTES_MAX - 64) });

@@ -117,7 +117,15 @@ import {
 } from "./member-list.ts";
 import { MESSAGE_BYTES_MAX, type SignedMessage } from "../signing.ts";
 import { absence, attestation, departure, inTime, presence, REPORT_BYTES_MAX, suspects } from "./attendance.ts";
-import { judgeRequest, judgeStatus, keyDelivery, keyRequest } from "./secrecy.ts";
+import {
+  grantRequest,
+  judgeRequest,
+  judgeStatus,
+  keyDelivery,
+  keyRequest,
+  parcel,
+  PARCEL_BYTES_MAX,
+} from "./secrecy.ts";
 import { start, START_BYTES_MAX, statementRequest } from "./jury.ts";
 import { merge, MERGE_BYTES_MAX } from "./merge.ts";
 import { FACT_BYTES_MAX, findings, stamp } from "./facts.ts";
@@ -620,6 +628,30 @@ export const MESSAGES = {
   ),
   "key-request": row(keyRequest, 8 * 1024, "normal", "trusted judge, solver", "holder of the keys", "asks for keys"),
   keys: row(keyDelivery, 17 * 1024, "normal", "holder of the keys", "trusted judge, solver", "the keys, encrypted"),
+  shares: row(
+    parcel,
+    PARCEL_BYTES_MAX,
+    "normal",
+    "trusted judge, solver",
+    "solver",
+    "shares of the tests' keys, encrypted",
+  ),
+  "grant-request": row(
+    grantRequest,
+    SUBMISSION_BYTES_MAX + 64,
+    "normal",
+    "solver",
+    "submitter, trusted judge",
+    "asks for the keys of assigned sources",
+  ),
+  grants: row(
+    parcel,
+    PARCEL_BYTES_MAX,
+    "normal",
+    "submitter, trusted judge",
+    "solver",
+    "the keys of assigned sources, encrypted",
+  ),
 
   // Lies and disputes.
   evidence: row(evidence, EVIDENCE_BYTES_MAX, "normal", "any member", "any node", "two signatures that prove a lie"),

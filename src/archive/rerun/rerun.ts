@@ -28,7 +28,7 @@ export type ReexecutionOutcome = "equal" | "near-limit" | "not-comparable" | "di
 
 /** A submission with the result that its judges signed. */
 export interface Certified
-  extends Pick<StoredSubmission, "sourceKey" | "measure" | "hasTestValues" | "addsSubtasks" | "hadOtherPrices"> {
+  extends Pick<StoredSubmission, "digestKey" | "measure" | "hasTestValues" | "addsSubtasks" | "hadOtherPrices"> {
   readonly task: JudgeTask;
   /** A verdict that only a finalization names has no digest. */
   readonly statement: Figures & Pick<Statement, "submission" | "profile"> & Partial<Pick<Statement, "digest">>;
@@ -88,7 +88,7 @@ export async function rerun(
   const describe = ({ verdict, scoreMicros, digest }: Certified["statement"] | JudgeResult): string =>
     `${verdict} ${scoreMicros}${isExact && statement.digest !== undefined ? ` ${digest}` : ""}`;
   const result = await judge(task);
-  const digest = each.sourceKey ? keyedDigest(each.sourceKey, statement.submission, result.digest) : result.digest;
+  const digest = each.digestKey ? keyedDigest(each.digestKey, statement.submission, result.digest) : result.digest;
   const [stated, measured] = differingFigures(each, statement, result, isExact);
   const [certified, found] = [describe(statement) + stated, describe({ ...result, digest }) + measured];
   // Only the manifest may say this. A judge who rigs a verdict can name any profile in it.

@@ -27,7 +27,8 @@ import {
 } from "../../../protocol/model/index.ts";
 import { RESULT_BYTES_MAX } from "../../../protocol/model/messages/evaluation.ts";
 import { isConcealed, openFinding } from "../../../protocol/model/sealed-verdict.ts";
-import { channelKeyOf, openProgram, sharedSecret } from "../../../protocol/model/secrecy.ts";
+import { channelBySourceKey } from "../../../protocol/model/grants.ts";
+import { openProgram, sharedSecret } from "../../../protocol/model/secrecy.ts";
 import { verifyResult } from "../../../protocol/model/signing.ts";
 
 /** What a page shows of a submission, with the records that should prove it. */
@@ -81,8 +82,8 @@ function isSourceSigned(
   if (message?.kind !== SUBMISSION_KIND || body?.problem !== problem || body.language !== language) return false;
   if (message.signer !== submitter || submissionIdOf(message) !== id) return false;
   if (!verifyMessage(nobleVerifier, contest as ContestId, message)) return false;
-  const channel =
-    sourceKey && channelKeyOf(sharedSecret(sourceKey, submitter), contest as ContestId, problem, submitter);
+  const owner = { contest: contest as ContestId, problem, submitter };
+  const channel = sourceKey && channelBySourceKey(sharedSecret, owner, sourceKey, body);
   const program = channel === undefined ? body : openProgram(channel, body, SUBMISSION_BYTES_MAX);
   const own = program === undefined ? [] : sourceFilesOf(program);
   return (

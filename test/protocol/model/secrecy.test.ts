@@ -120,7 +120,7 @@ test("secrecy: a guest's details have one length, whether or not the program com
     tests: [],
     compileLog,
   }));
-  const sealed = details.map((each) => secrecy.sealDetail(key, each));
+  const sealed = details.map((each) => secrecy.sealDetail(secrecy.reportKeyOf(key, each.submission), each));
   assert.deepEqual([sealed[1].compileLog, sealed[1].sealed.length], ["", sealed[0].sealed.length]);
   assert.deepEqual(
     sealed.map((each) => secrecy.openDetail(key, hash, each.sealed)),

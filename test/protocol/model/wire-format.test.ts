@@ -32,6 +32,7 @@ import {
   judgeProofOf,
   judgeTokenOf,
   revisedKeyOf,
+  reportKeyOf,
   sealDetail,
   sealProgram,
   sourceKeyOf,
@@ -160,7 +161,8 @@ const DERIVED = {
   "judge's proof": () => judgeProofOf("token", NODE),
   "keyed digest": () => keyedDigest(KEY, HASH, HASH),
   "encrypted source": () => sealProgram(KEY, KEY, { filename: "a.cpp", source: KEY, companions: [] }).source,
-  "encrypted details": () => sealDetail(KEY, { submission: HASH, attempt: 1, tests: [], compileLog: "log" }).sealed,
+  "encrypted details": () =>
+    sealDetail(reportKeyOf(KEY, HASH), { submission: HASH, attempt: 1, tests: [], compileLog: "log" }).sealed,
   "encrypted verdict": () => sealStatement(statement, KEY, "icpc", true).sealed,
   "encrypted points": () => sealStatement(statement, KEY, "ioi").sealed,
   "encrypted values": () => sealStatement({ ...statement, testValues: [null, 0, 9] }, KEY, "ioi", true).sealed,

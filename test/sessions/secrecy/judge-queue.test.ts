@@ -431,13 +431,13 @@ test("duties: they are looked at when a block concerns this node, and on a chang
   assert.deepEqual(duties(m, live).includes(true), false);
 });
 
-test("duties: a solver asks for the keys with the block in which a rival's solve fills the pool", () => {
+test("duties: a solver asks for its share with the block that logs its solve", () => {
   const { m, log, take } = loggedNode(ANN, { ...secretLevel("solvers"), clusterSize: 1 });
   const asks = MEMBERS.slice(0, 3).map((team) => {
     onSecrecyEvent(m, block({ type: "settled", submission: log.judged(team, "AC") }));
     return take("send").some(({ message }) => message.kind === "key-request");
   });
-  assert.deepEqual(asks, [false, false, true]);
+  assert.deepEqual(asks, [true, false, false]);
 });
 
 test("duties: the leader hands out a task with the block that assigns it", () => {

@@ -238,62 +238,44 @@ test("the secrecy status: it names the problems with pretests, also before the s
   }
 });
 
-/** Three solvers fill the pool. */
-const SMALL_PANELS = { ...secretLevel("solvers"), clusterSize: 1 };
-
 const contestOf = (node) => {
-  node.log.order(trust(JUDGE));
-  node.log.judged(BOB, "AC");
+  for (const [signer, trusted] of [
+    [LOGIN, true],
+    [LOGIN, false],
+    [JUDGE, true],
+  ])
+    node.log.order(trust(signer, trusted));
   node.log.order(newTests);
-  for (const team of [ANN, CAT, MEMBERS[3]]) node.log.judged(team, "AC");
   return node;
 };
 
-test("keys: a judge gets those of all revisions, a solver only the current tests, and no one a spare key", () => {
-  const sage = contestOf(sageWithKeys(SMALL_PANELS));
-  const received = [JUDGE, ANN].map((signer) => {
-    const { m, live, take, notices } = contestOf(loggedNode(signer, SMALL_PANELS));
-    assert.equal(onKeyRequest(m, live, { problems: ["a"] }, JUDGE.id).code, "not-entitled", "it has none to give yet");
-    onKeyRequest(sage.m, sage.live, { problems: ["a", "a", "z"] }, signer.id);
-    const [delivery] = sage.sent();
-    assert.deepEqual([lockedProblems(m, live), delivery.box.length], [["a"], 16 + 32 * (signer === JUDGE ? 4 : 3)]);
-    assert.deepEqual(
-      [BOB, SAGE, SAGE].map(({ id }) => onKeys(m, live, delivery, id).code),
-      ["malformed", "ok", "known"],
-    );
-    assert.deepEqual([notices(), lockedProblems(m, live)], [[{ type: "keys-received" }], []]);
-    const restarted = loggedNode(signer).m;
-    for (const { key, value } of [...take("store").flatMap(({ writes }) => writes), { key: "other", value: keyOf(1) }])
-      restoreKey(restarted, key, value);
-    return [...restarted.secrets.keys.keys()];
-  });
+test("keys: a trusted judge gets those of all revisions, and no spare key", () => {
+  const sage = contestOf(sageWithKeys());
+  const { m, live, take, notices } = contestOf(loggedNode(JUDGE, secretLevel()));
+  assert.equal(onKeyRequest(m, live, { problems: ["a"] }, SAGE.id).code, "not-entitled", "it has none to give yet");
+  onKeyRequest(sage.m, sage.live, { problems: ["a", "a", "z"] }, JUDGE.id);
+  const [delivery] = sage.sent();
+  assert.deepEqual([lockedProblems(m, live), delivery.box.length], [["a"], 16 + 32 * 4]);
+  assert.deepEqual(
+    [BOB, SAGE, SAGE].map(({ id }) => onKeys(m, live, delivery, id).code),
+    ["malformed", "ok", "known"],
+  );
+  assert.deepEqual([notices(), lockedProblems(m, live)], [[{ type: "keys-received" }], []]);
+  const restarted = loggedNode(JUDGE).m;
+  for (const { key, value } of [...take("store").flatMap(({ writes }) => writes), { key: "other", value: keyOf(1) }])
+    restoreKey(restarted, key, value);
   const sourceKeys = [0, 1].map((index) => sourceKeyOf(ROOT_KEY, index));
-  assert.deepEqual(received, [
-    [...sourceKeys, testsKey("tests"), testsKey("new")].map(hashOf),
-    [...sourceKeys, testsKey("new")].map(hashOf),
-  ]);
+  assert.deepEqual([...restarted.secrets.keys.keys()], [...sourceKeys, testsKey("tests"), testsKey("new")].map(hashOf));
   assert.equal(onKeyRequest(sage.m, sage.live, { problems: ["a"] }, BOB.id).code, "not-entitled");
 });
 
-test("keys: a solver gets none until enough nodes that can judge have solved the problem", () => {
-  const { m, live, log } = sageWithKeys(SMALL_PANELS);
-  const answer = () => onKeyRequest(m, live, { problems: ["a"] }, ANN.id).code;
-  for (const team of [ANN, BOB, GUS]) log.judged(team, "AC");
-  assert.equal(answer(), "not-entitled", "a guest is not in the pool");
-  log.judged(CAT, "AC");
-  assert.equal(answer(), "ok");
-  const member = live.ledger.maps.members.get(CAT.id);
-  live.ledger.maps.members.set(CAT.id, { ...member, capabilities: { ...member.capabilities, languages: [] } });
-  assert.equal(answer(), "not-entitled", "nor is a node without a language");
-});
-
-test("keys: a node asks a sage first, and then also other judges and solvers in turn", () => {
-  const { m, live, log, sent } = loggedNode(ANN, SMALL_PANELS);
+test("keys: a node asks a sage first, and then also other judges in turn", () => {
+  const { m, live, log, sent } = loggedNode(ANN, secretLevel("solvers"));
   assert.equal(requestKeys(m, live), false);
   log.order(trust(JUDGE));
-  for (const team of [ANN, BOB, CAT]) log.judged(team, "AC");
+  log.judged(ANN, "AC");
   const asked = () => requestKeys(m, live) && sent().map(({ to }) => to);
-  assert.deepEqual([asked(), asked(), asked()], [[SAGE], [SAGE, JUDGE, CAT], [SAGE, SAGE, BOB]].map(idsOf));
+  assert.deepEqual([asked(), asked(), asked()], [[SAGE], [SAGE, JUDGE], [SAGE]].map(idsOf));
   assert.deepEqual(lockedProblems({ ...m, config: { ...m.config, capabilities: { slots: 0 } } }, live), []);
   holdRootKeys(m, [{ problem: "a", key: ROOT_KEY }]);
   assert.deepEqual([asked(), m.secrets.keyRequests], [false, 0]);

@@ -1,23 +1,16 @@
 /** One node whose log a test writes block by block. The node reacts only where the test calls a handler. */
 import { peerOf } from "../../../sessions/liveness/state.ts";
-import { compareText } from "../../../protocol/ledger/clusters/cluster-map.ts";
 import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
-import { codec, decodeBody, hashBytesOf, hashOf, memberList, Seats } from "../../../protocol/model/index.ts";
+import { codec, decodeBody, memberList, Seats } from "../../../protocol/model/index.ts";
 import { onAdministrationCommand } from "../../../sessions/administration/command.ts";
 import { newLive } from "../../../sessions/joining/new-contest.ts";
 import { createParticipant } from "../../../sessions/machine.ts";
 import { dropFact } from "../../../sessions/unlogged/set.ts";
+import { idealAgreement } from "../../../sim/contest/secrets.ts";
 import { contest, Log, manifestWith, memberListWith, SAGE, verifier } from "../../protocol/ledger/support/log.ts";
 import { readableBy } from "../administration/network.ts";
 import { PROFILE } from "./contest.ts";
 import { lead } from "./leading.ts";
-
-const shared = (...ids) => hashBytesOf(new TextEncoder().encode(ids.sort(compareText).join()));
-
-/** The hash of a secret key stands in for its public half, as in `secretLevel`. */
-function agreementOf(self) {
-  return { own: (peer) => shared(self, peer), of: (key, peer) => shared(hashOf(key), peer) };
-}
 
 export function loggedNode(signer = SAGE, overrides = {}, { size = 6, ...config } = {}) {
   const manifest = manifestWith(overrides);
@@ -35,7 +28,7 @@ export function loggedNode(signer = SAGE, overrides = {}, { size = 6, ...config 
     sages: [SAGE.id],
     secretBytes: () => log.nonce(),
     letterBox: readableBy(signer.id),
-    keyAgreement: agreementOf(signer.id),
+    keyAgreement: idealAgreement(signer.id),
     ...config,
   });
   const rosterCertificate = { roster: codec.encode(memberList, list), ballot: 0, votes: [] };

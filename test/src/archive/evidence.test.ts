@@ -201,7 +201,7 @@ for (const [what, given, comparison] of [
 }
 
 for (const [what, given, certified, found = certified] of [
-  ["a keyed digest", { sourceKey: SOURCE_KEY }, "AC 5 d", `AC 5 ${keyedDigest(SOURCE_KEY, "id", "d")}`],
+  ["a keyed digest", { digestKey: SOURCE_KEY }, "AC 5 d", `AC 5 ${keyedDigest(SOURCE_KEY, "id", "d")}`],
   [
     "other values that count",
     { hasTestValues: true, statement: { testValues: [1] } },

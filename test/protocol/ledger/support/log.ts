@@ -22,6 +22,7 @@ import {
 } from "../../../../protocol/model/index.ts";
 import { supports } from "../../../../protocol/model/protocol-versions.ts";
 import { namedSourceKeys, testsKeyOf } from "../../../../protocol/model/secrecy.ts";
+import { idealIdOf } from "../../../../sim/contest/secrets.ts";
 import { signSubmission } from "../../../../protocol/model/submission-header.ts";
 import { isDecision } from "../../../../protocol/result/reading.ts";
 import { plainManifest, plainProblem } from "../../../../sim/contest/plain-manifest.ts";
@@ -67,12 +68,12 @@ export function lockedBundle(name) {
   return { bundle: hashOfText(`${name} bundle`), content, keyHash: hashOf(testsKeyOf(ROOT_KEY, content)) };
 }
 
-/** A secret level with the one problem `a`. A source key's hash stands in for its public half. */
+/** A secret level with the one problem `a`. Its source keys are the simulator's. */
 export function secretLevel(evaluators = "organizers", overrides = {}) {
   const locks = { rootKeyHash: hashOf(ROOT_KEY), secretTests: lockedBundle("tests") };
   return {
     evaluators,
-    problems: [plainProblem("a", { ...locks, ...namedSourceKeys(ROOT_KEY, hashOf), ...overrides })],
+    problems: [plainProblem("a", { ...locks, ...namedSourceKeys(ROOT_KEY, idealIdOf), ...overrides })],
   };
 }
 

@@ -1,0 +1,73 @@
+/** What keys, shares and grants have in common: who is given work, whom to ask, and the encryption on the way. */
+import { codec, type NodeId, PANEL, toHex } from "../../protocol/model/index.ts";
+import { decryptOnce, deriveKey, encryptOnce } from "../../protocol/model/secrecy.ts";
+import { trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
+import { isSolver } from "../../protocol/ledger/secrecy/solvers.ts";
+import { currentRevision } from "../../protocol/ledger/secrecy/tests.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import type { Machine } from "../state.ts";
+import { agreementOf } from "./keyring.ts";
+
+const NONCE_BYTES = 16;
+
+export interface Parcel {
+  readonly nonce: Uint8Array;
+  readonly box: Uint8Array;
+}
+
+/** Encrypts keys between this node and a peer. */
+export function deliveryKeyOf(m: Machine, peer: NodeId, nonce: Uint8Array): Uint8Array {
+  return deriveKey(agreementOf(m).own(peer), "keys", `${m.contest}/${toHex(nonce)}`);
+}
+
+export function parcelFor(m: Machine, peer: NodeId, plain: Uint8Array): Parcel {
+  const nonce = m.config.secretBytes(NONCE_BYTES);
+  return { nonce, box: encryptOnce(deliveryKeyOf(m, peer, nonce), plain) };
+}
+
+export function openParcel(m: Machine, peer: NodeId, { nonce, box }: Parcel): Uint8Array | undefined {
+  return decryptOnce(deliveryKeyOf(m, peer, nonce), box);
+}
+
+export function decodeParcel<T>(m: Machine, peer: NodeId, parcel: Parcel, shape: codec.Shape<T>): T | undefined {
+  const plain = openParcel(m, peer, parcel);
+  return plain && codec.decode(shape, plain, plain.length);
+}
+
+/**
+ * The solvers that the log wants to judge this submission now. One whose solve has been taken back since, or was on
+ * tests that have been replaced, is competing again.
+ */
+export function assignedSolvers(ledger: Ledger, submission: LedgerSubmission): readonly NodeId[] {
+  const { id, problem, assignments, sealed, validFrom } = submission;
+  if (sealed === true || !ledger.pending.has(id)) return [];
+  const current = currentRevision(ledger, problem);
+  const members = assignments
+    .slice(validFrom)
+    .flatMap(({ cluster, jury, revision }) => (cluster === PANEL && revision === current ? (jury ?? []) : []));
+  return [...new Set(members)].filter((node) => isSolver(ledger, node, problem));
+}
+
+/** The solvers that judge a submission of this problem together with `node`. Undefined if it has no such work. */
+export function workmatesOf(ledger: Ledger, node: NodeId, problem: string): readonly NodeId[] | undefined {
+  for (const submission of ledger.pending.values()) {
+    if (submission.problem !== problem || !submission.assignments.some(({ jury }) => jury?.includes(node))) continue;
+    const members = assignedSolvers(ledger, submission);
+    if (members.includes(node)) return members;
+  }
+  return undefined;
+}
+
+/** Judges that start together have no keys for each other, so a sage is always asked. Others help if it is offline. */
+export function trustedToAsk(m: Machine, ledger: Ledger, turn: number): readonly NodeId[] {
+  const sage = inTurn(m, ledger.administration.seats.holders(), turn);
+  return turn === 0 ? sage : [...sage, ...inTurn(m, trustedJudges(ledger), turn)];
+}
+
+/** One of these nodes, or none if this one is alone among them. */
+export function inTurn(m: Machine, nodes: readonly NodeId[], turn: number): readonly NodeId[] {
+  const others = nodes.filter((node) => node !== m.self);
+  const index = turn % Math.max(1, others.length);
+  return others.slice(index, index + 1);
+}

@@ -1,0 +1,106 @@
+/**
+ * A solver gets the tests only when it is given work, and the organizer's machines may be off by then. So a trusted
+ * judge deals each new solver a share of their key, and solvers show their shares to one that the log has given work.
+ */
+import { type BodyOf, codec, type Hash, hashOf, type NodeId, STORED } from "../../protocol/model/index.ts";
+import { keyFromShares, type Share, shareOf, SHARES_NEEDED } from "../../protocol/model/key-shares.ts";
+import { type KeyShare, keyShare, keyShares } from "../../protocol/model/messages/secrecy.ts";
+import { contestantOf } from "../../protocol/ledger/clusters/mandates.ts";
+import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
+import { isSolver } from "../../protocol/ledger/secrecy/solvers.ts";
+import { testsAt } from "../../protocol/ledger/secrecy/tests.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
+import { notify, store } from "../effects.ts";
+import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
+import type { Live, Machine } from "../state.ts";
+import { decodeParcel, workmatesOf } from "./delivery.ts";
+import { keepKey, testsKeyFor } from "./keyring.ts";
+
+/** For each key. A new share is tried with every pair of the others, which is 120 pairs at most. */
+const SHARES_KEPT_MAX = 16;
+
+/** The problems whose tests the solvers have, or could put together. */
+export function problemsSharedWithSolvers({ secrecy }: Ledger): readonly string[] {
+  return [...secrecy.solves].flatMap(([problem, solves]) => (solves.size >= SHARES_NEEDED ? [problem] : []));
+}
+
+function ownShare(m: Machine, ledger: Ledger, keyHash: Hash): Uint8Array | undefined {
+  return m.secrets.shares.get(keyHash)?.get(contestantOf(ledger, m.self));
+}
+
+export function lacksShare(m: Machine, { ledger }: Live, problem: string): boolean {
+  const { secretTests } = testsAt(ledger, problem);
+  if (secretTests === undefined || !isSolver(ledger, m.self, problem)) return false;
+  return (testsKeyFor(m, problem, secretTests) ?? ownShare(m, ledger, secretTests.keyHash)) === undefined;
+}
+
+/** What this node may tell `node`: a trusted judge deals a solver its share, and a solver shows its own. */
+export function shareDueTo(m: Machine, { ledger }: Live, node: NodeId, problem: string): KeyShare | undefined {
+  const { secretTests } = testsAt(ledger, problem);
+  if (secretTests === undefined || !isSolver(ledger, node, problem)) return undefined;
+  const { keyHash } = secretTests;
+  if (isTrustedJudge(ledger, m.self)) {
+    const [key, holder] = [testsKeyFor(m, problem, secretTests), contestantOf(ledger, node)];
+    return key && { problem, keyHash, holder, value: shareOf(key, holder) };
+  }
+  if (workmatesOf(ledger, node, problem) === undefined) return undefined;
+  const value = ownShare(m, ledger, keyHash);
+  return value && { problem, keyHash, holder: contestantOf(ledger, m.self), value };
+}
+
+export function onShares(m: Machine, live: Live, parcel: BodyOf<"shares">, signer: NodeId): Validity {
+  if (live.ledger.secrecy.solves.size === 0) return ignore("no-solvers");
+  const shares = decodeParcel(m, signer, parcel, keyShares);
+  if (shares === undefined) return reject("malformed");
+  let isNew = false;
+  for (const share of shares) {
+    if (!isWanted(m, live, share, signer)) continue;
+    take(m, live, share);
+    isNew = true;
+  }
+  return isNew ? ACCEPT : ignore("known");
+}
+
+/** A share cannot be checked alone. So no one may speak for another solver, and each gets one try. */
+function isWanted(m: Machine, { ledger }: Live, { problem, keyHash, holder }: KeyShare, signer: NodeId): boolean {
+  const { secretTests } = testsAt(ledger, problem);
+  if (secretTests?.keyHash !== keyHash || testsKeyFor(m, problem, secretTests) !== undefined) return false;
+  if (m.secrets.shares.get(keyHash)?.has(holder) === true) return false;
+  if (holder === contestantOf(ledger, m.self)) return isTrustedJudge(ledger, signer);
+  return holder === contestantOf(ledger, signer) && isSolver(ledger, signer, problem);
+}
+
+function take(m: Machine, { ledger }: Live, share: KeyShare): void {
+  const { keyHash, holder, value } = share;
+  const self = contestantOf(ledger, m.self);
+  const known = sharesFor(m, keyHash);
+  const key = keyWith([holder, value], [...known], keyHash);
+  const oldest = [...known.keys()].find((each) => each !== self);
+  if (known.size >= SHARES_KEPT_MAX && oldest !== undefined) known.delete(oldest);
+  known.set(holder, value);
+  if (holder === self) store(m, { key: STORED.keyShare + keyHash, value: codec.encode(keyShare, share) });
+  if (key === undefined) return;
+  keepKey(m, key);
+  notify(m, { type: "keys-received" });
+}
+
+/** Some of the shares may be wrong, and the hash that the log names tells which three are right. */
+function keyWith(added: Share, known: readonly Share[], keyHash: Hash): Uint8Array | undefined {
+  for (const [index, first] of known.entries())
+    for (const second of known.slice(index + 1)) {
+      const key = keyFromShares([added, first, second]);
+      if (hashOf(key) === keyHash) return key;
+    }
+  return undefined;
+}
+
+function sharesFor({ secrets }: Machine, keyHash: Hash): Map<NodeId, Uint8Array> {
+  const shares = secrets.shares.get(keyHash) ?? new Map<NodeId, Uint8Array>();
+  secrets.shares.set(keyHash, shares);
+  return shares;
+}
+
+export function restoreShare(m: Machine, stored: Uint8Array): void {
+  const share = codec.decode(keyShare, stored, stored.length);
+  if (share !== undefined) sharesFor(m, share.keyHash).set(share.holder, share.value);
+}
