@@ -5,7 +5,7 @@ import { type Alerts, statusLineOf } from "../protocol/model/status-line.ts";
 import { connection } from "./events.ts";
 import { toast } from "./parts/announce.tsx";
 import { lazy } from "./parts/lazy.tsx";
-import { ended, hasDamage, hello, isDisqualified, isRestarting, life, status } from "./state/contest.ts";
+import { ended, hasDamage, hello, isDisqualified, isRestarting, life, nodeInfo, status } from "./state/contest.ts";
 import { isHanging } from "./state/outbox.ts";
 import { needsReminder } from "./state/unsubmitted.ts";
 import { waitingFor } from "./state/waiting.ts";
@@ -53,7 +53,16 @@ export function NodeStatusLine() {
     if (wasLost.current && !isLost) toast(words.back, { tone: "good" });
     wasLost.current = isLost;
   }, [isLost]);
+  // The organizer's dashboard lists it among its warnings.
+  const versionWarning = hello.value?.organizes === true ? undefined : nodeInfo.value?.versionWarning;
   const alerts = {
+    ...(versionWarning !== undefined && {
+      machine: (
+        <div class="banner tone-slow" lang="en">
+          {versionWarning}
+        </div>
+      ),
+    }),
     ended: ended.value !== null && (
       <div class="banner tone-bad">
         <strong>

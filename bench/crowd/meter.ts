@@ -4,6 +4,7 @@ import type { Stream } from "@libp2p/interface";
 import { bytesOfFrame, decodePacket, type Frame, PADDING } from "../../sessions/sending/frames.ts";
 import type { Libp2pHost } from "../../src/node/network/host.ts";
 import { type Account, noteSent, workFor } from "./activity.ts";
+import { PACKET_PROTOCOL } from "../../src/node/network/outgoing-streams.ts";
 
 export type Tally = Record<string, number>;
 
@@ -16,7 +17,7 @@ export interface Counts {
   opened: number;
   /** Bytes by libp2p protocol. Those of a relayed connection also count under the relay's protocol. */
   readonly protocols: Tally;
-  /** The bytes of `/dikast/message/2` by kind of message or frame, and how many of each were sent. */
+  /** The bytes of `/dikast/message/8` by kind of message or frame, and how many of each were sent. */
   readonly kinds: Tally;
   readonly messages: Tally;
   readonly notices: Tally;
@@ -111,7 +112,7 @@ export class Meter implements Account {
     const pieces = { bytes: 0 };
     stream.send = (data) => {
       add(this.counts.protocols, stream.protocol || "negotiation", data.byteLength);
-      if (stream.protocol === "/dikast/message/2") this.#countPacket(data.subarray(), pieces);
+      if (stream.protocol === PACKET_PROTOCOL) this.#countPacket(data.subarray(), pieces);
       return send(data);
     };
     return stream;

@@ -2,6 +2,7 @@
 import { add, type Counts, type Tally } from "./meter.ts";
 import type { CrowdOptions, PhaseName } from "./options.ts";
 import type { Reading } from "./requests.ts";
+import { PACKET_PROTOCOL } from "../../src/node/network/outgoing-streams.ts";
 
 /** A node counts for the role that it has at the end of the phase. `contestant` is everyone but the sage. */
 const GROUPS = ["sage", "leader", "council", "clusterLeader", "ordinary", "relayed", "alone", "contestant"] as const;
@@ -83,7 +84,7 @@ export function tableOf(name: PhaseName, { seconds, verdicts, verdictMs, roles }
   const rate = (amount: number): number => rounded(amount / seconds / 1000, 3);
   const rows = Object.entries(roles).map(([group, role]) => {
     const largest = Object.entries({ ...role.protocols, ...role.kinds })
-      .filter(([key]) => key !== "/dikast/message/2")
+      .filter(([key]) => key !== PACKET_PROTOCOL)
       .sort((a, b) => b[1] - a[1])
       .slice(0, 5)
       .map(([key, bytes]) => `${key.replaceAll(/^\/dikast|\/[\d.]+$/g, "")} ${rate(bytes)}`);

@@ -260,7 +260,7 @@ export function noticeLine(
     case "disk-changed":
       return styled(notice.level === "roomy" ? "cyan" : "red", printable(notice.text));
     case "load-changed":
-      if (notice.warnings.length > 0) return styled("yellow", notice.warnings.join(" "));
+      if (notice.warnings.length > 0) return styled("yellow", printable(notice.warnings.join(" ")));
       return notice.wasBehind ? styled("cyan", "the upload and the judges are keeping up again") : undefined;
     case "battery-changed":
       return styled(notice.isLow ? "yellow" : "cyan", notice.text);

@@ -215,7 +215,7 @@ function conditionRows(
   if (kept !== null)
     rows.push(["backup", styled(kept.fault === null ? "green" : "yellow", printable(keptBackupText(kept)))]);
   if (info.diskWarning !== null) rows.push(["disk", styled("yellow", printable(info.diskWarning))]);
-  for (const warning of info.loadWarnings ?? []) rows.push(["load", styled("yellow", warning)]);
+  for (const warning of info.loadWarnings ?? []) rows.push(["warning", styled("yellow", printable(warning))]);
   if (info.batteryWarning !== undefined) rows.push(["battery", styled("yellow", info.batteryWarning)]);
   return rows;
 }

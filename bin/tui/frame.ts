@@ -133,7 +133,7 @@ function nodeText(data: ContestData): string {
       `${undelivered}Your node is not running. Start it with \`dikast join\`, and this screen continues.`,
     disqualified: disqualification && decisionText(disqualification, String),
     undelivered: count > 0 && `${undelivered}Keep your node running. ${slow ?? ""}`.trimEnd(),
-    machine: info.batteryWarning ?? info.diskWarning,
+    machine: info.batteryWarning ?? info.diskWarning ?? info.versionWarning,
     slow,
     waiting: status.waits,
   });

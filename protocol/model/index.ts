@@ -191,6 +191,7 @@ export {
   MANIFEST_KIND,
   validateManifest,
   PROTOCOL,
+  inviteProtocolOf,
   protocolOf,
   versionOf,
   openManifest,

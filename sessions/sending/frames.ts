@@ -1,4 +1,4 @@
-/** What two nodes exchange on `/dikast/message/2` (docs/internals/sending.md). A packet is a list of frames. */
+/** What two nodes exchange on `/dikast/message/8` (docs/internals/sending.md). A packet is a list of frames. */
 import { fromHex, toHex } from "../../protocol/model/bytes.ts";
 import {
   boolean,

@@ -1,6 +1,6 @@
 /** Contests on the local network: a sage advertises its contest, and the start page discovers it. */
 import process from "node:process";
-import { protocolOf } from "../../protocol/model/index.ts";
+import { inviteProtocolOf } from "../../protocol/model/index.ts";
 import { isForMembersOnly } from "../api/service/index.ts";
 import type { Settings } from "../node/config/index.ts";
 import type { AdvertisedContest, MdnsResponder } from "../node/nearby/index.ts";
@@ -37,7 +37,7 @@ export function advertisementOf(
   if (organized === undefined || name === null || phase === "ended") return undefined;
   if (nearby === "auto" && isForMembersOnly(node)) return undefined;
   const isOpen = organized.token === null;
-  return { contest: node.contest, name, sage: node.id, isOpen, protocol: protocolOf(organized.manifest) };
+  return { contest: node.contest, name, sage: node.id, isOpen, protocol: inviteProtocolOf(organized.manifest) };
 }
 
 /** For the first page's button. */

@@ -57,5 +57,8 @@ test("upgrade from 0.11.0: a leader that keeps the old rules gets no acknowledge
   const m = world.hosts.map((host) => contest.stateOf(host)).find(({ live }) => live.chain.tail.length > 0);
   const { block, message } = m.live.chain.tail.at(-1);
   const append = { term: block.term, blocks: m.live.chain.tail.map((each) => each.message), bodies: [] };
-  assert.deepEqual(onAppend(m, m.live, append, message.signer), { outcome: "reject", code: "old-rules" });
+  assert.deepEqual(onAppend({ ...m, effects: [] }, m.live, append, message.signer), {
+    outcome: "reject",
+    code: "old-rules",
+  });
 });

@@ -26,7 +26,7 @@ import {
 import { hashOf } from "../hashing.ts";
 import type { ContestId } from "../ids.ts";
 import { LANGUAGES, SUBMISSION_LANGUAGES } from "../language-table.ts";
-import { PROTOCOL, supports } from "../protocol-versions.ts";
+import { isEarlierProtocol, PROTOCOL, supports } from "../protocol-versions.ts";
 import { type SignedMessage, type Signer, signMessage, type Verifier, verifyMessage } from "../signing.ts";
 import { TEST_VALUES_MAX } from "../verdict.ts";
 import { languageProfiles } from "../judge-profile.ts";
@@ -268,6 +268,12 @@ export function contestIdOf(message: SignedMessage): ContestId {
 /** Which version of the protocol a contest follows. */
 export function protocolOf(message: SignedMessage): number {
   return decode(manifest, message.body, MANIFEST_BYTES_MAX)?.protocol ?? 1;
+}
+
+/** The version that a node needs to join. A contest that still runs does so under today's rules. */
+export function inviteProtocolOf(message: SignedMessage): number {
+  const protocol = protocolOf(message);
+  return isEarlierProtocol({ protocol }) ? protocol : PROTOCOL;
 }
 
 /** The manifest of `contest`, or undefined unless it hashes to that id and its organizer signed it. */

@@ -10,7 +10,7 @@ import { mandateStatus, type SubmissionView } from "../../../sessions/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
 import { expiringToken } from "../../../sage/index.ts";
 import { hasFallback } from "../../../protocol/ledger/clusters/attendance.ts";
-import { type Manifest, type NodeId, protocolOf } from "../../../protocol/model/index.ts";
+import { type Manifest, type NodeId, inviteProtocolOf } from "../../../protocol/model/index.ts";
 import { formatInvite, isEarlierNode } from "../../node/config/index.ts";
 import type { RunningNode } from "../../node/runtime/index.ts";
 import type { NodeInfo, ResourceUse } from "../views/index.ts";
@@ -127,6 +127,7 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
   // This is the judging time that the node has given to others, and that its submissions have used.
   const work = node.state.live?.ledger.work.get(node.id);
 
+  const versionWarning = node.load.otherVersions?.warning();
   return {
     ...(teamSeat === null ? {} : { teamSeat }),
     ...(isEarlierNode(node) && { isEarlier: true }),
@@ -155,6 +156,7 @@ export function nodeInfo({ node, dataDirectory, version }: ServiceOptions): Node
     problemsOpen: node.library.openCount,
     diskWarning: node.diskWarning(),
     ...(node.battery.warning !== undefined && { batteryWarning: node.battery.warning }),
+    ...(versionWarning !== undefined && { versionWarning }),
     ...(node.load.warnings.length > 0 && { loadWarnings: node.load.warnings }),
     ...(damage == null ? {} : { damage }),
     counters: node.counters(),
@@ -189,6 +191,6 @@ export function inviteOf(
     contest: node.contest,
     sages: node.sages(),
     token,
-    protocol: protocolOf(organized.manifest),
+    protocol: inviteProtocolOf(organized.manifest),
   });
 }

@@ -9,7 +9,7 @@
 import { currentTime } from "../../../system/clock/index.ts";
 import { type AdminCommand, judgesView, logOf, standingDoubts } from "../../../sessions/index.ts";
 import { rejudgeable } from "../../../protocol/ledger/administration/rejudging.ts";
-import { type NodeId, protocolOf, toHex } from "../../../protocol/model/index.ts";
+import { type NodeId, inviteProtocolOf, toHex } from "../../../protocol/model/index.ts";
 import { formatInvite, membershipIn } from "../../node/config/index.ts";
 import { ApiError, refused } from "../client/errors.ts";
 import { askMachine, problemId } from "../handlers/machine.ts";
@@ -134,7 +134,7 @@ export const ORGANIZER_HANDLERS: Handlers<typeof ORGANIZER_OPERATIONS, Context> 
             contest: node.contest,
             sages: node.sages(),
             token,
-            protocol: protocolOf(organized.manifest),
+            protocol: inviteProtocolOf(organized.manifest),
           });
 
     // The log does not have the sages' names.

@@ -5,7 +5,7 @@ import { currentTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { COUNCIL_MIN, presentCount } from "../../../protocol/ledger/clusters/attendance.ts";
 import { isTrustedJudge, keepsSecrets } from "../../../protocol/ledger/secrecy/judges.ts";
-import { type NodeId, protocolOf } from "../../../protocol/model/index.ts";
+import { type NodeId, inviteProtocolOf } from "../../../protocol/model/index.ts";
 import { ifStopped } from "../../../protocol/model/if-stopped.ts";
 import { formatRecoveryKey } from "../../../protocol/model/recovery-key.ts";
 import { type Precaution, riskOf } from "../../../protocol/model/survival.ts";
@@ -91,7 +91,7 @@ export const STANDBY_HANDLERS: Handlers<typeof STANDBY_OPERATIONS, Context> = {
     if (token === undefined || organized === undefined || node.escrow.hasOutdatedKey) throw noKey(node);
     // A partner's sage must not see the token.
     const sages = node.sages().filter(({ id }) => id === node.id);
-    const invite = formatInvite({ contest, sages, token, protocol: protocolOf(organized.manifest) });
+    const invite = formatInvite({ contest, sages, token, protocol: inviteProtocolOf(organized.manifest) });
     const hasGuests = node.escrow.passesOnGuests;
     const limitsGuests = state.guests.pages.length > 0 && !hasGuests;
     return { type: "standby-invite", invite, expiresAt, hasGuests, limitsGuests, stun: await stunViewAt(node) };

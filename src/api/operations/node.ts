@@ -25,7 +25,7 @@ export const NODE_OPERATIONS = {
     reply: typed<NodeInfo>(),
     allow: ["owner", "guest", "helper:jury"],
     team: "local",
-    invalidatedBy: ["contest-known", "disk-changed", "battery-changed", "damage-changed", "repair"],
+    invalidatedBy: ["contest-known", "disk-changed", "battery-changed", "damage-changed", "load-changed", "repair"],
   },
   /** The path to each peer, and what depends on this node. */
   connections: {

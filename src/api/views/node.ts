@@ -56,6 +56,8 @@ export interface NodeInfo {
   readonly batteryWarning?: string;
   /** Says that the line or the judges are falling behind, and what would help. */
   readonly loadWarnings?: readonly string[];
+  /** Says who has to upgrade. `loadWarnings` has it too. */
+  readonly versionWarning?: string;
   /** Absent unless stored data was found damaged. */
   readonly damage?: DamageView;
   readonly counters: unknown;

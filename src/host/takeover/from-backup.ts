@@ -81,7 +81,8 @@ async function chainAtPeers(
 ): Promise<readonly SignedMessage[]> {
   const peers = (await rememberedPeers(store)).slice(0, ASKED_PEERS_MAX);
   if (peers.length === 0) return [];
-  return (await askAround({ contest, secretKey, peers, signal: timeoutSignal(ASKING_MS) }, fetchEscrow))?.chain ?? [];
+  const search = { contest, secretKey, peers, signal: timeoutSignal(ASKING_MS) };
+  return (await askAround(search, async (connection) => await fetchEscrow(connection, contest)))?.chain ?? [];
 }
 
 /** The old port is kept if possible, because routers and firewalls know it, and the nodes keep trying it. */

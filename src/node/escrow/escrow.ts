@@ -4,7 +4,16 @@ import Mutex from "p-mutex";
 import { currentTime, setInterval } from "../../../system/clock/index.ts";
 import { expiringToken, expiryOf } from "../../../sage/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
-import { type Hash, type NodeId, toHex } from "../../../protocol/model/index.ts";
+import {
+  type ContestId,
+  contestIdOf,
+  decodeBody,
+  type Hash,
+  hashOfText,
+  type NodeId,
+  toHex,
+} from "../../../protocol/model/index.ts";
+import { AUTHORITY_KIND } from "../../../protocol/model/messages/authority.ts";
 import { recoveryKeyFor, standbyToken } from "../../../protocol/model/recovery-key.ts";
 import type { LwwMap } from "../desk/index.ts";
 import type { Libp2pNetwork } from "../network/index.ts";
@@ -14,12 +23,12 @@ import type { OrganizedContest } from "../organizer/index.ts";
 import type { Store } from "../store/index.ts";
 import type { EscrowHead } from "./contents.ts";
 import { Deliveries, DELIVERY_INTERVAL_MS } from "./deliveries.ts";
-import { type EscrowCopy, type EscrowSource, serveEscrow } from "./exchange.ts";
+import { type EscrowCopy, type EscrowSource, proofOfKnowing, serveEscrow } from "./exchange.ts";
 import { passesOnGuests } from "./guests.ts";
 import { HeldCopy } from "./held-copy.ts";
 import { OwnCopy } from "./own-copy.ts";
 import { type ProblemBundles, ProblemKeeper } from "./problem-keeper.ts";
-import { type Pull, type RecordSource, requestSummary, serveRecords, type SignedContest } from "./record-exchange.ts";
+import { type Pull, type RecordSource, requestSummary, serveRecords } from "./record-exchange.ts";
 import type { EscrowRecord, Records } from "./records.ts";
 
 export interface EscrowOptions {
@@ -116,12 +125,6 @@ export class Escrow implements EscrowSource, RecordSource {
     return currentTime() < expiry ? secret : null;
   }
 
-  contest(): SignedContest | undefined {
-    const { machine } = this.#options;
-    const { manifestMessage: manifest } = machine.participant;
-    return manifest === null ? undefined : { manifest, chain: machine.seats()?.chain ?? [] };
-  }
-
   async records(): Promise<Records | undefined> {
     return (await this.#current())?.copy.records ?? this.#held.records;
   }
@@ -150,9 +153,19 @@ export class Escrow implements EscrowSource, RecordSource {
     return (await own.mergeFrom(sage, client, offered)) === "merged";
   }
 
-  copy(): EscrowCopy | undefined {
-    const signed = this.contest();
-    return signed && { ...signed, box: this.#secret === undefined ? (this.#held.whole?.box ?? null) : null };
+  copyFor(proof: string): EscrowCopy | undefined {
+    const { machine, network } = this.#options;
+    const { manifestMessage: manifest } = machine.participant;
+    if (manifest === null) return undefined;
+    const chain = machine.seats()?.chain ?? [];
+    // A replaced key counts too, so that its owner can be told what has happened.
+    const keys = [machine.manifest(), ...chain.map(({ body }) => decodeBody(AUTHORITY_KIND, body))].flatMap(
+      (each) => each?.recoveryKey ?? [],
+    );
+    const isKnown = (known: ContestId | NodeId): boolean =>
+      hashOfText(proof) === hashOfText(proofOfKnowing(known, network.id));
+    if (![contestIdOf(manifest), ...keys].some(isKnown)) return undefined;
+    return { manifest, chain, box: this.#secret === undefined ? (this.#held.whole?.box ?? null) : null };
   }
 
   /** A partner's sage must not be able to replace the organizer's copy. */

@@ -11,7 +11,7 @@
 import { setImmediate } from "node:timers/promises";
 import type { Connection } from "@libp2p/interface";
 import Mutex from "p-mutex";
-import { type Hash, hashOf, type NodeId } from "../../../protocol/model/index.ts";
+import { type ContestId, type Hash, hashOf, type NodeId } from "../../../protocol/model/index.ts";
 import { differingBuckets } from "../desk/buckets.ts";
 import { type LwwEntry, type LwwMap, sectionOfKey } from "../desk/index.ts";
 import { type EscrowHead, openEscrow, RecordKey } from "./contents.ts";
@@ -30,6 +30,7 @@ type Merge = "merged" | "unreadable" | "unanswered";
 export class OwnCopy {
   readonly records: Records;
   readonly #secret: Uint8Array;
+  readonly #contest: ContestId;
   readonly #key: RecordKey;
   readonly #desk: LwwMap;
   readonly #sealLock = new Mutex();
@@ -42,6 +43,7 @@ export class OwnCopy {
   /** `secret` is the recovery key. */
   constructor(secret: Uint8Array, head: EscrowHead, desk: LwwMap) {
     this.#secret = secret;
+    this.#contest = head.contest as ContestId;
     this.#desk = desk;
     this.#key = new RecordKey(secret, head.contest);
     this.records = new Records(this.#key.id);
@@ -116,7 +118,7 @@ export class OwnCopy {
 
   async #mergeWholeFrom(peer: Connection, digest: Hash): Promise<Merge> {
     if (this.#merged.has(digest)) return "merged";
-    const box = (await fetchEscrow(peer))?.box;
+    const box = (await fetchEscrow(peer, this.#contest))?.box;
     if (box == null) return "unanswered";
     return (await this.#mergeBox(box)) ? "merged" : "unreadable";
   }

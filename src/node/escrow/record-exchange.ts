@@ -10,15 +10,7 @@
  * Requests name no contest, because a machine that has only the recovery key knows none.
  */
 import type { Connection } from "@libp2p/interface";
-import {
-  AUTHORITIES_BYTES_MAX,
-  AUTHORITIES_MAX,
-  codec,
-  type Hash,
-  MANIFEST_BYTES_MAX,
-  type NodeId,
-  signedMessage,
-} from "../../../protocol/model/index.ts";
+import { codec, type Hash, type NodeId } from "../../../protocol/model/index.ts";
 import { BUCKETS, bucketShape, type Digests, digestsIn, summaryShape } from "../desk/buckets.ts";
 import type { Libp2pHost } from "../network/host.ts";
 import { sendRequest, serveRequests } from "../network/requests.ts";
@@ -31,7 +23,6 @@ const PAGE_BYTES = 256 * 1024;
 const PAGE_BYTES_MAX = 2 * RECORD_BYTES_MAX;
 
 const request = codec.union(
-  codec.struct({ type: codec.literal("contest") }),
   codec.struct({ type: codec.literal("key") }),
   codec.struct({ type: codec.literal("summary") }),
   codec.struct({
@@ -59,9 +50,6 @@ const PROTOCOL = {
 };
 
 const keyId = codec.nullable(codec.hash);
-/** The contest's signed rules, and the signed transfers of its organizer's authority. */
-const contest = codec.struct({ manifest: signedMessage, chain: codec.list(signedMessage, AUTHORITIES_MAX) });
-export type SignedContest = codec.ShapeOf<typeof contest>;
 const summary = codec.struct({ keyId, buckets: summaryShape, box: codec.nullable(codec.hash) });
 /** `buckets` says how many of the requested buckets the page covers, counted from the first. */
 const page = codec.struct({ buckets: codec.integer(1, BUCKETS), records: recordsShape });
@@ -76,7 +64,6 @@ export interface Summary {
 
 /** The node's side of the requests that it serves. */
 export interface RecordSource {
-  contest(): SignedContest | undefined;
   records(): Promise<Records | undefined>;
   storedBoxDigest(): Hash | null;
   /** Both return whether the client's records are durable here. */
@@ -89,10 +76,6 @@ export async function serveRecords(host: Libp2pHost, source: RecordSource): Prom
     if (asked.type === "push")
       return codec.encode(codec.boolean, await source.takePush(client, asked.keyId, asked.records));
     if (asked.type === "pull") return codec.encode(codec.boolean, await source.pullRecords(client, asked));
-    if (asked.type === "contest") {
-      const signed = source.contest();
-      return signed && codec.encode(contest, signed);
-    }
 
     const copy = await source.records();
     if (asked.type === "key") return codec.encode(keyId, copy?.keyId ?? null);
@@ -123,10 +106,6 @@ async function ask<T>(peer: Connection, asked: Request, shape: codec.Shape<T>, b
 export async function requestSummary(peer: Connection): Promise<Summary | undefined> {
   const reply = await ask(peer, { type: "summary" }, summary, 8 * 1024);
   return reply && { keyId: reply.keyId, digests: digestsIn(reply.buckets), box: reply.box };
-}
-
-export async function requestContest(peer: Connection): Promise<SignedContest | undefined> {
-  return await ask(peer, { type: "contest" }, contest, MANIFEST_BYTES_MAX + AUTHORITIES_BYTES_MAX);
 }
 
 export async function requestKeyId(peer: Connection): Promise<Hash | null | undefined> {

@@ -3,17 +3,19 @@
  * encrypted. Its notes are the entries of the desk (the organizers' private map), and its head is everything else.
  *
  * A node holds it as single records, which are read in groups called buckets, or whole, in one `box`, as releases up to
- * 0.10.0 stored it. It may have both forms, and its summary says which.
+ * 0.10.0 stored it. It may have both forms.
  */
 import type { Connection } from "@libp2p/interface";
 import { contestIdOf } from "../../../protocol/model/index.ts";
+import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
+import { publicIdOf } from "../../../protocol/model/secrecy.ts";
 import type { LwwEntry } from "../desk/index.ts";
 import { type EscrowContents, type EscrowHead, openEscrow, RecordKey } from "./contents.ts";
-import { fetchEscrow } from "./exchange.ts";
-import { readBuckets, requestContest, requestSummary, type SignedContest, type Summary } from "./record-exchange.ts";
+import { type EscrowCopy, fetchEscrow } from "./exchange.ts";
+import { readBuckets, requestSummary, type Summary } from "./record-exchange.ts";
 import { bytesOf, COPY_BYTES_MAX } from "./records.ts";
 
-export interface OpenedEscrow extends SignedContest {
+export interface OpenedEscrow extends Omit<EscrowCopy, "box"> {
   /** Its notes may have several versions of a key, which merging them into a desk sorts out. */
   readonly contents: EscrowContents;
 }
@@ -23,22 +25,18 @@ export async function readEscrow(peer: Connection, secret: Uint8Array): Promise<
   const summary = await requestSummary(peer);
   if (summary === undefined) return undefined;
 
+  const copy = await fetchEscrow(peer, publicIdOf(recoveryKeyFor(secret, "sign")));
+  if (copy === undefined) return undefined;
+  const { box, ...signedContest } = copy;
+
   // Either form may have the newest notes.
-  const whole = summary.box === null ? undefined : await readWhole(peer, secret);
-  const signedContest = await requestContest(peer);
-  if (signedContest === undefined) return undefined;
+  const whole = box === null ? undefined : openEscrow(secret, box);
   const key = new RecordKey(secret, contestIdOf(signedContest.manifest));
-  if (summary.keyId !== key.id) return whole;
+  if (summary.keyId !== key.id) return whole && { ...signedContest, contents: whole };
 
   const contents = await readRecords(peer, key, summary);
-  const notes = [...(whole?.contents.notes ?? []), ...(contents?.notes ?? [])];
+  const notes = [...(whole?.notes ?? []), ...(contents?.notes ?? [])];
   return contents && { ...signedContest, contents: { ...contents, notes } };
-}
-
-async function readWhole(peer: Connection, secret: Uint8Array): Promise<OpenedEscrow | undefined> {
-  const copy = await fetchEscrow(peer);
-  const contents = copy?.box == null ? undefined : openEscrow(secret, copy.box);
-  return copy && contents && { manifest: copy.manifest, chain: copy.chain, contents };
 }
 
 /** Undefined unless every bucket arrives and opens, and the head is among the records. */

@@ -11,7 +11,7 @@ import {
   decodeMessage,
   openManifest,
   parseNodeId,
-  protocolOf,
+  inviteProtocolOf,
   Seats,
   type SignedMessage,
 } from "../../../protocol/model/index.ts";
@@ -82,7 +82,7 @@ export async function inviteFromLink({ address, contest: named, token }: Link): 
   });
   // An invite has room for only so many addresses, and the host's are the ones that are known to work.
   sages.sort((a, b) => Number(b.id === hostId) - Number(a.id === hostId));
-  return { contest, sages, token, protocol: protocolOf(message) };
+  return { contest, sages, token, protocol: inviteProtocolOf(message) };
 }
 
 function messageIn(base64: string): SignedMessage | undefined {

@@ -3,7 +3,7 @@
  * name of the encryption, so a listener can choose the contest before any key is used.
  */
 import { hash } from "node:crypto";
-import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
+import { type ContestId, type NodeId, PROTOCOL } from "../../../protocol/model/index.ts";
 
 const PREFIX = "/dikast/noise/";
 const HEADER = Buffer.from("\x13/multistream/1.0.0\n");
@@ -12,6 +12,11 @@ const NAME_DIGITS = 32;
 /** The name travels in the clear. It is a hash, because the id is all that a stranger needs to join an open contest. */
 export function connectionNameOf(contest: ContestId): string {
   return PREFIX + hash("sha256", `dikast connection ${contest}`).slice(0, NAME_DIGITS);
+}
+
+/** The contest's gossip topic. Every peer is told it, so it is a hash too. Each version of the protocol has its own. */
+export function topicOf(contest: ContestId): string {
+  return `/dikast/${PROTOCOL}/${hash("sha256", `dikast topic ${contest}`).slice(0, NAME_DIGITS)}`;
 }
 
 /** The name of a connection to whichever contest has replaced this one. */

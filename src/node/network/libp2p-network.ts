@@ -23,6 +23,7 @@ import {
   type Role,
 } from "../../../sessions/peering/index.ts";
 import { AddressBook } from "./address-book.ts";
+import { topicOf } from "./connection-name.ts";
 import { type Connectivity, troubleOfFullSage } from "./connectivity.ts";
 import { endpointOf } from "./addresses.ts";
 import { type DirectMessageEvents, DirectMessages } from "./direct-messages.ts";
@@ -55,8 +56,8 @@ export interface Libp2pNetworkOptions extends TraversalOptions {
   readonly mayReceive?: (peer: NodeId, message: SignedMessage) => boolean;
   /** Whether a peer gets gossip, and so can pass it on. The default is that all do. */
   readonly mayRead?: (peer: NodeId) => boolean;
-  /** Sees each direct message first, and calls `deliver` now, later or never. */
-  readonly screen?: (from: NodeId, message: SignedMessage, deliver: () => void) => void;
+  /** Sees each direct message before the handlers do. */
+  readonly onReceived?: (from: NodeId, message: SignedMessage) => void;
   /** The default is an upload budget for this contest alone. */
   readonly budget?: Budget | undefined;
   /** Peers remembered from earlier (`onPeerLearned`), to be dialled at once. */
@@ -154,9 +155,8 @@ export class Libp2pNetwork implements Network {
         if (via === "gossip") return this.#gossip.receive(from, message);
         this.#counters.received += 1;
         this.#peers.noteUse(from);
-        const deliver = (): void => this.#handlers?.onMessage(from, message);
-        if (options.screen === undefined) deliver();
-        else options.screen(from, message, deliver);
+        options.onReceived?.(from, message);
+        this.#handlers?.onMessage(from, message);
       },
       onFault: (from, fatal) => this.#onFault(from, fatal),
       onDropped: (count) => this.#onDropped(count),
@@ -502,7 +502,7 @@ export async function createLibp2pNetwork(options: Libp2pNetworkOptions): Promis
   const privateKey = libp2pPrivateKey(options.secretKey);
   const id = parseNodeId(peerIdFromPrivateKey(privateKey).toString());
   invariant(id !== undefined, "a secp256k1 key makes a node id");
-  const topic = `/dikast/1/${options.contest}`;
+  const topic = topicOf(options.contest);
   const { sharing = sharingOf(options.contest) } = options;
 
   // The host and the network refer to each other.

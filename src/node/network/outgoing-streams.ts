@@ -2,11 +2,13 @@
 import type { Connection, Stream } from "@libp2p/interface";
 import { setTimeout, timeoutSignal } from "../../../system/clock/index.ts";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
-import type { NodeId } from "../../../protocol/model/index.ts";
+import { type NodeId, PROTOCOL } from "../../../protocol/model/index.ts";
 import type { Libp2pHost } from "./host.ts";
 import { bestConnection } from "./paths.ts";
 
-export const PACKET_PROTOCOL = "/dikast/message/2";
+export const PACKET_PROTOCOL_PREFIX = "/dikast/message/";
+/** It has the protocol's version, so that no message reaches a node with other rules. 0.11.0 and earlier have 2. */
+export const PACKET_PROTOCOL = `${PACKET_PROTOCOL_PREFIX}${PROTOCOL}`;
 
 const OPEN_TIMEOUT_MS = 5_000;
 const REOPEN_MS = 50;

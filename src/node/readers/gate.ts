@@ -7,7 +7,13 @@
  * - If this node cannot tell whether a peer is a reader, it asks the sages to vouch for it.
  */
 import type { Connection } from "@libp2p/interface";
-import { codec, type NodeId, REGISTER_BYTES_MAX, type SignedMessage } from "../../../protocol/model/index.ts";
+import {
+  codec,
+  type NodeId,
+  REGISTER_BYTES_MAX,
+  type SignedMessage,
+  verifyMessage,
+} from "../../../protocol/model/index.ts";
 import { isJudgeToken } from "../../../protocol/model/secrecy.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import type { Libp2pHost } from "../network/host.ts";
@@ -27,6 +33,8 @@ const PROTOCOL = {
 };
 const RECEIPT = { shape: codec.boolean, bytesMax: 8 };
 const ATTEMPTS = 3;
+/** These say which contest this is, or how far it has come. Joining needs them, but whoever joins has the link. */
+const KINDS_FOR_THE_LINK: ReadonlySet<string> = new Set(["manifest", "authorities", "contest-status", "hosting"]);
 
 export class ReaderGate {
   readonly #host: Libp2pHost;
@@ -37,6 +45,8 @@ export class ReaderGate {
   #pass: Pass;
   /** Connected peers that got the pass without the admission, which has the owner's name. */
   readonly #withheldFrom = new Set<NodeId>();
+  /** Connected peers that have signed a message for this contest, and so know its id. */
+  readonly #withLink = new Set<NodeId>();
 
   /** `organizersToken` is undefined unless this node is a sage. */
   constructor(
@@ -80,12 +90,14 @@ export class ReaderGate {
       this.#readers.forget(peer);
       this.#vouching.forget(peer);
       this.#withheldFrom.delete(peer);
+      this.#withLink.delete(peer);
     });
   }
 
   mayReceive(peer: NodeId, message: SignedMessage): boolean {
     this.#renewPass();
     this.#completePassFor(peer);
+    if (KINDS_FOR_THE_LINK.has(message.kind) && !this.#withLink.has(peer)) return this.checkReader(peer);
     // A peer that is to get a range of blocks is catching up, so the sages are asked about it more often.
     return this.#readers.mayReceive(peer, message) || this.#askSages(peer, message.kind === "log-range");
   }
@@ -109,11 +121,18 @@ export class ReaderGate {
   onMessage(from: NodeId, message: SignedMessage): void {
     const proof = proofIn(from, message);
     if (proof !== undefined) this.#note(from, proof);
+    if (message.signer !== from || this.#withLink.has(from) || this.#readers.mayRead(from)) return;
+    const { config, contest } = this.#machine.participant;
+    if (this.#isConnected(from) && verifyMessage(config.verifier, contest, message)) this.#withLink.add(from);
+  }
+
+  #isConnected(peer: NodeId): boolean {
+    return this.#host.getConnections(peerIdOf(peer)).length > 0;
   }
 
   /** Only a disconnection removes a pass, so one that arrives after it must not be stored. */
   #note(peer: NodeId, shown: Partial<Pass>): void {
-    if (this.#host.getConnections(peerIdOf(peer)).length > 0) this.#readers.note(peer, shown);
+    if (this.#isConnected(peer)) this.#readers.note(peer, shown);
     this.#completePassFor(peer);
   }
 

@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
 import { counted, type NodeId } from "../../../protocol/model/index.ts";
 import type { Invite } from "../config/index.ts";
+import { topicOf } from "../network/connection-name.ts";
 import { whySageIsUnreachable } from "../network/connectivity.ts";
 import { type DialFailure, directSteps, race } from "../network/dialer.ts";
 import { createHost, type Libp2pHost, sharingOf, startHost } from "../network/host.ts";
@@ -21,7 +22,7 @@ export async function probe(invite: Invite, listen: readonly string[]): Promise<
   const host = await createHost({
     privateKey,
     listen,
-    topic: `/dikast/1/${invite.contest}`,
+    topic: topicOf(invite.contest),
     sharing: sharingOf(invite.contest),
   });
   try {

@@ -6,7 +6,7 @@ import Mutex from "p-mutex";
 import { currentTime, setInterval, timeoutSignal } from "../../../system/clock/index.ts";
 import { type Board, formatPenalty, sectionsOf } from "../../../protocol/contest/index.ts";
 import { formatPoints } from "../../../protocol/model/format.ts";
-import { type ContestId, type Hash, protocolOf, type Signer } from "../../../protocol/model/index.ts";
+import { type ContestId, type Hash, inviteProtocolOf, type Signer } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
 import { boardOf } from "../../../sessions/index.ts";
 import { formatInvite, type Invite, membershipIn, rootOf } from "../config/index.ts";
@@ -219,7 +219,7 @@ export class ForumPoster {
     const board = final && !frozen ? boardOf(machine.participant) : null;
     return {
       manifest,
-      invite: formatInvite({ contest, sages: sages(), token, protocol: protocolOf(manifest) }),
+      invite: formatInvite({ contest, sages: sages(), token, protocol: inviteProtocolOf(manifest) }),
       startsAt,
       opening: this.#options.desk.setting("forum-opening").get(),
       authorities: machine.seats()?.chain ?? [],

@@ -49,6 +49,8 @@ function hasQueue({ live, now }: ParticipantState, delayMs: number): boolean {
 
 export class LoadWatch {
   warnings: readonly string[] = [];
+  /** Knows who has to upgrade. */
+  otherVersions: { warning(): string | undefined } | undefined;
   #slowPagesMs = Number.NEGATIVE_INFINITY;
   #turnedAway = { warning: "", atMs: Number.NEGATIVE_INFINITY };
   #timer: NodeJS.Timeout | undefined;
@@ -68,6 +70,8 @@ export class LoadWatch {
       const warnings: string[] = [];
       if (monotonicTime() - this.#slowPagesMs < STAYS_SLOW_MS) warnings.push(WARNINGS.pages);
       if (monotonicTime() - this.#turnedAway.atMs < STAYS_SLOW_MS) warnings.push(this.#turnedAway.warning);
+      const versionWarning = this.otherVersions?.warning();
+      if (versionWarning !== undefined) warnings.push(versionWarning);
       if (isOrganizer && accounts?.warning !== undefined) warnings.push(accounts.warning);
       if (isOrganizer && state.line.isSlow) warnings.push(WARNINGS.peers);
       if (canTell && (judgingDelayMs(state) >= delayMs || (isOrganizer && hasQueue(state, delayMs))))

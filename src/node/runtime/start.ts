@@ -28,7 +28,7 @@ import { BundleFiles, isHeldAmong, serveBundles } from "../bundles/index.ts";
 import { fastSharedPoint, fastSigner, fastVerifier, sealedBox } from "../identity/index.ts";
 import { createLibp2pNetwork, recoveryNameOf, sharingOf, successorNameOf } from "../network/index.ts";
 import { type OrganizedContest, roundAliases } from "../organizer/index.ts";
-import { isForClassListOnly, OlderNodes, ReaderGate } from "../readers/index.ts";
+import { isForClassListOnly, OtherVersions, ReaderGate } from "../readers/index.ts";
 import { serveAsSuccessor, serveSages } from "../sages/index.ts";
 import { KEY_END, section, type Store } from "../store/index.ts";
 import { storeJudgeRecord } from "./judge-record.ts";
@@ -40,16 +40,12 @@ import { restored } from "./restoring.ts";
 import { testTiming } from "./test-timing.ts";
 import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
 import { ADDRESSES_MAX } from "../../../protocol/model/messages/registration.ts";
-import { encodeBody } from "../../../protocol/model/messages/table.ts";
-import { signMessage } from "../../../protocol/model/signing.ts";
 import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
 import { isJudgeToken, keyAgreement } from "../../../protocol/model/secrecy.ts";
 import { languageProfilesOf } from "../../../protocol/model/judge-profile.ts";
 
 const OUT_OF_REACH =
   "A node came from another network, and was turned away. To let such nodes in, choose Elsewhere under Invite, or run `dikast invite --internet`.";
-
-const UPGRADE = "this contest needs dikast 0.11.0 or later; upgrade, and start again with the same data directory";
 
 /** Opens everything and starts it. @throws NetworkError, StoreError, SandboxError and others with a `DIKAST_*` code. */
 export async function startNode(options: NodeOptions): Promise<RunningNode> {
@@ -79,13 +75,9 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
       },
       enrolls: () => Boolean(settings.judgeSecretFile || settings.standbySecretFile),
     }),
-    mayReceive: (peer, message): boolean =>
-      older.has(peer) ? message.kind === "rejected" : gate.mayReceive(peer, message),
-    mayRead: (peer): boolean => !older.has(peer) && gate.mayRead(peer),
-    screen: (from, message, deliver): void => {
-      gate.onMessage(from, message);
-      older.screen(from, message, deliver);
-    },
+    mayReceive: (peer, message): boolean => gate.mayReceive(peer, message),
+    mayRead: (peer): boolean => gate.mayRead(peer),
+    onReceived: (from, message): void => gate.onMessage(from, message),
     budget: options.budget,
     listen: listenOf(options),
     announce: settings.announce,
@@ -178,14 +170,6 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     () => node.organizing.classLink.record !== undefined,
   );
   await gate.serve();
-  const older: OlderNodes = new OlderNodes(network.host, (peer) => {
-    node.load.noteTurnedAway(
-      `The node …${peer.slice(-8)} runs a release before 0.11.0, and was turned away. Ask its owner to upgrade dikast. Its waiting work is then sent.`,
-    );
-    if (machine.seats()?.isHolder(signer.id) !== true) return;
-    const body = encodeBody("rejected", { node: peer, code: "not-allowed", reason: UPGRADE });
-    network.send(peer, signMessage(signer, options.contest, "rejected", body));
-  });
 
   // The problems, with the keys that were released before a restart.
   const files = new BundleFiles(path.join(settings.dataDirectory, "bundles"));
@@ -224,6 +208,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     sageConfig,
     mayRead,
   );
+  node.load.otherVersions = new OtherVersions(network.host, machine);
   problemListeners.push((status) => node.problemChanged(status));
   await serveSages(network.host, options.contest, node.sageSource);
   if (formerContests.length > 0) await serveAsSuccessor(network.host, options.contest, formerContests);

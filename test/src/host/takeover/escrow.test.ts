@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import { contestIdOf } from "../../../../protocol/model/index.ts";
-import { standbyProofIn } from "../../../../protocol/model/recovery-key.ts";
+import { recoveryKeyFor, standbyProofIn } from "../../../../protocol/model/recovery-key.ts";
 import { LwwMap } from "../../../../src/node/desk/index.ts";
 import { RecordKey, sealEscrow } from "../../../../src/node/escrow/contents.ts";
+import { publicIdOf } from "../../../../protocol/model/secrecy.ts";
 import { fetchEscrow, openEscrow, requestRecoverySecret } from "../../../../src/node/escrow/index.ts";
 import { limitsGuests, passesOnGuests } from "../../../../src/node/escrow/guests.ts";
 import { pushRecords, requestPull } from "../../../../src/node/escrow/record-exchange.ts";
@@ -51,7 +52,7 @@ test("escrow: only a current sage gives the key out, and only for an invite that
   signTakeover(appointmentOf("successor"), null).forEach(apply);
   assert.equal(await requestRecoverySecret(connection, proofFor(60_000)), null);
   laptop.participant.manifestMessage = null;
-  assert.equal(await fetchEscrow(connection), undefined);
+  assert.equal(await fetchEscrow(connection, organized.contest), undefined);
 });
 
 test("escrow: it has the logins but not the jury's links or the mail password, and its size hides their length", async (t) => {
@@ -144,7 +145,7 @@ test("escrow: a peer's newer copy is merged before it is replaced, and every cha
   assert.deepEqual((await recoverFrom(member)).notes, { a: "new" }, "what 0.10.0 has stored opens");
   const ruined = await start("ruined", { store: await storeWith(new Uint8Array(99)) });
   const peers = [member, ruined];
-  const downloads = peers.map(({ escrow }) => t.mock.method(escrow, "copy").mock);
+  const downloads = peers.map(({ escrow }) => t.mock.method(escrow, "copyFor").mock);
   for (const [index, peer] of peers.entries()) {
     await laptop.dial(peer);
     await deliverUntil(t, async () => (await laptop.escrow.copies()) === index + 1);
@@ -221,7 +222,7 @@ test("escrow: a restored laptop: it gets newer notes back from a member that has
 
 test("escrow: the recovery key is replaced: a member keeps nothing that the old one opens", async (t) => {
   t.mock.timers.enable({ apis: ["setInterval"] });
-  const { start, organized, recoverFrom } = await hall(t);
+  const { start, organized, recoverFrom, apply, appointmentOf } = await hall(t);
   const own = { ...organized };
   const [laptop, member] = [await start("laptop", { own }), await start("member")];
   await laptop.desk.write("team/1", "password", "");
@@ -230,6 +231,8 @@ test("escrow: the recovery key is replaced: a member keeps nothing that the old 
   const stored = member.store.records.size;
 
   own.recoverySecret = new Uint8Array(16).fill(8);
+  own.formerRecoveryKeys = [recoveryKeyFor(SECRET, "sign")];
+  apply(signKeyReplacement(appointmentOf("laptop"), publicIdOf(recoveryKeyFor(own.recoverySecret, "sign"))));
   await deliverUntil(t, async () => (await laptop.escrow.copies()) === 1);
   assert.deepEqual([await recoverFrom(member), member.store.records.size], [undefined, stored]);
   assert.deepEqual((await recoverFrom(member, own.recoverySecret)).notes, { "team/1": "password" });

@@ -12,6 +12,7 @@ import { Recorder } from "../../../compliance/network.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { secretKeyFor } from "../../../support/keys.ts";
 import { openWorld } from "../../../support/world/index.ts";
+import { topicOf } from "../../../../src/node/network/connection-name.ts";
 
 const contest = hashOf(new TextEncoder().encode("crowd"));
 const signer = fastSigner(secretKeyFor("crowd"));
@@ -20,7 +21,7 @@ const until = (what, holds) => eventually(what, holds, 60_000);
 const gossips = (from, to) => from.host.services.gossip.streamsOutbound.has(to.id);
 const carries = ({ host }) =>
   host.getConnections().some(({ streams }) => streams.some(({ protocol }) => protocol === "/dikast/relay/1"));
-const meshOf = (node) => node.host.services.gossip.getMeshPeers(`/dikast/1/${contest}`);
+const meshOf = (node) => node.host.services.gossip.getMeshPeers(topicOf(contest));
 
 async function start(t, name, sage, options = {}) {
   const node = await createLibp2pNetwork({

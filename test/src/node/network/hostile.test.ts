@@ -10,6 +10,7 @@ import { encodePacket } from "../../../../sessions/sending/index.ts";
 import { messageOf, Recorder, textOf } from "../../../compliance/network.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { secretKeyFor } from "../../../support/keys.ts";
+import { topicOf } from "../../../../src/node/network/connection-name.ts";
 
 const contest = hashOf(new TextEncoder().encode("hostile peers")) as ContestId;
 const LISTEN = ["/ip4/127.0.0.1/tcp/0"];
@@ -89,11 +90,8 @@ test("network: short and long frames whose lengths arrive byte by byte: all are 
 test("network: garbage in gossip: rejected, not handed on, the handler is not asked", async (context) => {
   const [good, evil] = [await started(context, "victim 3"), await started(context, "evil 3")];
   evil.network.remember(good.network.id, good.network.addresses(), true);
-  await eventually(
-    "subscribed",
-    () => evil.network.host.services.gossip.getSubscribers(`/dikast/1/${contest}`).length === 1,
-  );
-  await evil.network.host.services.gossip.publish(`/dikast/1/${contest}`, new Uint8Array(randomBytes(100)));
+  await eventually("subscribed", () => evil.network.host.services.gossip.getSubscribers(topicOf(contest)).length === 1);
+  await evil.network.host.services.gossip.publish(topicOf(contest), new Uint8Array(randomBytes(100)));
   await eventually("counted", () => good.network.counters().malformed === 1);
   assert.equal(good.recorder.gossip.length, 0);
 });
@@ -102,8 +100,8 @@ test("network: a peer that reads nothing: what waits for it is bounded, others a
   const [sender, reader] = [await started(context, "sender"), await started(context, "reader")];
   // A listener that accepts connections and streams and never reads.
   const deaf = await started(context, "deaf");
-  await deaf.network.host.unhandle("/dikast/message/2");
-  await deaf.network.host.handle("/dikast/message/2", (stream) => stream.pause());
+  await deaf.network.host.unhandle(PACKET_PROTOCOL);
+  await deaf.network.host.handle(PACKET_PROTOCOL, (stream) => stream.pause());
   for (const node of [reader, deaf]) sender.network.remember(node.network.id, node.network.addresses());
   await eventually("connected", () => sender.recorder.connected.size === 2);
   const big = (count: number): SignedMessage => ({

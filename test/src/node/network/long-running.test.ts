@@ -18,6 +18,7 @@ import { Recorder } from "../../../compliance/network.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { secretKeyFor } from "../../../support/keys.ts";
 import { openWorld } from "../../../support/world/index.ts";
+import { PACKET_PROTOCOL } from "../../../../src/node/network/outgoing-streams.ts";
 
 const contest = hashOf(new TextEncoder().encode("long-running")) as ContestId;
 
@@ -64,7 +65,7 @@ test("network: thousands of direct messages: the stream has as many listeners as
     a.host
       .getConnections()
       .flatMap(({ streams }) => streams)
-      .filter(({ protocol, direction }) => protocol === "/dikast/message/2" && direction === "outbound")
+      .filter(({ protocol, direction }) => protocol === PACKET_PROTOCOL && direction === "outbound")
       .flatMap((stream) => ["message", "close", "drain"].map((type) => stream.listenerCount(type)));
   const message = note("one of many");
   const sendAndWait = async (count: number): Promise<void> => {

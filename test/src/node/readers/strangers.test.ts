@@ -7,6 +7,15 @@ import { askAround } from "../../../../src/node/sages/index.ts";
 import { saveMembership } from "../../../../src/node/config/index.ts";
 import { startContest } from "../secrecy/contest.ts";
 import { openWorld } from "../../../support/world/index.ts";
+import { multiaddr } from "@multiformats/multiaddr";
+import { hashOfText } from "../../../../protocol/model/index.ts";
+import { decodePacket, PACKET_BYTES_MAX } from "../../../../sessions/sending/index.ts";
+import { fetchEscrow } from "../../../../src/node/escrow/index.ts";
+import { topicOf } from "../../../../src/node/network/connection-name.ts";
+import { framesOf } from "../../../../src/node/network/frames.ts";
+import { createHost } from "../../../../src/node/network/host.ts";
+import { PACKET_PROTOCOL } from "../../../../src/node/network/outgoing-streams.ts";
+import { libp2pPrivateKey } from "../../../../src/node/network/private-key.ts";
 
 const EXAM = "exam: true\nevaluators: organizers\n";
 
@@ -69,4 +78,35 @@ test("strangers: an exam with a token has a class list: the token does not admit
   await network.startParticipant("joiner");
   await until("it has its answer", () => received.get("joiner")?.some(({ kind }) => /welcome|rejected/.test(kind)));
   assert.equal(network.node("joiner").state.admission, null);
+});
+
+test("strangers: a connection from the room without the link learns nothing that names a private contest", async (t) => {
+  await openWorld(t);
+  const { network, api, until } = await startContest(t, "registration: token\n", 1);
+  const sage = network.node("sage");
+  const host = await createHost({
+    privateKey: libp2pPrivateKey(randomBytes(32)),
+    listen: [],
+    topic: topicOf(sage.contest),
+  });
+  const kinds = new Set();
+  await host.handle(PACKET_PROTOCOL, async (stream) => {
+    const frames = framesOf(stream, { maxDataLength: PACKET_BYTES_MAX });
+    for (let packet; (packet = await frames.read().catch(() => undefined)); )
+      for (const { message, outline } of decodePacket(packet.subarray()))
+        kinds.add((outline?.message ?? message)?.kind);
+  });
+  await host.start();
+  t.after(async () => await host.stop());
+  const connection = await host.dial(multiaddr(sage.addresses()[0]));
+  const { gossip } = host.services;
+  await until("the sage names its topic", () => gossip.getSubscribers(topicOf(sage.contest)).length > 0);
+  assert.ok(!topicOf(sage.contest).includes(sage.contest.slice(0, 16)));
+  gossip.subscribe(topicOf(sage.contest));
+
+  await api("sage").ask("open-contest", {});
+  await until("the log has begun", () => network.node("p1").status().blocks > 0);
+  assert.equal(await fetchEscrow(connection, hashOfText("a guess")), undefined);
+  assert.notEqual(await fetchEscrow(connection, sage.contest), undefined);
+  assert.deepEqual([...kinds].filter(Boolean), []);
 });
