@@ -135,6 +135,7 @@ export { refusalOf } from "./submissions/delivery.ts";
 export { notStartedMessage } from "./submissions/outbox.ts";
 export { forgetDetail, type Report as DetailReport, restoreDetail } from "./submissions/details.ts";
 export { missingReport, submissionSummaryOf } from "./submissions/view.ts";
+export { disqualificationOf, reasonOf } from "./administration/reasons.ts";
 export { channelFor } from "./secrecy/keyring.ts";
 export { REPAIRING } from "./repair/repair.ts";
 export { isCallingRoll, unheardMembers } from "./review/roll-call.ts";

@@ -22,6 +22,7 @@ import { questionsOf } from "./administration/view.ts";
 import type { Machine } from "./state.ts";
 import type { Ruling } from "../protocol/model/messages/jury.ts";
 import { openRuling } from "../protocol/model/sealed-ruling.ts";
+import { disqualificationOf, reasonOf } from "./administration/reasons.ts";
 import { resultKeyFor } from "./secrecy/readable.ts";
 import { openLetter } from "./administration/requests.ts";
 import type { Decision } from "../protocol/result/facts.ts";
@@ -120,6 +121,7 @@ export function decisionView(m: Machine, ledger: Ledger, { id, by, at, action }:
 function readableView(m: Machine, ledger: Ledger, command: LoggedAdminCommand): AdminCommandView {
   return {
     ...adminCommandView(ledger, command),
+    ...("privateReason" in command.action && { text: reasonOf(m, command.action) }),
     ...overrideIn(m, ledger, command.action),
     ...answerIn(m, ledger, command.action),
   };
@@ -229,10 +231,11 @@ export function readableQuestionsOf(m: Machine): readonly QuestionView[] {
 }
 
 /** The members and guests, or those that `only` names. Null before the member list is known. */
-export function membersOf({ live }: Machine, only?: readonly NodeId[]): readonly MemberView[] | null {
+export function membersOf(m: Machine, only?: readonly NodeId[]): readonly MemberView[] | null {
+  const { live } = m;
   if (live === null) return null;
   const { judgeProfile } = live.basis.manifest;
-  const { maps, administration } = live.ledger;
+  const { maps } = live.ledger;
   const work = (id: NodeId): Pick<MemberView, "workGivenMs" | "workUsedMs"> => {
     const { givenMs, usedMs } = workOf(live.ledger, id);
     return givenMs + usedMs === 0 ? {} : { workGivenMs: givenMs, workUsedMs: usedMs };
@@ -251,7 +254,7 @@ export function membersOf({ live }: Machine, only?: readonly NodeId[]): readonly
     displayName,
     role,
     judges: judges(id),
-    disqualified: administration.disqualified.get(id) ?? null,
+    disqualified: disqualificationOf(m, live.ledger, id),
     ...work(id),
   }));
 
@@ -263,7 +266,7 @@ export function membersOf({ live }: Machine, only?: readonly NodeId[]): readonly
       role: "guest" as const,
       ...(machine === id ? {} : { machine }),
       judges: judges(machine),
-      disqualified: administration.disqualified.get(id) ?? null,
+      disqualified: disqualificationOf(m, live.ledger, id),
       ...work(machine),
     };
   });

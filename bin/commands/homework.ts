@@ -38,7 +38,7 @@ export function registerExtraTime(parent: Command): void {
     .option("--from-now", "count the duration from now, for a team whose time is already over")
     .option(
       "--reason <text>",
-      "only the team sees it in the page, but the signed log shows everyone the team and the reason",
+      "it is encrypted for the team and the organizers; the signed log shows everyone the team",
       "",
     )
     .action(async (named: string | undefined, text: string | undefined, options: ExtraTimeOptions) => {
@@ -67,7 +67,7 @@ export function registerRestartWindow(parent: Command): void {
     .argument("<team>", "its name, or a part of it")
     .option(
       "--reason <text>",
-      "only the team sees it in the page, but the signed log shows everyone the team and the reason",
+      "it is encrypted for the team and the organizers; the signed log shows everyone the team",
       "",
     )
     .action(async (named: string, options: ExtraTimeOptions) => {

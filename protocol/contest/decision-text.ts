@@ -1,6 +1,6 @@
 /** What a team is told about the organizers' decisions. The page has these sentences in each of its languages. */
 import { formatDuration } from "../model/format.ts";
-import type { Action, Instant } from "../model/index.ts";
+import type { Action, Hash, Instant } from "../model/index.ts";
 import { formatAdjustment } from "./row-text.ts";
 
 type Concerning = "disqualify" | "extra-time" | "restart-window" | "adjust" | "withdraw";
@@ -9,7 +9,11 @@ export type Placement = "ranked" | "unofficial" | "hidden";
 type RosterDecision =
   | { readonly type: "roster"; readonly placement: Placement }
   | { readonly type: "division"; readonly division: string | null };
-export type TeamDecision = (Extract<Action, { type: Concerning }> | RosterDecision) & { readonly at: Instant };
+export type TeamDecision = (Extract<Action, { type: Concerning }> | RosterDecision) & {
+  readonly at: Instant;
+  /** A guest's host cannot read an encrypted reason, so the browser fills in `reason` from this. */
+  readonly sealedReason?: { readonly text: string | null; readonly hash: Hash };
+};
 
 export const DECISION_TEXTS = {
   disqualified: "You have been disqualified. You cannot submit, and your results do not count.",

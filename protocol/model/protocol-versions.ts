@@ -130,6 +130,8 @@ export const CAPABILITIES = {
   solverClusters: 8,
   /** A source opens only for the machines that the log assigns it to, and for the organizer's. */
   sourceGrants: 8,
+  /** The reason for extra time, a restarted window or a disqualification is encrypted, and the log has its hash. */
+  privateReasons: 8,
   /** Once the tests are published, the clusters rerun what the organizer's machines judged alone. */
   majorityReruns: 8,
   /** One assignment, commitment and certificate cover many submissions. */

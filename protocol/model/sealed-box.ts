@@ -105,6 +105,13 @@ function parse(box: Uint8Array) {
   };
 }
 
+/** Anyone can tell. */
+export function isAddressedTo(box: Uint8Array, reader: NodeId): boolean {
+  const parsed = parse(box);
+  const own = parsed && tagOf(parsed.oneTime, publicKeyOf(reader));
+  return own !== undefined && parsed?.wrapped.some(({ tag }) => equalBytes(tag, own)) === true;
+}
+
 /** Lets a reader find its own wrapped key. */
 function tagOf(oneTime: Uint8Array, reader: Uint8Array): Uint8Array {
   return hashBytesOf(concat(domain("tag"), oneTime, reader)).subarray(0, TAG_BYTES);

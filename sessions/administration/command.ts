@@ -30,7 +30,7 @@ import { askEarly, decideEarly } from "../lobby/commands.ts";
 import { EARLY_ACTIONS, isOrganizer } from "../lobby/facts.ts";
 import { clarificationLedger, lobbyLedger } from "../lobby/ledger.ts";
 import type { Live, Machine } from "../state.ts";
-import { readersOf } from "../../protocol/ledger/administration/authority.ts";
+import { readerOfTeam, readersOf } from "../../protocol/ledger/administration/authority.ts";
 import { displayNameOf, takesPart } from "../../protocol/ledger/clusters/history.ts";
 import type { AdministrationCommand, AdministrationFailure, AdministrationReply, AdminCommand } from "./commands.ts";
 import { type Failed, failed, faulty, START_IS_FIXED } from "./faults.ts";
@@ -58,6 +58,7 @@ import { markOverruled } from "../guard/queued.ts";
 import { compareResults, outdatedIn } from "../../protocol/ledger/comparison/compare.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { signFindings } from "./finalizing.ts";
+import { withPrivateReason } from "./reasons.ts";
 import { signDecision } from "./held.ts";
 
 type Reply = (body: AdministrationReply | Failed, final: boolean) => void;
@@ -259,7 +260,9 @@ function hasOutdatedRanks({ ledger }: Live): boolean {
 
 /** Completes an action for signing. A finalization names the facts behind its results, which are signed separately. */
 export function prepareAction(m: Machine, live: Live, action: Action, isCleared: boolean): Action {
-  return action.type === "finalize" ? signFindings(m, live, live.ledger.facts, action, isCleared) : action;
+  return action.type === "finalize"
+    ? signFindings(m, live, live.ledger.facts, action, isCleared)
+    : withPrivateReason(m, live.ledger, action);
 }
 
 /** Some commands lead to keys being published, which cannot be undone. They fail until all clocks agree on the end. */
@@ -318,7 +321,7 @@ function plainActionOf(m: Machine, ledger: Ledger, command: AdminCommand): Actio
   // An answer is public, or else encrypted for the question's author and the organizers.
   const question = answerable(ledger, command.question, command.toAll);
   if (question === undefined) return "unknown-question";
-  const readers = [question.asker, ...readersOf(ledger)];
+  const readers = [readerOfTeam(ledger, question.asker), ...readersOf(ledger)];
   return {
     type: "answer",
     question: command.question,

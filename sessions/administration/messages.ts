@@ -1,5 +1,5 @@
 /** The jury's messages to some of the teams, which appear among their announcements. */
-import { readersOf } from "../../protocol/ledger/administration/authority.ts";
+import { readerOfTeam, readersOf } from "../../protocol/ledger/administration/authority.ts";
 import type { Action, Hash } from "../../protocol/model/index.ts";
 import { READERS_MAX } from "../../protocol/model/sealed-box.ts";
 import type { Live, Machine } from "../state.ts";
@@ -15,7 +15,8 @@ export function recipientsPerCommand({ ledger }: Live): number {
 
 export function messageActionOf(m: Machine, live: Live, { text, ...command }: MessageCommand): Action | "too-many" {
   if (command.to.length > recipientsPerCommand(live)) return "too-many";
-  return { ...command, content: letterFor(m, [...command.to, ...readersOf(live.ledger)], text) };
+  const teams = command.to.map((team) => readerOfTeam(live.ledger, team));
+  return { ...command, content: letterFor(m, [...teams, ...readersOf(live.ledger)], text) };
 }
 
 /** The public announcements and the messages that this viewer can read, oldest first. */

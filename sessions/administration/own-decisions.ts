@@ -1,10 +1,13 @@
 /** What the organizers have decided about one team as a whole. Rulings on a submission are in its own view. */
 import type { Placement, TeamDecision } from "../../protocol/contest/index.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import type { Instant, NodeId, TeamEntry } from "../../protocol/model/index.ts";
+import type { Action, Instant, NodeId, TeamEntry } from "../../protocol/model/index.ts";
+import type { Machine } from "../state.ts";
+import { reasonOf } from "./reasons.ts";
+import { openLetter } from "./requests.ts";
 
 /** The decisions that are in force, oldest first. */
-export function decisionsAbout(ledger: Ledger, team: NodeId): readonly TeamDecision[] {
+export function decisionsAbout(m: Machine, ledger: Ledger, team: NodeId): readonly TeamDecision[] {
   const { administration, basis, facts } = ledger;
   const subjects = [
     ...["disqualify", "extra-time", "adjust"].map((type) => `${type}/${team}`),
@@ -16,9 +19,18 @@ export function decisionsAbout(ledger: Ledger, team: NodeId): readonly TeamDecis
     administration.timeline.restarts?.[team] &&
     administration.orders.findLast(({ action }) => action.type === "restart-window" && action.node === team);
   return [...inForce, restart]
-    .flatMap((decision) => (decision === undefined ? [] : [{ ...decision.action, at: decision.at } as TeamDecision]))
+    .flatMap((decision) =>
+      decision === undefined ? [] : [{ ...readable(m, decision.action), at: decision.at } as TeamDecision],
+    )
     .concat(rosterDecisionsAbout(ledger, team))
     .sort((a, b) => a.at - b.at);
+}
+
+function readable(m: Machine, action: Action): object {
+  if (!("privateReason" in action) || action.privateReason === undefined) return action;
+  const { privateReason, ...shown } = action;
+  if (m.self === m.config.signer.id) return { ...shown, reason: reasonOf(m, action) };
+  return { ...shown, sealedReason: { text: openLetter(m, privateReason.content), hash: privateReason.hash } };
 }
 
 /** Empty for a team that has always been ranked, and in the same division. */

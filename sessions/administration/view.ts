@@ -37,6 +37,7 @@ import type {
 } from "./commands.ts";
 import { isHidden } from "../submissions/view.ts";
 import { decisionsAbout } from "./own-decisions.ts";
+import { disqualificationOf } from "./reasons.ts";
 import { faulty } from "./faults.ts";
 import { openLetter } from "./requests.ts";
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
@@ -58,7 +59,7 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
   const { administration } = ledger;
   const work = ledger.work.get(m.self);
   const ownTime = ownTimeline(administration.timeline, m.self);
-  const decisions = m.config.role === "sage" && m.self === m.config.signer.id ? [] : decisionsAbout(ledger, m.self);
+  const decisions = m.config.role === "sage" && m.self === m.config.signer.id ? [] : decisionsAbout(m, ledger, m.self);
   return {
     startsAt: ownTime.startsAt,
     endsAt: endOf(ownTime),
@@ -86,10 +87,10 @@ export function administrationView(m: Machine, live: Live): AdministrationView {
         practice: submission.practice,
       })),
     waiting: administration.waiting.size + administration.inWork.size,
-    disqualified: [...administration.disqualified].map(([node, reason]) => ({
+    disqualified: [...administration.disqualified.keys()].map((node) => ({
       node,
       displayName: nameOf(ledger, node),
-      reason,
+      reason: disqualificationOf(m, ledger, node) ?? "",
     })),
     ...(decisions.length > 0 && { decisions }),
     uncollected: live.uncollected.size,

@@ -1,5 +1,5 @@
 /** The contest as a guest sees it: its own submissions, and the freeze as it applies to that guest. */
-import { readersOf } from "../../protocol/ledger/administration/authority.ts";
+import { readerOfTeam, readersOf } from "../../protocol/ledger/administration/authority.ts";
 import { type Hash, type NodeId, toHex } from "../../protocol/model/index.ts";
 import type { AdministrationView, NoticeView, QuestionView } from "../administration/commands.ts";
 import { administrationView, questionsOf } from "../administration/view.ts";
@@ -8,6 +8,7 @@ import { disputesOf } from "../disputes/command.ts";
 import type { DisputeView } from "../disputes/commands.ts";
 import { clarificationLedger } from "../lobby/ledger.ts";
 import type { Machine } from "../state.ts";
+import { letterForCurrentLogin } from "./earlier-logins.ts";
 import { guestNameOf } from "./registering.ts";
 
 /** The prefix of a hex text that only the guest's browser can decrypt. */
@@ -18,12 +19,17 @@ const GUESTS_LETTER_BOX = {
   open: (box: Uint8Array) => new TextEncoder().encode(SEALED_TEXT + toHex(box)),
 };
 
+function letterBoxOf(m: Machine, guest: NodeId): typeof GUESTS_LETTER_BOX {
+  if (m.live === null || readerOfTeam(m.live.ledger, guest) === guest) return GUESTS_LETTER_BOX;
+  return { ...GUESTS_LETTER_BOX, open: (box) => GUESTS_LETTER_BOX.open(letterForCurrentLogin(m, guest, box)) };
+}
+
 /** A read-only view of this node's state from a guest's perspective. */
 export function seenBy(m: Machine, guest: NodeId): Machine {
   const isKnown = guestNameOf(m, guest) !== undefined;
   return Object.create(m, {
     self: { value: guest },
-    config: { value: { ...m.config, role: "participant", letterBox: GUESTS_LETTER_BOX } },
+    config: { value: { ...m.config, role: "participant", letterBox: letterBoxOf(m, guest) } },
     // Views check only whether there is an admission.
     admission: { value: isKnown ? (m.admission ?? {}) : null },
   }) as Machine;

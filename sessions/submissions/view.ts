@@ -23,7 +23,9 @@ import type { SubmissionView } from "../views.ts";
 import { ownOutbox } from "./outbox.ts";
 import { isSealed } from "../../protocol/ledger/submission.ts";
 import { DETAIL_ID_BYTES } from "../../protocol/model/detail-id.ts";
-import { withDetailPadding } from "../../protocol/model/secrecy.ts";
+import { resultKeyOf } from "../../protocol/model/sealed-verdict.ts";
+import { reportKeyOf, withDetailPadding } from "../../protocol/model/secrecy.ts";
+import { resultForCurrentLogin } from "../guests/earlier-logins.ts";
 import { channelFor } from "../secrecy/keyring.ts";
 import { readableSubmission } from "../secrecy/readable.ts";
 import { provenTime } from "./attesting.ts";
@@ -203,9 +205,10 @@ export function isHidden(m: Machine, logged: LedgerSubmission): boolean {
 function sealedParts(m: Machine, logged: LedgerSubmission): Pick<SubmissionView, "sealedVerdict" | "sealedOverride"> {
   const verdict = isSealed(readableSubmission(m, logged)) ? logged.verdict?.statement.sealed : undefined;
   const ruling = verdict === undefined ? undefined : logged.sealedOverride;
+  const forGuest = (box: Uint8Array): string => toHex(resultForCurrentLogin(m, logged, resultKeyOf, box));
   return {
-    ...(ruling === undefined ? {} : { sealedOverride: { at: ruling.at, box: toHex(ruling.box) } }),
-    ...(verdict === undefined ? {} : { sealedVerdict: toHex(verdict) }),
+    ...(ruling === undefined ? {} : { sealedOverride: { at: ruling.at, box: forGuest(ruling.box) } }),
+    ...(verdict === undefined ? {} : { sealedVerdict: forGuest(verdict) }),
   };
 }
 
@@ -219,11 +222,12 @@ function sealedDetailOf(
   if (logged.submitter !== m.self || detail?.sealed === undefined) return {};
   const { sealed, sealedBytes } = detail;
   if (isSummary) return { detailId: toHex(sealed.subarray(0, DETAIL_ID_BYTES)) };
-  if (sealedBytes === undefined) return { sealedDetail: toHex(sealed) };
+  const forGuest = (box: Uint8Array): string => toHex(resultForCurrentLogin(m, logged, reportKeyOf, box));
+  if (sealedBytes === undefined) return { sealedDetail: forGuest(sealed) };
 
   const channel = channelFor(m, logged);
   if (channel === undefined) return {};
-  return { sealedDetail: toHex(withDetailPadding(channel, logged.id, sealed, sealedBytes)) };
+  return { sealedDetail: forGuest(withDetailPadding(channel, logged.id, sealed, sealedBytes)) };
 }
 
 /** A submission behind the freeze looks as if it were still being judged. */

@@ -1,6 +1,7 @@
-/** Opens what hosts relay for this guest alone: verdicts, sources, grades, questions and their answers. */
+/** Opens what hosts relay for this guest alone: verdicts, sources, grades, questions, answers and reasons. */
 import { fromBase64 } from "../../protocol/model/base64.ts";
 import { fromHex } from "../../protocol/model/bytes.ts";
+import { reasonIn } from "../../protocol/model/private-reason.ts";
 import { openPayload } from "../../protocol/model/sealed-box.ts";
 import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import type { GuestClarifications, SubmissionView } from "../../sessions/index.ts";
@@ -74,6 +75,13 @@ export class Decrypter {
       return text === null ? [] : [{ ...notice, text }];
     });
     return { type: "clarifications", notices: readable, questions: opened };
+  }
+
+  life(reply: ReplyOf<"life">): ReplyOf<"life"> {
+    const decisions = reply.life.decisions?.map(({ sealedReason, ...decision }) =>
+      sealedReason ? { ...decision, reason: reasonIn(this.#text(sealedReason.text), sealedReason.hash) } : decision,
+    );
+    return decisions === undefined ? reply : { ...reply, life: { ...reply.life, decisions } };
   }
 
   #text(text: string | null): string | null {

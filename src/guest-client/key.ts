@@ -55,6 +55,11 @@ function keyFrom(text: string): GuestKey | undefined {
     [isPass ? "pass" : "login"]: second && nobleSigner(second),
     signer: nobleSigner(secret),
     readingSecrets,
-    box: sealedBox(secret, secretBytes),
+    box: boxOf(readingSecrets),
   }));
+}
+
+function boxOf([first, ...earlier]: GuestKey["readingSecrets"]): SealingBox {
+  const [own, others] = [sealedBox(first, secretBytes), earlier.map((secret) => sealedBox(secret, secretBytes))];
+  return { ...own, open: (box) => others.reduce((plain, other) => plain ?? other.open(box), own.open(box)) };
 }

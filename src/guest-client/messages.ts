@@ -112,7 +112,10 @@ export function questionOf(
   }: { readonly problem: string | null; readonly text: string; readonly again?: Hash | null },
 ): SignedMessage {
   const problem = about === null ? null : problemId(manifest, about);
-  const box = key.box.seal([...new Set([...readers, key.signer.id])].sort(), new TextEncoder().encode(text));
+  const box = key.box.seal(
+    [...new Set([...readers, (key.login ?? key.signer).id])].sort(),
+    new TextEncoder().encode(text),
+  );
   const body = { nonce: secretBytes(NONCE_BYTES), at, problem, content: { type: "sealed", box }, again } as const;
   return signMessage(
     key.signer,

@@ -40,6 +40,8 @@ export class GuestRequests {
           const { status } = (await this.#readAt(host, "status", request, stop)) as ReplyOf<"status">;
           return { type: "status", status: takeStatus(parts, status, host) };
         }, stop),
+      life: async (request, _onProgress, stop) =>
+        decrypter.life((await this.#read("life", request, stop)) as ReplyOf<"life">),
       problems: async (request, _onProgress, stop) =>
         statements.withOpened((await this.#read("problems", request, stop)) as ReplyOf<"problems">),
       "problem-page": async (request, _onProgress, stop) => {

@@ -14,7 +14,7 @@ export function registerDisqualify(parent: Command): void {
     .argument("<participant>", "their name, their username, or the end of their id")
     .option(
       "--reason <text>",
-      "only the team sees it in the page, but the signed log shows everyone the team and the reason",
+      "it is encrypted for the team and the organizers; the signed log shows everyone the team",
       "",
     )
     .option("--undo", "undo the disqualification")

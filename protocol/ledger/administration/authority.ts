@@ -49,6 +49,11 @@ export function readersOf({ administration, basis }: Ledger): readonly NodeId[] 
   ].sort();
 }
 
+/** The key that a team's secrets are encrypted for. After a reset, whoever had the old login knows the team's own. */
+export function readerOfTeam({ administration }: Ledger, team: NodeId): NodeId {
+  return administration.teams.get(team)?.login ?? team;
+}
+
 /** Transfers apply once, in their seat's order. If a holder signs two different ones, the first in the log wins. */
 export function applyAuthority(ledger: Ledger, { message }: EntryOf<"authority">, verifier: Verifier): LedgerChange {
   const entry: LogEntry["type"] = "authority";

@@ -3,7 +3,7 @@ import { rulebooksFrom } from "../../model/earlier/differences.ts";
 import { ADMINISTRATION } from "./administration.ts";
 import { JUDGING } from "./judging.ts";
 import { LOG } from "./log.ts";
-import { SOURCE_KEYS } from "./source-keys.ts";
+import { SECRECY } from "./secrecy.ts";
 import { VIEWS } from "./views.ts";
 
-export const ledgerRulebookOf = rulebooksFrom([...ADMINISTRATION, ...JUDGING, ...LOG, ...SOURCE_KEYS, ...VIEWS]);
+export const ledgerRulebookOf = rulebooksFrom([...ADMINISTRATION, ...JUDGING, ...LOG, ...SECRECY, ...VIEWS]);

@@ -1,5 +1,5 @@
 /** Folds the entries of a protocol 7 log that carry facts. The other entries schedule work, as in every version. */
-import type { Block, LogEntry, Verifier } from "../../model/index.ts";
+import { type Action, type Block, type LogEntry, rule, type Verifier } from "../../model/index.ts";
 import { decisionIn } from "../../result/reading.ts";
 import { applyAuthority } from "../administration/authority.ts";
 import { applyAdmission } from "../administration/late-admission.ts";
@@ -9,6 +9,9 @@ import { addDecision, addEarlyAnswers, followSeats } from "./decisions.ts";
 import { addAttested, addOrganizerFact, addReceipt, addStart } from "./entries.ts";
 import { showSomeTeams } from "./showing.ts";
 import type { FactBook } from "./state.ts";
+
+/** An older contest's nodes could not decode a command with a newer field. */
+export const isKnownAction = rule((_ledger: Ledger, _action: Action): boolean => true);
 
 /** Returns undefined if the entry carries no fact. */
 export function applyFact(
@@ -26,6 +29,7 @@ export function applyFact(
   if (entry.type === "order") {
     const { message } = entry;
     const decision = decisionIn(message);
+    if (decision !== undefined && !isKnownAction(ledger, decision.action)) return [voided("order", "not-entitled")];
     return decision && addDecision(ledger, book, { message, decision }, block, verifier);
   }
   if (entry.type === "authority") {

@@ -15,6 +15,7 @@ import {
   union,
 } from "../codec.ts";
 import { countersignature } from "./countersignature.ts";
+import { privateReason } from "./letter.ts";
 import { DURATION_MS_MAX, INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
 
 export const REASON_CHARACTERS_MAX = 300;
@@ -50,12 +51,14 @@ export const juryActions = [
     node: nodeId,
     extraMs: integer(0, DURATION_MS_MAX),
     reason: text(REASON_CHARACTERS_MAX),
+    privateReason,
   }),
   /** Lets a team that has started press Start once more, for a whole new window. */
   struct({
     type: literal("restart-window"),
     node: nodeId,
     reason: text(REASON_CHARACTERS_MAX),
+    privateReason,
     /** Since protocol 7, if the command confirms an earlier one: a start after this time opens the new window. */
     from: optional(integer(0, INSTANT_MAX)),
   }),

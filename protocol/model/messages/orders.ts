@@ -29,29 +29,19 @@ import { secrecyActions } from "./secrecy.ts";
 import { countersignature } from "./countersignature.ts";
 import { teamsAction } from "./teams.ts";
 import { juryActions, REASON_CHARACTERS_MAX } from "./jury.ts";
+import { type Letter, letter, LETTER_CHARACTERS_MAX, privateReason, SEALED_BYTES_MAX } from "./letter.ts";
 import { logHead } from "./election.ts";
 import { languageProfiles } from "../judge-profile.ts";
 
 export const ORDER_KIND = "order";
 export const QUESTION_KIND = "question";
-/** The maximum length of a question, an answer or an announcement, in UTF-16 units. */
-export const LETTER_CHARACTERS_MAX = 4000;
-/** A text of that length in UTF-8, sealed for every sage and one participant. */
-export const SEALED_BYTES_MAX = 24 * 1024;
 /** No box has more readers than this. */
 const RECIPIENTS_MAX = 40;
 export const ORDER_BYTES_MAX = 32 * 1024;
 export const REPLACED_MAX = 16;
 /** That is room for over a million submissions. */
 export const FINALIZATION_PARTS_MAX = 800;
-export { REASON_CHARACTERS_MAX };
-
-/** Public or encrypted text. The log is public, and a question may give away a solution. */
-export const letter = union(
-  struct({ type: literal("open"), text: text(LETTER_CHARACTERS_MAX) }),
-  struct({ type: literal("sealed"), box: bytes(SEALED_BYTES_MAX) }),
-);
-export type Letter = ShapeOf<typeof letter>;
+export { type Letter, letter, LETTER_CHARACTERS_MAX, REASON_CHARACTERS_MAX, SEALED_BYTES_MAX };
 
 const reason = text(REASON_CHARACTERS_MAX);
 const problem = nullable(text(60, SHORT_NAME));
@@ -141,7 +131,7 @@ export const action = union(
     reason,
   }),
   /** Removes a team from the scoreboard and the queue. With `out` false, reinstates it. */
-  struct({ type: literal("disqualify"), node: nodeId, out: boolean, reason }),
+  struct({ type: literal("disqualify"), node: nodeId, out: boolean, reason, privateReason }),
   /**
    * Makes the results final. `board` is the hash of the unfrozen scoreboard. Not every node can compute that while
    * verdicts are encrypted, so since protocol 6 `verdicts` is then a hash of the results as they are logged.

@@ -1,6 +1,6 @@
 /** The jury's page for a team and for a problem. Both look behind the freeze. */
 import { logFailure } from "../../../system/errors/index.ts";
-import { rankingOf } from "../../../sessions/index.ts";
+import { rankingOf, disqualificationOf } from "../../../sessions/index.ts";
 import { type BoardCell, type BoardRow, rankedRow } from "../../../protocol/contest/index.ts";
 import { rankedOf } from "../../../protocol/ledger/clusters/history.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
@@ -36,14 +36,14 @@ export async function teamSummary(node: ServiceNode, named: string): Promise<Tea
   const found = ledger.standings.teams.has(id) ? { id, name: nameOf(node, id) } : await teamNamed(node, ledger, named);
   const ranking = rankingOf(node.state, true);
   const row = ranking?.rowOfTeam.get(found.id);
-  const { timeline, disqualified } = ledger.administration;
+  const { timeline } = ledger.administration;
   const made = submissionsBy(ledger, found.id);
   const failed = made.filter(({ phase, practice, dismissed }) => phase === "dead-letter" && !practice && !dismissed);
   return {
     team: found.id,
     displayName: found.name,
     ...timeOf(timeline, found.id),
-    disqualified: disqualified.get(found.id) ?? null,
+    disqualified: disqualificationOf(node.state, ledger, found.id),
     rules: ledger.basis.manifest.rules.type,
     row: ranking && row ? rankedRow(ranking, row) : null,
     submissions: made.length,

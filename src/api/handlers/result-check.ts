@@ -15,7 +15,7 @@ import { hasLateFacts, mayCount } from "../../../protocol/ledger/facts/finalizin
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { toBase64 } from "../../../protocol/model/base64.ts";
 import { encodeMessage, type NodeId, requestIdOf } from "../../../protocol/model/index.ts";
-import { isClosed, type ParticipantState, type SubmissionView, refusalOf } from "../../../sessions/index.ts";
+import { isClosed, type ParticipantState, type SubmissionView, refusalOf, reasonOf } from "../../../sessions/index.ts";
 import type { CheckProgress } from "../views/index.ts";
 
 const SLICE_MS = 10;
@@ -103,6 +103,15 @@ function isUnfreezing(ledger: Ledger, now: number): boolean {
   return freeze.type === "off" && Math.abs(now - freeze.at) < UNFREEZING_MS && hasEncryptedResults(ledger);
 }
 
+/** The comparison is the same on every node, so it lacks the encrypted reasons. */
+function withReadableReasons(state: ParticipantState, { facts }: Ledger, all: ResultComparison): ResultComparison {
+  const differences = all.differences.map((each) => {
+    const action = each.decision && each.reason === "" ? facts.result.decisions.get(each.decision)?.action : undefined;
+    return action !== undefined && "privateReason" in action ? { ...each, reason: reasonOf(state, action) } : each;
+  });
+  return { ...all, differences };
+}
+
 /** @param unsent what a node that has signed in as the team still holds */
 export async function resultCheckFor(
   state: ParticipantState,
@@ -114,7 +123,7 @@ export async function resultCheckFor(
   const { block, finalization } = ledger.facts.final;
   const comparison = await comparisonOf(ledger);
   const isFrozen = hiddenFrom(ledger, state.now) !== null || isUnfreezing(ledger, state.now) || isClosed(state);
-  const check = checkFor(ledger, comparison, reader, isFrozen);
+  const check = checkFor(ledger, withReadableReasons(state, ledger, comparison), reader, isFrozen);
   const waiting = [...state.outbox.of(reader)].map(([submission, item]) => {
     const { problem, at: sentAt } = item.submission;
     return { submission, problem, sentAt, refusal: refusalOf(item) };

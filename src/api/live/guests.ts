@@ -37,7 +37,7 @@ import {
   toBase64,
   unseal,
 } from "../handlers/guests.ts";
-import { assertNotErased, hasLoginsAt, unlock } from "../handlers/logins.ts";
+import { assertNotErased, hasLoginsAt, unlock, latestLoginOf } from "../handlers/logins.ts";
 import { askMachine } from "../handlers/machine.ts";
 import { readerNameOf } from "../handlers/membership.ts";
 import { admitVisitor } from "../handlers/visitors.ts";
@@ -243,11 +243,12 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
   log: async ({ node, queueRead }, { from }) => await queueRead(async () => await logFrom(node, from)),
 };
 
-/** Encrypts a reply for the caller. */
+/** Encrypts a reply for the caller, or after a reset for its new login. */
 function sealedFor(
   { node, caller }: Context & Hosting,
   reply: object,
 ): { readonly type: "sealed"; readonly sealed: string } {
   const plain = new TextEncoder().encode(JSON.stringify(reply));
-  return { type: "sealed", sealed: toBase64(sealPayload(caller, plain, node.state.config.secretBytes)) };
+  const reader = latestLoginOf(node, caller) ?? caller;
+  return { type: "sealed", sealed: toBase64(sealPayload(reader, plain, node.state.config.secretBytes)) };
 }

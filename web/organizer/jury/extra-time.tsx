@@ -119,7 +119,7 @@ function Reason() {
         {juryTexts().publicReason}
         <input class="input" name="reason" maxLength={200} autocomplete="off" />
       </label>
-      <p class="muted small">{juryTexts().logReveals}</p>
+      <p class="muted small">{juryTexts().reasonIsPrivate}</p>
     </>
   );
 }

@@ -88,7 +88,7 @@ export function Removal({ machine }: { readonly machine: MachineView }) {
         {dashboardTexts().clock.reason}
         <input class="input" name="reason" maxLength={200} autocomplete="off" />
       </label>
-      {!isBefore && <p class="muted small">{juryTexts().logReveals}</p>}
+      {!isBefore && <p class="muted small">{juryTexts().reasonIsPrivate}</p>}
     </FormButton>
   );
 }

@@ -42,6 +42,8 @@ export const juryTexts = translated("organizer/jury", {
   adjustMore: "This is added to the team's total, and replaces an earlier adjustment. A negative number deducts.",
   penaltyMinutes: "Penalty in minutes",
   publicReason: "Reason (optional)",
+  reasonIsPrivate:
+    "Only this team and the jury can read the reason. Any contestant can see the decision and the team's name in the signed log.",
   logReveals:
     "Pages show the details only to this team and the jury. But any contestant can read its name and your words in the signed log, so write nothing private.",
   similar: "Similar solutions",

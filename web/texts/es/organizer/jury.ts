@@ -42,6 +42,8 @@ export const jury: Translation<typeof juryTexts> = {
   adjustMore: "Se suma al total del equipo y sustituye al ajuste anterior. Un número negativo resta.",
   penaltyMinutes: "Penalización en minutos",
   publicReason: "Motivo (opcional)",
+  reasonIsPrivate:
+    "Solo este equipo y el jurado pueden leer el motivo. Cualquier participante puede ver la decisión y el nombre del equipo en el registro firmado.",
   logReveals:
     "Las páginas muestran los detalles solo a este equipo y al jurado. Pero cualquier participante puede leer su nombre y tus palabras en el registro firmado, así que no escribas nada privado.",
   similar: "Soluciones parecidas",
