@@ -101,7 +101,7 @@ for (const level of sized(["organizers", "all"], ["organizers", "solvers", "all"
     }
     for (const name of WATCHED) {
       const isSolver: boolean = level === "solvers" && SOLVERS.includes(name);
-      // Whether a solver was sent a rival's source depends on the lot.
+      // A solver can open the sources that it was assigned.
       const leaks: string[] | undefined = found[name]?.filter((leak) => !(isSolver && leak === "source of a"));
       assert.deepEqual(leaks, isSolver ? ["answer of a"] : [], name);
     }

@@ -16,6 +16,8 @@ import {
   type Statement,
   toHex,
 } from "../../../../protocol/model/index.ts";
+import { keyFromShares } from "../../../../protocol/model/key-shares.ts";
+import { grants, keyShares } from "../../../../protocol/model/messages/secrecy.ts";
 import { openFinding, resultKeyOf } from "../../../../protocol/model/sealed-verdict.ts";
 import * as secrecy from "../../../../protocol/model/secrecy.ts";
 import { fastSharedPoint } from "../../../../src/node/identity/index.ts";
@@ -76,13 +78,18 @@ export async function snoop(
 
   // Anything of a key's length is tried as every kind of key, including a root key.
   const held = [...records.map(({ value }) => value), ...objects.map(({ key }) => key), identity];
+  const shares = new Map();
   for (const { kind, signer, body } of messages) {
-    const sent = kind === "keys" ? decodeBody(kind, body) : undefined;
+    const sent = ["keys", "shares", "grants"].includes(kind) ? decodeBody(kind, body) : undefined;
     if (sent === undefined) continue;
     const shared = secrecy.sharedSecret(identity, signer, fastSharedPoint);
     const plain = secrecy.decryptOnce(secrecy.deriveKey(shared, "keys", `${contest}/${toHex(sent.nonce)}`), sent.box);
-    for (let from = 0; from < (plain?.length ?? 0); from += 32) held.push(plain?.slice(from, from + 32));
+    if (kind === "keys") for (let from = 0; from < plain.length; from += 32) held.push(plain.slice(from, from + 32));
+    if (kind === "grants") held.push(...codec.decode(grants, plain, plain.length).map(({ secret }) => secret));
+    for (const { keyHash, holder, value } of kind === "shares" ? codec.decode(keyShares, plain, plain.length) : [])
+      shares.set(keyHash, new Map(shares.get(keyHash)).set(holder, value));
   }
+  held.push(...[...shares.values()].map((ofKey) => keyFromShares([...ofKey])));
   const keys = [...new Map(held.filter(isKey).map((key) => [toHex(key), key])).values()];
 
   const problems = state.manifest?.problems ?? [];
@@ -108,24 +115,24 @@ export async function snoop(
   }
 
   const known = new Map<string, Uint8Array[]>();
-  const channelsOf = (problem: string, submitter: NodeId): Uint8Array[] => {
+  const channelsOf = (problem: string, submitter: NodeId, sealer = submitter): Uint8Array[] => {
     const reader = problems.find(({ id }) => id === problem)?.sourceKey?.id;
     if (reader === undefined) return [];
     const channels =
-      known.get(problem + submitter) ??
+      known.get(problem + sealer) ??
       [
-        secrecy.sharedSecret(identity, reader, fastSharedPoint),
+        ...keys.map((key) => secrecy.sharedSecret(key, reader, fastSharedPoint)),
         ...keys
           .flatMap((key) => [key, secrecy.sourceKeyOf(key)])
-          .map((key) => secrecy.sharedSecret(key, submitter, fastSharedPoint)),
+          .map((key) => secrecy.sharedSecret(key, sealer, fastSharedPoint)),
       ].map((shared) => secrecy.channelKeyOf(shared, contest, problem, submitter));
-    known.set(problem + submitter, channels);
+    known.set(problem + sealer, channels);
     return channels;
   };
   const logged = state.live?.ledger.submissions;
   for (const { kind, signer, body } of messages) {
     const submission = kind === "submission" ? decodeBody(kind, body) : undefined;
-    for (const channel of submission === undefined ? [] : channelsOf(submission.problem, signer))
+    for (const channel of submission === undefined ? [] : channelsOf(submission.problem, signer, submission.oneTimeKey))
       bytes.push(secrecy.openProgram(channel, submission as never, Infinity)?.source ?? new Uint8Array());
     const detail = kind === "detail" ? decodeBody(kind, body) : undefined;
     const of = detail && logged?.get(detail.submission);
