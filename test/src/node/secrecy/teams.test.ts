@@ -73,6 +73,7 @@ test("reset: the old login decrypts nothing that follows, and the new one reads 
     const program = { problem: "a", language: "python3", filename: "a.py", source: btoa(`${RIGHT}# ${word}\n`) };
     const { submission } = await ask(guest, "submit", program);
     const { id: question } = await ask(guest, "ask", { problem: null, text: `${word}?` });
+    await until("the sage has the question", () => ledger("sage").administration.questions.has(question));
     await order({ type: "answer", question, toAll: false, quote: false, text: `${word}!` });
     await until(
       "the report is there",
@@ -104,7 +105,7 @@ test("reset: the old login decrypts nothing that follows, and the new one reads 
       openedFiles(context, { problem: "a", source: toHex(source), nonce: toHex(nonce) }),
     ).catch(() => null);
     const letters = [content, answers[0].content].map(({ box }) => key.box.open(box));
-    return [files, verdict === "AC" || null, tests, ...letters].map((each) => each != null);
+    return [files, verdict === "AC" || null, tests?.[0], ...letters].map((each) => each != null);
   }
 
   const stolen = await signIn("p2");
