@@ -20,7 +20,7 @@ const PARTICIPANTS = 25;
 const WINDOW = 100;
 const ROUNDS = 5;
 /** What belongs to the leader of a cluster and to an evaluator, which every node may be. Batches count as central. */
-const OTHER_DUTIES = new Set(["assign", "ask", "commitment", "commitment-set", "result", "abstention", "progress"]);
+const OTHER_DUTIES = new Set(["assign", "ask", "commitment", "reveal-request", "results", "abstention", "progress"]);
 
 interface Measured {
   /** Milliseconds for each submission, by window of so many. */

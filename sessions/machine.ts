@@ -26,6 +26,7 @@ import {
 import { type Batch, mayBeCovered, messageOf } from "../protocol/model/messages/batch.ts";
 import { isBatch } from "./batching/cycle.ts";
 import { newBatching } from "./batching/load.ts";
+import { sendLists } from "./batching/sending.ts";
 import { onCommand } from "./command.ts";
 import type { ParticipantConfig } from "./config.ts";
 import { onReviewEvent } from "./review/alerts.ts";
@@ -49,7 +50,6 @@ import { readClock } from "./clock/reading.ts";
 import { recordContact, onLeaderConnection } from "./liveness/heartbeats.ts";
 import { onRecordsRead } from "./reads.ts";
 import type { Machine, ParticipantEffect, ParticipantEvent } from "./state.ts";
-import { flushAssignments } from "./evaluation/dispatch.ts";
 import { onEvaluationFinished, onEvaluationPaused, onEvaluationProgressed } from "./evaluation/evaluator.ts";
 import { restoring } from "./restore.ts";
 import { ROUTES } from "./routes.ts";
@@ -311,8 +311,8 @@ function drainInternalQueue(m: Machine): void {
       continue;
     }
 
-    // Assignments are sent last, so that those of one step share a message.
-    if (m.local.length === 0) flushAssignments(m);
+    // Lists are sent last, so that the tasks of one step share a message.
+    if (m.local.length === 0) sendLists(m, m.batching.stepLists);
     const message = m.local.length === 0 ? undefined : m.local.shift();
     if (message === undefined) return;
     receive(m, m.self, message);

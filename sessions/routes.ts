@@ -45,13 +45,13 @@ import { learnClusterLeader, onClusterVote } from "./election/cluster-election.t
 import { onClusterVoteRequest } from "./election/cluster-voter.ts";
 import { isNewcomer, noteNewcomer, onNewcomerSubmission } from "./submissions/newcomers.ts";
 import { countAbstention } from "./evaluation/abstentions.ts";
-import { onAbstention, onCommitment, onResult, onTaskProgress } from "./evaluation/coordinator.ts";
-import { onAssignments } from "./evaluation/opening.ts";
+import { onAbstention, onCommitment, onTaskProgress } from "./evaluation/coordinator.ts";
+import { onAssigned } from "./evaluation/opening.ts";
 import { onStalled, onVerdict } from "./evaluation/dispatch.ts";
 import { onAsked, resumeHeldJobs } from "./evaluation/evaluator.ts";
-import { onCommitmentSet } from "./evaluation/revealing.ts";
+import { onResults, onRevealRequest } from "./evaluation/revealing.ts";
 import { onShortage } from "./evaluation/shortage.ts";
-import { onDeputyResult } from "./evaluation/deputy.ts";
+import { onSourceRequest } from "./evaluation/asking.ts";
 import { onNoVerdictReason } from "./evaluation/no-verdict-reason.ts";
 import { onEvidence } from "./evidence/accusation.ts";
 import { onCheckpoint, onCheckpointRequest } from "./guests/checkpoints.ts";
@@ -80,7 +80,7 @@ import { onCommitted, onLogRange } from "./log/following.ts";
 import { onHeader } from "./submissions/uploads.ts";
 import { answerPoll, notePollAnswer, onSightings } from "./stamps/polling.ts";
 import type { Live, Machine } from "./state.ts";
-import { ACCEPT, ignore, reject, type Route, type RouteOf, route, type Validity } from "./routing.ts";
+import { ACCEPT, handleEach, ignore, reject, type Route, type RouteOf, route, type Validity } from "./routing.ts";
 import { onRecovery, onRecoveryVote } from "./recovery/recovery.ts";
 import { heardDetail, noteProgress } from "./submissions/details.ts";
 import { logAttestations, onSubmission } from "./submissions/intake.ts";
@@ -226,6 +226,7 @@ type SessionKind = Exclude<
   | "roster-vote"
   | "authority"
   | "block"
+  | "commitment-set"
   // machine.ts unpacks it, and routes its parts.
   | "batch"
 >;
@@ -413,23 +414,27 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
     },
   }),
   refusal: members("refusal", { handle: onRefusal }),
-  assign: members("assign", { handle: onAssignments }),
-  ask: members("ask", { handle: onAsked }),
-  [RESULT_KIND]: members(RESULT_KIND, {
-    isQuoted: true,
-    handle(m, live, body, _signer, _from, message) {
-      const validity = onResult(m, live, body, message);
-      // A deputy collects results too, and sends the verdict if the cluster's leader does not.
-      if (onDeputyResult(m, live, body, message)) return ACCEPT;
-      // The task is settled, and its leader learns that this result differs from the verdict (§7).
-      const isLate = validity.code === "unknown-task" && live.ledger.submissions.get(body.submission)?.verdict;
-      return isLate ? onChallenge(m, live, message) : validity;
-    },
+  assign: members("assign", {
+    handle: (m, live, body, signer) => handleEach(body.assignments, (each) => onAssigned(m, live, each, signer)),
+  }),
+  ask: members("ask", {
+    handle: (m, live, body, signer) => handleEach(body.assignments, (each) => onAsked(m, live, each, signer)),
+  }),
+  "source-request": members("source-request", {
+    handle: (m, live, body, signer) => handleEach(body.tasks, (each) => onSourceRequest(m, live, each, signer)),
   }),
   [COMMITMENT_KIND]: members(COMMITMENT_KIND, {
-    handle: (m, live, body, signer, _from, message) => onCommitment(m, live, body, signer, message.signature),
+    handle: (m, live, body, signer) => handleEach(body.commitments, (each) => onCommitment(m, live, each, signer)),
   }),
-  "commitment-set": members("commitment-set", { handle: onCommitmentSet }),
+  "reveal-request": members("reveal-request", {
+    handle: (m, live, body, signer) => handleEach(body.commitments, (each) => onRevealRequest(m, live, each, signer)),
+  }),
+  results: members("results", { handle: onResults }),
+  // A signed result that differs from the verdict (§7).
+  [RESULT_KIND]: members(RESULT_KIND, {
+    isQuoted: true,
+    handle: (m, live, _body, _signer, _from, message) => onChallenge(m, live, message),
+  }),
   // A judge declines a task.
   abstention: evaluators("abstention", {
     handle(m, live, body, signer, _from, message) {
@@ -464,11 +469,12 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
   "trim-request": route("trim-request", { handle: onTrimRequest }),
   verdict: evaluators("verdict", {
     selfCertifying: true,
-    handle(m, live, body) {
-      const validity = onVerdict(m, live, body);
-      if (validity === ACCEPT) onJudgeFinished(m, live, body);
-      return validity;
-    },
+    handle: (m, live, body) =>
+      handleEach(body.certificates, (certificate) => {
+        const validity = onVerdict(m, live, certificate);
+        if (validity === ACCEPT) onJudgeFinished(m, live, certificate);
+        return validity;
+      }),
   }),
 
   // The judges' sandboxes and keys.

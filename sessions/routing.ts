@@ -24,6 +24,18 @@ export function reject(code: string): Validity {
   return { outcome: "reject", code };
 }
 
+/**
+ * Handles the items of a message one by one. It is rejected if any item is, and otherwise accepted if any item is.
+ */
+export function handleEach<T>(items: readonly T[], handle: (item: T) => Validity): Validity {
+  let overall: Validity | undefined;
+  for (const item of items) {
+    const validity = handle(item);
+    if (overall?.outcome !== "reject" && (overall === undefined || validity.outcome !== "ignore")) overall = validity;
+  }
+  return overall ?? ACCEPT;
+}
+
 export interface Route {
   readonly bytesMax: number;
   /** `isCovered`: the message is part of a batch of the same signer, whose signature has been checked. */

@@ -42,7 +42,7 @@ import { BACKGROUND_TIMER, pumpBackground } from "./administration/background.ts
 import { COLLECT_TIMER, onCollectTimer } from "./administration/collecting.ts";
 import { IGNORED_TIMER, onIgnoredTimer } from "./council/ignored.ts";
 import { onShortageTimer, SHORTAGE_TIMER } from "./evaluation/shortage.ts";
-import { onDeputyTimer, DEPUTY_TIMER_PREFIX } from "./evaluation/deputy.ts";
+import { DEPUTY_TIMER_PREFIX, LATE_VERDICTS_TIMER, onDeputyTimer, onLateVerdictsTimer } from "./evaluation/deputy.ts";
 import { onRollTimer, PRESENCE_TIMER, reportPresence, ROLL_TIMER } from "./liveness/attendance.ts";
 import { endProbe, FORK_TIMER } from "./log/forks.ts";
 import { onLobbyTimer } from "./lobby/carrying.ts";
@@ -100,6 +100,7 @@ const LIVE_HANDLERS: Readonly<Record<string, TimerHandler>> = {
     onShortageTimer(m, live);
     resendOldAssignments(m, live);
   },
+  [LATE_VERDICTS_TIMER]: onLateVerdictsTimer,
   [GUARD_TIMER]: onGuardTimer,
   [ROLL_TIMER]: onRollTimer,
   [PRESENCE_TIMER]: reportPresence,

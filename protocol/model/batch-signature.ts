@@ -6,8 +6,9 @@ import { concat } from "./bytes.ts";
 import { hashBytesOf } from "./hashing.ts";
 
 export const SIGNATURE_BYTES = 64;
-/** Without a salt, the path of a revealed result would let others guess a result that is still secret. */
+/** Before protocol 8 a tree could have results that were still secret, and random salts hid them. */
 const SALT_BYTES = 16;
+const NO_SALT = new Uint8Array(SALT_BYTES);
 const HASH_BYTES = 32;
 const PATH_AT = SIGNATURE_BYTES + SALT_BYTES;
 /** Each further level would lengthen every vote in the log, and save little. */
@@ -21,7 +22,7 @@ const BRANCH = 1;
 const leafInput = new Uint8Array(1 + SALT_BYTES + HASH_BYTES).fill(LEAF);
 const branchInput = new Uint8Array(1 + 2 * HASH_BYTES).fill(BRANCH);
 
-function leafOf(salt: Uint8Array, digest: Uint8Array): Uint8Array {
+export function leafOf(digest: Uint8Array, salt: Uint8Array = NO_SALT): Uint8Array {
   leafInput.set(salt, 1);
   leafInput.set(digest, 1 + SALT_BYTES);
   return hashBytesOf(leafInput);
@@ -37,32 +38,35 @@ export function branchOf(a: Uint8Array, b: Uint8Array): Uint8Array {
   return hashBytesOf(branchInput);
 }
 
-/** Returns a batch signature for each of 2 to {@link LEAVES_MAX} digests. */
-export function signTogether(
-  digests: readonly Uint8Array[],
-  sign: (root: Uint8Array) => Uint8Array,
-  secretBytes: (length: number) => Uint8Array,
-): readonly Uint8Array[] {
-  const salts = secretBytes(digests.length * SALT_BYTES);
-  const saltOf = (index: number): Uint8Array => salts.subarray(index * SALT_BYTES, (index + 1) * SALT_BYTES);
+export interface ResultTree {
+  readonly root: Uint8Array;
+  /** Turns the root's signature into that of one leaf. */
+  readonly signatureOf: (leaf: number, rootSignature: Uint8Array) => Uint8Array;
+}
+
+/** The tree over 1 to {@link LEAVES_MAX} digests. A single digest is its own root, and so has a plain signature. */
+export function treeOf(digests: readonly Uint8Array[]): ResultTree {
+  if (digests.length === 1) return { root: digests[0] as Uint8Array, signatureOf: (_leaf, signature) => signature };
   const paths = digests.map((): Uint8Array[] => []);
   const subtree = (from: number, to: number): Uint8Array => {
-    if (to - from === 1) return leafOf(saltOf(from), digests[from] as Uint8Array);
+    if (to - from === 1) return leafOf(digests[from] as Uint8Array);
     const middle = (from + to) >> 1;
     const left = subtree(from, middle);
     const right = subtree(middle, to);
     for (let index = from; index < to; index += 1) paths[index]?.push(index < middle ? right : left);
     return branchOf(left, right);
   };
-  const signature = sign(subtree(0, digests.length));
-  return paths.map((path, index) => concat(signature, saltOf(index), ...path));
+  return {
+    root: subtree(0, digests.length),
+    signatureOf: (leaf, signature) => concat(signature, NO_SALT, ...(paths[leaf] ?? [])),
+  };
 }
 
 /** The root that a batch signature of this digest leads to, or undefined if it is malformed. */
 export function signedRootOf(digest: Uint8Array, signature: Uint8Array): Uint8Array | undefined {
   const depth = (signature.length - PATH_AT) / HASH_BYTES;
   if (!Number.isInteger(depth) || depth < 1 || depth > DEPTH_MAX || digest.length !== HASH_BYTES) return undefined;
-  let hash = leafOf(signature.subarray(SIGNATURE_BYTES, PATH_AT), digest);
+  let hash = leafOf(digest, signature.subarray(SIGNATURE_BYTES, PATH_AT));
   for (let at = PATH_AT; at < signature.length; at += HASH_BYTES)
     hash = branchOf(hash, signature.subarray(at, at + HASH_BYTES));
   return hash;

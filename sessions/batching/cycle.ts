@@ -1,4 +1,4 @@
-/** The end of a cycle: a busy node signs its results together, and sends each peer one batch (load.md, "Batches"). */
+/** The end of a cycle: a busy node sends each peer one batch, under one signature (load.md, "Batches"). */
 import { type NodeId, type SignedMessage, signMessage } from "../../protocol/model/index.ts";
 import {
   BATCH_FULL_BYTES,
@@ -8,12 +8,12 @@ import {
   partOf,
 } from "../../protocol/model/messages/batch.ts";
 import { signed } from "../effects.ts";
-import { signFinished } from "../evaluation/signing-results.ts";
 import type { Machine } from "../state.ts";
+import { sendLists } from "./sending.ts";
 
 export function endCycle(m: Machine): void {
-  if (m.live !== null) signFinished(m, m.live);
   const { batching } = m;
+  sendLists(m, batching.cycleLists);
   for (const [to, messages] of batching.held) sendHeld(m, to, messages);
   batching.held.clear();
   batching.isCycleOpen = false;

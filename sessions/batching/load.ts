@@ -2,6 +2,7 @@
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { NodeId, SignedMessage } from "../../protocol/model/index.ts";
 import type { Timing } from "../timing.ts";
+import type { List } from "./lists.ts";
 
 export const CYCLE_TIMER = "cycle";
 /** The load is roughly the number of items in this much time. */
@@ -23,6 +24,9 @@ export interface Batching {
   isCycleOpen: boolean;
   /** The messages of this cycle by receiver, in order. */
   readonly held: Map<NodeId, SignedMessage[]>;
+  /** The lists that are sent at the end of this step, and those of this cycle, by kind and receiver. */
+  readonly stepLists: Map<string, List>;
+  readonly cycleLists: Map<string, List>;
 }
 
 interface Loaded {
@@ -33,7 +37,7 @@ interface Loaded {
 }
 
 export function newBatching(): Batching {
-  return { load: 0, loadAt: 0, isCycleOpen: false, held: new Map() };
+  return { load: 0, loadAt: 0, isCycleOpen: false, held: new Map(), stepLists: new Map(), cycleLists: new Map() };
 }
 
 function loadOf({ batching, now }: Loaded): number {

@@ -76,7 +76,6 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
     queue: [],
     queued: new Set(),
     spreading: new Map(),
-    assignmentsToSend: [],
     abstained: new Map(),
     noVerdictReasons: new Map(),
     settling: new Set(),

@@ -1,6 +1,5 @@
 /** The state that only the central leader has (protocol.md §5). */
 import type {
-  Assignment,
   Committed,
   Hash,
   Instant,
@@ -34,8 +33,6 @@ export interface Leading {
   readonly queued: Set<Hash>;
   /** The large sources of queued receipts. @owner council/ */
   readonly spreading: Map<Hash, Spreading>;
-  /** The assignments made in this step. They are sent when it ends. @owner evaluation/ */
-  readonly assignmentsToSend: { readonly to: NodeId; readonly assignment: Assignment }[];
   /** For each submission, the members of its cluster that cannot judge it. @owner evaluation/ */
   readonly abstained: Map<Hash, Abstained>;
   /** The reasons that cluster leaders reported for missing verdicts, by submission. @owner evaluation/ */

@@ -1,10 +1,12 @@
 /** Which members a task's leader asks to judge, and when it stops waiting for one (protocol.md §6.4). */
 import { DISPUTE_PANEL, type NodeId, type Task } from "../../protocol/model/index.ts";
 import { electorsOf, isQuarantined } from "../../protocol/ledger/disputes/quarantine.ts";
-import { notify, sendAll } from "../effects.ts";
+import { addToBatch } from "../batching/lists.ts";
+import { notify } from "../effects.ts";
+import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { CoordinatedTask, Live, Machine, SessionView } from "../state.ts";
 import { slownessOf } from "./slow-judges.ts";
-import { askingOrder, canJudge } from "./task.ts";
+import { askingOrder, canJudge, taskId } from "./task.ts";
 
 /** With this many tasks every member has a queue, and asking further members would only add work. */
 export const LONG_QUEUE = 64;
@@ -28,12 +30,35 @@ export function askProbationers(m: Machine, live: Live, held: CoordinatedTask): 
       !electors.includes(member) &&
       canJudge(live, member, held.submission.language),
   );
-  if (tried.length > 0) ask(m, held, tried);
+  if (tried.length > 0) ask(m, live, held, tried);
 }
 
-export function ask(m: Machine, held: CoordinatedTask, members: readonly NodeId[]): void {
-  for (const member of members) held.asked.set(member, { askedAt: m.now, heardAt: m.now });
-  sendAll(m, members, "ask", { ...held.task, revision: held.revision, message: held.message });
+export function ask(m: Machine, live: Live, held: CoordinatedTask, members: readonly NodeId[]): void {
+  for (const member of members) {
+    const isSourceOmitted = hasSource(m, live, held.task, member);
+    held.asked.set(member, { askedAt: m.now, heardAt: m.now, isSourceOmitted });
+    if (isSourceOmitted) addToBatch(m, member, "ask", { ...held.task, revision: held.revision });
+    else askWithSource(m, held, member);
+  }
+}
+
+/** The council got the submission with its receipt. By a later attempt, it may have changed or dropped the source. */
+function hasSource(m: Machine, { bodies, ledger }: Live, { submission, attempt }: Task, member: NodeId): boolean {
+  return member === m.self ? bodies.has(submission) : attempt === 1 && ledger.council.includes(member);
+}
+
+export function askWithSource(m: Machine, { task, revision, message }: CoordinatedTask, member: NodeId): void {
+  addToBatch(m, member, "ask", { ...task, revision, message });
+}
+
+/** A member gets only the source that was left out of its own request, and only once. */
+export function onSourceRequest(m: Machine, live: Live, task: Task, signer: NodeId): Validity {
+  const held = live.tasks.get(taskId(task));
+  const asked = held?.asked.get(signer);
+  if (held === undefined || asked?.isSourceOmitted !== true) return ignore("not-asked");
+  asked.isSourceOmitted = false;
+  askWithSource(m, held, signer);
+  return ACCEPT;
 }
 
 /** A member that departed after the assignment may be at work on the task, and finishes it. */
@@ -57,7 +82,7 @@ export function askMore(m: Machine, live: Live, held: CoordinatedTask, count: nu
     .filter((member) => !held.asked.has(member))
     .slice(0, count);
   if (fresh.length === 0) return;
-  ask(m, held, fresh);
+  ask(m, live, held, fresh);
   const { submission, attempt } = held.task;
   if (escalated) notify(m, { type: "escalated", submission, attempt, asked: held.asked.size });
 }

@@ -9,6 +9,7 @@ export function restartTasks({ now }: Machine, live: Live): void {
   const { evaluator } = live;
   live.tasks.clear();
   live.deputyTasks.clear();
+  evaluator.revealed.clear();
   evaluator.workedAt.clear();
   for (const job of [...evaluator.queue.values(), ...evaluator.running.values()]) {
     job.progressAt = now;

@@ -2,7 +2,7 @@
  * How a cluster's leader reaches a verdict (protocol.md §6.4–6.6). A cluster is a group of judges, or evaluators, and a
  * task is one attempt to judge a submission. `opening.ts` begins a task, and `asking.ts` chooses its judges.
  *
- * So that no judge can copy another's result, each first sends only a commitment, which is a hash of its signed result.
+ * So that no judge can copy another's result, each first sends only a commitment, which is a hash of its result.
  * The leader freezes the set of commitments, and the judges in that set reveal their results. A quorum of equal results
  * makes the verdict certificate, which goes to the central leader for the log. A judge that cannot judge abstains. To
  * hedge is to ask a spare judge because one is slow.
@@ -17,8 +17,6 @@ import {
   abstention,
   type BodyOf,
   codec,
-  type commitment,
-  COMMITMENT_SET_KIND,
   commitmentOf,
   type CommitmentSet,
   DISPUTE_PANEL,
@@ -27,36 +25,33 @@ import {
   PANEL,
   RESULT_KIND,
   type SignedMessage,
-  type Statement,
   statement,
   type Task,
 } from "../../protocol/model/index.ts";
+import { COVERED } from "../../protocol/model/messages/batch.ts";
+import { type Commitment, commitmentTo } from "../../protocol/model/messages/evaluation.ts";
+import { addToBatch } from "../batching/lists.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
 import { reportTrial } from "../disputes/trial.ts";
 import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
-import { clearTimer, forward, notify, send, sendAll, setTimer } from "../effects.ts";
+import { clearTimer, forward, notify, setTimer } from "../effects.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { CoordinatedTask, Live, Machine, SignedStatement } from "../state.ts";
 import { accuse } from "../evidence/accusation.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { largestAgreement } from "./agreement.ts";
 import { isStalled, markHungMembers, noteWork } from "./hung-judges.ts";
-import { dropDeputyTask, deputiesOf } from "./deputy.ts";
+import { dropDeputyTask } from "./deputy.ts";
 import { areFarBehind, hedgeAfterMs, markOutpaced, noteCommitted } from "./slow-judges.ts";
 import { CHECKS_PER_TIMEOUT, HEDGE_TIMER_PREFIX, TASK_TIMER_PREFIX, taskId } from "./task.ts";
 import { longestRetryDelayMs } from "../submissions/retries.ts";
 import { nextVotingStep, votingRuleFor, type VotingStep } from "./study-voting.ts";
-import { ask, askMore, electorsIn, isLate, LONG_QUEUE } from "./asking.ts";
+import type { RevealedResult } from "./signing.ts";
+import { ask, askMore, askWithSource, electorsIn, isLate, LONG_QUEUE } from "./asking.ts";
 import { reportNoVerdictReason, reportStalled, sendVerdict } from "./reports.ts";
 
 /** A judge has finished, and its result is still secret. A commitment counts only once it is in a frozen set. */
-export function onCommitment(
-  m: Machine,
-  live: Live,
-  body: codec.ShapeOf<typeof commitment>,
-  signer: NodeId,
-  signature: Uint8Array,
-): Validity {
+export function onCommitment(m: Machine, live: Live, body: Commitment, signer: NodeId): Validity {
   const tally = live.tasks.get(taskId(body));
   if (tally === undefined || tally.certificate !== null) return ignore("unknown-task");
   if (body.session !== tally.task.session || body.cluster !== tally.task.cluster) return reject("other-task");
@@ -66,12 +61,12 @@ export function onCommitment(
 
   const previous = tally.commitments.get(signer);
   if (previous?.frozen === true) {
-    // The evaluator lost the set, or has restarted.
-    sendSet(m, live, tally, [signer]);
+    // The evaluator lost the request, or has restarted.
+    requestReveals(m, tally, [signer]);
     return ACCEPT;
   }
 
-  tally.commitments.set(signer, { commitment: body.commitment, signature, frozen: false });
+  tally.commitments.set(signer, { commitment: body.commitment, frozen: false });
   tally.abstained.delete(signer);
   const tookMs = m.now - asked.askedAt;
   tally.fastestMs ??= tookMs;
@@ -100,8 +95,8 @@ export function onHedgeTimer(m: Machine, live: Live, id: string): void {
 }
 
 /** A judge reveals its result. Its signature is already verified, and goes into the certificate. */
-export function onResult(m: Machine, live: Live, body: Statement, message: SignedMessage): Validity {
-  const { signer, signature } = message;
+export function onResult(m: Machine, live: Live, result: RevealedResult, signer: NodeId): Validity {
+  const { statement: body, signature } = result;
   const tally = live.tasks.get(taskId(body));
   if (tally === undefined) return ignore("unknown-task");
   if (body.session !== tally.task.session || body.cluster !== tally.task.cluster) return reject("other-task");
@@ -109,14 +104,14 @@ export function onResult(m: Machine, live: Live, body: Statement, message: Signe
   if (previous !== undefined) {
     // Two different signed results for one task prove that the judge lied.
     const previousMessage = resultMessage(signer, previous);
-    if (!equalBytes(previousMessage.body, message.body))
-      accuse(m, live, "double-result", signer, [previousMessage, message]);
+    if (!equalBytes(previousMessage.body, result.body))
+      accuse(m, live, "double-result", signer, [previousMessage, resultMessage(signer, result)]);
     return ignore("known");
   }
 
   const committed = tally.commitments.get(signer);
   if (committed?.frozen !== true) return ignore("not-committed");
-  if (committed.commitment !== commitmentOf(message)) return reject("other-than-committed");
+  if (committed.commitment !== commitmentTo(signer, result.body, result.nonce)) return reject("other-than-committed");
 
   tally.results.set(signer, { statement: body, signature });
   const { submission, attempt, verdict, digest } = body;
@@ -199,7 +194,7 @@ function advance(m: Machine, live: Live, tally: CoordinatedTask): void {
   // A spare is not waited for if the slow judge answers first.
   const isHedged = [...tally.asked.values()].some(({ isOutpaced }) => isOutpaced === true);
   const isDoneWaiting = working === 0 || isHedged;
-  if (unfrozen > 0 && isDoneWaiting && possible >= needed) freeze(m, live, tally);
+  if (unfrozen > 0 && isDoneWaiting && possible >= needed) freeze(m, tally);
   else if (possible + working < needed) {
     // Even the judges at work cannot complete the quorum, so more are asked.
     const askedBefore = tally.asked.size;
@@ -211,11 +206,11 @@ function advance(m: Machine, live: Live, tally: CoordinatedTask): void {
 }
 
 function takeStep(m: Machine, live: Live, tally: CoordinatedTask, step: VotingStep): void {
-  if (step.type === "freeze") freeze(m, live, tally);
+  if (step.type === "freeze") freeze(m, tally);
   else if (step.type === "give-up") reportStalled(m, live, tally);
   else if (step.type === "conclude") conclude(m, live, tally, step.agreed);
   else if (step.type === "ask") {
-    ask(m, tally, step.members);
+    ask(m, live, tally, step.members);
     // They may all be known to be down.
     advance(m, live, tally);
   }
@@ -233,28 +228,33 @@ export function beginVoting(
 }
 
 /** From now on only these commitments count, and their evaluators may reveal their results. */
-function freeze(m: Machine, live: Live, tally: CoordinatedTask): void {
+function freeze(m: Machine, tally: CoordinatedTask): void {
   for (const [member, committed] of tally.commitments) {
     committed.frozen = true;
     const asked = tally.asked.get(member);
     if (asked !== undefined) asked.heardAt = m.now;
   }
-
-  // Deputies get the set too, so that they can send the verdict if this leader does not.
-  const view = live.sessions.find(({ session }) => session === tally.task.session);
-  const deputies = view === undefined ? [] : deputiesOf(view, tally.task, m.self);
-  sendSet(m, live, tally, new Set([...tally.commitments.keys(), ...deputies]));
+  const unrevealed = [...tally.commitments.keys()].filter((member) => !tally.results.has(member));
+  requestReveals(m, tally, unrevealed);
 }
 
-function sendSet(m: Machine, _live: Live, tally: CoordinatedTask, to: Iterable<NodeId>): void {
-  sendAll(m, to, COMMITMENT_SET_KIND, frozenSet(tally));
+function requestReveals(m: Machine, { task, commitments }: CoordinatedTask, members: readonly NodeId[]): void {
+  const frozen = [...commitments].filter(([, committed]) => committed.frozen);
+  for (const [member, { commitment }] of frozen)
+    if (members.includes(member))
+      addToBatch(m, member, "reveal-request", { ...task, commitment, count: frozen.length });
 }
 
-function frozenSet(tally: CoordinatedTask): CommitmentSet {
-  const commitments = [...tally.commitments]
+/** The log's form of the frozen commitments, in which a revealed one is the hash of its signed result. */
+function frozenSet({ task, commitments, results }: CoordinatedTask): CommitmentSet {
+  const frozen = [...commitments]
     .filter(([, committed]) => committed.frozen)
-    .map(([evaluator, { commitment: value, signature }]) => ({ evaluator, commitment: value, signature }));
-  return { ...tally.task, commitments };
+    .map(([evaluator, committed]) => {
+      const result = results.get(evaluator);
+      const commitment = result === undefined ? committed.commitment : commitmentOf(resultMessage(evaluator, result));
+      return { evaluator, commitment, signature: COVERED };
+    });
+  return { ...task, commitments: frozen };
 }
 
 /** Makes the certificate from the agreeing results and sends it. The timer resends it until it is logged. */
@@ -299,7 +299,7 @@ export function onTaskTimer(m: Machine, live: Live, id: string): void {
   setTimer(m, TASK_TIMER_PREFIX + id, m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
 }
 
-/** Reminds the silent judges, which may have lost the assignment or the commitment set. */
+/** Reminds the silent judges, which may have lost the assignment or the request to reveal. */
 function remindLate(m: Machine, live: Live, tally: CoordinatedTask): void {
   // Behind a long queue, the first reminder waits for a whole timeout, and the intervals double.
   const timeouts = tally.retries / CHECKS_PER_TIMEOUT;
@@ -309,11 +309,8 @@ function remindLate(m: Machine, live: Live, tally: CoordinatedTask): void {
   for (const [member, asked] of tally.asked) {
     if (tally.results.has(member) || tally.abstained.has(member)) continue;
     if (m.now - asked.heardAt < m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT) continue;
-    if (tally.commitments.get(member)?.frozen === true) sendSet(m, live, tally, [member]);
-    else if (!tally.commitments.has(member)) {
-      const { task, revision, message } = tally;
-      send(m, member, "ask", { ...task, revision, message });
-    }
+    if (tally.commitments.get(member)?.frozen === true) requestReveals(m, tally, [member]);
+    else if (!tally.commitments.has(member)) askWithSource(m, tally, member);
   }
 }
 

@@ -13,8 +13,6 @@
  * afterwards. A dead letter is one that no one could judge. To fall back is to give a task to the trusted judges.
  */
 import {
-  type Assignment,
-  ASSIGNMENTS_MAX,
   DISPUTE_PANEL,
   type Hash,
   type NodeId,
@@ -25,7 +23,8 @@ import {
   type VerdictCertificate,
 } from "../../protocol/model/index.ts";
 import { judgesOf, mapOf } from "../../protocol/ledger/clusters/history.ts";
-import { clearTimer, send, setTimer } from "../effects.ts";
+import { clearTimer, setTimer } from "../effects.ts";
+import { addToBatch } from "../batching/lists.ts";
 import { enqueue, pump } from "../council/leading.ts";
 import { validateDisputeVerdict } from "../../protocol/ledger/disputes/fold.ts";
 import { hearNow } from "../disputes/hearing.ts";
@@ -38,16 +37,12 @@ import { isSealedAsRequired } from "../../protocol/ledger/secrecy/freeze.ts";
 import { isReservedCluster, validateReservedVerdict } from "../../protocol/ledger/secrecy/route.ts";
 import { clusterFor, isShort, mayFallBack } from "./fallback.ts";
 import { namesItsBlock } from "../../protocol/ledger/forks.ts";
-import { ASSIGNMENTS_FULL_BYTES } from "../../protocol/model/messages/evaluation.ts";
 import { fitsProblem } from "../../protocol/ledger/disputes/finding.ts";
 import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
 import { hasAllowedProfile } from "../../protocol/ledger/profiles.ts";
 import { forgetRequest, queueReassignment } from "../council/state.ts";
-import { isLarge } from "../sending/classifying.ts";
 
 export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
-/** The most bytes that an assignment adds to its submission. */
-const ASSIGNMENT_FRAME_BYTES = 512;
 
 /** Reacts to a change that a committed block has made, if this node is the central leader. */
 export function onChange(m: Machine, live: Live, change: LedgerChange): void {
@@ -136,20 +131,17 @@ export function sendAssignment(m: Machine, live: Live, submission: LedgerSubmiss
   if (last === undefined || isReservedCluster(last.cluster)) return;
   setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, timeLeft(m, live, submission));
   watchMachines(m, live);
-  sendToClusterLeader(live, submission, last);
+  sendToClusterLeader(m, live, submission, last);
 }
 
-/** Queues the assignment for `flushAssignments`, unless the source or the cluster's leader is unknown. */
-function sendToClusterLeader(live: Live, submission: LedgerSubmission, last: Assigned): void {
+/** Does nothing if the source or the cluster's leader is unknown. */
+function sendToClusterLeader(m: Machine, live: Live, submission: LedgerSubmission, last: Assigned): void {
   const { session, cluster, revision } = last;
   const message = live.bodies.get(submission.id);
   const leader = live.sessions.find((view) => view.session === session)?.leaders.get(cluster)?.leader;
   if (message === undefined || leader === undefined || isRedrawn(live, last)) return;
   const attempt = submission.assignments.length;
-  live.leading?.assignmentsToSend.push({
-    to: leader,
-    assignment: { submission: submission.id, attempt, session, cluster, revision, message },
-  });
+  addToBatch(m, leader, "assign", { submission: submission.id, attempt, session, cluster, revision, message });
 }
 
 /** Only a few assignments are resent at once, because in a rush the oldest tasks are more likely queued than lost. */
@@ -165,35 +157,9 @@ export function resendOldAssignments(m: Machine, live: Live): void {
     // This runs once in `lookAgainMs`, so each task is resent about twice.
     const overdueMs = m.now - last.at - m.timing.evaluationSilentMs;
     if (overdueMs < 0 || overdueMs >= 2 * lookAgainMs(m)) continue;
-    sendToClusterLeader(live, submission, last);
+    sendToClusterLeader(m, live, submission, last);
     resent += 1;
     if (resent === RESENT_MAX) return;
-  }
-}
-
-/** At the end of a step, sends each cluster its new assignments in as few messages as possible. */
-export function flushAssignments(m: Machine): void {
-  const leading = m.live?.leading ?? null;
-  if (leading === null || leading.assignmentsToSend.length === 0) return;
-  const waiting = leading.assignmentsToSend.splice(0);
-  for (const [leader, assigned] of Map.groupBy(waiting, ({ to }) => to)) {
-    let batch: Assignment[] = [];
-    let bytes = 0;
-    for (const { assignment } of assigned) {
-      // A large source travels alone, so that short programs do not wait for it.
-      if (isLarge(assignment.message)) {
-        send(m, leader, "assign", { assignments: [assignment] });
-        continue;
-      }
-      if (batch.length >= ASSIGNMENTS_MAX || bytes + assignment.message.body.length > ASSIGNMENTS_FULL_BYTES) {
-        if (batch.length > 0) send(m, leader, "assign", { assignments: batch });
-        batch = [];
-        bytes = 0;
-      }
-      batch.push(assignment);
-      bytes += assignment.message.body.length + ASSIGNMENT_FRAME_BYTES;
-    }
-    if (batch.length > 0) send(m, leader, "assign", { assignments: batch });
   }
 }
 
@@ -245,7 +211,7 @@ function onClusterLeaderLogged(m: Machine, live: Live, cluster: number): void {
   for (const [id, task] of scheduler.assigned) {
     const submission = task.cluster === cluster ? pending.get(id) : undefined;
     const last = submission?.assignments.at(-1);
-    if (submission !== undefined && last !== undefined) sendToClusterLeader(live, submission, last);
+    if (submission !== undefined && last !== undefined) sendToClusterLeader(m, live, submission, last);
   }
   assignUnassigned(m, live);
 }

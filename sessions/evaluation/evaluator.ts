@@ -21,6 +21,8 @@ import {
   type JudgeResult,
   type NodeId,
   PANEL,
+  RESULT_KIND,
+  type Statement,
   type Submission,
   submission as submissionShape,
   SUBMISSION_BYTES_MAX,
@@ -29,10 +31,13 @@ import {
   type Task,
   verifyMessage,
 } from "../../protocol/model/index.ts";
+import type { JudgingRequest } from "../../protocol/model/messages/evaluation.ts";
+import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
+import { addToBatch } from "../batching/lists.ts";
 import { challengeVerdict } from "../disputes/challenge.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import { taskId } from "./task.ts";
-import { clearTimer, emit, notify, send, sendAll, setTimer } from "../effects.ts";
+import { clearTimer, emit, notify, send, sendAll, setTimer, signed } from "../effects.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, cachingVerifierOf, type Validity } from "../routing.ts";
 import { isDecidedAlone, isReservedCluster } from "../../protocol/ledger/secrecy/route.ts";
@@ -62,7 +67,7 @@ const SMALL_BYTES_MAX = 8 * 1024;
 const TESTS_REPORTED_MAX = 2000;
 
 /** Returns the submission inside an assignment, or an error code. */
-export function openAssignment(m: Machine, body: Assignment): Submission | string {
+export function openAssignment(m: Machine, body: Pick<Assignment, "submission" | "message">): Submission | string {
   const { message } = body;
   if (message.kind !== SUBMISSION_KIND || submissionIdOf(message) !== body.submission) return "other-submission";
   const opened = codec.decode(submissionShape, message.body, SUBMISSION_BYTES_MAX);
@@ -71,7 +76,7 @@ export function openAssignment(m: Machine, body: Assignment): Submission | strin
 }
 
 /** A leader asks this node to judge. A repeated request gets the same result, and starts no second run. */
-export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId): Validity {
+export function onAsked(m: Machine, live: Live, body: JudgingRequest, signer: NodeId): Validity {
   const { submission, attempt, session, cluster } = body;
   const task = { submission, attempt, session, cluster };
   const refusal = objectionToAsking(m, live, task, signer);
@@ -89,8 +94,7 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     sendResult(m, live, done, signer);
     return ACCEPT;
   }
-  const existing =
-    live.evaluator.running.get(id) ?? live.evaluator.queue.get(id) ?? live.evaluator.finished.get(id)?.job;
+  const existing = live.evaluator.running.get(id) ?? live.evaluator.queue.get(id);
   if (existing !== undefined) {
     existing.leader = signer;
     return ACCEPT;
@@ -99,10 +103,16 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
   // A submission that has its verdict is run again only for a dispute.
   if (cluster !== DISPUTE_PANEL && live.ledger.submissions.get(submission)?.phase === "settled")
     return ignore("settled");
-  const decoded = openAssignment(m, body);
-  if (typeof decoded === "string") return reject(decoded);
+  const message = body.message ?? live.bodies.get(submission);
+  const decoded = message === undefined ? "no-source" : openAssignment(m, { submission, message });
+  if (message === undefined || typeof decoded === "string") {
+    if (body.message !== undefined) return reject(decoded as string);
+    // The leader counted on this node's own copy.
+    addToBatch(m, signer, "source-request", task);
+    return ACCEPT;
+  }
   // A cheater could show its source to the sage only for its first verdict, and hide it from a rejudging.
-  if (live.uncollected.has(submission)) collect(m, live, [body.message]);
+  if (live.uncollected.has(submission)) collect(m, live, [message]);
   // If this node already has the assignment in its log, that decides which tests are used.
   const assigned = live.ledger.submissions.get(submission)?.assignments[attempt - 1];
   if (assigned !== undefined && assigned.revision !== body.revision) return reject("other-revision");
@@ -111,11 +121,11 @@ export function onAsked(m: Machine, live: Live, body: Assignment, signer: NodeId
     task,
     revision: body.revision,
     submission: decoded,
-    submitter: body.message.signer,
+    submitter: message.signer,
     leader: signer,
     progressAt: m.now,
   };
-  const queueMax = body.message.body.length <= SMALL_BYTES_MAX ? PENDING_MAX : QUEUE_MAX;
+  const queueMax = message.body.length <= SMALL_BYTES_MAX ? PENDING_MAX : QUEUE_MAX;
   if (live.evaluator.queue.size + m.secrets.held.size >= queueMax) {
     abstain(m, job, "too many evaluations are queued on this node", true);
     return ACCEPT;
@@ -161,7 +171,7 @@ export function mayAskPanelMember(m: Machine, live: Live, task: Task, signer: No
 const SUMMONS_MAX = 64;
 
 /** A summons is a request that came before the block with its assignment. It is kept until that block arrives. */
-function keepSummons(live: Live, task: Task, body: Assignment, signer: NodeId): void {
+function keepSummons(live: Live, task: Task, body: JudgingRequest, signer: NodeId): void {
   const { summons } = live.evaluator;
   const [oldest] = summons.keys();
   if (summons.size >= SUMMONS_MAX && oldest !== undefined) summons.delete(oldest);
@@ -344,16 +354,16 @@ export function onSettledAtEvaluator(
   logged: LedgerSubmission,
   verdict: LedgerVerdict | null,
 ): void {
-  const { queue, running, done, unsigned, finished } = live.evaluator;
+  const { queue, running, done, unsigned, revealed } = live.evaluator;
   // In a large contest, most verdicts belong to other clusters.
-  if (queue.size + running.size + done.size + unsigned.size + finished.size === 0) return;
+  if (queue.size + running.size + done.size + unsigned.size === 0) return;
   const submission = logged.id;
   for (let attempt = 1; attempt <= logged.assignments.length; attempt += 1) {
     const id = `${submission}/${attempt}`;
     live.evaluator.paused.delete(id);
     queue.delete(id);
     unsigned.delete(id);
-    finished.delete(id);
+    revealed.delete(id);
     if (running.delete(id)) {
       m.effects.push({ type: "cancel-evaluation", task: id });
       clearTimer(m, EVALUATION_TIMER_PREFIX + id);
@@ -362,13 +372,19 @@ export function onSettledAtEvaluator(
     const ownResult = done.get(id);
     done.delete(id);
     // If this node was outvoted, it asks for a panel to rerun the submission (§7).
-    if (ownResult !== undefined && ownResult.statement.cluster !== DISPUTE_PANEL)
-      challengeVerdict(m, live, logged, ownResult);
+    if (ownResult !== undefined && isOutvoted(logged, ownResult.statement)) {
+      const { statement } = ownResult;
+      challengeVerdict(m, live, logged, { statement, message: signed(m, RESULT_KIND, statement) });
+    }
     // Only the first judge that signed the verdict sends the details.
     if (ownResult !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self)
       sendDetail(m, live, logged, attempt, ownResult);
   }
   startNext(m, live);
+}
+
+function isOutvoted({ verdict }: LedgerSubmission, own: Statement): boolean {
+  return own.cluster !== DISPUTE_PANEL && verdict !== null && !sameFinding(verdict.statement, own);
 }
 
 export function plainDetailOf(

@@ -9,14 +9,7 @@
  * `certificate` is the verdict with the judges' signatures, or null until they agree. A `view` is this node's knowledge
  * of one session. The returned `Validity` says whether a message was accepted, ignored or rejected as invalid.
  */
-import {
-  type Assignment,
-  type assignments,
-  codec,
-  type NodeId,
-  type Submission,
-  type Task,
-} from "../../protocol/model/index.ts";
+import { type Assignment, type NodeId, type Submission, type Task } from "../../protocol/model/index.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
 import type { DisputePanel } from "../../protocol/ledger/disputes/state.ts";
 import { buggify, setTimer } from "../effects.ts";
@@ -35,26 +28,7 @@ import { reportAgain } from "./reports.ts";
  */
 const TASKS_MAX = 20_000;
 
-/**
- * Handles a batch of assignments, each on its own. The batch is rejected if any of them is, and otherwise accepted if
- * any of them is.
- */
-export function onAssignments(
-  m: Machine,
-  live: Live,
-  body: codec.ShapeOf<typeof assignments>,
-  signer: NodeId,
-): Validity {
-  const validities = body.assignments.map((assignment) => onAssigned(m, live, assignment, signer));
-  const [first = ACCEPT] = validities;
-  return (
-    validities.find(({ outcome }) => outcome === "reject") ??
-    validities.find(({ outcome }) => outcome === "accept") ??
-    first
-  );
-}
-
-function onAssigned(m: Machine, live: Live, body: Assignment, signer: NodeId): Validity {
+export function onAssigned(m: Machine, live: Live, body: Assignment, signer: NodeId): Validity {
   const { submission, attempt, session, cluster } = body;
   const task = { submission, attempt, session, cluster };
   const view = live.sessions.find((sessionView) => sessionView.session === session);

@@ -1,11 +1,12 @@
 /** What a task's leader tells the central leader: the verdict, or why there is none. */
 import { DISPUTE_PANEL, type VerdictCertificate } from "../../protocol/model/index.ts";
+import { addToBatch } from "../batching/lists.ts";
 import { forward, send } from "../effects.ts";
 import type { CoordinatedTask, Live, Machine } from "../state.ts";
 import { failureReason } from "./no-verdict-reason.ts";
 
 export function sendVerdict(m: Machine, live: Live, certificate: VerdictCertificate): void {
-  if (live.leader !== null) send(m, live.leader.leader, "verdict", certificate);
+  if (live.leader !== null) addToBatch(m, live.leader.leader, "verdict", certificate);
 }
 
 /**

@@ -1,33 +1,30 @@
 /**
- * What a judge does when a run has ended: it signs the result as a statement, or abstains (protocol.md §6.5). A signed
- * wrong result is evidence of a lie, so the judge signs only once its own log confirms the task, which is one attempt
+ * What a judge does when a run has ended: it commits to the result as a statement, or abstains (protocol.md §6.5). A signed
+ * wrong result is evidence of a lie, so the judge commits only once its own log confirms the task, which is one attempt
  * to judge a submission.
  *
- * A cluster's leader first gets a commitment, which is a hash of the signed result, so that no judge can copy
- * another's. A trusted judge of the organizer's decides alone. A busy node collects its work for a short time, a cycle,
- * and then signs it together.
+ * A cluster's leader first gets a commitment, which is a hash of the result, so that no judge can copy another's. A
+ * trusted judge of the organizer's decides alone.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  */
 import {
   COMMITMENT_KIND,
-  commitmentOf,
-  equalBytes,
   type JudgeResult,
   type NodeId,
   parseHash,
-  type SignedMessage,
   type Statement,
   type Task,
 } from "../../protocol/model/index.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
-import { isBusy, notify, openCycle, send } from "../effects.ts";
-import type { EvaluationDone, EvaluationJob, Live, Machine } from "../state.ts";
+import { addToBatch } from "../batching/lists.ts";
+import { notify, send } from "../effects.ts";
+import type { EvaluationJob, Live, Machine } from "../state.ts";
 import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
 import { NO_KEY, protectStatement, publicReason } from "../secrecy/judging.ts";
-import type { UnsignedResult } from "./state.ts";
+import type { OwnResult, UnsignedResult } from "./state.ts";
 import { hashIn } from "../../protocol/ledger/forks.ts";
-import { signResults } from "./signing.ts";
+import { commitTo } from "./signing.ts";
 import { statementOf } from "./statement.ts";
 import { mustAbstain, OTHER_SANDBOX, profileField } from "../upgrades/own-sandbox.ts";
 import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
@@ -35,42 +32,15 @@ import { FALSE_RECEIPT, matchesReceipt } from "./false-receipt.ts";
 /** The number of results that are kept for the submitter, and for a new leader that asks again. */
 const DONE_MAX = 4096;
 
-/** Takes a finished run, and signs its result now or at the end of the cycle. `id` is the task's. */
+/** Takes a finished run, and commits to its result. `id` is the task's. */
 export function conclude(m: Machine, live: Live, id: string, judged: UnsignedResult): void {
-  live.evaluator.finished.set(id, judged);
-  if (signsAfterCycle(m, live, judged.job.task)) openCycle(m);
-  else signFinished(m, live);
-}
-
-/** A busy node signs many results at once. A trusted judge does not, since its next task follows this verdict. */
-function signsAfterCycle(m: Machine, { ledger }: Live, { cluster }: Task): boolean {
-  return isBusy(m) && !isDecidedAlone(ledger, cluster);
-}
-
-/** Signs the finished results together, and commits to them. */
-export function signFinished(m: Machine, live: Live): void {
-  const { finished, done } = live.evaluator;
-  const ready = [...finished].flatMap(([id, judged]) => {
-    const statement = statementToSign(m, live, id, judged);
-    return statement === undefined ? [] : [{ id, judged, statement }];
-  });
-  finished.clear();
-
-  const messages = signResults(
-    m,
-    live,
-    ready.map(({ statement }) => statement),
-  );
-  for (const [index, { id, judged, statement }] of ready.entries()) {
-    const fresh = messages[index] as SignedMessage;
-    // If the task was judged twice, the leader may have frozen the commitment to the first signature.
-    const earlier = done.get(id)?.message;
-    const message = earlier !== undefined && equalBytes(earlier.body, fresh.body) ? earlier : fresh;
-    const { job, result } = judged;
-    rememberDone(live, id, { message, statement }, job, result);
-    notifyFinished(m, job.task, result.verdict, null);
-    sendResult(m, live, { message, statement }, job.leader);
-  }
+  const statement = statementToSign(m, live, id, judged);
+  if (statement === undefined) return;
+  const { job, result } = judged;
+  const own = commitTo(m, live, statement);
+  rememberDone(live, id, own, job, result);
+  notifyFinished(m, job.task, result.verdict, null);
+  sendResult(m, live, own, job.leader);
 }
 
 /** Returns undefined if this node abstains, or has to wait for the log. */
@@ -140,33 +110,19 @@ function postpone(live: Live, id: string, waiting: UnsignedResult): void {
 }
 
 /** An evaluator first sends only a commitment (protocol.md §6.5). A trusted judge's signature is the certificate. */
-export function sendResult(
-  m: Machine,
-  live: Live,
-  done: Pick<EvaluationDone, "message" | "statement">,
-  leader: NodeId,
-): void {
-  const { message, statement } = done;
-  const { submission, attempt, session, cluster } = statement;
-  if (isDecidedAlone(live.ledger, cluster)) {
-    const votes = [{ evaluator: m.self, signature: message.signature }];
-    send(m, live.leader?.leader ?? leader, "verdict", { statement, votes });
-  } else send(m, leader, COMMITMENT_KIND, { submission, attempt, session, cluster, commitment: commitmentOf(message) });
+export function sendResult(m: Machine, live: Live, own: OwnResult, leader: NodeId): void {
+  const { submission, attempt, session, cluster } = own.statement;
+  if (isDecidedAlone(live.ledger, cluster)) addToBatch(m, live.leader?.leader ?? leader, "own-verdict", own);
+  else addToBatch(m, leader, COMMITMENT_KIND, { submission, attempt, session, cluster, commitment: own.commitment });
 }
 
-/** Keeps a signed result with its details, and drops the oldest one if there are too many. */
-function rememberDone(
-  live: Live,
-  id: string,
-  signedResult: Pick<EvaluationDone, "message" | "statement">,
-  job: EvaluationJob,
-  result: JudgeResult,
-): void {
+/** Keeps a result with its details, and drops the oldest one if there are too many. */
+function rememberDone(live: Live, id: string, own: OwnResult, job: EvaluationJob, result: JudgeResult): void {
   const { done } = live.evaluator;
   const [oldest] = done.keys();
   if (done.size >= DONE_MAX && oldest !== undefined) done.delete(oldest);
   const { submitter, leader } = job;
-  done.set(id, { ...signedResult, submitter, leader, tests: result.tests, compileLog: result.compileLog });
+  done.set(id, { ...own, submitter, leader, tests: result.tests, compileLog: result.compileLog });
 }
 
 /** Tells the leader that this judge gives no result. `isOverloaded` blames this machine's state, and not the task. */

@@ -1,7 +1,5 @@
 /** The state of a task at its cluster leader, its deputies and its evaluators (protocol.md §6). */
 import type {
-  assignment,
-  codec,
   Hash,
   Instant,
   JudgeResult,
@@ -13,6 +11,7 @@ import type {
   TestResult,
   VerdictCertificate,
 } from "../../protocol/model/index.ts";
+import type { JudgingRequest } from "../../protocol/model/messages/evaluation.ts";
 import type { MeterLimits } from "../../protocol/model/sealed-verdict.ts";
 
 /** At the leader of the cluster that a task was assigned to. */
@@ -26,13 +25,13 @@ export interface CoordinatedTask {
   readonly quorum: number;
   /** Members in the order in which they are asked. */
   readonly order: readonly NodeId[];
-  readonly asked: Map<NodeId, { readonly askedAt: Instant; heardAt: Instant; isOutpaced?: true }>;
+  readonly asked: Map<NodeId, AskedMember>;
   /** How long the first member to finish took. */
   fastestMs: number | null;
   /** How long a member may take before a spare is asked. It is known once half of them have finished. */
   allowedMs?: number | undefined;
-  /** Commitments received; frozen once they were sent out in a set (§6.5). */
-  readonly commitments: Map<NodeId, { readonly commitment: Hash; readonly signature: Uint8Array; frozen: boolean }>;
+  /** Commitments received; frozen once their results may be revealed (§6.5). */
+  readonly commitments: Map<NodeId, { readonly commitment: Hash; frozen: boolean }>;
   /** Revealed results that match their commitments. */
   readonly results: Map<NodeId, SignedStatement>;
   /** The members that abstained, with their reasons and their signed messages. */
@@ -43,6 +42,14 @@ export interface CoordinatedTask {
   retries: number;
 }
 
+export interface AskedMember {
+  readonly askedAt: Instant;
+  heardAt: Instant;
+  isOutpaced?: true;
+  /** Whether it was asked without the submission, and has not requested it since. */
+  isSourceOmitted: boolean;
+}
+
 export interface SignedStatement {
   readonly statement: Statement;
   readonly signature: Uint8Array;
@@ -50,11 +57,9 @@ export interface SignedStatement {
 
 /** At a member that publishes the verdict if the cluster's leader does not (§6.6). */
 export interface DeputyTask {
-  /** Null until the leader's set is there; results may come first. */
-  set: ReadonlyMap<NodeId, Hash> | null;
   readonly task: Task;
   readonly members: readonly NodeId[];
-  readonly results: Map<NodeId, SignedMessage & { readonly statement: Statement }>;
+  readonly results: Map<NodeId, SignedStatement>;
   retries: number;
 }
 
@@ -67,17 +72,19 @@ export interface Evaluator {
   lastServed: NodeId | null;
   /** turns.ts: the waiting or running jobs that have paused, in the order of their first pause. */
   readonly paused: Map<string, EvaluationJob>;
-  /** This node's signed results and the details for their submitters. Bounded; the oldest are dropped. */
+  /** This node's results and the details for their submitters. Bounded; the oldest are dropped. */
   readonly done: Map<string, EvaluationDone>;
   /**
    * Requests to judge a dispute that arrived before the block that names the panel. The oldest are dropped when it is
    * full.
    */
-  readonly summons: Map<string, { readonly signer: NodeId; readonly body: codec.ShapeOf<typeof assignment> }>;
+  readonly summons: Map<string, { readonly signer: NodeId; readonly body: JudgingRequest }>;
   /** Results that are waiting for their assignment to appear in the log. The oldest are dropped when it is full. */
   readonly unsigned: Map<string, UnsignedResult>;
-  /** Results that are signed together at the end of the cycle. */
-  readonly finished: Map<string, UnsignedResult>;
+  /** deputy.ts: when this node revealed each result that has no verdict in the log yet, oldest first. */
+  readonly revealed: Map<string, Instant>;
+  /** signing.ts: the secret from which the nonces of commitments are derived. Null until the first one. */
+  nonceKey: Uint8Array | null;
   /** At a leader (hung-judges.ts): when each member last showed work, and those that are overdue. */
   readonly workedAt: Map<NodeId, Instant>;
   /** When each member was last much slower than the others on the same task, and how long it took. */
@@ -128,9 +135,16 @@ export interface EvaluationJob {
   };
 }
 
-export interface EvaluationDone {
-  readonly message: SignedMessage;
+/** A result of this node. It is signed only when it is revealed. */
+export interface OwnResult {
   readonly statement: Statement;
+  /** The encoded statement. */
+  readonly body: Uint8Array;
+  readonly nonce: Uint8Array;
+  readonly commitment: Hash;
+}
+
+export interface EvaluationDone extends OwnResult {
   readonly submitter: NodeId;
   /** The cluster leader that asked for it. */
   readonly leader: NodeId;

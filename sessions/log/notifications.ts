@@ -98,7 +98,6 @@ function isStatusChange(change: LedgerChange): change is StatusChange {
 export function passBy(m: Machine, live: Live, changes: readonly LedgerChange[], index: number): boolean {
   // A leader acts on every submission, and an evaluator with waiting jobs checks whether one can start.
   if (changes.length === 0 || live.leading !== null || live.evaluator.queue.size > 0) return false;
-  if (live.evaluator.finished.size > 0) return false;
   if (m.guests.pages.length > 0 || collects(m) || isCarried(m, live)) return false;
   const outline = outlineOf(changes, index);
   if (outline === null || hasPartIn(m, live, outline)) return false;

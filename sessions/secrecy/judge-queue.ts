@@ -11,11 +11,13 @@ import {
   type SignedMessage,
   type Task,
   TRUSTED,
+  type VerdictCertificate,
 } from "../../protocol/model/index.ts";
 import { JUDGE_TASKS_MAX } from "../../protocol/model/messages/secrecy.ts";
 import { isTrustedJudge, keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 import { isDecidedAlone, reservedClusterFor } from "../../protocol/ledger/secrecy/route.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
+import { addToBatch } from "../batching/lists.ts";
 import { enqueue } from "../council/leading.ts";
 import { notify, send } from "../effects.ts";
 import { judgingTimeoutMs, noteJudgingTime, noteWork } from "../evaluation/hung-judges.ts";
@@ -154,7 +156,7 @@ export function feedJudges(m: Machine, live: Live, skipsMax = SKIPS_MAX): void {
     loads.set(judge[0], loadOf(judge) + 1);
     queue.line.serve(submission.id, submission.submitter);
     const revision = submission.assignments[task.attempt - 1]?.revision ?? 0;
-    send(m, judge[0], "ask", { ...task, revision, message });
+    addToBatch(m, judge[0], "ask", { ...task, revision, message });
   }
 }
 
@@ -259,7 +261,7 @@ export function onJudgeStatus(
 }
 
 /** Called with a verdict that the leader has accepted. */
-export function onJudgeFinished(m: Machine, live: Live, { statement, votes: [vote] }: BodyOf<"verdict">): void {
+export function onJudgeFinished(m: Machine, live: Live, { statement, votes: [vote] }: VerdictCertificate): void {
   const held = m.secrets.queue?.tasks.get(taskId(statement));
   const submission = live.ledger.submissions.get(statement.submission);
   if (held === undefined || submission === undefined || vote === undefined) return;

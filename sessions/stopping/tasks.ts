@@ -1,6 +1,7 @@
 /** A node that stops finishes the tasks that it has begun, because another would start over, and returns the rest. */
 import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
 import { DISPUTE_PANEL, type Task } from "../../protocol/model/index.ts";
+import { addToBatch } from "../batching/lists.ts";
 import { send } from "../effects.ts";
 import { hasRetired } from "../election/central-scope.ts";
 import type { Live, Machine } from "../state.ts";
@@ -28,10 +29,10 @@ function isOpen({ ledger }: Live, { submission, cluster }: Task): boolean {
 
 /** A task is finished when its verdict is logged. Until then this node may have to reveal or resend its result. */
 export function hasUnfinishedTasks(m: Machine, live: Live): boolean {
-  const { queue, running, finished, unsigned, done } = live.evaluator;
+  const { queue, running, unsigned, done } = live.evaluator;
   const tasks = [
     ...[...queue.values(), ...running.values(), ...live.tasks.values()].map(({ task }) => task),
-    ...[...finished.values(), ...unsigned.values()].map(({ job }) => job.task),
+    ...[...unsigned.values()].map(({ job }) => job.task),
     ...[...done.values()].map(({ statement }) => statement),
   ];
   return tasks.some((task) => isOpen(live, task) && mayDecline(m, live, task));
@@ -40,8 +41,7 @@ export function hasUnfinishedTasks(m: Machine, live: Live): boolean {
 /** A trusted judge's verdict may have gone to a leader that has resigned. Its successor would have it judged again. */
 export function resendVerdicts(m: Machine, live: Live): void {
   if (live.leader === null) return;
-  for (const { statement, message } of live.evaluator.done.values()) {
-    if (!isDecidedAlone(live.ledger, statement.cluster) || !isOpen(live, statement)) continue;
-    send(m, live.leader.leader, "verdict", { statement, votes: [{ evaluator: m.self, signature: message.signature }] });
-  }
+  for (const done of live.evaluator.done.values())
+    if (isDecidedAlone(live.ledger, done.statement.cluster) && isOpen(live, done.statement))
+      addToBatch(m, live.leader.leader, "own-verdict", done);
 }

@@ -127,8 +127,9 @@ export class CorruptCouncil {
     const { to, message } = effect;
     if (message.kind === "append") return this.#acknowledgeUnseen(host, to, message) ? [] : [effect];
     if (message.kind === "ask") {
-      const task = decodeBody("ask", message.body);
-      return task !== undefined && this.#hiddenTasks.has(task.submission) ? [] : [effect];
+      const all = decodeBody("ask", message.body)?.assignments ?? [];
+      const assignments = all.filter(({ submission }) => !this.#hiddenTasks.has(submission));
+      return assignments.length === 0 ? [] : [{ ...effect, message: this.#sign(host.id, "ask", { assignments }) }];
     }
     if (message.kind === "assign") {
       const all = decodeBody("assign", message.body)?.assignments ?? [];

@@ -268,7 +268,7 @@ function flood({ contest, signer, others, random }: LiarContext): NonNullable<In
     "committed",
     "leader",
     "submission",
-    "result",
+    "results",
     "heartbeat",
     "echo",
     "unheard-of",

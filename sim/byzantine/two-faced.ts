@@ -5,13 +5,12 @@ import {
   block,
   COMMITMENT_KIND,
   codec,
-  commitment,
-  commitmentSet,
   type ContestId,
+  decodeBody,
   type Effect,
+  encodeBody,
   type Hash,
   MESSAGE_BYTES_MAX,
-  RESULT_KIND,
   type SignedMessage,
   type Signer,
   signMessage,
@@ -74,26 +73,25 @@ function forked(contest: ContestId, signer: Signer, message: SignedMessage): Sig
   return signMessage(signer, contest, "append", body);
 }
 
-/** Sends only copies of others' commitments. */
+/** Never reveals, and sends only copies of a commitment that it has seen, such as another judge's while it leads. */
 export function copy(name: string, { contest, signer }: TwoFaced): Interceptor {
   let seen: Hash | undefined;
   return {
     name,
     inbound(event) {
-      if (event.type === "message-received" && event.message.kind === "commitment-set") {
-        const set = codec.decode(commitmentSet, event.message.body, MESSAGE_BYTES_MAX);
-        seen = set?.commitments.find((each) => each.evaluator !== signer.id)?.commitment ?? seen;
-      }
+      if (event.type === "message-received" && event.message.kind === COMMITMENT_KIND)
+        seen = decodeBody(COMMITMENT_KIND, event.message.body)?.commitments[0]?.commitment ?? seen;
       return event;
     },
     outbound: (effects) =>
       effects.flatMap((effect): readonly Effect[] => {
         if (effect.type !== "send" || effect.message.signer !== signer.id) return [effect];
-        if (effect.message.kind === RESULT_KIND) return [];
+        if (effect.message.kind === "results") return [];
         if (effect.message.kind !== COMMITMENT_KIND) return [effect];
-        const own = codec.decode(commitment, effect.message.body, MESSAGE_BYTES_MAX);
-        if (own === undefined || seen === undefined) return [];
-        const body = codec.encode(commitment, { ...own, commitment: seen });
+        const own = decodeBody(COMMITMENT_KIND, effect.message.body)?.commitments ?? [];
+        const copied = (seen ??= own[0]?.commitment);
+        if (copied === undefined) return [];
+        const body = encodeBody(COMMITMENT_KIND, { commitments: own.map((each) => ({ ...each, commitment: copied })) });
         return [{ ...effect, message: signMessage(signer, contest, COMMITMENT_KIND, body) }];
       }),
   };

@@ -216,7 +216,7 @@ export const MUTANTS: readonly Mutant[] = [
     "timeout-restarted",
     "each election in a cluster postpones the timeouts of its tasks",
     "sessions/evaluation/dispatch.ts",
-    "last !== undefined) sendToClusterLeader(live, submission, last);",
+    "last !== undefined) sendToClusterLeader(m, live, submission, last);",
     "last !== undefined) sendAssignment(m, live, submission);",
   ),
   ...SECRECY_MUTANTS.map((mutant) => singleEdit(...mutant)),

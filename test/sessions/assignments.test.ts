@@ -1,13 +1,14 @@
 /** What a block gives to clusters travels in few messages, none beyond its bound (protocol.md §6.3). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { flushAssignments } from "../../sessions/evaluation/dispatch.ts";
+import { addToBatch } from "../../sessions/batching/lists.ts";
+import { sendLists } from "../../sessions/batching/sending.ts";
+import { TASKS_PER_MESSAGE } from "../../protocol/model/messages/evaluation.ts";
 import { statusOf } from "../../sessions/index.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";
 import {
   type Assignment,
   ASSIGNMENTS_BYTES_MAX,
-  ASSIGNMENTS_MAX,
   assignments,
   codec,
   type NodeId,
@@ -81,7 +82,7 @@ test("assignments: many submissions at once: a message for each cluster and bloc
 
 for (const [what, bytes, count] of [
   ["the longest sources", SUBMISSION_BYTES_MAX, 5],
-  ["short sources", 100, 3 * ASSIGNMENTS_MAX + 1],
+  ["short sources", 100, 3 * TASKS_PER_MESSAGE + 1],
 ] as const) {
   test(`assignments: ${what}, ${count} of them: every message within its bounds, none lost`, () => {
     const { contest, leader } = leading(0);
@@ -94,10 +95,10 @@ for (const [what, bytes, count] of [
     for (const id of ids) {
       const submission = id as Assignment["submission"];
       const given: Assignment = { submission, attempt: 1, session: 0, cluster: 0, revision: 0, message };
-      state.live.leading.assignmentsToSend.push({ to, assignment: given });
+      addToBatch(state, to, "assign", given);
     }
     state.effects = [];
-    flushAssignments(state);
+    sendLists(state, state.batching.stepLists);
     const read = state.effects.flatMap((effect) => {
       assert.ok(effect.type === "send" && effect.to === to);
       assert.ok(effect.message.body.length <= ASSIGNMENTS_BYTES_MAX);
@@ -106,7 +107,7 @@ for (const [what, bytes, count] of [
       return body.assignments.map((each) => each.submission as string);
     });
     assert.deepEqual(read, ids);
-    assert.equal(state.live.leading.assignmentsToSend.length, 0);
+    assert.equal(state.batching.stepLists.size, 0);
   });
 }
 

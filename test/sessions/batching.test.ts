@@ -62,15 +62,18 @@ test("batching: a batch's signature covers no result, no submission and no part 
   const { contest } = busy;
   const { statement } = batched.certificate;
   const { submission, attempt, session, cluster, digest } = statement;
-  const body = encodeBody("commitment", { submission, attempt, session, cluster, commitment: digest });
+  const body = encodeBody("commitment", {
+    commitments: [{ submission, attempt, session, cluster, commitment: digest }],
+  });
   const batchOf = (part) => sign(contest, "batch", { parts: [{ kind: "commitment", body, signed: null, ...part }] });
   assert.equal(receive(contest, batchOf({})), "unknown-task");
   const signature = new Uint8Array(64);
   const program = decodeBody("submission", busy.sent.find(({ kind }) => kind === "submission").body);
+  const result = { body: encodeBody("result", statement), nonce: new Uint8Array(16) };
   const forgeries = [
     { ...batchOf({}), signature },
     batchOf({ signed: { signer: contest.keys.signer(3).id, signature } }),
-    batchOf({ kind: "result", body: encodeBody("result", statement) }),
+    batchOf({ kind: "results", body: encodeBody("results", { results: [result], signature }) }),
     batchOf({ kind: "submission", body: encodeBody("submission", { ...program, at: program.at + 1 }) }),
   ];
   for (const message of forgeries) assert.equal(receive(contest, message), "forged");

@@ -84,8 +84,10 @@ const RIGHTS = [
   ["ask", "follower", ["clusterLeader"], "ok"],
   ["batch", "follower", ["clusterLeader"], "ok"],
   ["commitment", "clusterLeader", CLUSTER, "ok"],
-  ["commitment-set", "follower", ["clusterLeader"], "ok"],
-  ["result", "clusterLeader", CLUSTER, "ok"],
+  ["source-request", "clusterLeader", ["follower"], "ok"],
+  ["reveal-request", "follower", ["clusterLeader"], "ok"],
+  ["results", "follower", CLUSTER, "ok"],
+  ["result", "leader", MEMBERS, "not-settled"],
   ["abstention", "clusterLeader", CLUSTER, "ok"],
   ["stalled", "leader", ["clusterLeader"], "ok"],
   ["hindrance", "leader", ["clusterLeader"], "ok"],
@@ -149,7 +151,7 @@ const SAGES_RIGHTS = [
 ];
 
 /** These are only sent inside other messages. */
-const NESTED = ["authority", "block"];
+const NESTED = ["authority", "block", "commitment-set"];
 
 /**
  * Nine members, two sages and a trusted judge, while a cluster is judging a submission. Undefined unless the lot, which

@@ -84,7 +84,7 @@ transcript(
 transcript(
   "judging",
   "Judges commit to their results before they reveal them",
-  { topics: "assign ask evaluate commitment commitment-set result verdict detail" },
+  { topics: "assign ask evaluate commitment reveal-request results verdict detail" },
   solve,
 );
 

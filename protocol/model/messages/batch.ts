@@ -1,13 +1,22 @@
 /** What a busy node has for one peer after a cycle, under one signature (load.md, "Batches"). */
-import { BATCH_SIGNATURE_BYTES_MAX, SIGNATURE_BYTES } from "../batch-signature.ts";
+import { SIGNATURE_BYTES } from "../batch-signature.ts";
 import { bytes, list, nodeId, nullable, oneOf, type ShapeOf, struct } from "../codec.ts";
 import type { NodeId } from "../ids.ts";
 import type { SignedMessage } from "../signing.ts";
 
 /** No node shows these to a third one, so the batch's signature is enough. */
-export const COVERED_KINDS = ["ask", "commitment", "commitment-set", "verdict", "progress", "detail"] as const;
-/** Submissions, attestations and results are evidence, and keep their own signatures. */
-export const BATCHED_KINDS = [...COVERED_KINDS, "result", "submission", "attestation"] as const;
+export const COVERED_KINDS = [
+  "ask",
+  "source-request",
+  "commitment",
+  "reveal-request",
+  "results",
+  "verdict",
+  "progress",
+  "detail",
+] as const;
+/** Submissions and attestations are evidence, and keep their own signatures. */
+export const BATCHED_KINDS = [...COVERED_KINDS, "submission", "attestation"] as const;
 
 /** A batch is handled in one step, which must not hold up heartbeats. */
 export const BATCH_PARTS_MAX = 256;
@@ -21,7 +30,7 @@ const part = struct({
   kind: oneOf(BATCHED_KINDS),
   body: bytes(PART_BYTES_MAX),
   /** Null if the batch's signer wrote it, and only the batch is signed. */
-  signed: nullable(struct({ signer: nodeId, signature: bytes(BATCH_SIGNATURE_BYTES_MAX, SIGNATURE_BYTES) })),
+  signed: nullable(struct({ signer: nodeId, signature: bytes(SIGNATURE_BYTES, SIGNATURE_BYTES) })),
 });
 export const batch = struct({ parts: list(part, BATCH_PARTS_MAX, 1) });
 export type Batch = ShapeOf<typeof batch>;

@@ -4,7 +4,8 @@
  * The submitter sends its program to the central leader, who logs a receipt and assigns a task to a cluster: a group of
  * members that judge together, with a leader of its own. Each member that runs the program is an evaluator. It first
  * sends a commitment, which is a hash of its result, and reveals the result only when the commitments are fixed, so
- * that it cannot copy another's. Equal results from a majority form the verdict's certificate.
+ * that it cannot copy another's. Equal results from a majority form the verdict's certificate. Each of these steps is
+ * one message for all tasks that are ready for it, and an idle contest has batches of one.
  *
  * A sage is one of the organizer's machines. At a secret level, only trusted judges and solvers see the tests. A deputy
  * sends the verdict if its cluster's leader does not. The council is the few members that acknowledge the log's blocks.
@@ -35,7 +36,7 @@ import { SCORED_GROUPS_MAX, TEST_VALUES_MAX, VALUE_MICROS_MAX, VERDICTS } from "
 import { INSTANT_MAX, SHORT_NAME, SUBMITTED_BYTES_MAX } from "./manifest.ts";
 import { CLUSTERS_MAX, SESSIONS_MAX } from "./member-list.ts";
 import { countersignature } from "./countersignature.ts";
-import { BATCH_SIGNATURE_BYTES_MAX } from "../batch-signature.ts";
+import { BATCH_SIGNATURE_BYTES_MAX, LEAVES_MAX } from "../batch-signature.ts";
 import { COMPANIONS_MAX, SOURCE_BYTES_MAX } from "../limits.ts";
 
 export { COMPANIONS_MAX, SOURCE_BYTES_MAX };
@@ -148,7 +149,6 @@ export function submissionIdOf(message: SignedMessage): Hash {
 
 /** Cached, because every stage of processing asks for it. */
 const submissionIds = memo<SignedMessage, Hash>();
-const commitmentHashes = memo<SignedMessage, Hash>();
 
 function cachedHash(cache: Memo<SignedMessage, Hash>, message: SignedMessage, compute: () => Hash): Hash {
   const cached = cache.get(message);
@@ -216,37 +216,76 @@ export const verdictCertificate = struct({
 });
 export type VerdictCertificate = ShapeOf<typeof verdictCertificate>;
 
-/** cluster leader → member: judge this. */
-export const assignment = struct({
+/** The most tasks in one message. */
+export const TASKS_PER_MESSAGE = 64;
+/** The size of a message that has a task's name and a hash for each of them. */
+export const TASK_LIST_BYTES_MAX = TASKS_PER_MESSAGE * 256;
+
+/** cluster leader, deputy or trusted judge → central leader. */
+export const verdicts = struct({ certificates: list(verdictCertificate, TASKS_PER_MESSAGE, 1) });
+
+const assigned = {
   ...task,
   /** The revision of the problem's tests. The manifest's is 0, and each replacement adds one. */
   revision: integer(0, REVISIONS_MAX),
-  message: signedMessage,
-});
+};
+/** A task with its submission. */
+export const assignment = struct({ ...assigned, message: signedMessage });
 export type Assignment = ShapeOf<typeof assignment>;
 export const ASSIGNMENT_BYTES_MAX = SUBMISSION_BYTES_MAX + 1024;
 
-export const ASSIGNMENTS_MAX = 64;
 /** central leader → cluster leader: what one block gives to its cluster, under one signature. */
-export const assignments = struct({ assignments: list(assignment, ASSIGNMENTS_MAX, 1) });
-/** A message counts as full at this size, which nodes of every version accept. A larger submission travels alone. */
+export const assignments = struct({ assignments: list(assignment, TASKS_PER_MESSAGE, 1) });
+
+/** The submission is left out for a member of the council, which got it with the receipt. */
+const request = struct({ ...assigned, message: optional(signedMessage) });
+export type JudgingRequest = ShapeOf<typeof request>;
+/** cluster leader → member: judge these. */
+export const judgingRequests = struct({ assignments: list(request, TASKS_PER_MESSAGE, 1) });
+/** member → cluster leader: it was asked without these submissions, and does not have them. */
+export const sourceRequest = struct({ tasks: list(taskName, TASKS_PER_MESSAGE, 1) });
+
+/** A message counts as full at this size. A larger submission travels alone. */
 export const ASSIGNMENTS_FULL_BYTES = SOURCE_BYTES_MAX + 9 * 1024;
 export const ASSIGNMENTS_BYTES_MAX = ASSIGNMENT_BYTES_MAX + ASSIGNMENTS_FULL_BYTES;
 
-/**
- * evaluator → cluster leader, before any result is known (§6.5): `H(evaluator ‖ task ‖ statement ‖ signature)`, see
- * {@link commitmentOf}. The signature hides the result, because no other node can produce it to test a guess.
- */
-export const commitment = struct({ ...task, commitment: hash });
+const commitment = struct({ ...task, commitment: hash });
+export type Commitment = ShapeOf<typeof commitment>;
+/** evaluator → cluster leader, before any result is known (§6.5). See {@link commitmentTo}. */
+export const commitments = struct({ commitments: list(commitment, TASKS_PER_MESSAGE, 1) });
 export const COMMITMENT_KIND = "commitment";
+export const COMMITMENT_NONCE_BYTES = 16;
 
+/** The nonce keeps others from testing a guess, and the evaluator's id from repeating the commitment as their own. */
+export function commitmentTo(evaluator: NodeId, encodedStatement: Uint8Array, nonce: Uint8Array): Hash {
+  return hashOfJoined(`${evaluator}/`, encodedStatement, nonce);
+}
+
+/** `count` is the number of commitments that are frozen for the task. */
+const frozenCommitment = struct({ ...task, commitment: hash, count: integer(1, EVALUATORS_MAX) });
+export type FrozenCommitment = ShapeOf<typeof frozenCommitment>;
+/** cluster leader → evaluator: these of its commitments count, so it may reveal their results. */
+export const revealRequest = struct({ commitments: list(frozenCommitment, TASKS_PER_MESSAGE, 1) });
+
+/** evaluator → cluster leader or deputy: encoded statements, and the signature of their tree's root. */
+export const results = struct({
+  results: list(
+    struct({ body: bytes(RESULT_BYTES_MAX), nonce: bytes(COMMITMENT_NONCE_BYTES, COMMITMENT_NONCE_BYTES) }),
+    LEAVES_MAX,
+    1,
+  ),
+  signature: bytes(SIGNATURE_BYTES, SIGNATURE_BYTES),
+});
+export const RESULTS_BYTES_MAX = LEAVES_MAX * (RESULT_BYTES_MAX + 64) + 128;
+
+/** How a {@link commitmentSet} names a signed result. */
 export function commitmentOf(result: SignedMessage): Hash {
-  return cachedHash(commitmentHashes, result, () => hashOfJoined(`${result.signer}/`, result.body, result.signature));
+  return hashOfJoined(`${result.signer}/`, result.body, result.signature);
 }
 
 /**
- * cluster leader → evaluators and deputies: these commitments count, no later ones. Each set contains the ones before
- * it. The signature of a commitment that came in a batch is all zeros.
+ * A cluster leader's word that these evaluators committed before any result was revealed. It is only sent inside a
+ * `trial` (§9). No node checks the signatures.
  */
 export const commitmentSet = struct({
   ...task,

@@ -55,8 +55,10 @@ function leader(overrides = secretLevel(), signer = STRANGER, size = 6) {
   const asked = () =>
     node
       .sent()
-      .flatMap(({ kind, to, submission }) =>
-        kind === "ask" ? [`${NAMES.get(to)} ${idsOf(made).indexOf(submission)}`] : [],
+      .flatMap(({ kind, to, assignments }) =>
+        kind === "ask"
+          ? assignments.map(({ submission }) => `${NAMES.get(to)} ${idsOf(made).indexOf(submission)}`)
+          : [],
       );
   function submit(team) {
     const source = log.source(team);
@@ -115,7 +117,7 @@ test("judges: each gets one task more than it has slots, the least loaded first,
   report(JUDGE);
   report(OTHER_JUDGE, [], { slots: 2 });
   for (const team of [ANN, ANN, ANN, ANN, BOB, CAT]) submit(team);
-  assert.deepEqual(watch(), ["first 0", "second 4", "second 5", "first 1", "second 2"]);
+  assert.deepEqual(watch(), ["first 0", "first 1", "second 4", "second 5", "second 2"]);
   assert.deepEqual(watch(), []);
   log.settle(made[0], "AC");
   assert.deepEqual(watch(), ["first 3"]);
@@ -162,12 +164,9 @@ test("judges: the request carries the task's revision and source, and waits for 
     {
       to: JUDGE.id,
       kind: "ask",
-      submission: id,
-      attempt: 1,
-      session: 0,
-      cluster: TRUSTED,
-      revision: 1,
-      message: structuredClone(message),
+      assignments: [
+        { submission: id, attempt: 1, session: 0, cluster: TRUSTED, revision: 1, message: structuredClone(message) },
+      ],
     },
   ]);
 });

@@ -3,6 +3,7 @@ import { peerOf } from "../../../sessions/liveness/state.ts";
 import { openOrder } from "../../../protocol/ledger/administration/orders.ts";
 import { codec, decodeBody, memberList, Seats } from "../../../protocol/model/index.ts";
 import { onAdministrationCommand } from "../../../sessions/administration/command.ts";
+import { sendLists } from "../../../sessions/batching/sending.ts";
 import { newLive } from "../../../sessions/joining/new-contest.ts";
 import { createParticipant } from "../../../sessions/machine.ts";
 import { dropFact } from "../../../sessions/unlogged/set.ts";
@@ -44,6 +45,7 @@ export function loggedNode(signer = SAGE, overrides = {}, { size = 6, ...config 
 
   /** Removes the effects that it returns. */
   function take(type) {
+    if (type === "send") sendLists(m, m.batching.stepLists);
     const taken = m.effects.filter((effect) => effect.type === type);
     m.effects = m.effects.filter((effect) => effect.type !== type);
     return taken;

@@ -93,7 +93,7 @@ test("forks: one task is judged on both branches around the freeze: no evidence 
     stepped(host, _event, effects) {
       for (const { message } of host.index === judge ? effects : []) {
         if (message?.kind !== "verdict") continue;
-        const { statement, votes } = decodeBody("verdict", message.body);
+        const [{ statement, votes }] = decodeBody("verdict", message.body).certificates;
         const body = encodeBody("result", statement);
         results.set(hashOf(body), { kind: "result", signer: host.id, body, signature: votes[0].signature });
       }
@@ -127,7 +127,7 @@ test("secrecy: a leader asks for a run that it has not logged: no judge starts i
   const sealed = sealProgram(channelFor(s.state(liar), { problem: "p0", submitter: s.id(liar) }), nonce, program);
   const message = s.sign(liar, "submission", { problem: "p0", language: "cpp", ...sealed, nonce, at: s.state().now });
   const task = { submission: submissionIdOf(message), attempt: 1, session: 0, cluster: TRUSTED };
-  s.world.send(s.world.hosts[liar], s.id(0), s.sign(liar, "ask", { ...task, revision: 0, message }));
+  s.world.send(s.world.hosts[liar], s.id(0), s.sign(liar, "ask", { assignments: [{ ...task, revision: 0, message }] }));
   s.until(40);
   const runs = () => s.notices.filter(({ type }) => type === "evaluation-started").length;
   assert.equal(runs(), 0);

@@ -23,7 +23,7 @@ const TEAM_NODES = {
   teamNodes: Object.fromEntries(TEAMS.map((guest) => [guest + 1, { guest, signsInMs: 500, isLockedOut: false }])),
   agenda: { steps: [], requests: [], closesMs: null },
 };
-const ignoreVerdicts = (event) => (["result", "verdict"].includes(event.message?.kind) ? undefined : event);
+const ignoreVerdicts = (event) => (["results", "verdict"].includes(event.message?.kind) ? undefined : event);
 
 const withoutMerges = (event) => (event.message?.kind === "merge" ? undefined : event);
 

@@ -1,0 +1,93 @@
+/** Sends the lists of `lists.ts` in as few messages as their limits allow. */
+import type { NodeId, VerdictCertificate } from "../../protocol/model/index.ts";
+import { LEAVES_MAX } from "../../protocol/model/batch-signature.ts";
+import { ELECTION_BYTES_MAX } from "../../protocol/model/messages/election.ts";
+import {
+  ASSIGNMENTS_FULL_BYTES,
+  type JudgingRequest,
+  RESULT_BYTES_MAX,
+  TASKS_PER_MESSAGE,
+} from "../../protocol/model/messages/evaluation.ts";
+import { send } from "../effects.ts";
+import { certificatesOf, revealOf } from "../evaluation/signing.ts";
+import { isLarge } from "../sending/classifying.ts";
+import type { Machine } from "../state.ts";
+import type { Items, List } from "./lists.ts";
+
+/** The most bytes that a task adds to its submission. */
+const TASK_BYTES = 512;
+/** The most bytes of a vote with a batch signature. */
+const VOTE_BYTES = 320;
+
+const SENDERS: { readonly [Kind in keyof Items]: (m: Machine, to: NodeId, items: readonly Items[Kind][]) => void } = {
+  assign(m, to, items) {
+    for (const assignments of splitBySource(items)) send(m, to, "assign", { assignments });
+  },
+  ask(m, to, items) {
+    for (const assignments of splitBySource(items)) send(m, to, "ask", { assignments });
+  },
+  "source-request"(m, to, items) {
+    for (const tasks of split(items, TASKS_PER_MESSAGE)) send(m, to, "source-request", { tasks });
+  },
+  commitment(m, to, items) {
+    for (const commitments of split(items, TASKS_PER_MESSAGE)) send(m, to, "commitment", { commitments });
+  },
+  "reveal-request"(m, to, items) {
+    for (const commitments of split(items, TASKS_PER_MESSAGE)) send(m, to, "reveal-request", { commitments });
+  },
+  results(m, to, items) {
+    for (const leaves of split(items, LEAVES_MAX)) send(m, to, "results", revealOf(m, leaves));
+  },
+  verdict: sendVerdicts,
+  "own-verdict"(m, to, items) {
+    const certificates = split(items, LEAVES_MAX).flatMap((leaves) => certificatesOf(m, leaves));
+    sendVerdicts(m, to, certificates);
+  },
+};
+
+/** Empties `lists`. */
+export function sendLists(m: Machine, lists: Map<string, List>): void {
+  if (lists.size === 0) return;
+  for (const list of lists.values()) sendList(m, list);
+  lists.clear();
+}
+
+function sendList<Kind extends keyof Items>(m: Machine, { kind, to, items }: List<Kind>): void {
+  SENDERS[kind](m, to, items);
+}
+
+function sendVerdicts(m: Machine, to: NodeId, items: readonly VerdictCertificate[]): void {
+  const bytesOf = ({ votes }: VerdictCertificate): number => RESULT_BYTES_MAX + votes.length * VOTE_BYTES;
+  for (const certificates of split(items, TASKS_PER_MESSAGE, bytesOf, ELECTION_BYTES_MAX))
+    send(m, to, "verdict", { certificates });
+}
+
+/** A large source travels alone, so that short programs do not wait for it. */
+function splitBySource<T extends JudgingRequest>(items: readonly T[]): readonly (readonly T[])[] {
+  const isAlone = ({ message }: T): boolean => message !== undefined && isLarge(message);
+  const bytesOf = ({ message }: T): number => TASK_BYTES + (message?.body.length ?? 0);
+  const short = items.filter((item) => !isAlone(item));
+  const large = items.filter(isAlone).map((item) => [item]);
+  return [...split(short, TASKS_PER_MESSAGE, bytesOf, ASSIGNMENTS_FULL_BYTES), ...large];
+}
+
+/** Consecutive groups, none of them empty. Only a group of one may exceed `bytesMax`. */
+function split<T>(
+  items: readonly T[],
+  countMax: number,
+  bytesOf: (item: T) => number = () => 0,
+  bytesMax = 0,
+): readonly (readonly T[])[] {
+  const groups: T[][] = [];
+  let bytes = 0;
+  for (const item of items) {
+    const last = groups.at(-1);
+    bytes += bytesOf(item);
+    if (last !== undefined && last.length < countMax && bytes <= bytesMax) last.push(item);
+    else {
+      groups.push([item]);
+      bytes = bytesOf(item);
+    }
+  }
+  return groups;
+}
