@@ -157,5 +157,5 @@ export {
   unloggedRevisionsOf,
 } from "./lobby/ledger.ts";
 export { withheldSubmissions } from "./confirmation/rulings.ts";
-export { isWithheldByTeam } from "./confirmation/withheld.ts";
+export { isWithheld, isWithheldByTeam } from "./confirmation/withheld.ts";
 export { judgingDelayMs, mayJudgeAlone, mayJudgeSoon } from "./evaluation/outlook.ts";

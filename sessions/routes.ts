@@ -104,6 +104,7 @@ import { onSyncReport, onSyncRequest } from "./guard/reports.ts";
 import { onSignOff } from "./guard/signing-off.ts";
 import { onFence } from "./repair/passing.ts";
 import { onSlowLeader } from "./congestion.ts";
+import { onDroppedReceipt } from "./unlogged/dropped-receipts.ts";
 
 interface LiveRoute<T> {
   /** Returns undefined to let the message through. */
@@ -302,6 +303,9 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
   }),
   "dropped-request": during("dropped-request", { handle: onPartRequest }),
   "dropped-part": during("dropped-part", { handle: onDroppedPart }),
+  "dropped-receipt": during("dropped-receipt", {
+    handle: (m, live, body, _signer, _from, message) => onDroppedReceipt(m, live, body, message),
+  }),
   "dropped-log": during("dropped-log", { handle: onDroppedLog }),
   "rival-list": during("rival-list", { handle: onRivalList }),
 

@@ -40,6 +40,7 @@ const COMMAND_TEXTS: Readonly<Record<string, string>> = {
   "final-tests": "started the final tests",
   finalize: "finalized the results",
   freeze: "froze the scoreboard",
+  "missing-sources": "updated the list of missing sources",
   "open-verdicts": "revealed the hidden verdicts",
   override: "changed a verdict",
   pause: "paused the contest",

@@ -71,6 +71,8 @@ export interface LedgerSubmission {
   practice: boolean;
   /** The nodes that surely have its source: the council that acknowledged the receipt. */
   readonly council: readonly NodeId[];
+  /** No organizer's machine has its source: one has said so, or it was logged from its header. False once one does. */
+  lacksSource?: boolean;
   /** This many assignments do not count towards the manifest's `attemptsMax`, for example those before a rejudging. */
   triesFrom: number;
   /** Verdicts of attempts up to this number no longer settle it, because it has been rejudged since. */
@@ -140,6 +142,11 @@ export interface Override {
 /** Whether the submission's verdict, if it has one, cannot be read from the log yet. */
 export function isSealed({ sealed, resultKey }: LedgerSubmission): boolean {
   return sealed === true && resultKey === undefined;
+}
+
+/** Whether the jury has ruled on a submission that cannot be judged here, such as one from a dropped branch. */
+export function restsOnRuling({ lacksSource, verdict, override, sealedOverride }: LedgerSubmission): boolean {
+  return lacksSource === true && verdict === null && (override ?? sealedOverride) !== undefined;
 }
 
 /** The verdict with its encrypted fields filled in. If they do not decrypt, it remains a judge error. */
@@ -224,14 +231,17 @@ function boardEntryOf(submission: LedgerSubmission): JudgedSubmission {
   const { id, submitter, problem, at, index, verdict, override, finalFigures } = submission;
   const figures = finalFigures ?? verdict?.statement;
   // Without a readable verdict, the scoreboard shows it as pending.
-  if (figures === undefined || isSealed(submission)) return { id, submitter, problem, at, index };
+  if (isSealed(submission)) return { id, submitter, problem, at, index };
 
-  if (override !== undefined) {
+  if (override !== undefined && (figures !== undefined || restsOnRuling(submission))) {
     const points = override.pointsMicros === null ? {} : { awardedMicros: override.pointsMicros };
     // A run that the judges stopped early has no figure that could be compared.
-    const measured = measuredIn(figures, submission.measure);
+    const measured = figures && measuredIn(figures, submission.measure);
     return { id, submitter, problem, at, index, verdict: override.verdict, ...points, ...measured };
   }
+
+  if (figures === undefined || (submission.lacksSource === true && finalFigures === undefined))
+    return { id, submitter, problem, at, index };
 
   // A cached entry serves only while the submission's team, problem, time and place are unchanged.
   const cached = boardEntries.get(finalFigures ?? (verdict as LedgerVerdict));

@@ -35,6 +35,7 @@ import { problemOf } from "./secrecy/tests.ts";
 import { fitsProblem } from "./disputes/finding.ts";
 import { hasAllowedProfile } from "./profiles.ts";
 import { revisionFor } from "./secrecy/tests.ts";
+import { awaitsPrevious } from "./facts/gaps.ts";
 
 /** Folds an assignment. `choice` has the clusters' loads, if those decided which cluster got it. */
 export function applyAssignment(
@@ -47,6 +48,7 @@ export function applyAssignment(
   if (submission === undefined) return voided("assignment", "not-pending");
   if (entry.attempt !== submission.assignments.length + 1) return voided("assignment", "wrong-attempt");
   if (!mayAssignAgain(ledger, submission)) return voided("assignment", "too-many-attempts");
+  if (awaitsPrevious(ledger, submission, block.at)) return voided("assignment", "awaits-previous");
   if (entry.session !== sessionOfTerm(block.term)) return voided("assignment", "wrong-session");
   const clusterExists = entry.cluster === TRUSTED || ledger.scheduler.clusters[entry.cluster] !== undefined;
   if (!clusterExists) return voided("assignment", "unknown-cluster");

@@ -1,6 +1,6 @@
 /** Signs a submission. From protocol 7 on it has a header, which proves without the source who submitted what. */
 import { encode } from "./codec.ts";
-import type { ContestId } from "./ids.ts";
+import type { ContestId, Hash } from "./ids.ts";
 import { countersign } from "./messages/countersignature.ts";
 import {
   HEADER_KIND,
@@ -25,6 +25,7 @@ export interface Submitter {
 export function signSubmission(
   { signer, login, contest, manifest }: Submitter,
   program: Submission,
+  previous?: Hash,
 ): { readonly message: SignedMessage; readonly body: Submission } {
   const { problem, language, at } = program;
   let body = program;
@@ -34,6 +35,7 @@ export function signSubmission(
       language,
       at,
       source: sourceHashOf(program),
+      ...(previous && { previous }),
     });
     body = { ...program, header: signMessage(signer, contest, HEADER_KIND, encode(submissionHeader, header)) };
   }

@@ -2,7 +2,7 @@
  * What the organizer has decided. Decisions are replayed in the order of their counters, and each one sets its subject
  * to an absolute value, so the highest one is in force and it does not matter in which order they arrived.
  */
-import type { Pause, Timeline } from "../contest/index.ts";
+import { elapsedMs, type Pause, type Timeline } from "../contest/index.ts";
 import { type Action, type Instant, type NodeId, type TeamEntry, unreachable } from "../model/index.ts";
 import { type Decision, outageKey, type ResultBasis } from "./facts.ts";
 import { afterExtension, afterUnfreeze, type Freeze, frozenSince } from "./freeze.ts";
@@ -97,6 +97,7 @@ export function subjectOf(action: Action): string | undefined {
     case "discard":
     case "final-tests":
     case "message":
+    case "missing-sources":
     case "notice":
     case "open-verdicts":
     case "publish-keys":
@@ -151,7 +152,7 @@ export function applyDecision({ manifest }: ResultBasis, decided: Decided, decis
   decided.last = decision;
   takeSubject(decided, decision);
   if (action.type === "extend" && action.durationMs !== undefined) {
-    const extended = { ...timeline, durationMs: action.durationMs };
+    const extended = { ...timeline, durationMs: lengthFrom(timeline, action.durationMs, action.startsAt) };
     decided.freeze = afterExtension(manifest, decided, extended, at);
     decided.moves = [...decided.moves, { at, team: null, beforeMs: timeline.durationMs }];
     decided.timeline = extended;
@@ -182,6 +183,16 @@ export function applyDecision({ manifest }: ResultBasis, decided: Decided, decis
   } else if (action.type === "finalize") {
     decided.finalizations = [...decided.finalizations, decision];
   }
+}
+
+/**
+ * Suppose that a cut-off lab starts at 10:02, and is ended at 10:30, after 28 minutes. If the hall's start at 10:00
+ * prevails, the contest still ends at 10:30.
+ */
+function lengthFrom(timeline: Timeline, durationMs: number, startsAt: number | undefined): number {
+  if (startsAt === undefined || startsAt === timeline.startsAt) return durationMs;
+  const laterMs = startsAt > timeline.startsAt ? elapsedMs(timeline, startsAt) : startsAt - timeline.startsAt;
+  return Math.max(1, durationMs + laterMs);
 }
 
 function takeSubject({ inForce, overruled }: Decided, decision: Decision): void {

@@ -19,6 +19,8 @@ interface SignedByTeam {
 export interface SubmissionFact extends SignedByTeam {
   readonly type: "submission";
   readonly problem: string;
+  /** What its device submitted before it. A cheater can name anything here (`order.ts`). */
+  readonly previous?: Hash;
 }
 
 /** A team opens its individual window. */

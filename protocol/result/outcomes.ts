@@ -16,6 +16,8 @@ export type Status = "counts" | "practice" | "not-started" | "too-many" | "old-l
 export interface Timed<Fact extends TeamFact> {
   readonly fact: Fact;
   readonly time: BelievedTime;
+  /** The time of its own stamps, if it counts at its successor's instead (`order.ts`). */
+  readonly ownTime?: BelievedTime;
 }
 
 export interface Outcome extends Timed<SubmissionFact> {
@@ -52,14 +54,15 @@ export function isOpenFor({ decided, timeline }: Omit<Rules, "manifest">, fact: 
 
 /** @param earlier the team's outcomes that come before it, in order */
 export function outcomeOf(rules: Rules, timed: Timed<SubmissionFact>, earlier: readonly Outcome[]): Outcome {
-  const { fact, time } = timed;
+  const { fact, time, ownTime } = timed;
   // No two submissions of a team have the same time, so no tie is left to the order in which they were logged.
   const at = Math.max(time.at, rules.timeline.startsAt, (earlier.at(-1)?.at ?? 0) + 1);
   const status = statusOf(rules, timed, earlier);
-  if (status !== "counts") return { fact, time, at: at as Instant, status };
+  if (status !== "counts") return { fact, time, at: at as Instant, status, ...(ownTime && { ownTime }) };
   const allowedAt = Math.max(at, endOfInterval(rules.manifest, earlier));
   const isPushedOut = allowedAt - time.at > COUNCIL_LEAD_MS && allowedAt > at && isOverAt(rules, fact.team, allowedAt);
-  return { fact, time, at: allowedAt as Instant, status: isPushedOut ? "practice" : "counts" };
+  const outcome: Outcome = { fact, time, at: allowedAt as Instant, status: isPushedOut ? "practice" : "counts" };
+  return ownTime === undefined ? outcome : { ...outcome, ownTime };
 }
 
 function statusOf(rules: Rules, { fact, time }: Timed<SubmissionFact>, earlier: readonly Outcome[]): Status {

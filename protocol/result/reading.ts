@@ -6,7 +6,12 @@ import { START_KIND } from "../model/messages/jury.ts";
 import type { Decision, FindingsFact, StampFact, StartFact, SubmissionFact } from "./facts.ts";
 
 /** A sage gives these automatically, and gives them again if a fork loses them. They belong to the log. */
-const ROUTINE: ReadonlySet<Action["type"]> = new Set(["final-tests", "open-verdicts", "switch-sandbox"]);
+const ROUTINE: ReadonlySet<Action["type"]> = new Set([
+  "final-tests",
+  "missing-sources",
+  "open-verdicts",
+  "switch-sandbox",
+]);
 
 export function isDecision({ type }: Pick<Action, "type">): boolean {
   return !ROUTINE.has(type);
@@ -38,8 +43,9 @@ export function startIn(message: SignedMessage): StartFact | undefined {
 export function submissionIn(header: SignedMessage): SubmissionFact | undefined {
   const body = openHeader(header);
   if (body === undefined) return undefined;
-  const { problem, at: signedAt, login } = body;
-  return { type: "submission", id: idOfHeader(header), team: header.signer, problem, signedAt, login: login?.key };
+  const { problem, at: signedAt, login, previous } = body;
+  const fact = { id: idOfHeader(header), team: header.signer, problem, signedAt, login: login?.key };
+  return { type: "submission", ...fact, ...(previous && { previous }) };
 }
 
 /** Whether it is a stamp, a decision or a part of a finalization. */

@@ -24,6 +24,7 @@ import type {
 } from "./facts.ts";
 import { compareTimed, type Outcome, outcomeOf, type Timed, windowsOf, withWindows } from "./outcomes.ts";
 import { type BelievedTime, believedTime, type StampHeader, type Stamps } from "./times.ts";
+import { inDeviceOrder, isLinked, OVERTAKING_MS_MAX } from "./order.ts";
 
 export interface Result extends Stamps {
   readonly basis: ResultBasis;
@@ -217,6 +218,11 @@ function deriveFact(result: Result, id: Hash, changed: Changed): void {
   let place = before === undefined ? teamOutcomes.length : teamOutcomes.lastIndexOf(before);
   if (time !== undefined)
     while (place > 0 && compareTimed(teamOutcomes[place - 1] as Outcome, { fact, time }) > 0) place -= 1;
+  if (isLinked(fact, teamOutcomes)) {
+    // It may take its successor's earlier time, and its predecessors may take or lose its own.
+    const from = Math.min(before?.time.at ?? Infinity, (time?.at ?? Infinity) - OVERTAKING_MS_MAX);
+    while (place > 0 && (teamOutcomes[place - 1] as Outcome).time.at >= from) place -= 1;
+  }
 
   const rest: Timed<SubmissionFact>[] = teamOutcomes.slice(place).filter((outcome) => outcome !== before);
   if (time !== undefined) rest.push({ fact, time });
@@ -269,7 +275,7 @@ function setOutcomes(
   changed: Changed,
 ): void {
   const rules = { manifest: result.basis.manifest, decided: result.decided, timeline: result.timeline };
-  for (const timed of others.sort(compareTimed)) {
+  for (const timed of inDeviceOrder(others).sort(compareTimed)) {
     const outcome = outcomeOf(rules, timed, outcomes);
     const before = result.outcomes.get(timed.fact.id);
     if (before?.at !== outcome.at || before.status !== outcome.status) changed.add(timed.fact.id);

@@ -15,6 +15,7 @@ import { lobbyLedger } from "../lobby/ledger.ts";
 import type { Machine } from "../state.ts";
 import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
 import { resultOfFacts } from "../../protocol/ledger/views.ts";
+import { END_DELAY_MS } from "./finishing.ts";
 
 /** The result of the logged facts, or of the lobby's while there is no log. Undefined until the manifest is known. */
 export function loggedResult(m: Machine): Result | undefined {
@@ -156,12 +157,19 @@ function earliestEnd(m: Machine): number {
   return loggedAt > m.now ? loggedAt + 1 : m.now;
 }
 
-function inAbsoluteForm(m: Machine, { windows }: Result, { timeline }: Decided, action: Action): Action {
+function inAbsoluteForm(m: Machine, { windows }: Result, { timeline, inForce }: Decided, action: Action): Action {
   const { now } = m;
   if (action.type === "extend") {
     // An earlier command that the log does not have yet may have shortened the contest already.
     const shortestMs = Math.min(timeline.durationMs, Math.max(1, elapsedMs(timeline, earliestEnd(m))));
-    return { durationMs: Math.max(shortestMs, timeline.durationMs + action.byMs), ...action };
+    const durationMs = Math.max(shortestMs, timeline.durationMs + action.byMs);
+    // "End now" is a time of day, and so is an end that is moved from there. Any other command gives a length.
+    const endsNow = m.live !== null && action.byMs < 0 && durationMs <= shortestMs + END_DELAY_MS + 1;
+    const before = inForce.get("extend")?.action;
+    const isTimeOfDay = endsNow || (before?.type === "extend" && before.startsAt !== undefined);
+    // A command that confirms an earlier one keeps what that was counted from.
+    const namesStart = isTimeOfDay && action.durationMs === undefined;
+    return { durationMs, ...(namesStart && { startsAt: timeline.startsAt }), ...action };
   }
   if (action.type === "resume") {
     // An organizer whose first `resume` is still waiting for the log may give it again.

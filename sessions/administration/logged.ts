@@ -148,7 +148,8 @@ const NO_CHANGES: readonly LedgerChange[] = [];
 /** An earlier time can turn practice into a live submission. Most retimed submissions are assigned already. */
 function needsAssigning(change: LedgerChange): boolean {
   // The leader took it for practice, but a sage's earlier record of its time makes it count.
-  if (change.type === "received") return change.wasStamped === true && change.submission.phase === "accepted";
+  if (change.type === "received")
+    return (change.wasStamped ?? change.submission.lacksSource) === true && change.submission.phase === "accepted";
   return change.type === "retimed" ? change.submission.phase === "accepted" : REQUEUING_CHANGES.has(change.type);
 }
 
@@ -173,6 +174,9 @@ export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChang
 
   // The rest is for the central leader, the node that orders the log.
   if (live.leading === null) return;
+  for (const change of changes)
+    if (change.type === "received" && change.submission.lacksSource === true)
+      live.leading.missingBodies.add(change.submission.id);
   // If one block has an extension and a receipt, a submission that looked like practice may count.
   if (changes.some(needsAssigning)) assignUnassigned(m, live);
   pumpBackground(m, live);

@@ -17,7 +17,7 @@ export function overrideActionOf(
 ): Action | OverrideError | "wrong-key" | "no-reason" {
   const logged = live.ledger.submissions.get(command.submission);
   if (logged === undefined) return "unknown-submission";
-  if (logged.verdict === null) return "not-judged";
+  if (logged.verdict === null && logged.lacksSource !== true) return "not-judged";
   if (command.reason.trim() === "") return "no-reason";
   const readable = readableSubmission(m, logged);
   if (isSealed(readable)) return "wrong-key";

@@ -23,7 +23,7 @@ import { crossCheckersOf } from "./cross-check.ts";
 import { deliverSources } from "./delivery.ts";
 import { reportFindings } from "./reporting.ts";
 import { advanceReruns, concludeRerun } from "./reruns.ts";
-import { noteRuling, removeOutdatedRulings } from "./rulings.ts";
+import { noteFound, noteRuling, removeOutdatedRulings, reportMissingSources } from "./rulings.ts";
 import { acceptSource, requestSource, SOURCE_READ_PREFIX } from "./sources.ts";
 import { newConfirming } from "./state.ts";
 import { isHidden } from "../submissions/view.ts";
@@ -41,6 +41,7 @@ export function onConfirmationTimer(m: Machine, live: Live): void {
   if (m.now < Math.max(live.confirming.plannedAt, live.confirming.changedAt)) return startOver(m, live);
   live.confirming.wakesAt = null;
   renewPlan(m, live);
+  reportMissingSources(m, live);
   removeOutdatedRulings(m, live);
   advance(m, live);
 }
@@ -51,10 +52,10 @@ function advance(m: Machine, live: Live): void {
   schedule(m, live);
 }
 
-function schedule(m: Machine, { confirming, uncollected }: Live): void {
+function schedule(m: Machine, { confirming, uncollected, ledger }: Live): void {
   const { backlog, reruns, findings, changedAt, wakesAt } = confirming;
   const isWorking = reruns.size + findings.size > 0;
-  if (backlog.size + uncollected.size === 0 && !isWorking) return;
+  if (backlog.size + uncollected.size + ledger.facts.missingSources.size === 0 && !isWorking) return;
   const inMs = isWorking || m.now - changedAt < SLOW_TICK_MS ? TICK_MS : SLOW_TICK_MS;
   if (wakesAt !== null && wakesAt <= m.now + inMs) return;
   confirming.wakesAt = m.now + inMs;
@@ -80,8 +81,8 @@ export function confirms(m: Machine, { ledger }: Live): boolean {
 function startOver(m: Machine, live: Live): void {
   for (const task of live.evaluator.idle.keys()) stopIdleRun(m, live, task);
   const isTrusted = confirms(m, live);
-  const { withheld, refusals } = live.confirming;
-  live.confirming = { ...newConfirming(), isTrusted, withheld, refusals };
+  const { withheld, refusals, ownRefusals } = live.confirming;
+  live.confirming = { ...newConfirming(), isTrusted, withheld, refusals, ownRefusals };
   // The log does not say what a member has checked, so it repeats only the latest verdicts.
   const since = isTrusted ? 0 : live.ledger.blockAt - live.basis.manifest.sessionMs;
   for (const submission of live.ledger.submissions.values()) {
@@ -108,8 +109,10 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
       if (change.type === "heard" && change.heard.confirmedBy === m.self) explainCorrection(m, live, change.submission);
       const action = change.type === "ordered" ? change.order.action : undefined;
       const overridden = action?.type === "override" ? ledger.submissions.get(action.submission) : undefined;
+      if (action?.type === "missing-sources") noteFound(live, action.found);
       if (overridden !== undefined) noteRuling(m, live, overridden);
     }
+    reportMissingSources(m, live);
     removeOutdatedRulings(m, live);
   } else {
     for (const id of crossChecksIn(ledger, changes).get(m.self) ?? [])

@@ -21,7 +21,7 @@ import { hasConfirmations } from "../../protocol/ledger/views.ts";
 import { type Failed, failed, faulty } from "../administration/faults.ts";
 import { completeBacklog } from "./duties.ts";
 import { sourcesOf } from "../administration/sources.ts";
-import { isWithheldByTeam, STALLED_AFTER } from "./withheld.ts";
+import { isWithheld, STALLED_AFTER } from "./withheld.ts";
 import { timeToClosingMs } from "../recovery/closing.ts";
 
 /** The number of unconfirmable verdicts that are named. */
@@ -198,7 +198,7 @@ function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, { la
   // It may be a program that no honest sandbox can judge, since others could be confirmed.
   const hasWorked = confirming.runMs !== null || latest >= 0;
   if (obstacle !== "no-source") return hasWorked && (canRerun(m, live, submission) || hasHelpWith(m, live, submission));
-  if (confirming.withheld.has(submission.id) || isWithheldByTeam(live, submission.id)) return true;
+  if (confirming.withheld.has(submission.id) || isWithheld(live, submission.id)) return true;
   // The contestants had not left yet, since a later source arrived. The log shows that after a takeover too.
   if (latest > submission.index) return true;
   // The submitter and the whole council have kept the source from a sage that could reach them.

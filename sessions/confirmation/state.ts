@@ -31,6 +31,8 @@ export interface Confirming {
   readonly withheld: Set<Hash>;
   /** At a sage: how often it has asked for each missing source while it could hear the council. */
   readonly refusals: Map<Hash, number>;
+  /** The same, counted only while the team's own machine was heard. */
+  readonly ownRefusals: Map<Hash, number>;
   /** The submissions that the jury has overridden because their source is withheld (`rulings.ts`). */
   readonly rulings: Set<Hash>;
   /** When work last arrived or was confirmed. While the organizer finalizes, only the work that is awaited counts. */
@@ -85,6 +87,7 @@ export function newConfirming(): Confirming {
     report: null,
     activeAt: new Map(),
     withheld: new Set(),
+    ownRefusals: new Map(),
     refusals: new Map(),
     rulings: new Set(),
     changedAt: 0,

@@ -31,24 +31,35 @@ export function noteUnanswered(m: Machine, live: Live, submission: LedgerSubmiss
   store(m, { key: STORED.withheld + id, value: Uint8Array.of(1) });
 }
 
-/** A request counts against the team only if an honest submitter would have delivered the source. */
+/** A request counts only if an honest submitter would have delivered the source. */
 function countRefusal(m: Machine, live: Live, { id, submitter, loggedAt }: LedgerSubmission): void {
   const { confirming, recovery, ledger } = live;
   const refusals = confirming.refusals.get(id) ?? 0;
   const isRecent = (at: number | null): boolean => at !== null && m.now - at < MISSED_CHECKS * checkIntervalMs(m);
-  if (refusals >= REFUSALS_MAX || !isRecent(councilHeardAt(m, live))) return;
+  const node = nodeOf(ledger, submitter);
+  const isHeard = isRecent(lastHeardAt(m, node));
+  const ownRefusals = confirming.ownRefusals.get(id) ?? 0;
+  // A team's node may never have seen what a teammate's browser has sent.
+  if (isHeard && node === submitter) confirming.ownRefusals.set(id, ownRefusals + 1);
+  if (!isRecent(councilHeardAt(m, live))) return;
   // If this sage was away at the time, the submitter may have failed to reach it and gone home since.
   const wasInTouch = Math.max(recovery.watchedSince, recovery.unreachableAt) <= loggedAt;
-  const node = nodeOf(ledger, submitter);
-  if (wasInTouch || isRecent(lastHeardAt(m, node))) confirming.refusals.set(id, refusals + 1);
-  else if (ledger.maps.members.has(node)) greet(m, live, [node]);
+  if (wasInTouch || isHeard) confirming.refusals.set(id, refusals + 1);
+  if (ownRefusals < REFUSALS_MAX && ledger.maps.members.has(node)) greet(m, live, [node]);
 }
 
-export function isWithheldByTeam({ confirming, uncollected }: Live, id: Hash): boolean {
+/** Whether someone keeps the source from this sage. That may be the team, or rivals who have cut it off. */
+export function isWithheld({ confirming, uncollected }: Live, id: Hash): boolean {
   return uncollected.has(id) && (confirming.refusals.get(id) ?? 0) >= REFUSALS_MAX;
 }
 
+/** Whether the team's own machine has kept answering this sage, and has still not sent the source. */
+export function isWithheldByTeam(live: Live, id: Hash): boolean {
+  return isWithheld(live, id) && (live.confirming.ownRefusals.get(id) ?? 0) >= REFUSALS_MAX;
+}
+
 export function noteCollected(m: Machine, { confirming }: Live, id: Hash): void {
+  confirming.ownRefusals.delete(id);
   confirming.refusals.delete(id);
   if (confirming.withheld.delete(id)) store(m, { key: STORED.withheld + id, value: undefined });
 }

@@ -25,11 +25,13 @@ export const BODY_KEY_PREFIX = STORED.body;
 /** The maximum number of unlogged submissions in memory: as many as may be pending, plus a tail of full blocks. */
 const UNLOGGED_MAX = 40_000;
 
-/** The receipts in uncommitted blocks that are not already in a committed one. */
+/** The receipts in uncommitted blocks that need a body, and are not already in a committed one. */
 export function receiptsIn(live: Live, tail: readonly LinkedBlock[]): readonly Hash[] {
   const entries = tail.flatMap(({ block }) => block.entries);
   return entries.flatMap((entry) =>
-    entry.type === "receipt" && !live.ledger.submissions.has(entry.submission) ? [entry.submission] : [],
+    entry.type === "receipt" && entry.dropped === undefined && !live.ledger.submissions.has(entry.submission)
+      ? [entry.submission]
+      : [],
   );
 }
 

@@ -42,6 +42,10 @@ import { isSealedAsRequired } from "../../protocol/ledger/secrecy/freeze.ts";
 import { RESULT_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { nextBlockTime } from "./block-time.ts";
 import { abandonVerdict } from "../evaluation/changes.ts";
+import { awaitsPrevious, noteGap } from "../../protocol/ledger/facts/gaps.ts";
+import { submissionIn } from "../../protocol/result/reading.ts";
+import { setTimer } from "../effects.ts";
+import { ASSIGNMENT_TIMER_PREFIX } from "../evaluation/dispatch.ts";
 
 /** The maximum size of the bodies that are sent with one block. */
 const BODIES_BYTES_MAX = 1024 * 1024;
@@ -165,6 +169,7 @@ function addProposal(m: Machine, live: Live, draft: Draft, proposal: Proposal): 
       return;
     case "entry":
       draft.entries.push(proposal.entry);
+      if (proposal.entry.type === "receipt") planGap(live, draft, proposal.entry.header);
       draft.mayFreeze ||= mayBringFreeze(proposal.entry);
       draft.redraws ||= isRedraw(live, proposal.entry);
       draft.bytes += bytesOf(proposal.entry);
@@ -235,12 +240,19 @@ function addReceipt(m: Machine, live: Live, draft: Draft, proposal: ProposedRece
   if (!isPractice) draft.undo.push(countReceipt(live.ledger.limits, { submitter, problem, at }));
 
   draft.entries.push(receiptEntry(proposal, at));
+  planGap(live, draft, submission.header);
   addAttested(live, draft, id, at);
   draft.bodies.push(message);
   draft.bytes += submission.header === undefined ? ENTRY_BYTES_GUESS : 2 * ENTRY_BYTES_GUESS;
   draft.bodyBytes += message.body.length;
   // Practice is assigned a few at a time (administration/background). An attempt beyond the limit waits for the result.
   if (!isPractice && limit?.code !== "too-many") assign(m, live, draft, { id, submitter, problem, language });
+}
+
+/** The fold will note a missing predecessor before it reads the block's later assignments. */
+function planGap({ ledger }: Live, draft: Draft, header: SignedMessage | undefined): void {
+  const fact = header && submissionIn(header);
+  if (fact !== undefined) draft.undo.push(noteGap(ledger, fact, draft.at));
 }
 
 /** A receipt has the time of its arrival, unless it has been queued for too long. */
@@ -290,6 +302,8 @@ function assign(
   isStalled = false,
 ): void {
   const { id, problem, language, assignments = [] } = task;
+  if (awaitsPrevious(live.ledger, task, draft.at))
+    return setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, m.timing.retryMinMs);
   const { scheduler } = live.ledger;
   // The abstentions of the last attempt's judges are the proof that lets a task leave their cluster early.
   const abstentions = assignments.length === 0 ? undefined : proofOfDecline(live, id);

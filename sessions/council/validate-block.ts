@@ -42,6 +42,8 @@ export function objectionTo(
       if (entry.type === "order" && ignoresRemoval(m, live, entry.message.signer, tail)) return "removed";
       if (entry.type !== "receipt" || live.ledger.submissions.has(entry.submission)) continue;
       if (isPostdatedPastEnd(m, live, entry)) return "from-the-future";
+      // The fold checks that an organizer's machine has signed for it.
+      if (entry.dropped !== undefined) continue;
       if (isReceiptOf(m, entry, live.bodies.get(entry.submission) ?? bodies.get(entry.submission))) continue;
       // The id does not cover the signature, so a stored copy may be spoiled. The next append fetches it again.
       live.bodies.delete(entry.submission);

@@ -40,6 +40,10 @@ import { type LostBranch, readSource } from "./lost-branch.ts";
 import { attestingSince, recentCouncils } from "../../protocol/ledger/attestation.ts";
 import { receiptOf } from "../../protocol/ledger/receipts.ts";
 import { affectsRanking } from "../../protocol/result/decisions.ts";
+import { isHeaderSigned } from "../../protocol/ledger/facts/entries.ts";
+import { idOfHeader } from "../../protocol/model/messages/evaluation.ts";
+import { cachingVerifierOf } from "../routing.ts";
+import { keepDroppedReceipt } from "../unlogged/dropped-receipts.ts";
 
 /** Returns the facts that the log lacks. */
 export function takeFacts(m: Machine, live: Live, branch: LostBranch, lost: FactBook): readonly Fact[] {
@@ -67,6 +71,7 @@ export function takeFacts(m: Machine, live: Live, branch: LostBranch, lost: Fact
       hold(m, live, fact.submission, [signed(m, "attestation", { submission: fact.submission, at: fact.at })]);
     if (fact.type === "receipt" && !live.ledger.submissions.has(fact.submission)) readSource(m, fact.submission);
   }
+  if (book !== undefined) keepHeaders(m, live, branch);
   recountUnlogged(m);
   for (const { entry } of entries) {
     // Evidence stays valid on every branch.
@@ -76,6 +81,18 @@ export function takeFacts(m: Machine, live: Live, branch: LostBranch, lost: Fact
       carry(m, live, entry.message);
   }
   return facts;
+}
+
+/** The log takes each receipt from its header if no one comes up with the source. */
+function keepHeaders(m: Machine, live: Live, { blocks, ledger }: LostBranch): void {
+  for (const entry of blocks.flatMap(({ entries }) => entries)) {
+    if (entry.type !== "receipt" || entry.header === undefined) continue;
+    const submission = ledger.submissions.get(idOfHeader(entry.header));
+    if (submission === undefined || live.ledger.submissions.has(submission.id)) continue;
+    // A void entry may repeat the header with a false signature.
+    if (isHeaderSigned(cachingVerifierOf(m), ledger, entry.header))
+      keepDroppedReceipt(m, entry.header, submission.council);
+  }
 }
 
 /** The entries are only hints. The branch's ledger says which were valid, and at what time each fact counted there. */

@@ -40,9 +40,11 @@ export function resultKeyFor(m: Machine, submission: LedgerSubmission): Uint8Arr
 
 /** `isSealed` is false for the result if this node could decrypt the verdict. */
 export function readableSubmission(m: Machine, submission: LedgerSubmission): LedgerSubmission {
-  if (!isSealed(submission) || submission.verdict === null) return submission;
-  const verdict = readableVerdict(m, submission, submission.verdict);
-  if (verdict === submission.verdict) return submission;
+  if (!isSealed(submission)) return submission;
+  const verdict = submission.verdict && readableVerdict(m, submission, submission.verdict);
+  // One that was logged from its header may have a ruling and no verdict.
+  const mayBeRuledOn = verdict === null && submission.lacksSource === true && resultKeyFor(m, submission) !== undefined;
+  if (verdict === submission.verdict && !mayBeRuledOn) return submission;
   const key = submission.sealedOverride && resultKeyFor(m, submission);
   const override = key === undefined || m.live === null ? undefined : openedOverride(m.live.ledger, submission, key);
   return { ...submission, verdict, override, sealed: false };

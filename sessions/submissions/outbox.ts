@@ -39,7 +39,7 @@ import { beginDetail } from "./details.ts";
 import { sealOwnSubmission } from "../secrecy/judging.ts";
 import { isBeingMerged } from "../log/merging.ts";
 import { RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
-import { holdBack, ORDER_GAP_MS, queueOf } from "./ordering.ts";
+import { holdBack, isAttested, previousSubmission, queueOf } from "./ordering.ts";
 import { isStampPromised, provenTime, stampers } from "./attesting.ts";
 import { noteFingerprint } from "./repeats.ts";
 import { sweepWithin } from "./rush.ts";
@@ -85,7 +85,8 @@ export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
     at: nextSigningTime(m),
   };
   const submitter = { signer: m.config.signer, contest: m.contest, manifest: m.live.basis.manifest };
-  const { message, body } = signSubmission(submitter, sealOwnSubmission(m, plain));
+  const previous = previousSubmission(m, m.live, problem);
+  const { message, body } = signSubmission(submitter, sealOwnSubmission(m, plain), previous);
   const id = submissionIdOf(message);
   keepSubmission(m, id, message, body, fingerprint);
   return id;
@@ -131,14 +132,15 @@ export function ownOutbox({ outbox, self }: Machine): readonly Hash[] {
 }
 
 /** Whether a node that began to stop at `since` can still expect a receipt for a submission. */
-export function awaitsReceipts({ outbox, now, timing }: Machine, { ledger }: Live, since: Instant): boolean {
+export function awaitsReceipts(m: Machine, live: Live, since: Instant): boolean {
+  const { outbox, now, timing } = m;
   const waiting = new Set<string>();
   const blocked = new Set<string>();
   for (const [id, item] of outbox) {
-    if (ledger.submissions.has(id)) continue;
+    if (live.ledger.submissions.has(id)) continue;
     const refusal = refusalOf(item);
     if (refusal === null || refusal === "not-leading") waiting.add(queueOf(item));
-    else if (item.isAwaited && item.provenAt === null) blocked.add(queueOf(item));
+    else if (item.isAwaited && !isAttested(m, live, id, item)) blocked.add(queueOf(item));
   }
   // A refused submission holds back its successors unless it is attested, which happens promptly or not at all.
   return [...waiting].some((queue) => !blocked.has(queue) || now - since < timing.deadMs);
@@ -186,10 +188,7 @@ export function deliver(m: Machine, submitter?: NodeId): void {
       if (isBeingMerged(m, live)) item.retryAt = later(m.now, m.timing.retryMinMs);
       if (item.retryAt <= m.now && item.attestation.status !== "parked") retry(m, live, id, item, maySend);
 
-      // The timer must fire for the next try, and also when the submission behind a proven one may follow it.
       soonest = Math.min(soonest, sweepMs > 0 ? sweepMs : item.retryAt - m.now);
-      const gapMs = (item.provenAt ?? 0) + ORDER_GAP_MS - m.now;
-      if (gapMs > 0) soonest = Math.min(soonest, sweepMs > 0 ? ORDER_GAP_MS : gapMs);
     }
   }
   sweepWithin(m, outbox, OUTBOX_TIMER, Math.max(1, soonest));

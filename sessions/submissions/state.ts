@@ -19,8 +19,6 @@ export interface OutboxItem extends Progress {
   isAnnounced: boolean;
   /** Whether a later submission has been held back for it. See `ordering.ts`. */
   isAwaited: boolean;
-  /** When the outbox first saw the attestations that prove its time. */
-  provenAt: Instant | null;
 }
 
 export function outboxItem(message: SignedMessage, submission: Submission, now: Instant): OutboxItem {
@@ -35,7 +33,6 @@ export function outboxItem(message: SignedMessage, submission: Submission, now: 
     attempts: 0,
     isAnnounced: false,
     isAwaited: false,
-    provenAt: null,
   };
 }
 

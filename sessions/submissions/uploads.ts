@@ -8,7 +8,7 @@
 import { isOverFor } from "../../protocol/contest/index.ts";
 import { takesPart } from "../../protocol/ledger/clusters/history.ts";
 import { limitFault } from "../../protocol/ledger/scheduling/limits.ts";
-import { type Instant, instant, type NodeId, type SignedMessage } from "../../protocol/model/index.ts";
+import { type Hash, type Instant, instant, type NodeId, type SignedMessage } from "../../protocol/model/index.ts";
 import type { SubmissionFact } from "../../protocol/result/facts.ts";
 import { isOpenFor } from "../../protocol/result/outcomes.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
@@ -103,9 +103,19 @@ export function completeUpload(m: Machine, live: Live, fact: SubmissionFact | un
   let at = Math.max(fact.signedAt, m.now - (m.clock.localMs - upload.localMs));
   for (const { id, datedAt } of uploads.slice(0, uploads.indexOf(upload)))
     at = Math.max(at, 1 + (datedAt ?? live.ledger.submissions.get(id)?.at ?? m.now));
+  if (upload.datedAt === undefined && hasSeenLaterVerdict(live, fact, at)) at = m.now;
   // A short correction can overtake its long predecessor. Its header counts as soon as that has arrived too.
   const successors = upload.datedAt === undefined ? uploads.slice(uploads.indexOf(upload) + 1) : [];
   for (const { id, datedAt } of successors) if (datedAt !== undefined) stampAgain(m.stamping, id);
   upload.datedAt = instant(Math.min(m.now, Math.ceil(at)));
   return upload.datedAt;
+}
+
+/** A team could otherwise announce its solution, try another program meanwhile, and deliver it only if that fails. */
+function hasSeenLaterVerdict({ ledger }: Live, { id, team, problem }: SubmissionFact, at: number): boolean {
+  const receivedIn = ledger.submissions.get(id)?.block ?? Infinity;
+  const wasJudgedFirst = (other: Hash): boolean =>
+    (ledger.submissions.get(other)?.verdict?.block ?? Infinity) < receivedIn;
+  const later = ledger.facts.result.byTeam.get(team)?.filter((each) => each.at > at) ?? [];
+  return later.some(({ fact }) => fact.problem === problem && wasJudgedFirst(fact.id));
 }

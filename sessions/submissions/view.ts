@@ -42,6 +42,7 @@ import { confirmationStatus } from "../../protocol/ledger/views.ts";
 import { pendingClaim } from "./pending-claim.ts";
 import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
 import { refusalOf } from "./delivery.ts";
+import { restsOnRuling } from "../../protocol/ledger/submission.ts";
 
 /** `stored` is the report that the caller has read from the disk, for the attempt that {@link missingReport} named. */
 export function submissionView(m: Machine, id: Hash, stored?: Report): SubmissionView | undefined {
@@ -52,6 +53,9 @@ export function submissionView(m: Machine, id: Hash, stored?: Report): Submissio
 export function submissionSummaryOf(m: Machine, id: Hash): SubmissionView | undefined {
   return viewOf(m, id, undefined, true);
 }
+
+/** What a ruling replaces if the submission could not be judged for lack of its source. */
+const NOT_JUDGED = { phase: "settled", verdict: "JE" } as const;
 
 function viewOf(m: Machine, id: Hash, stored: Report | undefined, isSummary: boolean): SubmissionView | undefined {
   const logged = m.live?.ledger.submissions.get(id);
@@ -77,8 +81,9 @@ function viewOf(m: Machine, id: Hash, stored: Report | undefined, isSummary: boo
   if (isHidden(m, logged)) return { ...withoutGroups, ...HIDDEN_FIELDS };
 
   const problem = m.manifest?.problems.find(({ id: name }) => name === logged.problem);
+  const isRuled = restsOnRuling(readable) && readable.override !== undefined;
   return {
-    ...withOverride(view, problem, readable.override),
+    ...withOverride(isRuled ? { ...view, ...NOT_JUDGED } : view, problem, readable.override),
     ...sealedParts(m, logged),
     ...sealedDetailOf(m, logged, detail, isSummary),
     ...placeOf(m, logged),

@@ -59,10 +59,7 @@ export function isDoubted({ ledger }: Live, { awaited }: DroppedBranch): boolean
 /** Whether the log still needs the fact, or an organizer's stamp for it. */
 function isAwaited(ledger: Ledger, fact: Fact): boolean {
   if (fact.type === "receipt") {
-    const { result } = ledger.facts;
-    if (ledger.submissions.has(fact.submission)) return result.unstamped.has(fact.submission);
-    // Its time is safe now. The blocks cannot supply the source, which a cheater may never show.
-    return !result.marks.has(fact.submission);
+    return !ledger.submissions.has(fact.submission) || ledger.facts.result.unstamped.has(fact.submission);
   }
   const { kind, signer } = fact.message;
   // The log may refuse these for good: a removed machine's facts, or a question under a login that was reset.

@@ -16,11 +16,13 @@ import { typeOf, UNLOGGED_TIMER } from "./set.ts";
 import type { FactType, UnloggedFact } from "./state.ts";
 import { recountUnlogged } from "../stamps/signing.ts";
 import { factStatus } from "./stamps.ts";
+import { DROPPED_RECEIPT_RULE } from "./dropped-receipts.ts";
 
 const RULES: Readonly<Record<FactType, DeliveryRule>> = {
   request: REQUEST_RULE,
   branch: BRANCH_RULE,
   receipt: VOUCHER_RULE,
+  header: DROPPED_RECEIPT_RULE,
   stamp: { ...REQUEST_RULE, statusOf: stampStatus },
   admission: { statusOf: admissionStatus },
   transfers: { statusOf: transfersStatus, offer: offerTransfers },
@@ -42,9 +44,10 @@ export function deliverFacts(m: Machine): void {
   sweepWithin(m, requests, UNLOGGED_TIMER, Math.max(1, nextAt - m.now));
 }
 
-/** There is a new leader, or a merge has made way. Branches go to the sages, so they keep their own schedule. */
+/** There is a new leader, or a merge has made way. Branches and their headers keep their own schedule. */
 export function deliverFactsAtOnce(m: Machine): void {
-  for (const fact of m.requests.values()) if (typeOf(fact.message) !== "branch") fact.retryAt = m.now;
+  for (const fact of m.requests.values())
+    if (!["branch", "header"].includes(typeOf(fact.message))) fact.retryAt = m.now;
   deliverFacts(m);
 }
 

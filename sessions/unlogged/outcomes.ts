@@ -22,7 +22,7 @@ const SHOWN_MS = 24 * 3_600_000;
 const FAILURES_MAX = 64;
 const REASON_CHARACTERS_MAX = 1000;
 /** No person gives these, and the sage repeats them for as long as they are needed. */
-const AUTOMATIC: ReadonlySet<Action["type"]> = new Set(["open-verdicts", "switch-sandbox"]);
+const AUTOMATIC: ReadonlySet<Action["type"]> = new Set(["missing-sources", "open-verdicts", "switch-sandbox"]);
 
 const storedFailures = codec.list(
   codec.struct({

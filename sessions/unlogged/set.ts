@@ -27,6 +27,7 @@ const TYPES: ReadonlyMap<string, FactType> = new Map([
   ["dropped-log", "branch"],
   ["rival-list", "branch"],
   [VOUCHER_KIND, "receipt"],
+  ["dropped-receipt", "header"],
   ["stamp", "stamp"],
   ["findings", "stamp"],
 ]);
@@ -42,6 +43,8 @@ export const QUOTAS: Readonly<Record<FactType, number>> = {
   branch: 512,
   // Browsers repeat the rest once these are merged.
   receipt: 4000,
+  // As many submissions as the dropped branches that a node keeps can have.
+  header: 100_000,
   // Two a second, for a day in which no council logs them.
   stamp: 200_000,
 };

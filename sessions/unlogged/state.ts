@@ -5,7 +5,7 @@ import type { Fact } from "../../protocol/model/messages/merge.ts";
 import { Backlog } from "../submissions/backlog.ts";
 
 /** A request is a command, merge, question, start or dispute. A voucher is one that a guest's browser has returned. */
-export type FactType = "request" | "admission" | "transfers" | "evidence" | "branch" | "receipt" | "stamp";
+export type FactType = "request" | "admission" | "transfers" | "evidence" | "branch" | "receipt" | "header" | "stamp";
 
 export interface UnloggedFact {
   readonly message: SignedMessage;

@@ -160,10 +160,7 @@ function unfinishedAt(state: ParticipantState, { contest, excuses }: CheckerCont
   );
   if (fact !== undefined) return `a fact (${fact.message.kind}) is not logged`;
 
-  // A cartel can put a receipt on a dropped branch, and never show its source.
-  const hasDroppedFacts = holdsDroppedFacts(state, state.live);
-  if (hasDroppedFacts && !excuses("cartel", contest.scenario.cartel !== undefined))
-    return "a dropped branch has facts that the log lacks";
+  if (holdsDroppedFacts(state, state.live)) return "a dropped branch has facts that the log lacks";
 
   for (const [id, item] of state.outbox) {
     const refusal = refusalOf(item);

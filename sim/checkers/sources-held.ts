@@ -61,5 +61,5 @@ function receiptsOf(message: SignedMessage): readonly Hash[] {
   const blocks = codec.decode(append, message.body, MESSAGE_BYTES_MAX)?.blocks ?? [];
   return blocks
     .flatMap(({ body }) => codec.decode(block, body, MESSAGE_BYTES_MAX)?.entries ?? [])
-    .flatMap((entry) => (entry.type === "receipt" ? [entry.submission] : []));
+    .flatMap((entry) => (entry.type === "receipt" && entry.dropped === undefined ? [entry.submission] : []));
 }

@@ -18,6 +18,7 @@ import {
   type AdminCommand,
   finalTestsOrder,
   heldCommandsOf,
+  isWithheld,
   isWithheldByTeam,
   leftOnOldTests,
   type ParticipantCommand,
@@ -221,18 +222,21 @@ export class Organizer {
       this.#issue(station, finalTestsOrder(state, state.live, problem), undefined, true);
   }
 
-  /** Gives the suggested answer for a withheld source, at each machine that lists one. */
+  /** Gives the suggested answer for a withheld source. Without one, the team has until the faults are over. */
   #watchWithheld(): void {
-    const { world } = this.#simulation;
+    const { world, scenario } = this.#simulation;
     world.after(POLL_MICROS, () => this.#watchWithheld());
     for (const host of world.hosts) {
       const station = this.#stationAt(host.index);
       const withheld = station?.state.live == null ? [] : withheldSubmissions(station.state.live);
       if (station === undefined || withheld.length === 0 || unloggedOf(station.state, "request").length > 0) continue;
-      for (const { id, verdict } of withheld) {
+      for (const { id, verdict, lacksSource } of withheld) {
+        const isOwnDoing = station.state.live !== null && isWithheldByTeam(station.state.live, id);
+        if (!isOwnDoing && world.now < 1000 * scenario.safetyMs) continue;
         const subject = { submission: id, reason: SOURCE_WITHHELD };
-        // Only a verdict can be overridden. A dismissal cannot be undone, so the team has until the end.
-        if (verdict !== null) this.#issue(station, { type: "override", verdict: "WA", ...subject });
+        // One that never had a verdict cannot be overridden. A dismissal cannot be undone, so the team has until the end.
+        if (verdict !== null || lacksSource === true)
+          this.#issue(station, { type: "override", verdict: "WA", ...subject });
         else if (maySettle(station.ledger, station.state.now)) this.#issue(station, { type: "dismiss", ...subject });
       }
     }
@@ -395,7 +399,7 @@ export class Organizer {
     // An attempt beyond the limit is judged only after the end, and one without a source is dismissed only then.
     const awaitsEnd = [...ledger.pending.values()].some(
       ({ id, heldOut, verdict }) =>
-        heldOut === "too-many" || (verdict === null && state.live !== null && isWithheldByTeam(state.live, id)),
+        heldOut === "too-many" || (verdict === null && state.live !== null && isWithheld(state.live, id)),
     );
     const isClosing = world.now >= 1000 * (scenario.agenda?.closesMs ?? (awaitsEnd ? scenario.safetyMs : Infinity));
 

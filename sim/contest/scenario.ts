@@ -84,7 +84,10 @@ export interface PlannedTeamNode {
 
 /** `final-tests` and `open-verdicts` are missing, because sages issue them automatically. */
 export type OrganizerStep =
-  | Exclude<Action["type"], "final-tests" | "open-verdicts" | "switch-sandbox" | "discard" | "schedule">
+  | Exclude<
+      Action["type"],
+      "final-tests" | "missing-sources" | "open-verdicts" | "switch-sandbox" | "discard" | "schedule"
+    >
   | "end-early"
   | "rejudge-missed"
   | "reset-login"

@@ -224,7 +224,8 @@ export function* falseVerdicts({ history, shown }: Evidence): Generator<Finding>
   );
   for (const each of shown.submissions.values()) {
     const truth = history.submission(each.id, each.submitter);
-    const certified = each.verdict === null ? undefined : openedStatement(contest, each, each.verdict.statement);
+    const statement = each.lacksSource === true ? undefined : each.verdict?.statement;
+    const certified = statement && openedStatement(contest, each, statement);
     const verdict = (each.override ?? each.finalFigures ?? certified)?.verdict;
     // Finalizing ends the confirmations of practice.
     if (each.practice && shown.administration.finalized !== null) continue;

@@ -33,6 +33,8 @@ export interface SigningContext {
   readonly sourceKeys?: ReadonlyMap<string, number>;
   /** The time on the contest clock. */
   readonly at: number;
+  /** This browser's last submission for a problem. */
+  readonly previousFor?: (problem: string) => Hash | undefined;
 }
 
 export function entryTo({ key, contest, at }: Omit<SigningContext, "manifest">, host: NodeId): SignedMessage {
@@ -92,7 +94,8 @@ export function submissionOf(
     at,
   };
   const body = sealedSubmission(context, plain, context.sourceKeys?.get(plain.problem) ?? 0);
-  return encoded(() => signSubmission({ signer: key.signer, login: key.login, contest, manifest }, body));
+  const previous = context.previousFor?.(plain.problem);
+  return encoded(() => signSubmission({ signer: key.signer, login: key.login, contest, manifest }, body, previous));
 }
 
 /** People name a problem by its short name, or by its letter in either case. The host refuses any other name. */

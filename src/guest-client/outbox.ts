@@ -122,8 +122,21 @@ export class GuestOutbox {
   #sign(context: SigningContext, program: Program): Signed {
     // The signed times give the order, so they increase even if the clock does not.
     const at = Math.max(context.at, ...this.#waiting().map((unlogged) => (unlogged.view?.sentAt ?? 0) + 1));
-    const { message, body } = submissionOf({ ...context, at }, program);
+    const previousFor = (problem: string): Hash | undefined => this.#lastSubmission(problem);
+    const { message, body } = submissionOf({ ...context, at, previousFor }, program);
     return { submission: submissionIdOf(message), message, body };
+  }
+
+  /** Both lists have only this guest's work, whoever else uses the browser, and neither has what was refused. */
+  #lastSubmission(problem: string): Hash | undefined {
+    const waiting = this.#waiting().findLast(({ view }) => view?.problem === problem);
+    if (waiting !== undefined) return waiting.view?.submission;
+    const { copies } = this.#store;
+    const isForProblem = (id: Hash): boolean => (copies.contentOf(id) as Unlogged | null)?.view?.problem === problem;
+    return (
+      copies.own().findLast(({ submission }) => submission !== null && isForProblem(submission))?.submission ??
+      undefined
+    );
   }
 
   async #submitSigned({ submission, message, body }: Signed): Promise<void> {

@@ -8,6 +8,7 @@ import { addToBacklog, awaitedAmong, recordFailure, renewPlan, takeNext } from "
 import { needsCrossCheck } from "../../sessions/confirmation/cross-check.ts";
 import { retryDeadLetters } from "../../sessions/confirmation/retrying.ts";
 import {
+  isWithheld,
   isWithheldByTeam,
   noteCollected,
   noteUnanswered,
@@ -141,7 +142,7 @@ test("cross-checks: they are only for verdicts that win points, and that a dispu
     assert.equal(isChecked(change), false, String(change));
 });
 
-function isBlamed({ requests = 16, wasAway = false, hearsCouncil = true, hearsTeam = false }) {
+function blameOf({ requests = 16, wasAway = false, hearsCouncil = true, hearsTeam = false }) {
   const { m, live, logged } = confirmer();
   const council = live.chain.committed.councils[0];
   const submission = logged("one", { submitter: idsOf(MEMBERS).find((node) => !council.includes(node)) });
@@ -150,12 +151,14 @@ function isBlamed({ requests = 16, wasAway = false, hearsCouncil = true, hearsTe
   for (const node of hearsCouncil ? council : []) peerOf(m, node).heardAt = m.now;
   if (hearsTeam) peerOf(m, submission.submitter).heardAt = m.now;
   for (let request = 0; request < requests; request += 1) noteUnanswered(m, live, submission);
-  return isWithheldByTeam(live, submission.id);
+  if (isWithheldByTeam(live, submission.id)) return "team";
+  return isWithheld(live, submission.id) ? "anyone" : "no one";
 }
 
-test("missing sources: a team is blamed after 16 requests, but only if the sage could have heard from it", () => {
-  assert.deepEqual([{}, { wasAway: true, hearsTeam: true }].map(isBlamed), [true, true]);
-  assert.deepEqual([{ requests: 15 }, { wasAway: true }, { hearsCouncil: false }].map(isBlamed), [false, false, false]);
+test("missing sources: one is withheld after 16 requests, and by its team only if the sage heard from that", () => {
+  assert.deepEqual([{}, { wasAway: true, hearsTeam: true }].map(blameOf), ["anyone", "team"]);
+  for (const situation of [{ requests: 15, hearsTeam: true }, { wasAway: true }, { hearsCouncil: false }])
+    assert.equal(blameOf(situation), "no one");
 });
 
 test("missing sources: a restarted sage remembers those whose keepers were online, until it has collected them", () => {

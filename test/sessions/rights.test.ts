@@ -127,6 +127,7 @@ const RIGHTS = [
   ["dropped-blocks", "organizer", ANYONE, "no-fork"],
   ["dropped-log", "organizer", SERVING, "known"],
   ["dropped-request", "follower", [...COUNCIL, "sage"], "not-mine"],
+  ["dropped-receipt", "leader", ["sage"], "malformed"],
   ["dropped-part", "organizer", ANYONE, "not-mine"],
   ["ack", "leader", SERVING, "other-block"],
 

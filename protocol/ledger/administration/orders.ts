@@ -51,6 +51,7 @@ import { closeDisputes, dismissible, mayApply, maySettle } from "./settling.ts";
 import { profilesAt, UPGRADES_MAX } from "../profiles.ts";
 import { validateAdjustment } from "./adjustments.ts";
 import { validateWithdrawal } from "./withdrawals.ts";
+import { applyMissingSources, validateMissingSources } from "./missing-sources.ts";
 
 export { boardHashOf, hasEncryptedVerdicts, unfinished, type Unfinished, verdictsHashOf } from "./finalization.ts";
 export { hiddenFrom };
@@ -138,6 +139,7 @@ export const AFTER_FINALIZING = new Set<Action["type"]>([
   "message",
   "freeze",
   "unfreeze",
+  "missing-sources",
   "open-verdicts",
   "publish-keys",
   "switch-sandbox",
@@ -196,6 +198,8 @@ export const validateAction = rule((ledger: Ledger, action: Action, at: number):
     case "switch-sandbox":
       if (action.judgeProfile === profilesAt(ledger).judgeProfile) return "nothing-selected";
       return administration.upgrades.length < UPGRADES_MAX ? undefined : "too-many";
+    case "missing-sources":
+      return validateMissingSources(ledger, action);
     case "close-disputes":
       return maySettle(ledger, at) ? undefined : "cannot-settle";
     case "replace":
@@ -322,6 +326,9 @@ export const carryOut = rule((ledger: Ledger, command: LoggedAdminCommand): void
       return;
     case "switch-sandbox":
       administration.upgrades = [...administration.upgrades, { ...action, index: ledger.history.times.length - 1 }];
+      return;
+    case "missing-sources":
+      applyMissingSources(ledger, action);
       return;
     case "close-disputes":
       closeDisputes(ledger, at);

@@ -21,7 +21,7 @@ export function validateOverride(
 ): OverrideError | undefined {
   const submission = ledger.submissions.get(id);
   if (submission === undefined) return "unknown-submission";
-  if (submission.verdict === null) return "not-judged";
+  if (submission.verdict === null && submission.lacksSource !== true) return "not-judged";
   // An encrypted ruling may arrive just after the unfreeze. An open one must never reveal a frozen verdict.
   if (ruling.type === "sealed") return submission.sealed === true ? undefined : "wrongly-sealed";
   return isSealed(submission) ? "wrongly-sealed" : validateRuling(ledger, submission, ruling);

@@ -83,6 +83,7 @@ function changesBy(context: Context, entries: EntryChanges, { id, at, action }: 
       return [];
     case "final-tests":
     case "judge":
+    case "missing-sources":
     case "open-verdicts":
     case "replay":
     case "switch-sandbox":

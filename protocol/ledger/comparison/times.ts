@@ -9,6 +9,7 @@ import { type BelievedTime, believedTime, COUNCIL_LEAD_MS, notBeforeOwnTime } fr
 import type { Ledger } from "../state.ts";
 import { clockText, type Context, decidedBy, type Explanation, labelOf, unexplainedUnless } from "./context.ts";
 import { mayHaveHadTime, mayHaveMissed } from "./excuses.ts";
+import { inDeviceOrder } from "../../result/order.ts";
 
 /** An honest machine stamps a fact two or three times at most. */
 const MARKS_MAX = 32;
@@ -46,7 +47,7 @@ export function councilTimesOf(
   const timeline = withWindows(decided.timeline, new Map(windows.length === 0 ? [] : [[team, windows]]));
   const rules = { manifest: ledger.basis.manifest, decided, timeline };
   const outcomes: Outcome[] = [];
-  for (const each of (result.byTeam.get(team) ?? []).map(({ fact }) => timed(fact)).sort(compareTimed))
+  for (const each of inDeviceOrder((result.byTeam.get(team) ?? []).map(({ fact }) => timed(fact))).sort(compareTimed))
     outcomes.push(outcomeOf(rules, each, outcomes));
   return { windows, timeline, outcomes };
 }
@@ -178,13 +179,31 @@ function formerOutcomes(
   });
   others.sort((a, b) => a.at - b.at);
   const ownAt = official.get(fact.id)?.at;
-  return formerTimes(context, fact).map((time) => {
+  return [...formerTimes(context, fact), ...overtakingTimes(context, fact, official)].map((time) => {
     // A cheat must not move a solution by placing it behind a later attempt.
     const cameFirst = (other: Outcome): boolean => formerTimes(context, other.fact).some(({ at }) => at <= time.at);
     const earlier = others.filter(
       (other) => other.at < (ownAt ?? Infinity) && (other.at <= time.at || cameFirst(other)),
     );
     return outcomeOf(rules, { fact, time }, earlier);
+  });
+}
+
+/** The times that the submission can have taken from its successor, whose own official time is checked too. */
+function overtakingTimes(
+  context: Context,
+  fact: SubmissionFact,
+  official: ReadonlyMap<Hash, JudgedSubmission>,
+): readonly BelievedTime[] {
+  const ofTeam = context.ledger.facts.result.byTeam.get(fact.team) ?? [];
+  return ofTeam.flatMap(({ fact: next, time }) => {
+    const nextAt = next.previous === fact.id ? official.get(next.id)?.at : undefined;
+    if (nextAt === undefined) return [];
+    const overtaking = { fact: next, time: { ...time, at: nextAt - 1 } };
+    return formerTimes(context, fact).flatMap(
+      (own) =>
+        inDeviceOrder([{ fact, time: own }, overtaking]).find(({ ownTime }) => ownTime !== undefined)?.time ?? [],
+    );
   });
 }
 

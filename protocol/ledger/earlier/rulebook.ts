@@ -2,8 +2,9 @@
 import { rulebooksFrom } from "../../model/earlier/differences.ts";
 import { ADMINISTRATION } from "./administration.ts";
 import { JUDGING } from "./judging.ts";
+import { LINKS } from "./links.ts";
 import { LOG } from "./log.ts";
 import { SECRECY } from "./secrecy.ts";
 import { VIEWS } from "./views.ts";
 
-export const ledgerRulebookOf = rulebooksFrom([...ADMINISTRATION, ...JUDGING, ...LOG, ...SECRECY, ...VIEWS]);
+export const ledgerRulebookOf = rulebooksFrom([...ADMINISTRATION, ...JUDGING, ...LINKS, ...LOG, ...SECRECY, ...VIEWS]);

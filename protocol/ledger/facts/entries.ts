@@ -15,13 +15,13 @@ import {
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
-import { openHeader, submissionHeader } from "../../model/messages/evaluation.ts";
+import { idOfHeader, openHeader, submissionHeader } from "../../model/messages/evaluation.ts";
 import { hasAuthority, isAccepted } from "../../result/authority.ts";
 import type { TeamFact } from "../../result/facts.ts";
 import { isOpenFor } from "../../result/outcomes.ts";
 import { findingsIn, stampIn, startIn, submissionIn } from "../../result/reading.ts";
 import { addFact, type Changed } from "../../result/result.ts";
-import { keepsVouching } from "../administration/authority.ts";
+import { keepsVouching, mayOrder } from "../administration/authority.ts";
 import { hiddenFrom } from "../administration/hidden-from.ts";
 import { isCountersigned } from "../administration/teams.ts";
 import { isContestant } from "../administration/windows.ts";
@@ -35,6 +35,8 @@ import { addEarlyAnswers, followAuthority, IGNORED_MAX, mayHaveDecided } from ".
 import { outcomeIn, showOutcome, showOutcomes, showRules } from "./showing.ts";
 import { earliestStamp, type FactBook, hasFact } from "./state.ts";
 import { COUNCIL_LEAD_MS } from "../../result/times.ts";
+import { noteGap } from "./gaps.ts";
+import { setSourceMissing } from "../administration/missing-sources.ts";
 
 /** An honest team needs one, or two after a split, and the same again for each restart. */
 const STARTS_MAX = 8;
@@ -71,6 +73,8 @@ export function addReceipt(
   if (!(problem.languages ?? ledger.basis.manifest.languages).includes(entry.language))
     return [voided("receipt", "language-not-allowed")];
   if (!isHeaderSigned(verifier, ledger, header)) return [voided("receipt", "forged")];
+  const keepers = entry.dropped === undefined ? ledger.council : keepersOf(ledger, entry.dropped, signed.id, verifier);
+  if (keepers === undefined) return [voided("receipt", "not-entitled")];
 
   // These are the ledger's own strings, which all of the team's submissions share.
   const fact = { ...signed, id: entry.submission, team, problem: problem.id };
@@ -81,10 +85,12 @@ export function addReceipt(
   const practice = status !== "counts" || book.final !== null;
   // Unless it is certain that the submission came before the freeze, its verdict is encrypted.
   const latestAt = Math.max(entry.at, fact.signedAt, at);
-  const receipt = { ...entry, submitter: team, problem: problem.id, at: latestAt, practice, council: ledger.council };
+  const receipt = { ...entry, submitter: team, problem: problem.id, at: latestAt, practice, council: keepers };
   // A leader that dates a rival's receipt ten minutes late must not make that team wait for ten minutes.
   const pacedAt = Math.min(entry.at, fact.signedAt + DELIVERY_MS);
   const submission = recordReceipt(ledger, { ...receipt, pacedAt }, block);
+  if (entry.dropped !== undefined) setSourceMissing(ledger, submission, true);
+  noteGap(ledger, fact, block.at);
   protectReceipt(ledger, submission, hiddenFrom(ledger, Math.max(block.at, latestAt)));
   showOutcome(ledger, book, submission);
   addEarlyAnswers(ledger, book, fact.id);
@@ -93,6 +99,21 @@ export function addReceipt(
   ];
   if (submission.dismissed) changes.push({ type: "dead-letter", submission });
   return changed.size === 0 ? changes : [...changes, ...showOutcomes(ledger, book, changed)];
+}
+
+/**
+ * The council that stored the source on a dropped branch. Undefined unless an organizer's machine says so, because a
+ * leader could otherwise log any header that it has seen, and keep the source from the council.
+ */
+function keepersOf(
+  ledger: Ledger,
+  dropped: SignedMessage,
+  id: Hash,
+  verifier: Verifier,
+): readonly NodeId[] | undefined {
+  const body = dropped.kind === "dropped-receipt" ? decodeBody("dropped-receipt", dropped.body) : undefined;
+  if (body === undefined || idOfHeader(body.header) !== id || !mayOrder(ledger, dropped.signer)) return undefined;
+  return verifyMessage(verifier, ledger.basis.contest, dropped) ? body.council : undefined;
 }
 
 function addCouncilStamp({ result }: FactBook, fact: TeamFact, at: number, council: readonly NodeId[]): Changed {

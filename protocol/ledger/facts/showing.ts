@@ -27,6 +27,7 @@ import { sealLater } from "../secrecy/freeze.ts";
 import { type Ledger, type LedgerBasis, type LedgerChange, scoringRules } from "../state.ts";
 import { judged, type LedgerSubmission, rescore } from "../submission.ts";
 import type { FactBook } from "./state.ts";
+import { followRuling } from "../administration/missing-sources.ts";
 
 export function rulesUnder(basis: LedgerBasis, { inForce }: Decided, timeline: Timeline): ScoringRules {
   const withdrawn: string[] = [];
@@ -205,6 +206,7 @@ export function showOutcome(ledger: Ledger, book: FactBook, submission: LedgerSu
   }
   if (counts && (!didCount || affectsScore(before, submission))) rescore(standings, submission);
   if (dismissed !== before.dismissed) return showDismissal(ledger, submission);
+  followRuling(ledger, submission);
   return before.at === at && before.practice === submission.practice ? [] : [{ type: "retimed", submission, at }];
 }
 

@@ -4,6 +4,7 @@ import type { ChainLink, ResultBasis } from "../../result/facts.ts";
 import type { FinalSet } from "../../result/finalization.ts";
 import { copyOfResult, type Result, resultOf } from "../../result/result.ts";
 import type { LoggedAdminCommand } from "../administration/commands.ts";
+import type { Gap } from "./gaps.ts";
 
 interface ShownEntry {
   readonly block: number;
@@ -29,6 +30,10 @@ export interface FactBook {
   readonly inTouch: Map<NodeId, { readonly until: number; readonly stamp: ChainLink }>;
   /** Each team's entries as they came into force or lost it. Only the comparison of the results reads this. */
   readonly shownEntries: Map<NodeId, readonly ShownEntry[]>;
+  /** For each team, the predecessors that the log lacked when its latest submissions named them. */
+  readonly gaps: Map<NodeId, readonly Gap[]>;
+  /** The submissions that have `lacksSource`. */
+  readonly missingSources: Set<Hash>;
   /** How many stamps and decisions had no authority when they were logged. */
   ignored: number;
 }
@@ -43,6 +48,8 @@ export function newFactBook({ manifest, startsAt }: ResultBasis, rulebook: Resul
     earlyAnswers: new Map(),
     inTouch: new Map(),
     shownEntries: new Map(),
+    gaps: new Map(),
+    missingSources: new Set(),
     ignored: 0,
   };
 }
@@ -57,6 +64,8 @@ export function copyOfFactBook(book: FactBook): FactBook {
     earlyAnswers: new Map(book.earlyAnswers),
     inTouch: new Map(book.inTouch),
     shownEntries: new Map(book.shownEntries),
+    gaps: new Map(book.gaps),
+    missingSources: new Set(book.missingSources),
   };
 }
 

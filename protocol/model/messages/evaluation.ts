@@ -80,7 +80,7 @@ export const submission = struct({
 export type Submission = ShapeOf<typeof submission>;
 
 export const HEADER_KIND = "header";
-export const HEADER_BYTES_MAX = 512;
+export const HEADER_BYTES_MAX = 640;
 
 /** What a team signs about a submission apart from its source. The log has this, so no one can invent a receipt. */
 export const submissionHeader = struct({
@@ -89,6 +89,8 @@ export const submissionHeader = struct({
   /** {@link sourceHashOf} */
   source: hash,
   at: integer(0, INSTANT_MAX),
+  /** Since protocol 8: the last submission that this device signed for the same team and problem. */
+  previous: optional(hash),
   login: countersignature,
 });
 export type SubmissionHeader = ShapeOf<typeof submissionHeader>;

@@ -80,6 +80,8 @@ const receiptEntry = struct({
   login: optional(nodeId),
   /** Since protocol 7: the team's signature. `at` is then only the council's stamp. */
   header: optional(signedMessage),
+  /** Since protocol 8: a {@link droppedReceipt} with this header. The council then needs no source. */
+  dropped: optional(signedMessage),
 });
 /** Gives a submission to a cluster of the block's session (§6.3). */
 const assignmentEntry = struct({
@@ -252,6 +254,9 @@ export const droppedBlocks = struct({
   /** The branch's last block, if that does not fit into this message. */
   end: optional(hash),
 });
+
+/** An organizer's machine found this receipt on a dropped branch. `council` stored the source there. */
+export const droppedReceipt = struct({ header: signedMessage, council: list(nodeId, COUNCIL_MAX) });
 
 /** A dropped branch that is longer than one message is fetched in parts. `end` is the hash of its last block. */
 export const droppedRequest = struct({ end: hash, part: integer(0, BLOCKS_MAX) });

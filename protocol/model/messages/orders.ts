@@ -37,6 +37,8 @@ export const ORDER_KIND = "order";
 export const QUESTION_KIND = "question";
 /** No box has more readers than this. */
 const RECIPIENTS_MAX = 40;
+/** Two such lists fit into one command. */
+export const MISSING_SOURCES_MAX = 128;
 export const ORDER_BYTES_MAX = 32 * 1024;
 export const REPLACED_MAX = 16;
 /** That is room for over a million submissions. */
@@ -86,6 +88,8 @@ export const action = union(
     type: literal("extend"),
     byMs: integer(-DURATION_MS_MAX, DURATION_MS_MAX),
     durationMs: optional(integer(0, INSTANT_MAX)),
+    /** Since protocol 8, if the end is meant as a time of day: the start that `durationMs` is counted from. */
+    startsAt: optional(integer(0, INSTANT_MAX)),
   }),
   /** Since protocol 7: the sages put this start into the member list. Once that is signed, this has no effect. */
   struct({ type: literal("schedule"), startsAt: integer(0, INSTANT_MAX) }),
@@ -159,6 +163,12 @@ export const action = union(
   }),
   /** Since protocol 5: members judge the tasks of later blocks with this sandbox. A sage gives it automatically. */
   struct({ type: literal("switch-sandbox"), judgeProfile: hash, languages: languageProfiles }),
+  /** Since protocol 8: the sources that no machine hands to the signer, and those that have come after all. */
+  struct({
+    type: literal("missing-sources"),
+    missing: list(hash, MISSING_SOURCES_MAX),
+    found: list(hash, MISSING_SOURCES_MAX),
+  }),
   teamsAction,
   ...secrecyActions,
   ...juryActions,

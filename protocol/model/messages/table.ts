@@ -82,6 +82,7 @@ import {
   distrust,
   droppedBlocks,
   droppedPart,
+  droppedReceipt,
   droppedRequest,
   LOG_RANGE_BYTES_MAX,
   logRange,
@@ -427,6 +428,14 @@ export const MESSAGES = {
     "sage, council",
     "node that switched branches",
     "asks for the next part of a long branch",
+  ),
+  "dropped-receipt": row(
+    droppedReceipt,
+    4096,
+    "normal",
+    "sage",
+    "central leader",
+    "logs a submission of a dropped branch without its source",
   ),
   "dropped-part": row(
     droppedPart,

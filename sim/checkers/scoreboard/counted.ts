@@ -3,7 +3,7 @@
  * has to check the way from here to the scoreboard.
  */
 import type { Ledger } from "../../../protocol/ledger/state.ts";
-import { isSealed } from "../../../protocol/ledger/submission.ts";
+import { isSealed, type LedgerSubmission } from "../../../protocol/ledger/submission.ts";
 import type { Verdict } from "../../../protocol/model/index.ts";
 import type { Figures } from "../../../protocol/model/messages/facts.ts";
 import { type Attempt, sum } from "./formulas.ts";
@@ -16,16 +16,23 @@ export function countedAttempts(ledger: Ledger): readonly Attempt[] {
     .filter(({ practice, dismissed, problem }) => !practice && !dismissed && !withdrawn.includes(problem))
     .sort((a, b) => a.at - b.at || a.index - b.index)
     .map((submission) => {
-      const { submitter: team, problem, at, finalFigures, verdict, override } = submission;
+      const { submitter: team, problem, at, finalFigures, override } = submission;
       const start = laterStarts?.[team]?.findLast((time) => time <= at) ?? starts?.[team] ?? startsAt;
       const passed = pauses.filter(
         ({ from, until }) => (from >= start || (start === startsAt && (until ?? at) > start)) && from < at,
       );
       const pausedMs = sum(passed.map(({ from, until }) => Math.min(at, until ?? at) - Math.max(from, start)));
       const minute = Math.max(0, Math.floor((at - start - pausedMs) / 60_000));
-      const figures = isSealed(submission) ? undefined : (finalFigures ?? verdict?.statement);
+      const figures = isSealed(submission) ? undefined : (finalFigures ?? figuresOf(submission));
       return { team, problem, at, minute, ...resultOf(ledger, figures, override) };
     });
+}
+
+/** Without its source, only the jury can give a submission a result. */
+function figuresOf({ lacksSource, verdict, override }: LedgerSubmission): Figures | undefined {
+  if (lacksSource !== true) return verdict?.statement;
+  const none = { verdict: "WA", scoreMicros: 0, groupScoresMicros: [], costMax: 0, memoryBytesMax: 0 } as const;
+  return override && (verdict?.statement ?? none);
 }
 
 export function resultOf(

@@ -40,7 +40,7 @@ function isAction(command: { readonly type: string; readonly key?: unknown }): b
 
 /**
  * Commands that differ from their action in the log have a schema of their own. All others pass as they are, except
- * `open-verdicts`, `final-tests` and `switch-sandbox`, which a caller may not issue here.
+ * those that a sage gives automatically, which a caller may not issue here.
  */
 const adminCommand = v.variant("type", [
   v.object({
@@ -71,6 +71,7 @@ const adminCommand = v.variant("type", [
           "override",
           "publish-keys",
           "end",
+          "missing-sources",
           "open-verdicts",
           "final-tests",
           "switch-sandbox",

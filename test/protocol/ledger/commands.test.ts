@@ -253,6 +253,7 @@ test("commands: after finalizing, corrections stay possible, and settling become
     "message",
     "freeze",
     "unfreeze",
+    "missing-sources",
     "open-verdicts",
     "publish-keys",
     "switch-sandbox",

@@ -47,7 +47,7 @@ test("decisions: each has a subject unless it adds up, and only some of them aff
     "reject-outage/m/1 correct-clock/m/1 none",
   );
   const addingUp =
-    "answer close-disputes discard final-tests message notice open-verdicts publish-keys rejudge rejudge-apply rejudge-cancel replay restart-window switch-sandbox teams";
+    "answer close-disputes discard final-tests message missing-sources notice open-verdicts publish-keys rejudge rejudge-apply rejudge-cancel replay restart-window switch-sandbox teams";
   assert.equal(subjects(addingUp), addingUp.replaceAll(/\S+/g, "none"));
   const ranking =
     "accept-time adjust correct-clock dismiss disqualify extend extra-time override pause reject-outage restart-window resume teams withdraw".split(

@@ -13,8 +13,8 @@ export function basisWith({ submissionsMax = null, intervalMs = 0, ...overrides 
   return { manifest: { ...plain, rules: { ...plain.rules, submissionIntervalMs: intervalMs } }, startsAt: STARTS_AT };
 }
 
-export function submission(id, signedAt, { team = "ann", login } = {}) {
-  return { type: "submission", id, team, problem: "a", signedAt: minute(signedAt), login };
+export function submission(id, signedAt, { team = "ann", login, previous } = {}) {
+  return { type: "submission", id, team, problem: "a", signedAt: minute(signedAt), login, previous };
 }
 
 export function start(id, signedAt, team = "ann") {

@@ -122,3 +122,23 @@ test("result: one more fact names every submission whose time or status it chang
   });
   assert.equal(statuses.size, 6, "the contests reach every status");
 });
+
+test("result: submissions name each other at random, and their stamps arrive in any order: it stays the same", () => {
+  let overtaken = 0;
+  for (let seed = 1; seed <= SEEDS; seed += 1) {
+    const random = new RandomStream(seed, 94);
+    const ids = Array.from({ length: 6 }, (_, index) => `s${index}`);
+    const soon = () => 10 + random.integer(50) / 60;
+    const facts = ids.flatMap((id, index) => [
+      submission(id, 9 + index / 100, { previous: random.pick([ids[index - 1], ids[index - 1], random.pick(ids)]) }),
+      councilStamp(id, soon()),
+      stamp(id, soon()),
+      stamp(id, soon(), { by: "standby" }),
+    ]);
+    const expected = resultOf(basisWith(), facts);
+    changeDepartures(expected, new Map());
+    assert.deepEqual(essenceOf(resultOf(basisWith(), random.shuffle(facts))), essenceOf(expected), `seed ${seed}`);
+    overtaken += [...expected.outcomes.values()].filter(({ ownTime }) => ownTime !== undefined).length;
+  }
+  assert.ok(overtaken > SEEDS / 2);
+});

@@ -206,7 +206,7 @@ test("decisions: each is absolute, follows its signer's last one, and replaces t
     decision: { counter: minute(10), previous: null, replaces: [theirs] },
   });
   assert.deepEqual(asDecision(m, extend(-70), [UNKNOWN]), {
-    action: { ...extend(-70), durationMs: 10 * MINUTE },
+    action: { ...extend(-70), durationMs: 10 * MINUTE, startsAt: minute(0) },
     decision: { counter: minute(10) + 1, previous: requestIdOf(first), replaces: [UNKNOWN, requestIdOf(first)] },
   });
   assert.equal(asDecision(m, NOTICE, Array(17).fill(UNKNOWN)).decision.replaces.length, 16);

@@ -91,6 +91,7 @@ export function sampleBodies(network, state, source, signer) {
     "dropped-blocks": { committed: [committed] },
     "dropped-log": { certificate: roster, committed: [committed] },
     "dropped-request": { end: hash, part: 0 },
+    "dropped-receipt": { header: committed.blocks[0], council: [] },
     "dropped-part": { part: 0, committed: [committed] },
     suspects: { term, nodes: [leader.leader] },
     absence: { term, index: head.index, nodes: [node] },

@@ -9,7 +9,7 @@ const SEEDS_MIN = 30;
 /** The search stops as soon as everything was seen, so this is only reached when the test fails. */
 const SEEDS_MAX = 400;
 /** `upgrades.long.test.ts` has upgrades. No campaign moves the start, which `lobby.test.ts` does. */
-const UNDRAWN = new Set(["switch-sandbox", "schedule"]);
+const UNDRAWN = new Set(["switch-sandbox", "missing-sources", "schedule"]);
 const WANTED = [
   ...action.types.filter((type) => !UNDRAWN.has(type)).map((type) => `command: ${type}`),
   ...logEntry.types.map((type) => `${type} committed`),

@@ -202,13 +202,13 @@ test("a withheld source reaches only one of two sages: they do not overrule each
   assert.deepEqual([rulings() - before, s.ledger().submissions.get(id).override], [1, undefined]);
 });
 
-test("a rival's source is withheld, and she cannot reach the sage: no penalty, and finalizing waits for a person", () => {
+test("a rival's source is withheld, and she cannot reach the sage: it is pending, and finalizing waits for a person", () => {
   const s = begin({ ...SMALL, ignoresWithheld: true });
   withholdSource(s);
   const id = s.submit(1, "AC");
   s.until(220);
   const listed = () => withheldSubmissions(s.state().live).map((each) => each.id);
-  assert.deepEqual([finalize(s), scored(s), listed()], ["unconfirmed", ["p0 AC"], [id]]);
+  assert.deepEqual([finalize(s), scored(s), listed()], ["unconfirmed", ["p0 undefined"], [id]]);
   s.order({ type: "override", submission: id, verdict: "AC", reason: SOURCE_WITHHELD });
   assert.deepEqual([listed(), finalize(s), scored(s)], [[], "ordered", ["p0 AC"]]);
 });

@@ -4,7 +4,9 @@ import { test } from "node:test";
 import { GuestOutbox } from "../../../src/guest-client/outbox.ts";
 import { GuestStore } from "../../../src/guest-client/store.ts";
 import { NodeError, UNREACHABLE } from "../../../src/guest-client/transport.ts";
-import { decodeMessage, submissionIdOf } from "../../../protocol/model/index.ts";
+import { decodeBody, decodeMessage, submissionIdOf } from "../../../protocol/model/index.ts";
+import { openHeader } from "../../../protocol/model/messages/evaluation.ts";
+import { newKey } from "../../../src/guest-client/key.ts";
 
 test("guest order: neither a retry nor a new submission overtakes one whose request was lost", async () => {
   const contest = { id: "c".repeat(64), manifest: { problems: [{ id: "sum" }] } };
@@ -49,4 +51,33 @@ test("guest resends: the contest changes: a failed submission is sent again, and
   }
   assert.equal(requests, 2);
   store.logged(submission);
+});
+
+test("guest order: a header names this guest's last submission for the problem, unless that was refused", async () => {
+  const contest = { id: "c".repeat(64), manifest: { protocol: 8, problems: [{ id: "sum" }, { id: "max" }] } };
+  let named;
+  let refusal;
+  const ask = async (_operation, { sealed }) => {
+    named = openHeader(decodeBody("submission", decodeMessage(sealed).body).header).previous;
+    if (refusal !== undefined) throw new NodeError(refusal, "no");
+  };
+  const host = { contest, offsetMs: 0, sealed: (plain) => plain, ask };
+  const store = new GuestStore(null, contest.id);
+  const hosts = { known: async () => host, ask: async (work) => await work(host), state: { peek: () => ({}) } };
+  const outbox = new GuestOutbox(hosts, store);
+  const submit = async (problem, previous) => {
+    const { submission } = await outbox.submit({ problem, language: "python3", filename: "a.py", source: "" });
+    assert.equal(named, previous);
+    return submission;
+  };
+  const first = await submit("sum", undefined);
+  const second = await submit("sum", first);
+  for (const id of [first, second, await submit("max", undefined)]) store.received(id);
+  refusal = "DIKAST_SOURCE_TOO_LARGE";
+  await assert.rejects(submit("sum", second));
+  refusal = undefined;
+  store.received(await submit("sum", second));
+  // The next pupil signs in at the same computer.
+  store.saveKey(newKey());
+  store.logged(await submit("sum", undefined));
 });

@@ -1,5 +1,5 @@
 /** Verdicts that only contestants' machines vouch for, and that none of the organizer's machines can confirm. */
-import { confirmationProgress, isWithheldByTeam } from "../../../../sessions/index.ts";
+import { confirmationProgress, isWithheld } from "../../../../sessions/index.ts";
 import { isOverForAll } from "../../../../protocol/contest/index.ts";
 import { isRuledOn } from "../../../../protocol/ledger/administration/settling.ts";
 import {
@@ -24,7 +24,7 @@ export function unconfirmedItems({ state, live, lookup }: Situation): readonly I
     .filter((each) => mayCount(each) && !isConfirmed(each) && awaitsConfirmation(ledger, each))
     .filter((each) => isRelevant(each) && !isRuledOn(ledger, each))
     // Each of these has an item of its own.
-    .filter(({ id }) => !isWithheldByTeam(live, id));
+    .filter(({ id }) => !isWithheld(live, id));
   if (submissions.length === 0) return [];
   const reach = reachOf(submissions);
   return [

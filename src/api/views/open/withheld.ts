@@ -1,5 +1,5 @@
 /** Verdicts that the organizer's machines cannot check, because no one hands them the source. */
-import { readableSubmission, withheldSubmissions } from "../../../../sessions/index.ts";
+import { isWithheldByTeam, readableSubmission, withheldSubmissions } from "../../../../sessions/index.ts";
 import { pointsOf } from "../../../../protocol/contest/index.ts";
 import { SOURCE_WITHHELD } from "../../../../protocol/ledger/administration/settling.ts";
 import { mayCount } from "../../../../protocol/ledger/facts/finalizing.ts";
@@ -9,18 +9,19 @@ import { say } from "../index.ts";
 import { type Item, labelOf, namesOf, order } from "./item.ts";
 import type { Situation } from "./situation.ts";
 
-/** One without a verdict is listed as unjudged. Late work matters only to a grade or a rejudging. */
+/** One that never had a verdict is listed as unjudged. Late work matters only to a grade or a rejudging. */
 export function withheldItems(situation: Situation): readonly Item[] {
   if (situation.ledger.administration.finalized !== null) return [];
   return withheldSubmissions(situation.live)
-    .filter((each) => each.verdict !== null && (mayCount(each) || situation.isClass || each.rejudging !== null))
+    .filter((each) => each.verdict !== null || each.lacksSource === true)
+    .filter((each) => mayCount(each) || situation.isClass || each.rejudging !== null)
     .map((each) => withheldItem(situation, each));
 }
 
-function withheldItem({ lookup, ledger, state }: Situation, logged: LedgerSubmission): Item {
+function withheldItem({ lookup, ledger, state, live }: Situation, logged: LedgerSubmission): Item {
   const { id: submission, submitter } = logged;
   const ruling = { type: "override", submission, reason: SOURCE_WITHHELD } as const;
-  const result = judged(readableSubmission(state, logged));
+  const result = judged({ ...readableSubmission(state, logged), lacksSource: false });
   const problem = problemOf(ledger, logged.problem);
   const item = {
     kind: "withheld",
@@ -30,8 +31,8 @@ function withheldItem({ lookup, ledger, state }: Situation, logged: LedgerSubmis
     text: say("withheld", namesOf(lookup, [submitter]), labelOf(ledger, logged.problem)),
     advice: say("askToConnect"),
     problems: [logged.problem],
-    // Any other answer would let a team hide its wrong attempts, or pass a wrong program.
-    suggested: "decline",
+    // Any other answer would let the team hide a wrong attempt. But one that is out of reach may be the victim.
+    ...(isWithheldByTeam(live, submission) && { suggested: "decline" as const }),
     decline: {
       label: say("countAsWrong"),
       text: say("untilSourceArrives"),

@@ -116,6 +116,7 @@ export const COMMANDS = {
       world.order({ type: "resume", from: minute(from), until: minute(Math.min(from + 5, until)) }),
     ),
   schedule: once(({ from }) => ({ type: "schedule", startsAt: minute(from) })),
+  "missing-sources": once(() => ({ type: "missing-sources", missing: [], found: [] })),
   "switch-sandbox": once(() => ({ type: "switch-sandbox", judgeProfile: hashOfText("newer"), languages: [] })),
   teams: undoable((isOn, { node, variant }, { log, names }) => {
     const changes = [{ hidden: true }, { unofficial: true }, { division: "B" }];

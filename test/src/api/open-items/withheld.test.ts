@@ -27,6 +27,24 @@ for (const [answer, verdict] of [
     assert.deepEqual([ruling(), await listed()], [undefined, []]);
   });
 
+test("withheld source: its team is out of reach: no answer is suggested, and it is pending until the source comes", async (t) => {
+  const s = begin({ participants: 5, councilSize: 3, ignoresWithheld: true });
+  const team = s.near.find((node) => node !== s.leader());
+  const inbound = (event) => (event.from === s.id(team) ? undefined : withoutSources(event));
+  s.world.hosts[0].interceptors = [{ name: "kept out", inbound }];
+  const id = s.submit(team, "WA");
+  s.until(70);
+  const { call } = await simulatedNode(t, s.contest, 0, (run) => run());
+  const listed = async () => (await call("open-items")).items.filter(({ kind }) => kind === "withheld");
+  const onScoreboard = () => s.ledger(team).standings.submissions.get(s.id(team))[0].verdict;
+  const [{ submission, suggested, blocksFinalizing }] = await listed();
+  assert.deepEqual([submission, suggested, blocksFinalizing, onScoreboard()], [id, undefined, true, undefined]);
+
+  s.world.hosts[0].interceptors = [];
+  s.until(110);
+  assert.deepEqual([await listed(), onScoreboard()], [[], "WA"]);
+});
+
 for (const [way, decisionOn] of [
   ["by force", () => ({ force: true })],
   ["in the page", ({ id }) => ({ leavesOpen: [id] })],

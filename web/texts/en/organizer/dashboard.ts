@@ -303,6 +303,7 @@ export const dashboardTexts = translated("organizer/dashboard", {
       judge: "Trusted judge added",
       schedule: "Moved the start",
       "switch-sandbox": "Judging moved to another version of dikast",
+      "missing-sources": "List of missing sources updated",
       "open-verdicts": "Frozen verdicts decrypted",
       "final-tests": "Final tests started",
       "publish-keys": "Keys published",

@@ -303,6 +303,7 @@ export const dashboard: Translation<typeof dashboardTexts> = {
       replace: "Problema actualizado",
       judge: "Juez de confianza añadido",
       "switch-sandbox": "La evaluación pasó a otra versión de dikast",
+      "missing-sources": "Lista de códigos fuente que faltan actualizada",
       "open-verdicts": "Veredictos congelados descifrados",
       "final-tests": "Pruebas finales iniciadas",
       "publish-keys": "Claves publicadas",

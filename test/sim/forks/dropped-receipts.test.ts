@@ -1,0 +1,71 @@
+/** A receipt of a dropped branch is logged from its header if no one shows the source. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { decodeBody, submissionIdOf } from "../../../protocol/model/index.ts";
+import { submissionView } from "../../../sessions/submissions/view.ts";
+import { EPOCH_MS } from "../../../sim/index.ts";
+import { begin } from "./script.ts";
+
+/** A machine neither offers the sources that it stored for the branch, nor gets any. */
+const withoutSources = (event) =>
+  event.read?.startsWith("salvage/") || /^submissions?$/.test(event.message?.kind) ? undefined : event;
+
+/** The sage takes over while the council is cut off, and that branch loses. It has one submission, which is judged. */
+function forked() {
+  const s = begin({ timing: { recoveryMs: 10_000 }, ignoresWithheld: true });
+  const [team] = s.near;
+  s.cutUntil(70);
+  s.until(25);
+  s.submit(s.far[0]);
+  s.until(50);
+  const id = s.submit(team, "WA");
+  s.until(60);
+  assert.equal(s.describe(id), "WA at 50 s");
+  /** From now on, or no longer, no machine gets a source. */
+  const hideSources = (isHidden) => {
+    for (const host of s.world.hosts) host.interceptors = isHidden ? [{ name: "hiding", inbound: withoutSources }] : [];
+  };
+  const onScoreboard = () => s.ledger(s.far[0]).standings.submissions.get(s.id(team))?.[0];
+  return { s, team, id, hideSources, onScoreboard };
+}
+
+test("dropped receipt: its source is hidden: it is pending at its own time, and is judged once that is shown", () => {
+  const { s, id, hideSources, onScoreboard } = forked();
+  hideSources(true);
+  s.until(100);
+  s.assertRepaired();
+  assert.deepEqual([s.describe(id), onScoreboard().verdict], ["pending at 50 s", undefined]);
+  hideSources(false);
+  s.until(130);
+  assert.deepEqual([s.describe(id), onScoreboard().verdict], ["WA at 50 s", "WA"]);
+});
+
+test("dropped receipt: the jury has ruled on it, and its source is hidden: the ruling counts", () => {
+  const { s, team, id, hideSources, onScoreboard } = forked();
+  s.order({ type: "override", submission: id, verdict: "AC", reason: "The checker is too strict." });
+  hideSources(true);
+  s.until(100);
+  s.assertRepaired();
+  assert.deepEqual([s.describe(id), onScoreboard().verdict, s.ledger().pending.size], ["AC at 50 s", "AC", 0]);
+  assert.equal(s.ledger().submissions.get(id).verdict, null);
+  assert.equal(submissionView(s.state(team), id).verdict, "AC");
+});
+
+test("dropped receipt: a leader signs one itself, to keep a rival's source from the council: it is void", () => {
+  const s = begin({ participants: 5, councilSize: 3 });
+  const team = s.near.find((node) => node !== s.leader());
+  const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
+  const at = EPOCH_MS + 20_000;
+  const message = s.sign(team, "submission", { ...program, source: new TextEncoder().encode("// AC 50"), at });
+  const { header } = decodeBody("submission", message.body);
+  const id = submissionIdOf(message);
+  const logBy = (signer) => {
+    const dropped = s.sign(signer, "dropped-receipt", { header, council: [] });
+    const receipt = { submission: id, submitter: s.id(team), problem: "p0", language: "cpp", at, sourceBytes: 0 };
+    const entry = { type: "receipt", ...receipt, header, dropped };
+    s.state(s.leader()).live.leading.queue.push({ type: "entry", entry });
+    s.order({ type: "notice", problem: null, text: "This makes the leader write a block." });
+    return s.describe(id);
+  };
+  assert.deepEqual([logBy(s.leader()), logBy(0)], ["not in the log", "pending at 20 s"]);
+});
