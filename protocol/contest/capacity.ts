@@ -3,7 +3,7 @@
  * constants are measured bytes (docs/performance.md, "Crowds"), with room for peaks.
  */
 import { counted } from "../model/words.ts";
-import { coresNeeded, type JudgingLoad, solversNeeded } from "./secrecy-advice.ts";
+import { coresNeeded, type JudgingLoad, SOLVERS_NEEDED } from "./secrecy-advice.ts";
 
 export interface ContestLoad extends Omit<JudgingLoad, "teams"> {
   /** Before compression. */
@@ -43,7 +43,7 @@ export function estimateCapacity(load: ContestLoad, turnout: Turnout): Capacity 
   const uploadMbit = Math.ceil(Math.round(KBIT.base + KBIT.contestant * teams + KBIT.relayed * relayed) / 1000);
   const isSecret = load.level === "solvers" || load.level === "organizers";
   // Browsers judge nothing, so without enough nodes the organizer's machines judge everything at any level.
-  const hasJudges = nodes >= (isSecret ? solversNeeded(load.clusterSize) : load.clusterSize);
+  const hasJudges = nodes >= (isSecret ? SOLVERS_NEEDED + 1 : load.clusterSize);
   const cores = coresNeeded({ ...load, teams, level: hasJudges ? load.level : "organizers" });
   const testCopies = Math.min(nodes, isSecret ? SECRET_COPIES : 1 + relayed);
   const pageBytes = PAGE_BYTES + (load.hasPdfs === true ? PDF_VIEWER_BYTES : 0);

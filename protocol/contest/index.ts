@@ -97,11 +97,10 @@ export {
 } from "./windows.ts";
 export {
   coresNeeded,
-  DEFAULT_CLUSTER_SIZE,
   describeCores,
   describeLevel,
   type JudgingLoad,
-  solversNeeded,
+  SOLVERS_NEEDED,
 } from "./secrecy-advice.ts";
 export { type PastSubmission, pastSubmissionOf } from "./history.ts";
 export {

@@ -7,20 +7,15 @@ type Level = Manifest["evaluators"];
 /** That of a contest whose settings name none. */
 export const DEFAULT_CLUSTER_SIZE = 5;
 
-/** A pool has this many solvers for each member of a panel, as `poolMin` in the ledger demands. */
-const SOLVERS_PER_PANEL_MEMBER = 3;
-
-/** How many contestants' nodes must have solved a problem before they judge it. Browsers do not count. */
-export function solversNeeded(clusterSize: number): number {
-  return SOLVERS_PER_PANEL_MEMBER * clusterSize;
-}
+/** How many other contestants' nodes must have solved a problem to judge it, as in the ledger. Browsers do not count. */
+export const SOLVERS_NEEDED = 3;
 
 /** A few sentences for the organizer. With `hasKnownTests`, contestants have had some of the tests before. */
-export function describeLevel(level: Level, clusterSize = DEFAULT_CLUSTER_SIZE, hasKnownTests = false): string {
+export function describeLevel(level: Level, hasKnownTests = false): string {
   if (level === "organizers")
     return `Only trusted judges see ${hasKnownTests ? "" : "the hidden tests and "}the sources. Keep one online: without one, submissions wait.`;
   if (level === "solvers")
-    return `Trusted judges take every submission until ${solversNeeded(clusterSize)} contestants with their own nodes have solved a problem, so in a smaller round, or one of browsers, they judge everything. Keep one online. A contestant's machine judges only problems that its owner has solved.`;
+    return "Once three contestants who run dikast have solved a problem, their machines judge it by majority. A contestant's machine judges only problems that its owner has solved. Keep a trusted judge online: it judges until then and during the freeze, and confirms every verdict.";
   return `"evaluators: ${level}" keeps nothing secret: every machine can read the hidden tests, and contestants' machines receive other contestants' sources. "evaluators: solvers" prevents that. Your machines still confirm every verdict, and judge everything if fewer than three contestants run dikast.`;
 }
 
@@ -28,7 +23,6 @@ export interface JudgingLoad {
   readonly level: Level;
   readonly teams: number;
   readonly durationMs: number;
-  readonly sessionMs: number;
   readonly clusterSize: number;
   readonly problems: readonly {
     readonly tests: number;
@@ -49,14 +43,14 @@ const SHARE_OF_TIME_LIMIT = 0.2;
 const TEST_OVERHEAD_MS = 5;
 /** Contestants' solutions are slower than the jury's. */
 const SLOWDOWN = 2;
-/** A pool has three solvers for each member of a panel, and a solve takes about three submissions. */
-const SUBMISSIONS_PER_PANEL_MEMBER = 9;
+/** A solve takes about three submissions. */
+const SUBMISSIONS_PER_SOLVE = 3;
 
 /**
  * The cores that trusted judges need together so that no queue builds up at the peak. They also run again what
  * contestants' machines have judged. That can wait for an idle moment, but has to be done by the end.
  */
-export function coresNeeded({ level, teams, durationMs, sessionMs, clusterSize, problems }: JudgingLoad): number {
+export function coresNeeded({ level, teams, durationMs, problems }: JudgingLoad): number {
   const costs = problems.map(({ tests, timeMs, measuredMs = Infinity }) => {
     const guessedMs = timeMs * SHARE_OF_TIME_LIMIT;
     // Even where the tests are tiny, some submissions run into the limit once.
@@ -64,7 +58,7 @@ export function coresNeeded({ level, teams, durationMs, sessionMs, clusterSize, 
   });
   const perMs = (submissions: (index: number) => number): number =>
     costs.reduce((sum, cost, index) => sum + cost * submissions(index), 0) / durationMs;
-  const early = Math.min(teams, SUBMISSIONS_PER_PANEL_MEMBER * clusterSize + (teams * sessionMs) / durationMs);
+  const early = Math.min(teams, SUBMISSIONS_PER_SOLVE * SOLVERS_NEEDED);
   const firstVerdicts = (index: number): number => {
     if (level !== "organizers" && level !== "solvers") return 0;
     return level === "solvers" && problems[index]?.hasPanels === true ? early : teams;

@@ -44,6 +44,7 @@ import { type Choice } from "./submission.ts";
 
 import { recordElectors } from "./clusters/electors.ts";
 import { biasedAssignments } from "./scheduling/biased-assignments.ts";
+import { divideSolvers } from "./scheduling/solver-clusters.ts";
 import { applyClusterLeader, applyMap, applyRecovery, enterSession, refit } from "./session.ts";
 import { type Ledger, type LedgerChange, voided } from "./state.ts";
 
@@ -85,7 +86,7 @@ export function applyBlock(ledger: Ledger, block: Block, verifier: Verifier): re
   changes.push(...reopenAfter(ledger, changes, block));
   changes.push(...acquitAtFinalization(ledger, block.index));
   if (changes.some(({ type }) => AFFECT_FITNESS.has(type))) refit(ledger);
-  recordSolves(ledger, changes, block);
+  divideSolvers(ledger, block, changes, recordSolves(ledger, changes, block));
   recordElectors(ledger, block, changes);
   const reputation = ledger.basis.studyRules?.reputation;
   if (reputation !== undefined) recordReputations(ledger, reputation, changes);

@@ -59,8 +59,10 @@ export interface LedgerSubmission {
     readonly revision: number;
     /** Index of the block that logged it. */
     readonly index: number;
-    /** The dispute panel, or null if `cluster` is one of the session's clusters. */
+    /** The dispute panel, or the solvers if `cluster` is `PANEL`. Otherwise null. */
     readonly jury: readonly NodeId[] | null;
+    /** Which of the problem's clusters of solvers they belonged to. */
+    readonly solverCluster?: number;
     /** The cluster's members at the time, since a session's clusters can be drawn again. */
     readonly members?: readonly NodeId[] | undefined;
     /** Present if the loads decided among several clusters. */

@@ -2,7 +2,7 @@
  * Folds the log's entries about judging. An assignment gives a pending submission to a cluster, which is a group of
  * members that judge together. A verdict settles the submission, and a dead letter gives up on it.
  *
- * Each assignment of a submission is one attempt. A reserved cluster stands for a trusted judge or a panel of solvers,
+ * Each assignment of a submission is one attempt. A reserved cluster stands for a trusted judge or a cluster of solvers,
  * who judge when the tests are secret. An invalid entry is void: every node skips it for the same reason.
  *
  * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.
@@ -14,13 +14,14 @@ import {
   type Instant,
   memo,
   type NodeId,
+  PANEL,
   rule,
   sessionOfTerm,
   TRUSTED,
   type Verifier,
 } from "../model/index.ts";
 import { validateClusterVerdict } from "./poll.ts";
-import { learnCost, recordAssigned, recordDone } from "./scheduling/scheduler.ts";
+import { isOnlyTask, learnCost, recordAssigned, recordDone } from "./scheduling/scheduler.ts";
 import { judgesOf } from "./clusters/history.ts";
 import { recordRejudged } from "./administration/rejudging.ts";
 import { isOutOfAttempts, mayAssignAgain } from "./attempts.ts";
@@ -50,8 +51,7 @@ export function applyAssignment(
   if (!mayAssignAgain(ledger, submission)) return voided("assignment", "too-many-attempts");
   if (awaitsPrevious(ledger, submission, block.at)) return voided("assignment", "awaits-previous");
   if (entry.session !== sessionOfTerm(block.term)) return voided("assignment", "wrong-session");
-  const clusterExists = entry.cluster === TRUSTED || ledger.scheduler.clusters[entry.cluster] !== undefined;
-  if (!clusterExists) return voided("assignment", "unknown-cluster");
+  if (!namesCluster(ledger, submission, entry)) return voided("assignment", "unknown-cluster");
   // This block has drawn new clusters, so the assignment may have been meant for an old one.
   if (ledger.scheduler.drawn.index === block.index) return voided("assignment", "clusters-changed");
 
@@ -60,11 +60,10 @@ export function applyAssignment(
   const revision =
     submission.verdict === null ? Math.min(latestRevision, submission.revision ?? latestRevision) : latestRevision;
 
-  // `delegationOf` says whether a trusted judge or a panel of solvers gets it.
-  if (entry.cluster === TRUSTED) {
-    const { session } = entry;
-    const assigned = { session, at: block.at as Instant, revision, index: block.index };
-    submission.assignments = [...submission.assignments, { ...assigned, ...delegationOf(ledger, submission, session) }];
+  if (isReservedCluster(entry.cluster)) {
+    const assigned = { session: entry.session, at: block.at as Instant, revision, index: block.index };
+    const judges = delegationOf(ledger, submission, entry, block.at);
+    submission.assignments = [...submission.assignments, { ...assigned, ...judges }];
   } else {
     const members = assignedMembers(ledger, entry);
     submission.assignments = withAssignment(submission.assignments, entry, { choice, revision, members }, block);
@@ -73,8 +72,15 @@ export function applyAssignment(
   submission.phase = "assigned";
   // Rejudgings and practice wait in a queue of low priority, which this submission now leaves.
   if (ledger.administration.waiting.delete(submission.id)) ledger.administration.inWork.add(submission.id);
-  recordAssigned(ledger.scheduler, submission.id, entry.cluster, costOf(ledger, submission));
+  const jury = entry.cluster === PANEL ? submission.assignments.at(-1)?.jury : undefined;
+  recordAssigned(ledger.scheduler, submission.id, entry.cluster, costOf(ledger, submission), jury);
   return { type: "assigned", submission, attempt: entry.attempt };
+}
+
+function namesCluster({ scheduler }: Ledger, { problem }: LedgerSubmission, entry: EntryOf<"assignment">): boolean {
+  const { cluster, solverCluster } = entry;
+  if (solverCluster === undefined) return cluster === TRUSTED || scheduler.clusters[cluster] !== undefined;
+  return cluster === PANEL && scheduler.solvers.get(problem)?.clusters[solverCluster] !== undefined;
 }
 
 /** An assignment keeps its members, because the session's clusters can be drawn again. */
@@ -137,7 +143,7 @@ export function applyVerdict(
   if (fault !== undefined) return voided("verdict", fault);
 
   // If the cluster had no other task, the time from assignment to verdict measures the cost of judging.
-  const wasOnlyTask = ledger.scheduler.clusters[statement.cluster]?.tasks === 1;
+  const wasOnlyTask = isOnlyTask(ledger.scheduler, submission.id, statement.cluster);
   const voters = entry.certificate.votes.map(({ evaluator }) => ledger.maps.members.get(evaluator)?.id ?? evaluator);
   const tookMs = wasOnlyTask ? block.at - assignment.at : undefined;
   recordWork(ledger, submission.submitter, voters, costOf(ledger, submission), tookMs);

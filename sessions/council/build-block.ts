@@ -33,9 +33,8 @@ import { RECEIPT_AGE_MAX_MS } from "../../protocol/ledger/receipts.ts";
 import { costOf, type LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { type Leading, type Live, type Machine, type Proposal } from "../state.ts";
 import { countReceipt, limitFault } from "../../protocol/ledger/scheduling/limits.ts";
-import type { Placed } from "../../protocol/ledger/scheduling/placement.ts";
-import { reservedClusterFor } from "../../protocol/ledger/secrecy/route.ts";
-import { clusterFor, mayFallBack } from "../evaluation/fallback.ts";
+import type { Placed, Placement } from "../../protocol/ledger/scheduling/placement.ts";
+import { mayFallBack, placementFor } from "../evaluation/fallback.ts";
 import { deadLetterFor, proofOfDecline } from "../evaluation/no-verdict-reason.ts";
 import { attestedEntry, hasStamp } from "../submissions/attesting.ts";
 import { isSealedAsRequired } from "../../protocol/ledger/secrecy/freeze.ts";
@@ -307,13 +306,13 @@ function assign(
   const { scheduler } = live.ledger;
   // The abstentions of the last attempt's judges are the proof that lets a task leave their cluster early.
   const abstentions = assignments.length === 0 ? undefined : proofOfDecline(live, id);
-  const cluster =
-    (isStalled ? TRUSTED : reservedClusterFor(live.ledger)) ??
-    clusterToAssign(m, live, task, draft.at, abstentions !== undefined);
+  const { cluster, solverCluster, jury }: Placement = isStalled
+    ? { cluster: TRUSTED }
+    : placementFor(m, live, task, draft.at, abstentions !== undefined);
   // An assignment in the block that draws the clusters again would be void.
   if (cluster === undefined || draft.redraws) return;
 
-  draft.undo.push(planAssigned(scheduler, id, cluster, costOf(live.ledger, { problem, language })));
+  draft.undo.push(planAssigned(scheduler, id, cluster, costOf(live.ledger, { problem, language }), jury));
   draft.assigned.add(id);
   draft.bytes += 2 * ENTRY_BYTES_GUESS * (abstentions?.length ?? 0);
   draft.entries.push({
@@ -322,17 +321,7 @@ function assign(
     attempt: assignments.length + 1,
     session: scheduler.session,
     ...(abstentions === undefined ? {} : { abstentions }),
+    ...(solverCluster === undefined ? {} : { solverCluster }),
     cluster,
   });
-}
-
-/** The cluster for a task, or undefined if it has to wait. `declined` says that its last cluster has abstained. */
-function clusterToAssign(
-  m: Machine,
-  live: Live,
-  task: Placed & Pick<LedgerSubmission, "id" | "problem">,
-  at: number,
-  declined: boolean,
-): number | undefined {
-  return clusterFor(m, live, task, at, declined);
 }

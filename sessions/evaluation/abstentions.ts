@@ -3,14 +3,13 @@
  * before its timeout (protocol.md §6.8). Each abstention is signed by its member, so a cluster leader cannot give up a
  * task alone.
  */
-import type { BodyOf, SignedMessage } from "../../protocol/model/index.ts";
-import { judgesOf } from "../../protocol/ledger/clusters/history.ts";
+import { type BodyOf, type NodeId, PANEL, type SignedMessage } from "../../protocol/model/index.ts";
 import { setTimer } from "../effects.ts";
 import { electorate } from "../../protocol/ledger/disputes/quarantine.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
-import { placeTask } from "../../protocol/ledger/scheduling/placement.ts";
+import { clusterMembersOf, placementOf, placeTask } from "../../protocol/ledger/scheduling/placement.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer } from "./dispatch.ts";
 import { canJudge } from "./task.ts";
 import { enqueue } from "../council/leading.ts";
@@ -27,7 +26,7 @@ export function countAbstention(m: Machine, live: Live, task: BodyOf<"abstention
   const { id, assignments, language, submitter } = submission;
   const isAtWork =
     task.attempt === assignments.length && task.session === assigned.session && task.cluster === assigned.cluster;
-  const members = judgesOf(ledger.maps, assigned);
+  const members = clusterMembersOf(ledger, assigned);
   if (!isAtWork || members?.includes(member) !== true) return false;
   let known = leading.abstained.get(id);
   if (known?.attempt !== task.attempt) {
@@ -52,11 +51,19 @@ export function countAbstention(m: Machine, live: Live, task: BodyOf<"abstention
       return true;
     }
   }
-  const waitMs =
-    !known.isBusy && isWorthHurrying(m, live, submission) ? 0 : assigned.at + m.timing.evaluationSilentMs - m.now;
+  const isUrgent =
+    assigned.cluster === PANEL
+      ? hasOtherJudges(m, live, submission, members)
+      : !known.isBusy && isWorthHurrying(m, live, submission);
+  const waitMs = isUrgent ? 0 : assigned.at + m.timing.evaluationSilentMs - m.now;
   if (waitMs > 0) setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, waitMs);
   else onAssignmentTimer(m, live, id);
   return true;
+}
+
+function hasOtherJudges(m: Machine, live: Live, submission: LedgerSubmission, solvers: readonly NodeId[]): boolean {
+  const { jury = solvers } = placementOf(live.ledger, submission, m.now, true);
+  return mayFallBack(m, live, submission) || jury.join() !== solvers.join();
 }
 
 /** Hurries if another cluster could take the task, or after the last attempt. The same cluster gets time to recover. */

@@ -4,7 +4,7 @@
  *
  * An assignment is the log entry that gives a submission to a cluster, a group of judges with a leader of its own. Each
  * assignment is one attempt, or task. Clusters are drawn again for each session, a period of the contest. A reserved
- * cluster number stands for the organizer's trusted judges or for a panel that is drawn for one submission.
+ * cluster number stands for the organizer's trusted judges, a dispute's panel, or a cluster of solvers.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. `leading` is the
  * central leader's state, and `leading.settling` has the submissions whose verdicts are queued for the log.
@@ -16,6 +16,7 @@ import {
   DISPUTE_PANEL,
   type Hash,
   type NodeId,
+  PANEL,
   requestIdOf,
   sessionOfTerm,
   type Task,
@@ -35,7 +36,11 @@ import { lookAgainMs, waitsForMachines, watchMachines } from "./shortage.ts";
 import { validateClusterVerdict } from "../../protocol/ledger/poll.ts";
 import { isSealedAsRequired } from "../../protocol/ledger/secrecy/freeze.ts";
 import { isReservedCluster, validateReservedVerdict } from "../../protocol/ledger/secrecy/route.ts";
-import { clusterFor, isShort, mayFallBack } from "./fallback.ts";
+import { isShort, mayFallBack, placementFor } from "./fallback.ts";
+import { judgingTimeoutMs } from "./hung-judges.ts";
+import { proofOfDecline } from "./no-verdict-reason.ts";
+import { coordinateSolvers } from "./opening.ts";
+import { loadOfSolvers } from "../../protocol/ledger/scheduling/scheduler.ts";
 import { namesItsBlock } from "../../protocol/ledger/forks.ts";
 import { fitsProblem } from "../../protocol/ledger/disputes/finding.ts";
 import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
@@ -127,11 +132,12 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
 /** Sends a submission's latest assignment to its cluster's leader, and starts the timeout. */
 export function sendAssignment(m: Machine, live: Live, submission: LedgerSubmission): void {
   const last = submission.assignments.at(-1);
-  // sessions/secrecy hands out the tasks of trusted judges and panels.
-  if (last === undefined || isReservedCluster(last.cluster)) return;
+  // sessions/secrecy hands out the tasks of trusted judges.
+  if (last === undefined || last.cluster === TRUSTED) return;
   setTimer(m, ASSIGNMENT_TIMER_PREFIX + submission.id, timeLeft(m, live, submission));
   watchMachines(m, live);
-  sendToClusterLeader(m, live, submission, last);
+  if (last.cluster === PANEL) coordinateSolvers(m, live, submission);
+  else sendToClusterLeader(m, live, submission, last);
 }
 
 /** Does nothing if the source or the cluster's leader is unknown. */
@@ -167,9 +173,15 @@ export function resendOldAssignments(m: Machine, live: Live): void {
  * The time until the task is reassigned. It runs from the logged assignment, so that a task does not wait forever
  * however often leaders change. The cluster's load, in milliseconds of work, is added.
  */
-function timeLeft(m: Machine, live: Live, { assignments, triesFrom }: LedgerSubmission): number {
+function timeLeft(m: Machine, live: Live, submission: LedgerSubmission): number {
+  const { assignments, triesFrom } = submission;
   const assigned = assignments.at(-1) as Assigned;
   const { scheduler } = live.ledger;
+  // A trusted judge could have taken it at once, so solvers get little more time than the run should take.
+  if (assigned.cluster === PANEL) {
+    const allowedMs = judgingTimeoutMs(m, live, submission) + loadOfSolvers(scheduler, assigned.jury ?? []);
+    return Math.max(m.timing.suspectMs, assigned.at + allowedMs - m.now);
+  }
   const load = assigned.session === scheduler.session ? (scheduler.clusters[assigned.cluster]?.load ?? 0) : 0;
   const timeoutMs = attemptTimeoutMs(m, assignments.length - triesFrom);
   return Math.max(m.timing.suspectMs, assigned.at + timeoutMs + load - m.now);
@@ -192,11 +204,11 @@ function isRedrawn({ ledger }: Live, { session, cluster, members }: Assigned): b
 
 /** Moves tasks out of clusters that have lost their majority, without waiting for their timeouts. */
 export function moveStrandedTasks(m: Machine, live: Live, leading: Leading): void {
-  for (const [id, { cluster }] of live.ledger.scheduler.assigned) {
+  for (const [id, task] of live.ledger.scheduler.assigned) {
     const submission = live.ledger.pending.get(id);
-    if (submission === undefined || leading.settling.has(id) || !isShort(m, live, submission, cluster)) continue;
-    const next = clusterFor(m, live, submission, m.now);
-    if (next === TRUSTED || (next !== undefined && !isShort(m, live, submission, next))) {
+    if (submission === undefined || leading.settling.has(id) || !isShort(m, live, submission, task)) continue;
+    const next = placementFor(m, live, submission, m.now);
+    if (next.cluster === TRUSTED || (next.cluster !== undefined && !isShort(m, live, submission, next))) {
       queueReassignment(leading, id, submission.assignments.length);
     }
   }
@@ -234,6 +246,10 @@ export function resumePending(m: Machine, live: Live): void {
   for (const submission of live.ledger.pending.values()) {
     const last = submission.assignments.at(-1);
     if (last === undefined || submission.phase !== "assigned") continue;
+    if (last.cluster === PANEL) {
+      sendAssignment(m, live, submission);
+      continue;
+    }
     const hasLeader =
       !isRedrawn(live, last) &&
       live.sessions.some((view) => view.session === last.session && view.leaders.has(last.cluster));
@@ -261,7 +277,9 @@ function haveAllLeft({ ledger }: Live, { members }: Assigned): boolean {
 export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
   const submission = live.ledger.pending.get(id);
   if (live.leading === null || submission === undefined) return;
-  if (submission.phase === "assigned" && isReservedCluster(submission.assignments.at(-1)?.cluster)) return;
+  const holder = submission.phase === "assigned" ? submission.assignments.at(-1)?.cluster : undefined;
+  if (holder === TRUSTED) return;
+  if (holder === PANEL) return onSolversOverdue(m, live, submission);
 
   // `waited` has the submissions that are overdue only because too few machines were online.
   const { waited } = live.leading;
@@ -283,6 +301,17 @@ export function onAssignmentTimer(m: Machine, live: Live, id: Hash): void {
   enqueue(m, live, { type: "assign", id, after: submission.assignments.length });
 }
 
+/** The solvers keep working, and the first verdict counts. With no one else to ask, the task just stays with them. */
+function onSolversOverdue(m: Machine, live: Live, submission: LedgerSubmission): void {
+  const { id, assignments } = submission;
+  setTimer(m, ASSIGNMENT_TIMER_PREFIX + id, reassignAgainMs(m));
+  if (live.leading?.settling.has(id) === true) return;
+  const hasDeclined = proofOfDecline(live, id) !== undefined;
+  const { jury } = placementFor(m, live, submission, m.now, hasDeclined);
+  if (!hasDeclined && jury?.join() === assignments.at(-1)?.jury?.join()) coordinateSolvers(m, live, submission);
+  else enqueue(m, live, { type: "assign", id, after: assignments.length });
+}
+
 function reassignAgainMs(m: Machine): number {
   return lookAgainMs(m);
 }
@@ -300,7 +329,8 @@ export function onStalled(m: Machine, live: Live, { submission: id, attempt }: T
   )
     return ignore("not-pending");
   const view = live.sessions.find(({ session }) => session === last.session);
-  if (view?.leaders.get(last.cluster)?.leader !== signer) return ignore("not-leading");
+  const coordinator = last.cluster === PANEL ? m.self : view?.leaders.get(last.cluster)?.leader;
+  if (coordinator !== signer) return ignore("not-leading");
 
   const isQueued = live.leading.queue.some((proposal) => proposal.type === "assign" && proposal.id === id);
   if (!isQueued && mayFallBack(m, live, submission))

@@ -7,6 +7,7 @@ import {
   type codec,
   type EntryOf,
   type NodeId,
+  PANEL,
   type SignedMessage,
   TRUSTED,
 } from "../../protocol/model/index.ts";
@@ -73,6 +74,8 @@ export function deadLetterFor(
   if (leading === null || assignments.length - triesFrom < basis.manifest.attemptsMax) return undefined;
   const entry = { type: "dead-letter", submission: id, reason: leading.noVerdictReasons.get(id) ?? "" } as const;
   if (assignments.length >= FREE_ATTEMPTS_MAX) return entry;
+  // Solvers may only lack a key, so a trusted judge has the last word, however long it is away.
+  if (assignments.at(-1)?.cluster === PANEL) return undefined;
   if (mayFallBack && awaitsTrustedJudge(submission)) return undefined;
   return withProof(live, submission, entry, mayFallBack);
 }

@@ -9,7 +9,16 @@
  * `certificate` is the verdict with the judges' signatures, or null until they agree. A `view` is this node's knowledge
  * of one session. The returned `Validity` says whether a message was accepted, ignored or rejected as invalid.
  */
-import { type Assignment, type NodeId, type Submission, type Task } from "../../protocol/model/index.ts";
+import {
+  type Assignment,
+  hashOfText,
+  type NodeId,
+  PANEL,
+  type Submission,
+  type Task,
+} from "../../protocol/model/index.ts";
+import { bySortition } from "../../protocol/ledger/clusters/cluster-map.ts";
+import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
 import type { DisputePanel } from "../../protocol/ledger/disputes/state.ts";
 import { buggify, setTimer } from "../effects.ts";
@@ -126,4 +135,18 @@ export function coordinateMembers(
   live.tasks.set(taskId(task), tally);
   askMore(m, live, tally, firstCount, false);
   setTimer(m, TASK_TIMER_PREFIX + taskId(task), m.timing.evaluationSilentMs / CHECKS_PER_TIMEOUT);
+}
+
+/** A cluster of solvers elects no leader, so the central leader takes on its task, unless it has done so already. */
+export function coordinateSolvers(m: Machine, live: Live, { id, submitter, assignments }: LedgerSubmission): void {
+  const last = assignments.at(-1);
+  const message = live.bodies.get(id);
+  if (last?.cluster !== PANEL || last.jury === null || message === undefined) return;
+  const task = { submission: id, attempt: assignments.length, session: last.session, cluster: PANEL };
+  if (live.tasks.has(taskId(task))) return;
+  const quorum = majorityOf(last.jury.length);
+  const firstCount = Math.max(quorum, live.basis.manifest.redundancy ?? quorum);
+  // Otherwise the same majority would do all of the cluster's work.
+  const members = bySortition(hashOfText(`${submitter}/${task.attempt}`), last.jury);
+  coordinateMembers(m, live, { ...task, revision: last.revision, message }, { members, quorum }, firstCount);
 }

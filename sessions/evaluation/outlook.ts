@@ -1,12 +1,9 @@
 /** What a node can tell about the judging that lies ahead of it. */
 import { isTrustedJudge, keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
-import { isSolver, poolMin } from "../../protocol/ledger/secrecy/solvers.ts";
+import { isSolver, SOLVERS_MIN } from "../../protocol/ledger/secrecy/solvers.ts";
 import { isJudgeToken, isSecretLevel } from "../../protocol/model/secrecy.ts";
 import type { Machine } from "../state.ts";
 import { TRUSTED } from "../../protocol/model/index.ts";
-
-/** Panels are drawn only in the session after a problem has enough solvers, so this leaves time to load compilers. */
-const POOL_SHARE = 2 / 3;
 
 /** Whether this node may soon be asked to judge other people's programs. */
 export function mayJudgeSoon({ manifest, live, config, self }: Machine): boolean {
@@ -15,8 +12,9 @@ export function mayJudgeSoon({ manifest, live, config, self }: Machine): boolean
   if (live === null) return false;
   const { ledger } = live;
   if (!keepsSecrets(ledger) || isTrustedJudge(ledger, self)) return true;
+  // The next solve may bring work at once, and loading the compilers takes time.
   return [...ledger.secrecy.solves].some(
-    ([problem, solves]) => solves.size >= POOL_SHARE * poolMin(ledger) && isSolver(ledger, self, problem),
+    ([problem, solves]) => solves.size >= SOLVERS_MIN - 1 && isSolver(ledger, self, problem),
   );
 }
 

@@ -20,7 +20,7 @@ export function reportAgain(m: Machine, live: Live, { certificate, abstained }: 
 
 /** Asks the central leader to let the organizer's machines judge a cluster's task. */
 export function reportStalled(m: Machine, { leader }: Live, { task }: CoordinatedTask): void {
-  if (task.cluster < DISPUTE_PANEL && leader !== null) send(m, leader.leader, "stalled", task);
+  if (task.cluster !== DISPUTE_PANEL && leader !== null) send(m, leader.leader, "stalled", task);
 }
 
 /**

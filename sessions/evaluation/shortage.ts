@@ -4,10 +4,11 @@
  * why. The cluster leader asks members that come back, and a later session draws clusters from the live nodes.
  */
 import { noteShortage } from "../submissions/details.ts";
-import { type codec, type NodeId, type shortage, TRUSTED } from "../../protocol/model/index.ts";
+import type { codec, NodeId, shortage } from "../../protocol/model/index.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { mapOf } from "../../protocol/ledger/clusters/history.ts";
 import { electorate } from "../../protocol/ledger/disputes/quarantine.ts";
+import { isReservedCluster } from "../../protocol/ledger/secrecy/route.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { notify, send, setTimer } from "../effects.ts";
 import { deadNodes, isDead } from "../liveness/dead-nodes.ts";
@@ -61,7 +62,7 @@ function reportShortages(m: Machine, live: Live): boolean {
 
 /** A task is not even assigned while its clusters have no leader. */
 function needsCluster({ phase, assignments }: LedgerSubmission): boolean {
-  return phase !== "assigned" || assignments.at(-1)?.cluster !== TRUSTED;
+  return phase !== "assigned" || !isReservedCluster(assignments.at(-1)?.cluster);
 }
 
 /** What the best-staffed cluster of this session lacks. Null if there are enough machines, or if it is unknown. */

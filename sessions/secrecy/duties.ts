@@ -13,7 +13,6 @@ import { owesFreeze, sendAutomaticCommand } from "./automatic-orders.ts";
 import { offerGrants } from "./grants.ts";
 import { expireJudges, feedJudges, lineUp, watchJudges } from "./judge-queue.ts";
 import { lockedProblems, requestKeys } from "./key-exchange.ts";
-import { coordinatePanel, watchPanels } from "./panels.ts";
 import { reportPanelWork } from "../evaluation/evaluator.ts";
 import { hasUsableSandbox } from "../upgrades/own-sandbox.ts";
 
@@ -38,13 +37,7 @@ export function duties(m: Machine, live: Live): readonly boolean[] {
 }
 
 function watchKeysAndJudges(m: Machine, live: Live): readonly boolean[] {
-  return [
-    requestKeys(m, live),
-    reportStatus(m, live),
-    watchJudges(m, live),
-    watchPanels(m, live),
-    reportPanelWork(m, live),
-  ];
+  return [requestKeys(m, live), reportStatus(m, live), watchJudges(m, live), reportPanelWork(m, live)];
 }
 
 /** The leader needs the report to hand out tasks, and the sages show it to the organizer. */
@@ -112,7 +105,6 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
     if (change.type === "jury") lineUp(live, m.secrets.queue, change.hearing.submission);
     if (change.type !== "assigned" || !isReservedCluster(change.submission.assignments.at(-1)?.cluster)) continue;
     lineUp(live, m.secrets.queue, change.submission);
-    if (live.leading !== null) coordinatePanel(m, live, change.submission);
     isDue ||= isInvolved && !m.secrets.isTicking;
   }
   // This node may have become a solver, or have been given its first work.

@@ -15,11 +15,12 @@ import {
 } from "../../protocol/model/index.ts";
 import { JUDGE_TASKS_MAX } from "../../protocol/model/messages/secrecy.ts";
 import { isTrustedJudge, keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
-import { isDecidedAlone, reservedClusterFor } from "../../protocol/ledger/secrecy/route.ts";
+import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { addToBatch } from "../batching/lists.ts";
 import { enqueue } from "../council/leading.ts";
 import { notify, send } from "../effects.ts";
+import { placementFor } from "../evaluation/fallback.ts";
 import { judgingTimeoutMs, noteJudgingTime, noteWork } from "../evaluation/hung-judges.ts";
 import { lookAgainMs } from "../evaluation/shortage.ts";
 import { submissionIn, taskId } from "../evaluation/task.ts";
@@ -303,7 +304,7 @@ export function watchJudges(m: Machine, live: Live): boolean {
     // Without an able judge a task waits, unless the clusters may take it.
     const isHopeless =
       able.length === 0
-        ? reservedClusterFor(live.ledger) === undefined
+        ? !keepsSecrets(live.ledger) || placementFor(m, live, each.submission, m.now).cluster !== TRUSTED
         : able.every(([node]) => declined?.has(node) === true);
     if (isHopeless) giveUp(m, live, queue, each);
   }

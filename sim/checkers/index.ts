@@ -20,6 +20,7 @@ import { guardedSteps } from "./guarded-steps.ts";
 import { guestsApart } from "./guests-apart.ts";
 import { keptPromises } from "./kept-promises.ts";
 import { leastLoaded } from "./least-loaded.ts";
+import { solverClusters } from "./solver-clusters.ts";
 import { liveness } from "./liveness.ts";
 import { cleanStops } from "./clean-stops.ts";
 import { lots } from "./lots.ts";
@@ -56,6 +57,7 @@ export const CHECKERS: readonly CheckerMaker[] = [
   disputes,
   quarantine,
   leastLoaded,
+  solverClusters,
   electionsEnd,
   centralLeader,
   clustersLed,

@@ -168,13 +168,14 @@ export class LogModel {
       submission.rejudgedDigests.add(statement.digest);
     }
     const { session } = statement;
-    // The fold passes some assignments for trusted judges on to panels.
-    const cluster = statement.cluster === PANEL ? TRUSTED : statement.cluster;
+    // The fold gives the trusted judges a task that its own block has taken away from the solvers.
+    const kindOf = (named: number): number => (named === PANEL ? TRUSTED : named);
+    const cluster = kindOf(statement.cluster);
     const attempt = submission?.attempts[statement.attempt - 1] ?? [];
     const counts =
       submission !== undefined &&
       submission.settled === "no" &&
-      attempt.some((each) => each.session === session && each.cluster === cluster) &&
+      attempt.some((each) => each.session === session && kindOf(each.cluster) === cluster) &&
       this.#proves(entry, submission, cluster === TRUSTED || this.#hasBan || this.#refilled.has(session), committed);
     if (!counts) return { type: "void", entry: "verdict" };
     submission.settled = "verdict";

@@ -24,7 +24,7 @@ import type { Host } from "../world/host.ts";
 import { type Checker, type CheckerMaker, Violation } from "./checker.ts";
 import { commandsIn, removesMachine, type LoggedCommand, newHoldersIn } from "./logged-facts.ts";
 import { kindOf, objectiveOf } from "../contest/kinds.ts";
-import { certificatesIn } from "../../protocol/model/messages/confirmation.ts";
+import { certificatesIn, openConfirmation } from "../../protocol/model/messages/confirmation.ts";
 
 const NAME = "11-secrecy";
 
@@ -131,6 +131,17 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }
     if (isSolve && !entitled.has(solver)) entitled.set(solver, index);
   };
 
+  /** A trusted judge's confirmation makes a solver, as its verdict does. */
+  const onConfirmation = (message: SignedMessage, index: number): void => {
+    if (scenario.evaluators !== "solvers" || !entitled.has(`${message.signer}/*`)) return;
+    for (const { submission, attempt, correction } of openConfirmation(message)?.verdicts ?? []) {
+      const known = model.submissions.get(submission);
+      if (known?.verdict?.attempt !== attempt || known.verdict.verdict !== "AC" || correction !== undefined) continue;
+      const solver = `${known.submitter}/${known.problem}`;
+      if (!entitled.has(solver)) entitled.set(solver, index);
+    }
+  };
+
   const replacedWith = (keyHash: Hash): string | undefined =>
     history.signed("replace").find(({ command }) => command.secretTests?.keyHash === keyHash)?.command.problem;
 
@@ -226,6 +237,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }
           frozen.delete(entry.submission);
           if (freezeFrom !== null && entry.at >= freezeFrom) frozen.add(entry.submission);
         }
+        if (entry.type === "confirmation") onConfirmation(entry.message, index);
         for (const certificate of certificatesIn(entry)) onVerdict(certificate, index);
       }
       blocks = index + 1;

@@ -3,6 +3,7 @@
  * block may change is copied. A test continues the fold on both and compares them.
  */
 import type { Heard } from "../../protocol/ledger/disputes/state.ts";
+import type { Division } from "../../protocol/ledger/scheduling/scheduler.ts";
 import type { Ledger, LedgerChange } from "../../protocol/ledger/state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import { copyOfFactBook } from "../../protocol/ledger/facts/state.ts";
@@ -23,6 +24,11 @@ function mapped<K, V>(map: ReadonlyMap<K, V>, copy: (value: V) => V): Map<K, V> 
   const copies = new Map<K, V>();
   for (const [key, value] of map) copies.set(key, copy(value));
   return copies;
+}
+
+/** The search trees are rebuilt when a task needs them. */
+function copyOfDivision<T extends Division>(division: T): T {
+  return { ...division, clusters: division.clusters.map((cluster) => ({ ...cluster })), byLanguage: new Map() };
 }
 
 export interface LedgerCopy {
@@ -73,12 +79,11 @@ export function copyOfLedger(ledger: Ledger): LedgerCopy {
     submissions: mapped(ledger.submissions, submissionOf),
     pending: mapped(ledger.pending, submissionOf),
     scheduler: {
-      ...scheduler,
-      clusters: scheduler.clusters.map((cluster) => ({ ...cluster })),
+      ...copyOfDivision(scheduler),
+      solvers: mapped(scheduler.solvers, copyOfDivision),
+      solverLoads: new Map(scheduler.solverLoads),
       expected: new Map(scheduler.expected),
       assigned: new Map(scheduler.assigned),
-      // Rebuilt when a task needs it.
-      byLanguage: new Map(),
     },
     standings: {
       ...standings,

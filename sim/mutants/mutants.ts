@@ -19,6 +19,7 @@ import { RESULT_MUTANTS } from "./results.ts";
 import { SCORE_MUTANTS } from "./scores.ts";
 import { STOPPING_MUTANTS } from "./stopping.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
+import { SOLVER_MUTANTS } from "./solvers.ts";
 import { FEEDBACK_MUTANTS } from "./feedback.ts";
 import { UPGRADE_MUTANTS } from "./upgrade.ts";
 import { UNLOGGED_MUTANTS } from "./unlogged.ts";
@@ -220,6 +221,7 @@ export const MUTANTS: readonly Mutant[] = [
     "last !== undefined) sendAssignment(m, live, submission);",
   ),
   ...SECRECY_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...SOLVER_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...PROOF_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...FEEDBACK_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...SCORE_MUTANTS.map((mutant) => singleEdit(...mutant)),

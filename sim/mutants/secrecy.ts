@@ -34,8 +34,8 @@ export const SECRECY_MUTANTS: readonly (readonly [string, string, string, string
     "panel-makes-solver",
     "a panel's verdict earns the keys without a trusted judge's confirmation",
     "protocol/ledger/secrecy/solvers.ts",
-    "verdict === null || !isSignedByTrustedJudge(verdict) ||",
-    "verdict === null ||",
+    "verdict !== null && isSignedByTrustedJudge(verdict)",
+    "verdict !== null",
   ],
   [
     "keys-for-first-solver",

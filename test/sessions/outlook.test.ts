@@ -3,10 +3,10 @@ import { test } from "node:test";
 import { judgingDelayMs, mayJudgeAlone, mayJudgeSoon } from "../../sessions/index.ts";
 import { begin } from "../sim/forks/script.ts";
 
-test("outlook: at the level solvers: a contestant expects to judge once a problem that it solved nearly has a pool", () => {
+test("outlook: at the level solvers: a contestant expects to judge once a problem that it solved lacks only one solver", () => {
   const s = begin({ evaluators: "solvers", participants: 7, clusterSize: 3 });
   const outlook = () => [0, 1, 7].map((node) => mayJudgeSoon(s.state(node)));
-  for (const node of [1, 2, 3, 4, 5]) s.submit(node);
+  s.submit(1);
   s.until(25);
   assert.deepEqual(outlook(), [true, false, false]);
   s.submit(6);

@@ -9,7 +9,7 @@ import {
   validateSecrecyCommand,
 } from "../../protocol/ledger/secrecy/orders.ts";
 import { currentSourceKey, rotateSourceKey } from "../../protocol/ledger/secrecy/source-keys.ts";
-import { hashOf, hashOfText, PANEL, toHex } from "../../protocol/model/index.ts";
+import { hashOf, hashOfText, toHex } from "../../protocol/model/index.ts";
 import {
   encryptOnce,
   judgeProofOf,
@@ -18,14 +18,12 @@ import {
   sourceKeyOf,
   testsKeyOf,
 } from "../../protocol/model/secrecy.ts";
-import { taskId } from "../../sessions/evaluation/task.ts";
 import { onJudgeRequest, planJudge, plannedJudges } from "../../sessions/secrecy/approval.ts";
 import { deliveryKeyOf } from "../../sessions/secrecy/delivery.ts";
 import { updateJudgeRoll } from "../../sessions/secrecy/judge-roll.ts";
 import { lockedProblems, onKeyRequest, onKeys, requestKeys, restoreKey } from "../../sessions/secrecy/key-exchange.ts";
 import { holdRootKeys, lockedBundlesOf } from "../../sessions/secrecy/keyring.ts";
 import { dropPlannedApprovals } from "../../sessions/secrecy/lock-out.ts";
-import { watchPanels } from "../../sessions/secrecy/panels.ts";
 import { onLedgerChange } from "../../sessions/ledger-changes.ts";
 import { submissionView } from "../../sessions/submissions/view.ts";
 import { plainProblem } from "../../sim/contest/plain-manifest.ts";
@@ -205,73 +203,6 @@ test("judge roll: a silent judge has left after three dead periods, and is back 
   live.ledger.secrecy.away.clear();
   assert.deepEqual(rollAfter(1, { languages: [], tasks: ["one"] }), [], "a judge that is stopping may finish its task");
   assert.deepEqual(rollAfter(1, { languages: [], tasks: [] }), left);
-});
-
-function panelAtWork() {
-  const { m, live } = secretNode(MEMBERS[0]);
-  const leading = lead(live);
-  const assignedAt = m.now;
-  const members = ["a", "b", "c"];
-  const assignment = { cluster: PANEL, session: 0, at: assignedAt, jury: members };
-  const submission = { id: "task", problem: "hello", language: "cpp", phase: "assigned", assignments: [assignment] };
-  const task = { submission: "task", attempt: 1, session: 0, cluster: PANEL };
-  const asked = new Map(members.map((member) => [member, { askedAt: assignedAt, heardAt: assignedAt }]));
-  const held = { task, submission, members, asked, quorum: 2, certificate: null, fastestMs: null };
-  Object.assign(held, { commitments: new Map(), abstained: new Map() });
-  live.ledger.pending.set("task", submission);
-  live.bodies.set("task", {});
-  live.tasks.set(taskId(task), held);
-  /** Whether the task goes to the trusted judges that long after its assignment. */
-  function isTakenAt(ms, reporter) {
-    m.now = assignedAt + ms;
-    if (reporter !== undefined) asked.get(reporter).heardAt = m.now;
-    assert.equal(watchPanels(m, live), true);
-    return leading.queue.splice(0).length === 1;
-  }
-  return { ...m.timing, held, leading, isTakenAt };
-}
-
-test("panels: a silent panel loses its task after the assignment's time, and that is repeated until it is logged", () => {
-  const { assignmentMs, evaluationSilentMs, isTakenAt } = panelAtWork();
-  assert.deepEqual(
-    [0, 1, evaluationSilentMs, evaluationSilentMs + 1].map((ms) => isTakenAt(assignmentMs + ms)),
-    [false, true, false, true],
-  );
-});
-
-test("panels: progress keeps the task, but not for ever, and not that of a member who has answered", () => {
-  const slow = panelAtWork();
-  const { assignmentMs, evaluationMaxMs, evaluationSilentMs } = slow;
-  assert.deepEqual(
-    [0, 1].map((ms) => slow.isTakenAt(evaluationMaxMs + ms, "a")),
-    [false, true],
-  );
-
-  const quiet = panelAtWork();
-  quiet.isTakenAt(assignmentMs, "a");
-  assert.deepEqual(
-    [-1, 0].map((ms) => quiet.isTakenAt(assignmentMs + evaluationSilentMs + ms)),
-    [false, true],
-  );
-
-  for (const answers of ["commitments", "abstained"]) {
-    const { held, isTakenAt } = panelAtWork();
-    held[answers].set("a", {});
-    assert.equal(isTakenAt(assignmentMs + 1, "a"), true, answers);
-  }
-});
-
-test("panels: the task moves at once if too many abstain, and never once it has a verdict", () => {
-  const { held, isTakenAt } = panelAtWork();
-  assert.deepEqual(
-    ["a", "b"].map((member) => held.abstained.set(member, {}) && isTakenAt(0)),
-    [false, true],
-  );
-  for (const settle of [(panel) => (panel.held.certificate = {}), (panel) => panel.leading.settling.add("task")]) {
-    const panel = panelAtWork();
-    settle(panel);
-    assert.equal(panel.isTakenAt(panel.evaluationMaxMs + 1), false);
-  }
 });
 
 const newLedger = (isJudgeTrusted) => secretNode(MEMBERS[0], isJudgeTrusted).live.ledger;

@@ -39,7 +39,7 @@ export function secrecyReport(
     level === "solvers" ? labels((problem) => !load.problems[problems.indexOf(problem)]?.hasPanels) : "";
   const guessed = guessedProblems(load, capacity.browsers.cores);
   const notes = [
-    describeLevel(level, load.clusterSize, knownTests.length > 0),
+    describeLevel(level, knownTests.length > 0),
     final === "" ? "" : `The final tests of ${final} stay encrypted until the end. A sage must be online then.`,
     trustedOnly === "" ? "" : `Only trusted judges take ${trustedOnly}, because a full score there is not final.`,
     ...Object.values(capacity).map(describeCapacity),

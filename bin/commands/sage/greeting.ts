@@ -39,8 +39,7 @@ export function printGreeting(
   print(styled("bold", printable(manifest?.name ?? "contest")));
   if (manifest !== undefined) {
     if (!isNew || !isTerminal()) print(printable(problemsText(node.named(manifest.problems))));
-    if (!isNew || isSecretLevel(manifest))
-      print(describeLevel(manifest.evaluators, manifest.clusterSize, known.length > 0));
+    if (!isNew || isSecretLevel(manifest)) print(describeLevel(manifest.evaluators, known.length > 0));
     for (const problem of known) print(styled("yellow", knownTestsLine(problem)));
   }
   const isStandby = node.state.joining.seats?.standbys().includes(node.id) === true;

@@ -39,12 +39,11 @@ export function contestLoadOf(
   { settings, problems }: Pick<Contest, "settings" | "problems">,
   measured?: ReadonlyMap<string, number>,
 ): ContestLoad {
-  const { evaluators: level, duration: durationMs, sessionLength: sessionMs, clusterSize } = settings;
+  const { evaluators: level, duration: durationMs, clusterSize } = settings;
   const sizes = problems.map(sizesOf);
   return {
     level,
     durationMs,
-    sessionMs,
     clusterSize,
     problems: problems.map((each) => {
       const { root, limits } = each.package.problem;

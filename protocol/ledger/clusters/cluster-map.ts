@@ -52,13 +52,19 @@ export function drawClusters(inputs: ClusterMapInputs): ClusterMap {
     rank: sortitionRank(inputs.beacon, member.id),
   }));
   drawn.sort((a, b) => compareText(a.region, b.region) || compareText(a.rank, b.rank));
+  const order = drawn.map((member) => member.id);
+  return divide(inputs.beacon, order, inputs.clusterSize);
+}
+
+/** Divides nodes that are in the order of a session's lot into clusters. */
+export function divide(beacon: Hash, order: readonly NodeId[], clusterSize: number): ClusterMap {
   const clusters: NodeId[][] = [];
   let from = 0;
-  for (const size of clusterSizes(drawn.length, inputs.clusterSize)) {
-    clusters.push(drawn.slice(from, from + size).map((member) => member.id));
+  for (const size of clusterSizes(order.length, clusterSize)) {
+    clusters.push(order.slice(from, from + size));
     from += size;
   }
-  return clusterMapOf(inputs.beacon, clusters);
+  return clusterMapOf(beacon, clusters);
 }
 
 export function clusterMapOf(beacon: Hash, clusters: ClusterMap["clusters"]): ClusterMap {
@@ -86,7 +92,7 @@ export function evaluatorsOf(inputs: Omit<ClusterMapInputs, "beacon">): readonly
   );
   const jurors = able.filter((member) => member.role === "juror");
   switch (inputs.evaluators) {
-    // At the secret levels the clusters elect the leaders, and judge only once the keys are public.
+    // At the secret levels the clusters elect the leaders, and their order divides the solvers.
     case "organizers":
     case "solvers":
     case "all":

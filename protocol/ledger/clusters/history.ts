@@ -325,7 +325,7 @@ export function anchorOf(
   return reputations === undefined ? anchor : { ...anchor, reputations };
 }
 
-function languagesOf(history: MapHistory, cluster: readonly NodeId[]): ReadonlySet<string> {
+export function languagesOf(history: MapHistory, cluster: readonly NodeId[]): ReadonlySet<string> {
   const counts = new Map<string, number>();
   for (const member of cluster) {
     const offered = history.members.get(member)?.capabilities.languages ?? [];

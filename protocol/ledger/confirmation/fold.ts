@@ -170,7 +170,7 @@ function closeCase(
   const { disputes } = ledger;
   const hearing = disputes.open.get(submission.id);
   const isUpheld = result.after === result.before;
-  // At a secret level the hearing continues, because it is what makes the submitter a solver.
+  // At a secret level the hearing continues, because a trusted judge decides it anyway.
   if (isUpheld && (hearing === undefined || keepsSecrets(ledger))) return [];
   const heard: Heard = {
     ...result,

@@ -8,7 +8,7 @@
  *
  * A contest "keeps secrets" if only trusted judges and solvers may see the tests.
  */
-import { type Hash, hashOfText, type Instant, TRUSTED } from "../../model/index.ts";
+import { type Hash, hashOfText, type Instant, rule, TRUSTED } from "../../model/index.ts";
 import { sessionStart } from "../clusters/session-clock.ts";
 import { mapOf } from "../clusters/history.ts";
 import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
@@ -18,7 +18,7 @@ import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import { drawDisputePanel } from "./panel.ts";
 import { CHECKS_MAX, HEARINGS_OPEN_MAX, newHearing } from "./state.ts";
 import { keepsSecrets } from "../secrecy/judges.ts";
-import { isSignedByTrustedJudge, needsConfirmation } from "../secrecy/solvers.ts";
+import { isSignedByTrustedJudge } from "../secrecy/solvers.ts";
 import { decisionOn } from "./challenges.ts";
 import { wasRerun } from "../confirmation/status.ts";
 
@@ -29,6 +29,9 @@ import { wasRerun } from "../confirmation/status.ts";
 const STAND_IN_CHECKS_PERCENT = 20;
 /** How much more often a verdict is checked if the loads chose its cluster instead of the lot. */
 const DIVERTED_CHECKS_FACTOR = 5;
+
+/** Whether only a hearing can make the submitter a solver. Today its confirmation does. */
+export const needsHearingToJudge = rule((_ledger: Ledger, _submission: LedgerSubmission): boolean => false);
 
 /** Opens a session's checks. Its beacon may have been known for `leadMs` before the session began. */
 export function drawChecks(
@@ -66,8 +69,8 @@ export function drawChecks(
     // No hearing opens without room. Where the tests are secret, a trusted judge's verdict needs no check.
     if (disputes.open.size >= HEARINGS_OPEN_MAX || (keepsSecrets(ledger) && isSignedByTrustedJudge(verdict))) continue;
 
-    // A trusted judge confirms a solve before its submitter may judge others. These hearings have their own limit.
-    if (confirmations < CHECKS_MAX && needsConfirmation(ledger, submission)) {
+    // These hearings have their own limit.
+    if (confirmations < CHECKS_MAX && needsHearingToJudge(ledger, submission)) {
       const hearing = newHearing(submission, verdict, at, session);
       disputes.open.set(id, hearing);
       changes.push({ type: "disputed", hearing, challenge: null });

@@ -1,5 +1,5 @@
 /** How older contests schedule tasks, and fold verdicts, disputes and confirmations. */
-import { EVALUATORS_MAX, type Hash, supports } from "../../model/index.ts";
+import { EVALUATORS_MAX, type Hash, supports, TRUSTED } from "../../model/index.ts";
 import { before, type Difference } from "../../model/earlier/differences.ts";
 import { isOutOfAttempts, mayAssignAgain } from "../attempts.ts";
 import { applyPart, isEffective } from "../confirmation/fold.ts";
@@ -15,7 +15,7 @@ import { hasAllowedProfile } from "../profiles.ts";
 import { requiredPlacement } from "../scheduling/biased-assignments.ts";
 import { type Placed, placesByLoad, wasHeldUp } from "../scheduling/placement.ts";
 import { recordWork } from "../scheduling/work.ts";
-import { reservedClusterFor } from "../secrecy/route.ts";
+import { keepsSecrets } from "../secrecy/judges.ts";
 import { mayMakeSolver, revokeSolve } from "../secrecy/solvers.ts";
 import { currentRevision, revisionFor } from "../secrecy/tests.ts";
 import type { Ledger } from "../state.ts";
@@ -74,7 +74,7 @@ export const JUDGING: readonly Difference<Ledger["rulebook"]>[] = [
   // Scheduling.
   before("leastLoaded").never(placesByLoad),
   before("homeClusters").replace(requiredPlacement, (ledger, { submission }, task) => ({
-    cluster: reservedClusterFor(ledger) ?? untriedCluster(ledger, submission, task),
+    cluster: keepsSecrets(ledger) ? TRUSTED : untriedCluster(ledger, submission, task),
   })),
   before("homeClusters").never(wasHeldUp),
   before("homeClusters").skip(recordWork),

@@ -5,6 +5,15 @@ import { JUDGING } from "./judging.ts";
 import { LINKS } from "./links.ts";
 import { LOG } from "./log.ts";
 import { SECRECY } from "./secrecy.ts";
+import { SOLVER_PANELS } from "./solver-panels.ts";
 import { VIEWS } from "./views.ts";
 
-export const ledgerRulebookOf = rulebooksFrom([...ADMINISTRATION, ...JUDGING, ...LINKS, ...LOG, ...SECRECY, ...VIEWS]);
+export const ledgerRulebookOf = rulebooksFrom([
+  ...ADMINISTRATION,
+  ...JUDGING,
+  ...LINKS,
+  ...LOG,
+  ...SECRECY,
+  ...SOLVER_PANELS,
+  ...VIEWS,
+]);

@@ -6,7 +6,7 @@ import { type Block, type EntryOf, type LogEntry, rule, TRUSTED, type Verifier }
 import { hasFallback } from "../clusters/attendance.ts";
 import { planAssigned } from "./scheduler.ts";
 import { costOf, type Ledger } from "../state.ts";
-import { reservedClusterFor } from "../secrecy/route.ts";
+import { keepsSecrets } from "../secrecy/judges.ts";
 import { isDeclined, type Placed, type Placement, placementOf } from "./placement.ts";
 import type { Choice } from "../submission.ts";
 
@@ -38,13 +38,18 @@ export function biasedAssignments(
     const known = ledger.pending.get(entry.submission) ?? received.get(entry.submission);
     // The entry is void in any case.
     if (known === undefined || entry.session !== scheduler.session) continue;
-    const { cluster: wanted, choice } = requiredPlacement(ledger, entry, known, block.at, verifier);
-    if (wanted !== entry.cluster) {
+    const {
+      cluster: wanted,
+      solverCluster,
+      jury,
+      choice,
+    } = requiredPlacement(ledger, entry, known, block.at, verifier);
+    if (wanted !== entry.cluster || solverCluster !== entry.solverCluster) {
       favours.push({ entry, wanted });
       continue;
     }
     if (choice !== undefined) choices?.set(entry, choice);
-    undo.push(planAssigned(scheduler, entry.submission, entry.cluster, costOf(ledger, known)));
+    undo.push(planAssigned(scheduler, entry.submission, entry.cluster, costOf(ledger, known), jury));
   }
   for (const step of undo.reverse()) step();
   return favours;
@@ -53,9 +58,8 @@ export function biasedAssignments(
 export const requiredPlacement = rule(
   (ledger: Ledger, entry: Assignment, task: Placed, at: number, verifier: Verifier): Placement => {
     // A leader gains nothing by choosing the organizer's machines, so it may do that at any time.
-    const isFallback = entry.cluster === TRUSTED && hasFallback(ledger.basis.manifest);
-    const reserved = isFallback ? TRUSTED : reservedClusterFor(ledger);
-    if (reserved !== undefined) return { cluster: reserved };
+    if (entry.cluster === TRUSTED && (hasFallback(ledger.basis.manifest) || keepsSecrets(ledger)))
+      return { cluster: TRUSTED };
     const { abstentions } = entry;
     const pending = abstentions && ledger.pending.get(entry.submission);
     const declined =

@@ -2,35 +2,43 @@
  * Which cluster judges a submission (protocol.md §6.3). The session's lot gives every submitter a
  * home cluster. The least-loaded cluster gets the task, and the home decides ties. The submission's
  * bytes and the logged cluster leaders play no part, because they could be varied until a friendly cluster comes up.
+ *
+ * The levels differ only in whose clusters those are: the session's, or while the tests are secret, the solvers'.
  */
 import {
   decodeBody,
   DISPUTE_PANEL,
   hashOfText,
   type NodeId,
+  PANEL,
   rule,
   type SignedMessage,
+  TRUSTED,
   type Verifier,
   verifyMessage,
 } from "../../model/index.ts";
+import { hiddenFrom } from "../administration/hidden-from.ts";
 import { majorityOf } from "../certificates/quorum.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { CLUSTER_SIZE_MIN, type ClusterMap } from "../clusters/cluster-map.ts";
 import { judgesOf, type MapHistory, mapOf } from "../clusters/history.ts";
 import { sessionStart } from "../clusters/session-clock.ts";
 import { electorate } from "../disputes/quarantine.ts";
+import { keepsSecrets } from "../secrecy/judges.ts";
+import { isSolver, SOLVERS_MIN } from "../secrecy/solvers.ts";
+import { currentRevision } from "../secrecy/tests.ts";
 import type { Ledger, Work } from "../state.ts";
 import type { Choice, LedgerSubmission } from "../submission.ts";
 import { capacityOf } from "./work.ts";
 import { canJudgeIn } from "../../model/language-table.ts";
-import { leastLoadedFrom, loadMsOf, type SchedulerCluster } from "./scheduler.ts";
+import { type Division, leastLoadedFrom, loadMsOf, type SchedulerCluster } from "./scheduler.ts";
 
 /** A cluster keeps a task for this long, unless others than the leader have signed that it cannot judge it. */
 export const MOVE_AFTER_MS = 60_000;
 
 /** The optional fields are absent for a submission whose receipt is in the same block. */
 export type Placed = Pick<LedgerSubmission, "submitter" | "language"> &
-  Partial<Pick<LedgerSubmission, "assignments" | "triesFrom">>;
+  Partial<Pick<LedgerSubmission, "problem" | "assignments" | "triesFrom" | "sealed" | "rejudging" | "revision">>;
 
 /**
  * The only cluster that a block of time `at` may name, or undefined if none has the language.
@@ -43,38 +51,99 @@ export function placeTask(ledger: Ledger, task: Placed, at: number, declined = f
 export interface Placement {
   readonly cluster: number | undefined;
   readonly choice?: Choice;
+  /** If `cluster` is `PANEL`: which of the problem's clusters of solvers, and those of its members that judge. */
+  readonly solverCluster?: number;
+  readonly jury?: readonly NodeId[];
 }
 
-/** {@link placeTask} with the loads behind it. */
+type Assigned = LedgerSubmission["assignments"][number];
+
+/** Who may judge a task. This is all that a level decides. */
+interface Candidates {
+  readonly division: Division;
+  readonly map: ClusterMap;
+  readonly canJudge: (cluster: number) => boolean;
+  /** Which of these clusters an attempt went to, if any. */
+  readonly clusterIn: (attempt: Assigned) => number | undefined;
+}
+
+/** {@link placeTask} with the loads or the solvers behind it. */
 export function placementOf(ledger: Ledger, task: Placed, at: number, declined: boolean): Placement {
-  const { clusters, session, shares, drawn } = ledger.scheduler;
-  const map = mapOf(ledger.maps, session)?.map;
-  if (map === undefined || clusters.length === 0 || isTooSmall(ledger, map.clusters[0] ?? []))
+  if (keepsSecrets(ledger)) return placeAmongSolvers(ledger, task, at, declined);
+  const { scheduler: division } = ledger;
+  const map = mapOf(ledger.maps, division.session)?.map;
+  if (map === undefined || division.clusters.length === 0 || isTooSmall(ledger, map.clusters[0] ?? []))
     return { cluster: undefined };
+  const canJudge = (index: number): boolean => hasMajority(ledger, map, task, index);
+  const clusterIn = ({ cluster }: Assigned): number | undefined => (cluster < DISPUTE_PANEL ? cluster : undefined);
+  return placeAmong(ledger, { division, map, canJudge, clusterIn }, task, at, declined);
+}
+
+/** What no cluster of solvers can take goes to the trusted judges. */
+function placeAmongSolvers(ledger: Ledger, task: Placed, at: number, declined: boolean): Placement {
+  const division = ledger.scheduler.solvers.get(task.problem ?? "");
+  if (division === undefined || division.clusters.length === 0 || !isForSolvers(ledger, task, at))
+    return { cluster: TRUSTED };
+  const canJudge = (index: number): boolean => juryOf(ledger, task, index) !== undefined;
+  const candidates = { division, map: division.map, canJudge, clusterIn: (each: Assigned) => each.solverCluster };
+  const { cluster: solverCluster } = placeAmong(ledger, candidates, task, at, declined);
+  const jury = solverCluster === undefined ? undefined : juryOf(ledger, task, solverCluster);
+  return solverCluster === undefined || jury === undefined
+    ? { cluster: TRUSTED }
+    : { cluster: PANEL, solverCluster, jury };
+}
+
+/**
+ * A solver would learn a frozen verdict, and has no older tests. A rejudging is the organizer's own doubt, so the
+ * organizer's machines answer it.
+ */
+export function isForSolvers(ledger: Ledger, task: Placed, at: number): boolean {
+  const { problem = "", sealed, rejudging = null, revision } = task;
+  // A submission whose receipt is in this block is not marked as frozen yet.
+  const mayBeFrozen = task.assignments === undefined && hiddenFrom(ledger, at) !== null;
+  const hasOlderTests = revision !== undefined && revision < currentRevision(ledger, problem);
+  return sealed !== true && !mayBeFrozen && rejudging === null && !hasOlderTests;
+}
+
+/**
+ * The members of a cluster of solvers that judge this task, or undefined if they are too few. The others have no use
+ * for its source, and do not get it.
+ */
+export function juryOf(ledger: Ledger, task: Placed, cluster: number): readonly NodeId[] | undefined {
+  const { problem = "" } = task;
+  const members = ledger.scheduler.solvers.get(problem)?.map.clusters[cluster];
+  if (members === undefined) return undefined;
+  const jury = presentJudges(ledger, members, task).filter((member) => isSolver(ledger, member, problem));
+  return jury.length >= Math.max(SOLVERS_MIN, majorityOf(members.length)) ? jury : undefined;
+}
+
+function placeAmong(ledger: Ledger, candidates: Candidates, task: Placed, at: number, declined: boolean): Placement {
+  const { division, map, clusterIn } = candidates;
+  const { shares, drawn } = division;
   const tries = (task.assignments ?? [])
     .slice(task.triesFrom)
-    .filter(({ index, cluster }) => index > drawn.index && cluster < DISPUTE_PANEL);
-  const current = tries.at(-1)?.cluster;
-  if (current === undefined) return firstPlacement(ledger, map, task, homeOf(map, shares, task.submitter));
-  const since = tries[tries.findLastIndex(({ cluster }) => cluster !== current) + 1]?.at ?? at;
+    .filter((attempt) => attempt.index > drawn.index && clusterIn(attempt) !== undefined);
+  const current = tries.map(clusterIn).at(-1);
+  if (current === undefined) return firstPlacement(ledger, candidates, task, homeOf(map, shares, task.submitter));
+  const since = tries[tries.findLastIndex((attempt) => clusterIn(attempt) !== current) + 1]?.at ?? at;
   const moves = declined || at - since >= MOVE_AFTER_MS;
-  return { cluster: firstAble(ledger, map, task, moves ? current + 1 : current) };
+  return { cluster: firstAble(candidates, task, moves ? current + 1 : current) };
 }
 
-function firstPlacement(ledger: Ledger, map: ClusterMap, task: Placed, start: number): Placement {
-  const { scheduler, basis } = ledger;
-  const home = firstAble(ledger, map, task, start);
-  if (home === undefined || !placesByLoad(ledger) || scheduler.clusters.length === 1) return { cluster: home };
-  const canJudge = (index: number): boolean => hasMajority(ledger, map, task, index);
-  let cluster = leastLoadedFrom(scheduler, task.language, home, canJudge);
-  if (cluster !== undefined && basis.studyRules?.placement !== undefined) {
-    const able = scheduler.clusters.flatMap(({ fit, languages }, index) =>
+function firstPlacement(ledger: Ledger, candidates: Candidates, task: Placed, start: number): Placement {
+  const { division, canJudge } = candidates;
+  const { studyRules } = ledger.basis;
+  const home = firstAble(candidates, task, start);
+  if (home === undefined || !placesByLoad(ledger) || division.clusters.length === 1) return { cluster: home };
+  let cluster = leastLoadedFrom(division, task.language, home, canJudge);
+  if (cluster !== undefined && studyRules?.placement !== undefined) {
+    const able = division.clusters.flatMap(({ fit, languages }, index) =>
       fit && languages.has(task.language) && canJudge(index) ? [index] : [],
     );
-    cluster = basis.studyRules.placement(scheduler, { submitter: task.submitter, home, able });
+    cluster = studyRules.placement({ ...ledger.scheduler, ...division }, { submitter: task.submitter, home, able });
   }
   if (cluster === undefined) return { cluster: home };
-  const loadOf = (index: number): number => loadMsOf(scheduler.clusters[index] as SchedulerCluster);
+  const loadOf = (index: number): number => loadMsOf(division.clusters[index] as SchedulerCluster);
   return { cluster, choice: { loadMs: loadOf(cluster), home, homeLoadMs: loadOf(home) } };
 }
 
@@ -88,14 +157,13 @@ function hasMajority(ledger: Ledger, map: ClusterMap, task: Placed, cluster: num
 }
 
 /** The first cluster from `start` on that can judge the task. Those with too many liars or absentees come last. */
-function firstAble(ledger: Ledger, map: ClusterMap, task: Placed, start: number): number | undefined {
-  const { clusters } = ledger.scheduler;
+function firstAble({ division: { clusters }, canJudge }: Candidates, task: Placed, start: number): number | undefined {
   let [unfit, short]: (number | undefined)[] = [];
   for (let step = 0; step < clusters.length; step += 1) {
     const index = (start + step) % clusters.length;
     const cluster = clusters[index];
     if (cluster?.languages.has(task.language) !== true) continue;
-    if (!hasMajority(ledger, map, task, index)) short ??= index;
+    if (!canJudge(index)) short ??= index;
     else if (cluster.fit) return index;
     else unfit ??= index;
   }
@@ -113,6 +181,11 @@ function hasLanguage({ maps }: Ledger, member: NodeId, { language }: Placed): bo
   return canJudgeIn(maps.members.get(member)?.capabilities.languages ?? [], language);
 }
 
+/** The members of the cluster that got a task, at any level. */
+export function clusterMembersOf({ maps }: Ledger, assigned: Assigned | undefined): readonly NodeId[] | undefined {
+  return assigned?.cluster === PANEL ? (assigned.jury ?? undefined) : judgesOf(maps, assigned);
+}
+
 /** Whether so many evaluators of the last attempt have abstained that the others cannot reach a verdict. */
 export function isDeclined(
   ledger: Ledger,
@@ -122,7 +195,7 @@ export function isDeclined(
 ): boolean {
   const { id, assignments, submitter } = submission;
   const last = assignments.at(-1);
-  const members = judgesOf(ledger.maps, last);
+  const members = clusterMembersOf(ledger, last);
   if (last === undefined || members === undefined) return false;
   const declined = new Set<NodeId>();
   for (const message of abstentions) {

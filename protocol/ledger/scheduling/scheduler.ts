@@ -5,8 +5,12 @@
  * A cluster is a group of members that judge together for one session, and a task is one submission for it to judge. A
  * cluster's load is the expected judging time of its unfinished tasks. A task's `home` is the cluster that the lot
  * gives it. A receipt is the log's record that a submission has arrived.
+ *
+ * While the tests are secret, each problem's solvers have clusters of their own. A node can then be in one cluster for
+ * each problem, and its work counts in all of them.
  */
 import type { Hash, NodeId } from "../../model/index.ts";
+import type { ClusterMap } from "../clusters/cluster-map.ts";
 import { LeastLoaded } from "./least-loaded.ts";
 
 export interface SchedulerCluster {
@@ -15,7 +19,7 @@ export interface SchedulerCluster {
   led: boolean;
   /** True if enough of its members' results count to form a majority (§9). */
   fit: boolean;
-  /** Sum of the expected costs of its unsettled tasks, in ms. */
+  /** Sum of the expected costs of its unsettled tasks, in ms. Among solvers, the sum of its members' loads. */
   load: number;
   /** The number of its unsettled tasks. */
   tasks: number;
@@ -26,13 +30,40 @@ export interface SchedulerCluster {
   capacity?: number;
 }
 
-export interface Scheduler {
-  session: number;
+/** The clusters that a task can go to. */
+export interface Division {
   clusters: SchedulerCluster[];
   /** The block that drew these clusters. */
   drawn: { readonly index: number; readonly at: number };
   /** The running total of the clusters' capacities. */
   shares: readonly number[];
+  /** The clusters' loads by language, made when a task first asks for it. */
+  readonly byLanguage: Map<string, LeastLoaded>;
+}
+
+/** The clusters of one problem's solvers (`solver-clusters.ts`). */
+export interface SolverDivision extends Division {
+  readonly map: ClusterMap;
+  /** The revision of the tests that they have solved. */
+  readonly revision: number;
+  /** How many solvers may have come or gone since. */
+  changes: number;
+}
+
+export interface Assigned {
+  readonly cluster: number;
+  readonly cost: number;
+  /** The solvers that judge it, if `cluster` is `PANEL`. */
+  readonly jury?: readonly NodeId[];
+}
+
+/** Its own clusters are the session's. */
+export interface Scheduler extends Division {
+  session: number;
+  /** By problem. */
+  readonly solvers: Map<string, SolverDivision>;
+  /** The expected cost of each solver's unsettled tasks, of all problems. An idle one has no entry. */
+  readonly solverLoads: Map<NodeId, number>;
   /**
    * Receipts are counted in groups of `RUSH_RECEIPTS`. `groupAt` is when the last group was full, and `rushAt` when one
    * last filled within `RUSH_MS`. Only retries use them.
@@ -41,11 +72,9 @@ export interface Scheduler {
   /** Expected cost by problem and language: a running mean of what the log shows. */
   readonly expected: Map<string, number>;
   /** This session's unsettled tasks, with the cost to subtract from their cluster's load. */
-  readonly assigned: Map<Hash, { readonly cluster: number; readonly cost: number }>;
+  readonly assigned: Map<Hash, Assigned>;
   /** The number of assignments to clusters so far. Only a {@link PlacementRule} reads it. */
   turn: number;
-  /** The clusters' loads by language, made when a task first asks for it. */
-  readonly byLanguage: Map<string, LeastLoaded>;
 }
 
 /**
@@ -68,6 +97,8 @@ export function newScheduler(): Scheduler {
     clusters: [],
     drawn: { index: -1, at: 0 },
     shares: [],
+    solvers: new Map(),
+    solverLoads: new Map(),
     arrivals: { groupAt: 0, rushAt: 0 },
     expected: new Map(),
     assigned: new Map(),
@@ -92,6 +123,8 @@ export function resetClusters(scheduler: Scheduler, session: number, languages: 
   scheduler.session = session;
   scheduler.clusters = languages.map((offered) => ({ languages: offered, led: false, fit: true, load: 0, tasks: 0 }));
   scheduler.assigned.clear();
+  scheduler.solvers.clear();
+  scheduler.solverLoads.clear();
   scheduler.byLanguage.clear();
 }
 
@@ -110,7 +143,7 @@ export function markFit(scheduler: Scheduler, isFit: (cluster: number) => boolea
 }
 
 /** Called when anything changed that decides whether a cluster gets the next task. */
-function updateWeights({ byLanguage }: Scheduler, index: number, cluster: SchedulerCluster): void {
+function updateWeights({ byLanguage }: Division, index: number, cluster: SchedulerCluster): void {
   for (const [language, loads] of byLanguage) loads.set(index, weightOf(cluster, language));
 }
 
@@ -138,7 +171,7 @@ export function setShares(scheduler: Scheduler, shares: readonly number[]): void
 }
 
 /** The clusters' weights for this language, in a structure that finds the lowest. It is built on first use. */
-export function loadsFor({ clusters, byLanguage }: Scheduler, language: string): LeastLoaded {
+export function loadsFor({ clusters, byLanguage }: Division, language: string): LeastLoaded {
   let loads = byLanguage.get(language);
   if (loads === undefined) {
     loads = new LeastLoaded(clusters.map((cluster) => weightOf(cluster, language)));
@@ -149,12 +182,12 @@ export function loadsFor({ clusters, byLanguage }: Scheduler, language: string):
 
 /** The least loaded cluster that can judge a task. Ties go to the first from `home` on. */
 export function leastLoadedFrom(
-  scheduler: Scheduler,
+  division: Division,
   language: string,
   home: number,
   canJudge: (cluster: number) => boolean,
 ): number | undefined {
-  const loads = loadsFor(scheduler, language);
+  const loads = loadsFor(division, language);
 
   // A cluster that cannot judge the task is hidden from the search by an infinite load, and restored afterwards.
   const skipped = new Map<number, number>();
@@ -171,42 +204,80 @@ export function expectedCost(scheduler: Scheduler, problem: string, language: st
   return scheduler.expected.get(`${problem}/${language}`) ?? firstGuessMs;
 }
 
-/** Adds a task's cost to a cluster's load. An earlier assignment of the same submission stops counting. */
-export function recordAssigned(scheduler: Scheduler, submission: Hash, cluster: number, cost: number): void {
+/** Adds a task's cost to its judges' load. An earlier assignment of the same submission stops counting. */
+export function recordAssigned(
+  scheduler: Scheduler,
+  submission: Hash,
+  cluster: number,
+  cost: number,
+  jury?: readonly NodeId[] | null,
+): void {
   recordDone(scheduler, submission);
-  const entry = scheduler.clusters[cluster];
-  if (entry === undefined) return;
-  entry.tasks += 1;
+  if (!jury && scheduler.clusters[cluster] === undefined) return;
+  const task = jury ? { cluster, cost, jury } : { cluster, cost };
   scheduler.turn += 1;
-  addLoad(scheduler, cluster, cost);
-  scheduler.assigned.set(submission, { cluster, cost });
+  scheduler.assigned.set(submission, task);
+  countTask(scheduler, task, 1);
 }
 
 /** Records an assignment of a block that is only being built or checked, and returns a function that undoes it. */
-export function planAssigned(scheduler: Scheduler, submission: Hash, cluster: number, cost: number): () => void {
+export function planAssigned(
+  scheduler: Scheduler,
+  submission: Hash,
+  cluster: number,
+  cost: number,
+  jury?: readonly NodeId[],
+): () => void {
   const { turn } = scheduler;
   const before = scheduler.assigned.get(submission);
-  recordAssigned(scheduler, submission, cluster, cost);
+  recordAssigned(scheduler, submission, cluster, cost, jury);
   return () => {
     recordDone(scheduler, submission);
-    if (before !== undefined) recordAssigned(scheduler, submission, before.cluster, before.cost);
+    if (before !== undefined) recordAssigned(scheduler, submission, before.cluster, before.cost, before.jury);
     scheduler.turn = turn;
   };
 }
 
-/** Takes a task's cost off its cluster's load, if the task is assigned in this session. */
+/** Takes a task's cost off its judges' load, if the task is assigned in this session. */
 export function recordDone(scheduler: Scheduler, submission: Hash): void {
   const task = scheduler.assigned.get(submission);
   if (task === undefined) return;
   scheduler.assigned.delete(submission);
-  const entry = scheduler.clusters[task.cluster];
+  countTask(scheduler, task, -1);
+}
+
+function countTask(scheduler: Scheduler, { cluster, cost, jury = [] }: Assigned, sign: 1 | -1): void {
+  for (const solver of jury) addSolverLoad(scheduler, solver, sign * cost);
+  const entry = scheduler.clusters[cluster];
   if (entry === undefined) return;
-  entry.tasks -= 1;
-  addLoad(scheduler, task.cluster, -task.cost);
+  entry.tasks += sign;
+  addLoad(scheduler, cluster, sign * cost);
+}
+
+function addSolverLoad({ solvers, solverLoads }: Scheduler, solver: NodeId, cost: number): void {
+  const load = (solverLoads.get(solver) ?? 0) + cost;
+  if (load === 0) solverLoads.delete(solver);
+  else solverLoads.set(solver, load);
+  for (const division of solvers.values()) {
+    const cluster = division.map.clusterOf.get(solver);
+    if (cluster !== undefined) addLoad(division, cluster, cost);
+  }
+}
+
+/** The load of the busiest of these solvers, in ms. */
+export function loadOfSolvers({ solverLoads }: Scheduler, jury: readonly NodeId[]): number {
+  return Math.max(...jury.map((solver) => solverLoads.get(solver) ?? 0));
+}
+
+/** Whether the judges of an assignment to `cluster` have no other task. */
+export function isOnlyTask(scheduler: Scheduler, submission: Hash, cluster: number): boolean {
+  const task = scheduler.assigned.get(submission);
+  if (task?.jury !== undefined && task.cluster === cluster) return loadOfSolvers(scheduler, task.jury) === task.cost;
+  return scheduler.clusters[cluster]?.tasks === 1;
 }
 
 /** The only way to change a cluster's load: the search for the least loaded one must see it. */
-export function addLoad(scheduler: Scheduler, cluster: number, cost: number): void {
+export function addLoad(scheduler: Division, cluster: number, cost: number): void {
   const entry = scheduler.clusters[cluster];
   if (entry === undefined) return;
   entry.load += cost;

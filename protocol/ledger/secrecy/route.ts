@@ -1,36 +1,46 @@
 /**
- * Tasks that no cluster judges. The leader logs them for the reserved cluster `TRUSTED`. At `evaluators: solvers` the
- * fold passes such an assignment on to a panel if there is one, so the leader has no say in who judges.
+ * Tasks that none of the session's clusters judges. The log names the reserved cluster `TRUSTED` for the trusted
+ * judges, and `PANEL` for a cluster of solvers.
  */
-import { DISPUTE_PANEL, type NodeId, PANEL, TRUSTED, type VerdictCertificate } from "../../model/index.ts";
+import {
+  DISPUTE_PANEL,
+  type EntryOf,
+  type NodeId,
+  PANEL,
+  rule,
+  TRUSTED,
+  type VerdictCertificate,
+} from "../../model/index.ts";
 import type { CertificateCheck } from "../certificates/leader.ts";
 import { validateVerdict } from "../certificates/verdict.ts";
 import { electorate } from "../disputes/quarantine.ts";
+import { isForSolvers, juryOf } from "../scheduling/placement.ts";
 import type { Ledger } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
 import { keepsSecrets, trustedJudges } from "./judges.ts";
-import { drawPanel } from "./solvers.ts";
 
 type Assigned = LedgerSubmission["assignments"][number];
-
-/** The cluster that every new assignment must name, or undefined if the scheduler chooses. */
-export function reservedClusterFor(ledger: Ledger): typeof TRUSTED | undefined {
-  return keepsSecrets(ledger) ? TRUSTED : undefined;
-}
 
 export function isReservedCluster(cluster: number | undefined): boolean {
   return cluster === TRUSTED || cluster === PANEL;
 }
 
-/** Who judges an assignment that the leader logged for `TRUSTED`. */
-export function delegationOf(
-  ledger: Ledger,
-  submission: LedgerSubmission,
-  session: number,
-): Pick<Assigned, "cluster" | "jury"> {
-  const panel = drawPanel(ledger, submission, session);
-  return panel === undefined ? { cluster: TRUSTED, jury: null } : { cluster: PANEL, jury: panel };
-}
+/**
+ * Who judges an assignment to a reserved cluster. The leader chose before its block was folded. If that block freezes
+ * the submission or replaces the tests, the solvers must not see it, and the trusted judges take it.
+ */
+export const delegationOf = rule(
+  (
+    ledger: Ledger,
+    submission: LedgerSubmission,
+    { cluster, solverCluster }: EntryOf<"assignment">,
+    at: number,
+  ): Pick<Assigned, "cluster" | "jury" | "solverCluster"> => {
+    if (solverCluster === undefined || !isForSolvers(ledger, submission, at)) return { cluster: TRUSTED, jury: null };
+    const jury = juryOf(ledger, submission, solverCluster);
+    return jury === undefined ? { cluster: TRUSTED, jury: null } : { cluster, jury, solverCluster };
+  },
+);
 
 /** Whether one trusted judge decides this task alone. At a secret level they also hear the disputes. */
 export function isDecidedAlone(ledger: Ledger, cluster: number): boolean {
@@ -55,7 +65,7 @@ export function validateReservedVerdict(
   assigned: Assigned,
 ): string | undefined {
   const signers = signersOf(ledger, assigned, certificate);
-  const rule =
+  const needed =
     assigned.cluster === TRUSTED ? { quorum: 1 } : { electors: electorate(ledger, signers, submitter, assigned.index) };
-  return validateVerdict(check, certificate, signers, submitter, rule);
+  return validateVerdict(check, certificate, signers, submitter, needed);
 }

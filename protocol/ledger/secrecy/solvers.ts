@@ -1,30 +1,20 @@
 /**
- * `evaluators: solvers`. A member becomes a solver of a problem when a trusted judge has signed its full score. Only
- * then does it get the problem's keys, because a key cannot be taken back. Panels are drawn from the solvers. A team's
- * solve makes a solver of whichever node holds its mandate.
+ * `evaluators: solvers`. A member becomes a solver of a problem when a trusted judge has signed or confirmed its full
+ * score. Only then may it judge that problem, because what it sees cannot be taken back. A team's solve makes a solver
+ * of whichever node holds its mandate.
  */
-import { type Block, DISPUTE_PANEL, hashOfText, type Instant, type NodeId, rule, TRUSTED } from "../../model/index.ts";
+import { type Block, DISPUTE_PANEL, type Instant, type NodeId, rule, TRUSTED } from "../../model/index.ts";
 import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
-import { absentIn, beaconOf, mapOf } from "../clusters/history.ts";
-import { sessionStart } from "../clusters/session-clock.ts";
 import { contestantOf, nodeOf } from "../clusters/mandates.ts";
+import { wasRerun } from "../confirmation/status.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import { currentRevision, judgedRevision, problemOf, testsAt } from "./tests.ts";
 import { onSolvesInDoubt } from "./source-keys.ts";
 import { measureOf } from "../../model/messages/manifest.ts";
-import { canJudgeIn } from "../../model/language-table.ts";
 
-/** Three friends who solve first hold the majority of 2 % of the panels of five from a pool of 15. */
-const POOL_PER_PANEL_MEMBER = 3;
-/** Beyond a tenth of the members, or this many, more solvers are not worth a trusted judge's second run. */
-const POOL_WANTED_MAX = 1000;
-/** Sages reveal the next beacon a few seconds early. Solves logged later than this wait for another session. */
-const BEACON_LEAD_MS = 30_000;
-
-export function poolMin({ basis }: Ledger): number {
-  return POOL_PER_PANEL_MEMBER * basis.manifest.clusterSize;
-}
+/** A problem's solvers judge a submission if this many of them, beside its author, can. */
+export const SOLVERS_MIN = CLUSTER_SIZE_MIN;
 
 /**
  * Whether a full score on this problem is the end of a contestant's interest in it. It is not if final tests are
@@ -38,7 +28,7 @@ function hasPanels(ledger: Ledger, id: string): boolean {
   return hasMaximum && testsAt(ledger, id, 0).finalTests === undefined && testsAt(ledger, id).finalTests === undefined;
 }
 
-function isFullScore(ledger: Ledger, { problem }: LedgerSubmission, verdict: LedgerVerdict | null): boolean {
+export function isFullScore(ledger: Ledger, { problem }: LedgerSubmission, verdict: LedgerVerdict | null): boolean {
   const full = problemOf(ledger, problem)?.fullScoreMicros ?? Number.POSITIVE_INFINITY;
   return verdict?.statement.verdict === "AC" && verdict.statement.scoreMicros >= full;
 }
@@ -56,21 +46,36 @@ export function isSignedByTrustedJudge({ statement }: LedgerVerdict): boolean {
   return statement.cluster === TRUSTED || statement.cluster === DISPUTE_PANEL;
 }
 
-/** Called after the entries of each block. */
-export function recordSolves(ledger: Ledger, changes: readonly LedgerChange[], block: Block): void {
-  if (ledger.basis.manifest.evaluators !== "solvers") return;
+/** Called after the entries of each block. Returns the problem of each new solve. */
+export function recordSolves(ledger: Ledger, changes: readonly LedgerChange[], block: Block): readonly string[] {
+  if (ledger.basis.manifest.evaluators !== "solvers") return [];
+  const problems: string[] = [];
+  const record = (submission: LedgerSubmission, verdict: LedgerVerdict | null): void => {
+    const { id, submitter, problem } = submission;
+    if (!isFullScore(ledger, submission, verdict) || !mayMakeSolver(ledger, submission)) return;
+    if (hasSolved(ledger, submitter, problem)) return;
+    const solves = ledger.secrecy.solves.get(problem) ?? new Map();
+    ledger.secrecy.solves.set(problem, solves.set(submitter, { submission: id, at: block.at as Instant }));
+    problems.push(problem);
+  };
   for (const change of changes) {
     revokeSolve(ledger, change);
     if (change.type !== "settled" && change.type !== "rejudged" && change.type !== "heard") continue;
-    const { submission } = change;
     const verdict = change.type === "heard" ? change.heard.after : change.verdict;
-    if (verdict === null || !isSignedByTrustedJudge(verdict) || !isFullScore(ledger, submission, verdict)) continue;
-    if (!mayMakeSolver(ledger, submission) || hasSolved(ledger, submission.submitter, submission.problem)) continue;
-    const solves = ledger.secrecy.solves.get(submission.problem) ?? new Map();
-    solves.set(submission.submitter, { submission: submission.id, at: block.at as Instant });
-    ledger.secrecy.solves.set(submission.problem, solves);
+    if (verdict !== null && isSignedByTrustedJudge(verdict)) record(change.submission, verdict);
   }
+  for (const submission of confirmedIn(ledger, changes, block)) record(submission, submission.verdict);
+  return problems;
 }
+
+/** The submissions whose verdicts the block confirms. The upgrade also brings those that made no solver before. */
+export const confirmedIn = rule(
+  ({ submissions, upgradedIn }: Ledger, changes: readonly LedgerChange[], block: Block): LedgerSubmission[] => {
+    if (upgradedIn === block.index) return [...submissions.values()].filter(wasRerun);
+    const ids = changes.flatMap((change) => (change.type === "confirmed" ? change.submissions : []));
+    return ids.flatMap((id) => submissions.get(id) ?? []).filter(wasRerun);
+  },
+);
 
 /** A solver that competes again must not read its rivals' next sources. */
 export const revokeSolve = rule((ledger: Ledger, change: LedgerChange): void => {
@@ -92,7 +97,7 @@ export function isSolver(ledger: Ledger, node: NodeId, problem: string): boolean
 }
 
 /** A solve counts while its verdict is in force and its tests are the current ones. */
-function hasSolved(ledger: Ledger, contestant: NodeId, problem: string): boolean {
+export function hasSolved(ledger: Ledger, contestant: NodeId, problem: string): boolean {
   const solve = ledger.secrecy.solves.get(problem)?.get(contestant);
   const submission = solve && ledger.submissions.get(solve.submission);
   if (submission === undefined || !hasPanels(ledger, problem)) return false;
@@ -110,51 +115,4 @@ export function solversOf(ledger: Ledger, problem: string): readonly NodeId[] {
   return [...(ledger.secrecy.solves.get(problem)?.keys() ?? [])]
     .map((contestant) => nodeOf(ledger, contestant))
     .filter((node) => isSolver(ledger, node, problem));
-}
-
-/** Whether a trusted judge should run this panel's verdict again, so that its submitter can join the pool. */
-export function needsConfirmation(ledger: Ledger, submission: LedgerSubmission): boolean {
-  const { problem, submitter, verdict } = submission;
-  if (!isFullScore(ledger, submission, verdict) || !mayMakeSolver(ledger, submission)) return false;
-  if (hasSolved(ledger, submitter, problem) || !canJudge(ledger, nodeOf(ledger, submitter), submission)) return false;
-  const wanted = Math.max(2 * poolMin(ledger), Math.min(POOL_WANTED_MAX, ledger.maps.members.size / 10));
-  return solversOf(ledger, problem).length < wanted;
-}
-
-function canJudge({ maps, basis }: Ledger, node: NodeId, { language }: LedgerSubmission): boolean {
-  const capabilities = maps.members.get(node)?.capabilities;
-  return capabilities?.judgeProfile === basis.manifest.judgeProfile && canJudgeIn(capabilities.languages, language);
-}
-
-/**
- * The panel for a submission's first attempt, or undefined if trusted judges must take it. The lot depends on the
- * session's beacon, the problem and the submitter, so resubmitting or waiting within a session does not change it.
- */
-export function drawPanel(
-  ledger: Ledger,
-  submission: LedgerSubmission,
-  session: number,
-): readonly NodeId[] | undefined {
-  const { problem, submitter } = submission;
-  const solves = ledger.secrecy.solves.get(problem);
-  const beacon = beaconOf(ledger.maps, session);
-  if (solves === undefined || beacon === undefined || submission.assignments.length > 0) return undefined;
-  const { manifest } = ledger.basis;
-  const until = sessionStart(ledger.basis, session) - Math.min(BEACON_LEAD_MS, manifest.sessionMs / 2);
-  const absent = absentIn(ledger.maps, session);
-  const pool: NodeId[] = [];
-  for (const [contestant, { at }] of solves) {
-    const node = nodeOf(ledger, contestant);
-    if (at > until || contestant === submitter || absent.has(node) || ledger.quarantine.suspended.has(node)) continue;
-    // A node that took its team's mandate after the draw could have been chosen for the beacon.
-    if (node !== contestant && mapOf(ledger.maps, session)?.map.clusterOf.has(node) !== true) continue;
-    if (canJudge(ledger, node, submission) && isSolver(ledger, node, problem)) pool.push(node);
-  }
-  if (pool.length < poolMin(ledger)) return undefined;
-  const panel: NodeId[] = [];
-  while (panel.length < Math.max(CLUSTER_SIZE_MIN, manifest.clusterSize)) {
-    const lot = hashOfText(`${beacon}/panel/${problem}/${submitter}/${panel.length}`);
-    panel.push(...pool.splice(Number.parseInt(lot.slice(0, 12), 16) % pool.length, 1));
-  }
-  return panel;
 }

@@ -53,7 +53,7 @@ export const EVALUATORS_MAX = 255;
 export const DISPUTE_PANEL = CLUSTERS_MAX;
 /** In place of a cluster's index: any one trusted judge (docs/guides/secrecy.md). */
 export const TRUSTED = CLUSTERS_MAX + 1;
-/** In place of a cluster's index: a panel of members that have solved the problem. */
+/** In place of a cluster's index: a cluster of members that have solved the problem. */
 export const PANEL = CLUSTERS_MAX + 2;
 
 const sourceFile = { filename: text(100, FILENAME), source: bytes(SUBMITTED_BYTES_MAX) };

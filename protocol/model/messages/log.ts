@@ -28,7 +28,7 @@ import { PROTOCOL } from "../protocol-versions.ts";
 import { SIGNATURE_BYTES, signedMessage } from "../signing.ts";
 import { ATTESTATIONS_MAX, DEPARTURES_MAX } from "./attendance.ts";
 import { BLOCKS_MAX, leaderCertificate, logHead, TERM_MAX } from "./election.ts";
-import { ATTEMPTS_MAX, SUBMITTED_BYTES_MAX, TRUSTED, verdictCertificate } from "./evaluation.ts";
+import { ATTEMPTS_MAX, PANEL, SUBMITTED_BYTES_MAX, verdictCertificate } from "./evaluation.ts";
 import { JUDGE_ROLL_MAX } from "./secrecy.ts";
 import { OFFENCES } from "./evidence.ts";
 import { INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
@@ -89,7 +89,9 @@ const assignmentEntry = struct({
   submission: hash,
   attempt: integer(1, ATTEMPTS_MAX),
   session: integer(0, SESSIONS_MAX),
-  cluster: integer(0, TRUSTED),
+  cluster: integer(0, PANEL),
+  /** Since protocol 8, with `PANEL`: which of the problem's clusters of solvers gets the task. */
+  solverCluster: optional(integer(0, PANEL)),
   /** Since protocol 3: the signed abstentions that allow the task to leave the cluster of its last attempt early. */
   abstentions: optional(list(signedMessage, 255)),
 });

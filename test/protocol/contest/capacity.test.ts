@@ -5,7 +5,6 @@ import { capacitiesFor, describeCapacity } from "../../../protocol/contest/index
 const problems = Array.from({ length: 10 }, () => ({ tests: 20, timeMs: 1000, measuredMs: 10, hasPanels: true }));
 const LOAD = {
   durationMs: 10_800_000,
-  sessionMs: 600_000,
   clusterSize: 3,
   problems,
   testBytes: 1e8,

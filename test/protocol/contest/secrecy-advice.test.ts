@@ -8,7 +8,6 @@ function coresFor(measuredMs) {
     level: "organizers",
     teams: 100,
     durationMs: 3_600_000,
-    sessionMs: 600_000,
     clusterSize: 3,
     problems,
   });

@@ -439,9 +439,9 @@ for (const [event, happen, key, protocol = 7] of [
   });
 }
 
-/** Nine members have solved the problem, the last one at that minute. */
+/** Nine members have solved the problem in protocol 7, the last one at that minute. */
 function withPool(lastAt = 9.5) {
-  const log = solversLog();
+  const log = solversLog({ protocol: 7 });
   for (const team of MEMBERS.slice(0, 8)) log.judged(team, "AC");
   log.at(lastAt).judged(MEMBERS[8], "AC");
   log.beginSession(1);
@@ -454,7 +454,7 @@ function firstAttempt(log, team) {
   return submission;
 }
 
-test("solvers: a first attempt goes to a panel of three if nine others had solved before the beacon was known", () => {
+test("solvers in protocol 7: a first attempt goes to a panel of three if nine others had solved before the beacon was known", () => {
   const log = withPool();
   const [first, second] = [0, 1].map(() => firstAttempt(log, GUS));
   const [{ cluster, jury }] = first.assignments;
@@ -474,7 +474,7 @@ test("solvers: a first attempt goes to a panel of three if nine others had solve
   );
 });
 
-test("solvers: a member that a panel has accepted joins the pool only after a trusted judge has run it too", () => {
+test("solvers in protocol 7: a member that a panel has accepted joins the pool only after a trusted judge has run it too", () => {
   const log = withPool();
   log.addStandby();
   const made = [

@@ -1,4 +1,4 @@
-/** How the central leader shares tasks among trusted judges and panels, and what judges report to it. */
+/** How the central leader shares tasks among trusted judges, and what judges report to it. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hashOfText, TRUSTED } from "../../../protocol/model/index.ts";
@@ -13,7 +13,6 @@ import {
 import { updateJudgeRoll } from "../../../sessions/secrecy/judge-roll.ts";
 import { holdRootKeys } from "../../../sessions/secrecy/keyring.ts";
 import { hasJudgeFor } from "../../../sessions/secrecy/online-judges.ts";
-import { watchPanels } from "../../../sessions/secrecy/panels.ts";
 import { restartSecrecy } from "../../../sessions/secrecy/state.ts";
 import { WaitingLine } from "../../../sessions/secrecy/waiting-line.ts";
 import {
@@ -446,60 +445,6 @@ test("duties: the leader hands out a task with the block that assigns it", () =>
     onSecrecyEvent(m, { type: "block-committed", changes: [{ type: "assigned", submission: submit(team) }] });
     assert.deepEqual(asked(), [`first ${number}`]);
   }
-});
-
-/** A panel of three solvers has been asked. */
-function withPanel() {
-  const node = leader(secretLevel("solvers"), STRANGER, 12);
-  const { m, live, log, leading } = node;
-  for (const team of MEMBERS.slice(0, 9)) log.judged(team, "AC");
-  log.beginSession(1);
-  assert.equal(watchPanels(m, live), false);
-  node.submit(GUS);
-  assert.equal(watchPanels(m, live), true);
-  const [held] = live.tasks.values();
-  function givesUpAfter(ms, silentMs) {
-    log.now += ms;
-    if (silentMs !== undefined) for (const asked of held.asked.values()) asked.heardAt = log.now - silentMs;
-    watchPanels(m, live);
-    return leading.queue.splice(0).length === 1;
-  }
-  return { ...node, held, givesUpAfter };
-}
-
-test("panels: a silent one loses its task after a minute, and that is proposed again only after a while", () => {
-  const { held, givesUpAfter } = withPanel();
-  assert.deepEqual([held.members.length, held.quorum, held.asked.size], [3, 2, 2]);
-  assert.deepEqual(
-    [60_000, 1, 14_999, 1].map((ms) => givesUpAfter(ms)),
-    [false, true, false, true],
-  );
-});
-
-test("panels: one that reports progress keeps its task, but not for ever", () => {
-  assert.deepEqual(
-    [
-      [61_000, 14_999],
-      [61_000, 15_000],
-      [900_000, 0],
-      [900_001, 0],
-    ].map((times) => withPanel().givesUpAfter(...times)),
-    [false, true, false, true],
-  );
-});
-
-test("panels: one loses its task at once if too few members are left, unless its verdict is on its way", () => {
-  const { held, leading, made, givesUpAfter } = withPanel();
-  held.abstained.set(held.members[0], {});
-  assert.equal(givesUpAfter(0), false);
-  held.abstained.set(held.members[1], {});
-  leading.settling.add(made[0].id);
-  assert.equal(givesUpAfter(0), false);
-  leading.settling.clear();
-  held.certificate = {};
-  assert.equal(givesUpAfter(0), false);
-  held.certificate = null;
-  assert.equal(givesUpAfter(0), true);
 });
 
 test("judges: the tasks behind 64 that no free judge can take wait for the next look at the whole line", () => {

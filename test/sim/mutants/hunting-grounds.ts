@@ -47,6 +47,18 @@ const stopping = (nodes, rest) => () => ({
   safetyMs: 16_000,
   ...rest,
 });
+/** Nodes 1 to `count` solve the problem at once, and then all nodes keep submitting. */
+const solving = (count, rest) => () => ({
+  ...ONE_SESSION,
+  evaluators: "solvers",
+  participants: count + 1,
+  workload: [
+    ...range(1, count).map((node) => ({ atMs: 3000, node, problem: 0, verdict: "AC", costMs: 20 })),
+    ...work(count + 1, 2 * count + 2, 9000, 100, 600),
+  ],
+  safetyMs: 18_000,
+  ...rest,
+});
 const sageCutOff = () => ({
   participants: 7,
   ...ONE_SESSION,
@@ -120,6 +132,11 @@ const afterRestart = () => ({
 });
 
 const FAMILIES = {
+  "two-solvers-judge": solving(3),
+  "author-among-solvers": solving(3),
+  "solvers-judge-frozen": solving(3, { orders: [{ atMs: 7000, order: { type: "freeze" } }] }),
+  "solver-load-ignored": solving(9),
+  "confirmed-solve-ignored": solving(3),
   "verdict-reported-twice": afterRestart,
   "block-reported-twice": afterRestart,
   "late-work-unexplained": (seed) => ({ ...ATTACKS["finalizing drops a room that was cut off"][1], seed }),

@@ -1,4 +1,4 @@
-/** Corrections of solver panels, encrypted verdicts, final tests, subtasks and other profiles. */
+/** Corrections of solvers' verdicts, final tests, subtasks and other profiles. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
@@ -16,69 +16,28 @@ const SOLVERS = range(1, 9);
 const logged = (s, id) => s.ledger().submissions.get(id);
 const rowOf = (s, node) => boardOf(s.ledger().standings, null).rows.find(({ team }) => team === s.id(node));
 
-/** Nine solvers are just enough for panels of three. Node 10 has not solved the problem. */
-function withLyingSolvers(options = {}, solvers = SOLVERS) {
+/** Nine solvers form three clusters. Node 10 has not solved the problem. */
+function withLyingSolvers() {
   const s = begin({
     participants: 10,
     clusterSize: 3,
     problems: 1,
     evaluators: "solvers",
     sessionMs: 50_000,
-    ...options,
   });
-  for (const node of solvers) s.submit(node);
+  for (const node of SOLVERS) s.submit(node);
   s.until(56);
-  lie(s, solvers);
+  lie(s, SOLVERS);
   return s;
 }
 
-test("correction: a panel of solvers accepts a wrong program: its author gets no keys, and the signers leave the pool", () => {
+test("correction: a cluster of solvers accepts a wrong program: its author gets no keys, and the signers judge no more", () => {
   const s = withLyingSolvers();
   const id = s.submit(10, "WA");
   wait(s, 8);
   const { statement, voters } = logged(s, id).confirmation.replaced;
   assert.deepEqual([statement.cluster, statement.verdict, verdictOf(s, id)], [PANEL, "AC", "WA"]);
   assert.deepEqual(new Set(solversOf(s.ledger(), "p0")), new Set(SOLVERS.map(s.id)).difference(new Set(voters)));
-});
-
-test("correction: an encrypted verdict: only its submitter can read the new one until the freeze ends", () => {
-  const s = withLyingSolvers();
-  s.order({ type: "freeze" });
-  const id = s.submit(10, "AC");
-  wait(s, 20);
-  assert.equal(logged(s, id).confirmation.replaced.statement.cluster, PANEL);
-  assert.match(s.describe(id, 1), /^encrypted/);
-  assert.notEqual(verdictOf(s, id), "AC");
-  assert.deepEqual([submissionOf(s.state(10), id).verdict, submissionOf(s.state(1), id).verdict], ["AC", null]);
-  s.order({ type: "unfreeze", force: true });
-  wait(s, 5);
-  assert.deepEqual([verdictOf(s, id), rowOf(s, 10).solved], ["AC", 1]);
-});
-
-test("correction: a late decision makes a skipped, encrypted verdict decisive: it is confirmed before finalizing again", () => {
-  const s = withLyingSolvers({ durationMs: 80_000 }, range(1, 10));
-  s.order({ type: "freeze" });
-  // The sage has no time for the second submission, and finalizing does not need it, because the first is right.
-  const { slots } = s.state();
-  s.state().slots = 0;
-  const wrong = s.submit(1, "WA");
-  s.until(90);
-  assert.deepEqual([finalize(s), logged(s, wrong).verdict.statement.cluster], ["ordered", PANEL]);
-  s.state().slots = slots;
-  s.order({ type: "unfreeze", force: true });
-  wait(s, 5);
-  assert.equal(verdictOf(s, wrong), "AC");
-
-  const [solution] = s
-    .ledger()
-    .submissions.values()
-    .filter(({ submitter }) => submitter === s.id(1));
-  const [{ at }] = s.ledger().facts.result.marks.get(solution.id);
-  s.order({ type: "correct-clock", machine: s.id(0), from: at, until: at, byMs: 90_000, reason: "" });
-  const first = finalize(s);
-  wait(s, 10);
-  assert.deepEqual([first, rowOf(s, 1).solved], ["confirming", 1]);
-  assert.deepEqual([finalize(s), verdictOf(s, wrong), rowOf(s, 1).solved], ["ordered", "WA", 0]);
 });
 
 const failsFinalTests = (request) => claimOf(request, request.revision === 0 ? "AC" : "TLE", "");

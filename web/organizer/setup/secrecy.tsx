@@ -1,6 +1,5 @@
 /** The choice of who judges, and therefore of who can see tests and solutions. */
 import { useState } from "preact/hooks";
-import { DEFAULT_CLUSTER_SIZE, solversNeeded } from "../../../protocol/contest/index.ts";
 import type { Setup } from "../../../src/api/operations/index.ts";
 import { secrecyTexts } from "../../texts/en/organizer/secrecy.ts";
 import { saveSetting, withUnsaved } from "./state.ts";
@@ -13,7 +12,6 @@ export function SecrecyChoice({ setup }: { readonly setup: Setup }) {
   const [error, setError] = useState<string | null>(null);
   const chosen = withUnsaved(setup.settings)["evaluators"] ?? setup.effective?.evaluators;
   const recommended = setup.usualEvaluators;
-  const solvers = solversNeeded(setup.load?.clusterSize ?? DEFAULT_CLUSTER_SIZE);
   const choose = async (value: string): Promise<void> => setError(await saveSetting("evaluators", value));
   return (
     <div class="setup-section" role="radiogroup" aria-label={text.title}>
@@ -23,7 +21,7 @@ export function SecrecyChoice({ setup }: { readonly setup: Setup }) {
           key={level}
           group="evaluators"
           isChosen={level === chosen}
-          text={{ name: level === recommended ? text.recommended(name) : name, more: more(solvers) }}
+          text={{ name: level === recommended ? text.recommended(name) : name, more }}
           onChoose={() => void choose(level)}
         />
       ))}

@@ -6,8 +6,7 @@ import { councilByLot } from "../../../../protocol/ledger/clusters/attendance.ts
 import { nextFindings } from "../../../../protocol/ledger/facts/finalizing.ts";
 import { applyBlock } from "../../../../protocol/ledger/fold.ts";
 import { newLedger } from "../../../../protocol/ledger/new-ledger.ts";
-import { placeTask } from "../../../../protocol/ledger/scheduling/placement.ts";
-import { reservedClusterFor } from "../../../../protocol/ledger/secrecy/route.ts";
+import { placementOf } from "../../../../protocol/ledger/scheduling/placement.ts";
 import {
   codec,
   encodeBody,
@@ -203,9 +202,18 @@ export class Log {
   }
 
   assignment(submission, overrides = {}) {
-    const cluster = reservedClusterFor(this.ledger) ?? placeTask(this.ledger, submission, this.now);
+    const { cluster, solverCluster } = placementOf(this.ledger, submission, this.now, false);
+    const solvers = solverCluster !== undefined && overrides.cluster === undefined && { solverCluster };
     const attempt = submission.assignments.length + 1;
-    return { type: "assignment", submission: submission.id, attempt, session: this.#session, cluster, ...overrides };
+    return {
+      type: "assignment",
+      submission: submission.id,
+      attempt,
+      session: this.#session,
+      cluster,
+      ...solvers,
+      ...overrides,
+    };
   }
 
   assign(submission, overrides = {}) {

@@ -6,17 +6,15 @@ export const secrecyTexts = translated("organizer/secrecy", {
   levels: {
     solvers: {
       name: "Those who have solved the problem",
-      more: (solvers: number) =>
-        `Your machines judge a problem until ${solvers} contestants who run dikast have solved it, and then theirs help. In a smaller round, or one of browsers, yours judge everything.`,
+      more: "Once three contestants who run dikast have solved a problem, their machines judge it by majority. Yours judge until then and during the freeze, and confirm every verdict. In a round of browsers, yours judge everything.",
     },
     organizers: {
       name: "Only the organizers",
-      more: () => "Your machines judge everything, so they need enough cores. Choose this when there are prizes.",
+      more: "Your machines judge everything, so they need enough cores. Choose this when there are prizes.",
     },
     all: {
       name: "Every machine",
-      more: () =>
-        "If three or more contestants run dikast, their machines judge, and yours confirm the verdicts. Otherwise yours judge everything. Anyone who looks can find the tests and other contestants' solutions.",
+      more: "If three or more contestants run dikast, their machines judge, and yours confirm the verdicts. Otherwise yours judge everything. Anyone who looks can find the tests and other contestants' solutions.",
     },
   },
   recommended: (level: string) => `${level} (recommended)`,

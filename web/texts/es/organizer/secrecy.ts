@@ -6,17 +6,15 @@ export const secrecy: Translation<typeof secrecyTexts> = {
   levels: {
     solvers: {
       name: "Quienes ya resolvieron el problema",
-      more: (solvers) =>
-        `Tus máquinas evalúan un problema hasta que lo resuelven ${solvers} concursantes que ejecutan dikast, y entonces ayudan las suyas. En una ronda más pequeña, o solo de navegadores, las tuyas lo evalúan todo.`,
+      more: "Cuando tres concursantes que ejecutan dikast han resuelto un problema, sus máquinas lo evalúan por mayoría. Las tuyas evalúan hasta entonces y mientras el marcador está congelado, y confirman cada veredicto. En una ronda solo de navegadores, las tuyas lo evalúan todo.",
     },
     organizers: {
       name: "Solo la organización",
-      more: () => "Tus máquinas lo evalúan todo y necesitan suficientes núcleos. Elige esta opción si hay premios.",
+      more: "Tus máquinas lo evalúan todo y necesitan suficientes núcleos. Elige esta opción si hay premios.",
     },
     all: {
       name: "Todas las máquinas",
-      more: () =>
-        "Si tres o más concursantes ejecutan dikast, evalúan sus máquinas y las tuyas confirman los veredictos. Si no, las tuyas lo evalúan todo. Quien busque encontrará las pruebas y las soluciones de los demás.",
+      more: "Si tres o más concursantes ejecutan dikast, evalúan sus máquinas y las tuyas confirman los veredictos. Si no, las tuyas lo evalúan todo. Quien busque encontrará las pruebas y las soluciones de los demás.",
     },
   },
   recommended: (level) => `${level} (recomendado)`,
