@@ -1,7 +1,7 @@
 /** A solver's job waits outside the queue until its grant and the key of the tests are here. It takes no slot. */
 import { PANEL, type TaskId } from "../../protocol/model/index.ts";
 import { testsAt } from "../../protocol/ledger/secrecy/tests.ts";
-import { setTimer } from "../effects.ts";
+import { isBusy, setTimer } from "../effects.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
 import { assignedSolvers } from "./delivery.ts";
 import { grantFor, requestGrants } from "./grants.ts";
@@ -11,6 +11,8 @@ import { testsKeyFor } from "./keyring.ts";
 export const HELD_JOBS_TIMER = "held-jobs";
 /** The timer's interval is `deadMs` divided by this: 100 ms by default. */
 const TICKS_PER_DEAD = 25;
+/** In a rush a late grant is probably in a queue, and requests with their sources would only make that longer. */
+const BUSY_SLOWER = 5;
 /** A job asks after 2, 4, 8, … ticks. It gives up after these, which is 25 s by default. */
 const TICKS_MAX = 256;
 
@@ -71,5 +73,5 @@ export function tickHeldJobs(m: Machine, live: Live): void {
 }
 
 function startTick(m: Machine): void {
-  setTimer(m, HELD_JOBS_TIMER, Math.ceil(m.timing.deadMs / TICKS_PER_DEAD));
+  setTimer(m, HELD_JOBS_TIMER, (isBusy(m) ? BUSY_SLOWER : 1) * Math.ceil(m.timing.deadMs / TICKS_PER_DEAD));
 }

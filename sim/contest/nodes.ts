@@ -36,7 +36,7 @@ import { judgeTokenOf } from "../../protocol/model/secrecy.ts";
 import { beaconLinks, beaconSecret, capabilitiesOf } from "./manifest.ts";
 import type { SharedLedgers } from "./shared-ledgers.ts";
 import { isSage, nodesFrom, regionOf, type Scenario } from "./scenario.ts";
-import { idealAgreement, rootKeysOf } from "./secrets.ts";
+import { agreementIn, rootKeysOf } from "./secrets.ts";
 
 export interface NodeParts {
   readonly scenario: Scenario;
@@ -92,7 +92,7 @@ function configOf(parts: NodeParts, boot: Boot, role: NodeRole): ParticipantConf
     contest: contestIdOf(parts.manifest),
     signer: parts.signer,
     verifier: parts.verifier,
-    keyAgreement: idealAgreement(parts.signer.id),
+    keyAgreement: agreementIn(scenario, node, parts.signer.id),
     seed: boot.seed,
     secretBytes: (length) => secrets.bytes(length),
     role,

@@ -56,6 +56,11 @@ export interface PlannedSubmission {
   readonly costMs: number;
   /** The size of a second file, as large as the answers to an output-only problem. */
   readonly extraBytes?: number;
+  /**
+   * The submitter's grant opens a program with this verdict, but is not the key that its submission names. The source
+   * key then opens nothing, so `verdict` must be `CE`, in all of this node's submissions.
+   */
+  readonly decoy?: Verdict;
 }
 
 /**

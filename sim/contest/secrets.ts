@@ -75,6 +75,12 @@ export function idealAgreement(self: NodeId): KeyAgreement {
   return { own: (peer) => sharedBy(self, peer), of, idOf: idealIdOf };
 }
 
+/** A node that submits a decoy names another one-time key than the one that it encrypts with. */
+export function agreementIn({ workload }: Scenario, node: number, self: NodeId): KeyAgreement {
+  const cheats = workload.some((planned) => planned.node === node && planned.decoy !== undefined);
+  return { ...idealAgreement(self), ...(cheats && { idOf: (secretKey) => idealIdOf(hashBytesOf(secretKey)) }) };
+}
+
 function plainOf(contest: ContestId, from: NodeId, to: NodeId, { body }: SignedMessage): Uint8Array {
   const sent = codec.decode(parcel, body, body.length);
   const key = sent && deriveKey(sharedBy(from, to), "keys", `${contest}/${toHex(sent.nonce)}`);

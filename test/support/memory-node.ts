@@ -174,7 +174,13 @@ async function run(t, dataDirectory, given) {
   /** Opens a guest's session. */
   async function browserOf(signer, device = "desk", address = "127.0.0.1") {
     const context = () => ({
-      key: { signer, secret: signer.secret, login: signer.login, box: signer.box },
+      key: {
+        signer,
+        secret: signer.secret,
+        login: signer.login,
+        box: signer.box,
+        readingSecrets: [(signer.login ?? signer).secret],
+      },
       contest: node.contest,
       manifest: node.manifest(),
       at: node.stateNow().now,

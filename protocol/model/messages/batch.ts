@@ -14,6 +14,7 @@ export const COVERED_KINDS = [
   "verdict",
   "progress",
   "detail",
+  "grants",
 ] as const;
 /** Submissions and attestations are evidence, and keep their own signatures. */
 export const BATCHED_KINDS = [...COVERED_KINDS, "submission", "attestation"] as const;

@@ -30,7 +30,7 @@ test("events: a guest closes one of her two tabs: the other one still gets the a
 test("delivery: work of a login that was reset is refused for that reason, even while there is no log", async (t) => {
   const { node } = await memoryNode(t, lesson("organizers"));
   t.mock.method(node.organizing.logins, "newerKeyOf", () => guestNamed("new login").id);
-  const key = { signer: ANN, secret: ANN.secret };
+  const key = { signer: ANN, secret: ANN.secret, readingSecrets: [ANN.secret] };
   const program = { problem: "sum", language: "cpp", filename: "a.cpp", source: btoa("int main() {}") };
   const { message } = submissionOf({ key, contest: node.contest, manifest: node.manifest(), at: Date.now() }, program);
   await assert.rejects(presentForAuthor(node, message, t.signal), { code: "DIKAST_LOGIN_RESET" });
