@@ -12,7 +12,7 @@
  * source. A task is one attempt to judge it, and a deputy sends a task's verdict if the cluster's leader does not.
  */
 import type { LineReport } from "../protocol/model/machine.ts";
-import type { CutOffCouncil } from "../protocol/ledger/attestation.ts";
+import type { Council } from "../protocol/ledger/attestation.ts";
 import type {
   Admission,
   Block,
@@ -356,7 +356,7 @@ export interface Forks {
   /** The branches that are being fetched in parts, by the peer that has each. */
   readonly fetches: Map<NodeId, BranchFetch>;
   /** The councils of a losing branch, whose attestations are believed for a while. */
-  droppedCouncils: { readonly until: number; readonly councils: readonly CutOffCouncil[] } | null;
+  droppedCouncils: { readonly until: number; readonly councils: readonly Council[] } | null;
   /** The first differing block of each fork that this node has verified. */
   readonly seen: number[];
 }

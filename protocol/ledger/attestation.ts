@@ -1,7 +1,7 @@
 /** A submission counts at the time when a sage or a council first attested it (protocol.md §6.2). */
 import { isOverFor, isPaused } from "../contest/index.ts";
 import { decodeBody, type Hash, type Instant, type NodeId, rule, type SignedMessage } from "../model/index.ts";
-import { COUNCIL_LEAD_MS } from "../result/times.ts";
+import { agrees } from "../result/times.ts";
 import { keepsVouching } from "./administration/authority.ts";
 import { majorityOf } from "./certificates/quorum.ts";
 import { councilByLot } from "./clusters/attendance.ts";
@@ -28,7 +28,9 @@ export function attestedTime(
     if (attestation?.submission === submission) times.set(signer, attestation.at);
   }
   const isSage = (node: NodeId): boolean => ledger.administration.seats.isHolder(node) || keepsVouching(ledger, node);
-  const proved = [...times].flatMap(([signer, at]) => (isSage(signer) ? [timeOfSage(ledger, at)] : []));
+  const proved = [...times].flatMap(([signer, at]) =>
+    isSage(signer) || isLockedOutReceipt(ledger, submission, signer, at) ? [timeOfSage(ledger, at)] : [],
+  );
   for (const { council, at: from } of councils) {
     const sorted = council.flatMap((member) => times.get(member) ?? []).sort((a, b) => a - b);
     const at = sorted[majorityOf(council.length) - 1];
@@ -37,22 +39,19 @@ export function attestedTime(
   return proved.length === 0 ? undefined : Math.min(...proved);
 }
 
+/** A team may hold nothing but the attestation of a machine that has since been locked out. */
+export const isLockedOutReceipt = rule(({ facts }: Ledger, submission: Hash, signer: NodeId, at: number): boolean => {
+  const { authority, teamFacts } = facts.result;
+  const fact = teamFacts.get(submission);
+  return authority.departures.has(signer) && fact !== undefined && agrees(fact, at);
+});
+
 /** A sage may have started the contest earlier, with a member list that has since given way to this one. */
 export const timeOfSage = rule(({ basis }: Ledger, at: number): number => {
   return Math.max(at, basis.startsAt);
 });
 
-type Council = Ledger["history"]["councils"][number];
-
-export interface CutOffCouncil extends Council {
-  /** The beginning of the outage that makes it believed. Older contests have no outages. */
-  readonly since?: number;
-}
-
-/** The same council, but `attestedTime` takes no time from it that is clearly before this one. */
-export function attestingSince(council: Council, since: number): CutOffCouncil {
-  return { ...council, since, at: Math.max(council.at, since - COUNCIL_LEAD_MS + CLOCK_SLACK_MS) };
-}
+export type Council = Ledger["history"]["councils"][number];
 
 const COUNCIL_ATTESTS_MS = 600_000;
 

@@ -21,6 +21,8 @@ export interface Decided {
   /** Each team's resets, in order. */
   readonly logins: Map<NodeId, readonly { readonly at: number; readonly key: NodeId | undefined }[]>;
   clockCorrections: readonly ActionOf<"correct-clock">[];
+  /** The rejections of times that are in force. */
+  rejections: readonly ActionOf<"reject-outage">[];
   finalizations: readonly Decision[];
   last: Decision | undefined;
 }
@@ -44,6 +46,7 @@ export function decide(basis: ResultBasis, decisions: Iterable<Decision>): Decid
     teams: new Map(),
     logins: new Map(),
     clockCorrections: [],
+    rejections: [],
     finalizations: [],
     last: undefined,
   };
@@ -90,6 +93,7 @@ export function subjectOf(action: Action): string | undefined {
     case "replace":
       return `${action.type}/${action.problem}`;
     case "reject-outage":
+      return `${action.type}/${action.lockedOut === true ? action.machine : outageKey(action.machine, action.from)}`;
     case "correct-clock":
       return `${action.type}/${outageKey(action.machine, action.from)}`;
     case "answer":
@@ -180,6 +184,9 @@ export function applyDecision({ manifest }: ResultBasis, decided: Decided, decis
   } else if (action.type === "correct-clock") {
     const others = decided.clockCorrections.filter((each) => subjectOf(each) !== subjectOf(action));
     decided.clockCorrections = [...others, action];
+  } else if (action.type === "reject-outage") {
+    const others = decided.rejections.filter((each) => subjectOf(each) !== subjectOf(action));
+    decided.rejections = action.out ? [...others, action] : others;
   } else if (action.type === "finalize") {
     decided.finalizations = [...decided.finalizations, decision];
   }

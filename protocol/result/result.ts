@@ -48,6 +48,8 @@ export interface Result extends Stamps {
   readonly byTeam: Map<NodeId, readonly Outcome[]>;
   /** The submissions and starts that no organizer's machine has stamped. */
   readonly unstamped: Set<Hash>;
+  /** Those whose times are vouched, or rest on a machine that is locked out. */
+  readonly marked: Set<Hash>;
 }
 
 /** The submissions whose outcome is new or different. */
@@ -73,6 +75,7 @@ export function resultOf(basis: ResultBasis, facts: Iterable<Fact>, departures: 
     outcomes: new Map(),
     byTeam: new Map(),
     unstamped: new Set(),
+    marked: new Set(),
   };
   setDepartures(result.authority, departures);
   for (const fact of facts) addFact(result, fact);
@@ -97,6 +100,7 @@ export function copyOfResult(result: Result): Result {
     outcomes: new Map(result.outcomes),
     byTeam: new Map(result.byTeam),
     unstamped: new Set(result.unstamped),
+    marked: new Set(result.marked),
   };
 }
 
@@ -203,6 +207,8 @@ function timeOf(result: Result, fact: TeamFact): BelievedTime | undefined {
   const isStamped = result.marks.get(fact.id)?.some(({ stamp }) => hasAuthority(result.authority, stamp)) === true;
   if (isStamped) result.unstamped.delete(fact.id);
   else result.unstamped.add(fact.id);
+  if (time?.stamp === undefined) result.marked.delete(fact.id);
+  else result.marked.add(fact.id);
   return time;
 }
 

@@ -1,9 +1,9 @@
 /** When a submission or a start counts: at its earliest believed stamp. */
-import type { Hash, NodeId } from "../model/index.ts";
+import { type Hash, type NodeId, rule, type Rulebook } from "../model/index.ts";
 import type { StampItem } from "../model/messages/facts.ts";
 import { type Authority, hasAuthority } from "./authority.ts";
-import { actionInForce, type Decided } from "./decisions.ts";
-import { type CouncilStamp, outageKey, type StampFact, type TeamFact } from "./facts.ts";
+import { type ActionOf, actionInForce, type Decided } from "./decisions.ts";
+import type { CouncilStamp, StampFact, TeamFact } from "./facts.ts";
 
 /** A council's stamp is believed if an organizer's machine had the fact this soon afterwards. */
 export const COUNCIL_LEAD_MS = 5000;
@@ -22,30 +22,33 @@ export interface Stamps {
 
 /**
  * - organizer: an organizer's machine had it at that time, or at most five seconds later.
- * - outage: only a council says so, and an outage of an organizer's machine names its stamp. That includes a true time
- *   at which only that council took the contest to be open.
+ * - vouched: only a council says so, and it has not told an organizer's machine otherwise. That includes a true time at
+ *   which only that council took the contest to be open.
+ * - locked-out: only a machine that has lost its authority says so, and the team's own time agrees.
  * - council: no organizer's machine has stamped it yet, so the time is provisional.
  * - accepted: the organizer has accepted the time that the team claims.
  */
-export type TimeSource = "organizer" | "outage" | "council" | "accepted";
+export type TimeSource = "organizer" | "vouched" | "locked-out" | "council" | "accepted";
 
 export interface BelievedTime {
   readonly at: number;
   readonly source: TimeSource;
-  /** The key of the outage, if that is the source. */
-  readonly outage?: string;
+  /** For a vouched or a locked-out time: the stamp that brought it. */
+  readonly stamp?: StampHeader;
   /** The signer of a believed stamp took the contest to be open. */
   readonly wasOpen: boolean;
 }
 
 interface Context extends Stamps {
+  readonly rulebook: Rulebook<"ledger">;
+  readonly finalBeforeUpgrade: ReadonlySet<Hash>;
   readonly authority: Authority;
   readonly decided: Decided;
 }
 
 /** Undefined while the fact has no stamp at all. */
 export function believedTime(context: Context, fact: TeamFact): BelievedTime | undefined {
-  const stamped = stampedTime(context, fact);
+  const stamped = withAgreedTime(context, fact, stampedTime(context, fact));
   const accepted = actionInForce(context.decided, "accept-time", fact.id);
   if (accepted === undefined || (stamped !== undefined && stamped.at <= accepted.at)) return stamped;
   return { at: accepted.at, source: "accepted", wasOpen: stamped?.wasOpen ?? false };
@@ -53,9 +56,7 @@ export function believedTime(context: Context, fact: TeamFact): BelievedTime | u
 
 function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined {
   const { decided } = context;
-  const marks = (context.marks.get(fact.id) ?? [])
-    .filter(({ stamp }) => hasAuthority(context.authority, stamp))
-    .map((mark) => corrected(decided, mark));
+  const marks = countedMarks(context, fact).map((mark) => corrected(decided, mark));
   const councilStamps = context.councilStamps.get(fact.id) ?? [];
   if (marks.length === 0) {
     if (councilStamps.length === 0) return undefined;
@@ -66,33 +67,106 @@ function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined
   const seenAt = Math.min(...marks.map((mark) => mark.at));
   let at = seenAt;
   let isSeenOpen = false;
-  const openIn: string[] = [];
-  const inOutages: { readonly at: number; readonly outage: string }[] = [];
+  const open: Vouched[] = [];
+  const early: Vouched[] = [];
   for (const councilStamp of councilStamps) {
     const claimed = notBeforeOwnTime(fact, councilStamp.at, seenAt);
     if (claimed >= seenAt - COUNCIL_LEAD_MS) at = Math.min(at, claimed);
   }
   for (const mark of marks) {
     const claimed = Math.min(mark.at, notBeforeOwnTime(fact, mark.councilAt ?? mark.at, seenAt));
-    const outage = outageNaming(decided, mark, marks);
+    const isBelieved = isVouched(mark) && !decided.rejections.some((each) => rejects(each, mark, claimed, marks));
     if (claimed >= seenAt - COUNCIL_LEAD_MS) at = Math.min(at, claimed);
-    else if (outage !== undefined) inOutages.push({ at: claimed, outage });
+    else if (isBelieved) early.push({ at: claimed, stamp: mark.stamp });
     else {
-      if (isInOutage(mark)) at = Math.min(at, timeInRejectedOutage(fact, claimed, seenAt));
+      if (isVouched(mark)) at = Math.min(at, rejectedTime(fact, claimed, seenAt));
       // The flag speaks of the council's time, so it falls with it.
       continue;
     }
     if (mark.open !== true) continue;
-    if (mark.stamp.outage === undefined) isSeenOpen = true;
-    else if (outage !== undefined) openIn.push(outage);
+    if (isBelieved) open.push({ at: claimed, stamp: mark.stamp });
+    else if (mark.vouched !== true && mark.stamp.outage === undefined) isSeenOpen = true;
   }
-  const wasOpen = isSeenOpen || openIn.length > 0;
-  const [earliest] = inOutages.sort((a, b) => a.at - b.at || (a.outage < b.outage ? -1 : 1));
-  if (earliest !== undefined && earliest.at < at) return { ...earliest, source: "outage", wasOpen };
+  const wasOpen = isSeenOpen || open.length > 0;
+  const [earliest] = early.sort(compareVouched);
+  if (earliest !== undefined && earliest.at < at) return { ...earliest, source: "vouched", wasOpen };
   // Suppose that the organizer ends the contest at 10:30, and a council pretends not to have heard of that. It logs a
   // solution at 10:45 and shows it at once. The time is true, but only that council says that the contest was open.
-  const [outage] = isSeenOpen ? [] : openIn.sort();
-  return outage === undefined ? { at, source: "organizer", wasOpen } : { at, source: "outage", outage, wasOpen };
+  const stamp = isSeenOpen ? undefined : open.sort(compareVouched)[0]?.stamp;
+  return stamp === undefined ? { at, source: "organizer", wasOpen } : { at, source: "vouched", stamp, wasOpen };
+}
+
+interface Vouched {
+  readonly at: number;
+  readonly stamp: StampHeader;
+}
+
+function compareVouched(a: Vouched, b: Vouched): number {
+  return a.at - b.at || compareStamps(a.stamp, b.stamp);
+}
+
+function compareStamps(a: StampHeader, b: StampHeader): number {
+  return `${a.by}/${a.id}` < `${b.by}/${b.id}` ? -1 : 1;
+}
+
+/** If the team's own time and a receipt agree, the submission counts then, until a person rejects that. */
+export const withAgreedTime = rule(
+  (context: Context, fact: TeamFact, time: BelievedTime | undefined): BelievedTime | undefined => {
+    if (fact.type !== "submission" || context.finalBeforeUpgrade.has(fact.id)) return time;
+    const isBeforeOwn = time?.source === "organizer" && time.at < fact.signedAt - COUNCIL_LEAD_MS;
+    if (isBeforeOwn) return againstSlowClock(context, fact) ?? time;
+    const receipt = lockedOutReceipt(context, fact);
+    if (receipt === undefined || receipt.at >= (time?.at ?? Number.POSITIVE_INFINITY)) return time;
+    // The thief's flag is ignored, or a removed machine's extension would still count for its own room.
+    const wasOpen = time?.wasOpen ?? false;
+    const isTimely = time?.source === "organizer" && receipt.at >= firstSeenAt(context, fact) - COUNCIL_LEAD_MS;
+    return isTimely ? { ...time, at: receipt.at } : { ...receipt, source: "locked-out", wasOpen };
+  },
+);
+
+export function agrees({ signedAt }: TeamFact, at: number): boolean {
+  return Math.abs(at - signedAt) <= COUNCIL_LEAD_MS;
+}
+
+function countedMarks({ marks, authority }: Context, { id }: TeamFact): readonly Mark[] {
+  return marks.get(id)?.filter(({ stamp }) => hasAuthority(authority, stamp)) ?? [];
+}
+
+function firstSeenAt(context: Context, fact: TeamFact): number {
+  return Math.min(...countedMarks(context, fact).map((mark) => corrected(context.decided, mark).at));
+}
+
+/**
+ * The team and the council agree on 10:00:08, and the sage says that it had the submission at 10:00:00. Its clock is
+ * behind, or else both have lied to make a wrong attempt count later. So their time is marked.
+ */
+function againstSlowClock(context: Context, fact: TeamFact): BelievedTime | undefined {
+  const { decided } = context;
+  const councilStamps = context.councilStamps.get(fact.id) ?? [];
+  const councilAt = Math.min(...councilStamps.map(({ at }) => at));
+  const marks = countedMarks(context, fact).toSorted((a, b) => compareStamps(a.stamp, b.stamp));
+  const [first] = marks;
+  // A correction is a person's word on that time.
+  if (first === undefined || !agrees(fact, councilAt) || marks.some((mark) => corrected(decided, mark) !== mark))
+    return undefined;
+  const at = Math.max(councilAt, fact.signedAt);
+  if (decided.rejections.some((each) => covers(each, at))) return undefined;
+  return { at, source: "vouched", stamp: first.stamp, wasOpen: marks.some(({ open }) => open === true) };
+}
+
+/** A machine that is locked out may have run a room in good faith, whose teams hold its receipts. */
+function lockedOutReceipt({ marks, authority, decided }: Context, fact: TeamFact): Vouched | undefined {
+  if (authority.departures.size === 0) return undefined;
+  const receipts = (marks.get(fact.id) ?? []).flatMap((mark) => {
+    const { stamp, at, councilAt = at } = corrected(decided, mark);
+    if (hasAuthority(authority, stamp) || !agrees(fact, councilAt)) return [];
+    const receipt = { at: Math.max(councilAt, fact.signedAt), stamp };
+    const isRejected = decided.rejections.some((each) =>
+      each.lockedOut === true ? each.machine === stamp.by : isVouched(mark) && rejects(each, mark, receipt.at, [mark]),
+    );
+    return isRejected ? [] : [receipt];
+  });
+  return receipts.sort(compareVouched)[0];
 }
 
 /**
@@ -102,7 +176,7 @@ function stampedTime(context: Context, fact: TeamFact): BelievedTime | undefined
  *
  * Moving a start to the end of the outage would reward its team with a second window.
  */
-function timeInRejectedOutage({ type, signedAt }: TeamFact, councilAt: number, seenAt: number): number {
+function rejectedTime({ type, signedAt }: TeamFact, councilAt: number, seenAt: number): number {
   if (type === "submission") return seenAt - COUNCIL_LEAD_MS;
   return signedAt > seenAt ? councilAt : Math.max(councilAt, signedAt);
 }
@@ -119,31 +193,40 @@ export function notBeforeOwnTime(fact: TeamFact, at: number, seenAt = Number.POS
   return fact.type === "submission" && fact.signedAt <= seenAt + COUNCIL_LEAD_MS ? Math.max(at, fact.signedAt) : at;
 }
 
-export function isInOutage({ stamp: { outage }, councilAt }: Mark): boolean {
+/** Whether the mark passes on a council's word. A stamp of protocol 7 says so by naming an outage around that time. */
+export function isVouched({ vouched, stamp: { outage }, councilAt }: Mark): boolean {
+  if (vouched === true) return true;
   return outage !== undefined && councilAt !== undefined && outage.from <= councilAt && councilAt <= outage.until;
 }
 
-/**
- * Undefined if the mark names its time in no outage, or the organizer has rejected that time. After a power cut, the
- * laptop and its standby both name the same council's stamp, and rejecting either outage must be enough.
- */
-function outageNaming(decided: Decided, mark: Mark, ofSameFact: readonly Mark[]): string | undefined {
-  const { by, outage } = mark.stamp;
-  if (outage === undefined || !isInOutage(mark)) return undefined;
-  const isRefused = ofSameFact.some(({ stamp }) => isRejected(decided, stamp) && isInOutage({ ...mark, stamp }));
-  return isRefused ? undefined : outageKey(by, outage.from);
+type Rejection = ActionOf<"reject-outage">;
+
+function covers({ from, until, lockedOut }: Rejection, at: number): boolean {
+  return lockedOut !== true && until !== undefined && from <= at && at <= until;
 }
 
-function isRejected(decided: Decided, { by, outage }: StampHeader): boolean {
-  return outage !== undefined && actionInForce(decided, "reject-outage", outageKey(by, outage.from))?.out === true;
+/**
+ * A rejection of protocol 7 has no period of its own. After a power cut, the laptop and its standby both name the same
+ * council's stamp, and rejecting either outage is enough.
+ */
+export function rejects(rejection: Rejection, mark: Mark, at: number, ofSameFact: readonly Mark[]): boolean {
+  if (covers(rejection, at)) return true;
+  const isNamed = ({ stamp }: Mark): boolean =>
+    stamp.by === rejection.machine && stamp.outage?.from === rejection.from && isVouched({ ...mark, stamp });
+  return rejection.lockedOut !== true && mark.vouched !== true && ofSameFact.some(isNamed);
 }
 
 /** A machine with a wrong clock was also wrong about whether the contest was open. */
 function corrected({ clockCorrections }: Decided, mark: Mark): Mark {
-  const { stamp, at, councilAt } = mark;
+  const { stamp, at, councilAt, vouched } = mark;
   const correction = clockCorrections.findLast((each) => isCorrected(each, stamp.by, at));
   if (correction === undefined || correction.byMs === 0) return mark;
-  return { stamp, at: at + correction.byMs, ...(councilAt !== undefined && { councilAt }) };
+  return {
+    stamp,
+    at: at + correction.byMs,
+    ...(councilAt !== undefined && { councilAt }),
+    ...(vouched && { vouched }),
+  };
 }
 
 function isCorrected({ machine, from, until }: Decided["clockCorrections"][number], by: NodeId, at: number): boolean {

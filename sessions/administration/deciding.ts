@@ -1,4 +1,5 @@
 /** A command is a decision: it is absolute, and has a place among those that its signer knows. */
+import { outagesOf } from "../../protocol/ledger/facts/reports.ts";
 import { elapsedMs, isOverForAll } from "../../protocol/contest/index.ts";
 import { type Action, type Hash, type Order, ORDER_KIND } from "../../protocol/model/index.ts";
 import { ACCEPTED_MAX } from "../../protocol/model/messages/authority.ts";
@@ -175,6 +176,11 @@ function inAbsoluteForm(m: Machine, { windows }: Result, { timeline, inForce }: 
     // An organizer whose first `resume` is still waiting for the log may give it again.
     const { from = now, until = null } = timeline.pauses?.at(-1) ?? {};
     return { from, ...(until !== null && until < now && { until }), ...action };
+  }
+  if (action.type === "reject-outage" && m.live !== null) {
+    const { machine, from } = action;
+    const record = outagesOf(m.live.ledger).find((each) => each.machine === machine && each.from === from);
+    return { until: record?.until ?? now, ...(record?.lockedOut && { lockedOut: true }), ...action };
   }
   const isOver = action.type === "unfreeze" && isOverForAll(withWindows(timeline, windows), now);
   return isOver ? { ...action, isOver: true } : action;

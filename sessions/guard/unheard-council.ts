@@ -32,7 +32,7 @@ export function doubtsAboutEnd(m: Machine, live: Live, withinMs: number): readon
   const hadSeenEnd = ({ index, at }: LoggedRecovery): boolean => {
     if ((ledger.history.times[index - 1] ?? 0) >= end) return true;
     if (at < end) return false;
-    return !noticedOutages(m, [ledger]).some(({ from, until }) => isBeforeEnd(from + IN_FLIGHT_MS) && until >= at);
+    return !noticedOutages(m, ledger).some(({ from, until }) => isBeforeEnd(from + IN_FLIGHT_MS) && until >= at);
   };
   const replaced = replacedCouncil(ledger, hadSeenEnd);
   if (replaced !== undefined) return [{ type: "council", ...replaced }];

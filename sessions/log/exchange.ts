@@ -5,7 +5,6 @@
 import { openAdmission } from "../../protocol/ledger/administration/late-admission.ts";
 import { takesPart } from "../../protocol/ledger/clusters/history.ts";
 import { earliestStamp, type FactBook, hasFact } from "../../protocol/ledger/facts/state.ts";
-import { hasCouncilOf, type LogHistory } from "../../protocol/ledger/forks.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import {
   ADMISSION_KIND,
@@ -19,25 +18,23 @@ import {
   type SignedMessage,
   verifyMessage,
 } from "../../protocol/model/index.ts";
-import type { Outage } from "../../protocol/model/messages/facts.ts";
 import { START_KIND } from "../../protocol/model/messages/jury.ts";
 import type { Fact } from "../../protocol/model/messages/merge.ts";
 import { hasAuthority } from "../../protocol/result/authority.ts";
 import { decisionIn } from "../../protocol/result/reading.ts";
-import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import { knownAuthority } from "../administration/deciding.ts";
 import { signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
 import { learnAuthorities } from "../joining/joining.ts";
-import { outageAround, outageSince, timeBefore } from "../stamps/outages.ts";
+import { doubtNarrowAnswers } from "../stamps/answers.ts";
 import { recountUnlogged } from "../stamps/signing.ts";
-import { bookToStamp, stampInOutage } from "../stamps/stamping.ts";
+import { bookToStamp, vouchFor } from "../stamps/stamping.ts";
 import type { Live, Machine } from "../state.ts";
 import { hold, isAttestor } from "../submissions/attesting.ts";
 import { keepFact } from "../unlogged/set.ts";
 import { believeCouncils } from "./merging.ts";
 import { type LostBranch, readSource } from "./lost-branch.ts";
-import { attestingSince, recentCouncils } from "../../protocol/ledger/attestation.ts";
+import { recentCouncils } from "../../protocol/ledger/attestation.ts";
 import { receiptOf } from "../../protocol/ledger/receipts.ts";
 import { affectsRanking } from "../../protocol/result/decisions.ts";
 import { isHeaderSigned } from "../../protocol/ledger/facts/entries.ts";
@@ -53,17 +50,13 @@ export function takeFacts(m: Machine, live: Live, branch: LostBranch, lost: Fact
   if (transfers.length > 0) learnAuthorities(m, transfers);
   const facts = lackedFacts(live.ledger, factsIn(m, branch, lost, entries));
   const book = bookToStamp(m, live);
-  const outage = book && outageOf(m, live, branch);
   if (book !== undefined) admitStrangers(m, live, branch, facts);
   const councils = recentCouncils(branch.ledger, branch.blocks.at(-1)?.at ?? m.now);
   if (book === undefined && branch.isOwn) believeCouncils(m, live, councils);
-  if (book !== undefined && outage !== undefined) {
-    believeCouncils(
-      m,
-      live,
-      councils.map((council) => attestingSince(council, outage.from)),
-    );
-    stampFound(m, book, lost, facts, outage);
+  if (book !== undefined && branch.isBelieved && !isThiefsBranch(m, branch)) {
+    doubtNarrowAnswers(m);
+    believeCouncils(m, live, councils);
+    stampFound(m, live, lost, facts);
   }
   for (const fact of facts) {
     if (fact.type === "signed") carry(m, live, fact.message);
@@ -185,45 +178,16 @@ function carry(m: Machine, live: Live, message: SignedMessage): void {
 }
 
 /**
- * The outage in which this machine could not see the branch. There is none if only a lie explains the fork: a council
- * that this machine could hear must not get early times by building a second log in secret.
+ * A thief could take over an old block in secret, and date a friend's solution as the council of that branch. Such a
+ * time counts only by the thief's own stamp, so that the organizer is told whose word it is.
  */
-export function outageOf(
-  m: Machine,
-  live: Live,
-  branch: Pick<LostBranch, "index" | "ledger" | "isBelieved" | "isOwn">,
-  rival?: LogHistory,
-): Outage | undefined {
-  const { index, ledger, isBelieved, isOwn } = branch;
-  const forkedAt = Math.min(timeBefore(ledger, index, m.now), timeBefore(live.ledger, index, m.now));
-  const { seats } = ledger.administration;
-  // A thief could take over an old block in secret, and date a friend's solution as the council of that branch. A
-  // takeover on a branch that this machine has followed was real, even if its signer has been stolen since.
-  const isTrustedOn = (history: LogHistory, node: NodeId): boolean =>
-    isOwn || history !== ledger.history || m.joining.seats?.isLockedOut(node) !== true;
-  const isSplit = (history: LogHistory): boolean =>
-    history.replacements.some((each) => each.index >= index && !each.overrules) ||
-    history.recoveries.some(
-      (each) => each.index >= index && !each.overrules && each.voters.some((node) => isTrustedOn(history, node)),
-    ) ||
-    hasCouncilOf(
-      history,
-      index,
-      (node) => seats.wasSage(node) && !history.recoveries.some((each) => each.index >= index),
-    );
-  const hadOtherList = ledger.basis.rosterHash !== live.basis.rosterHash;
-  // If others appointed that branch's council, this machine may have been in touch with the old one all along.
-  const hadOwnCouncil = [...ledger.history.recoveries, ...ledger.history.replacements].some(
-    (each) => each.index >= index && !each.voters.includes(m.self),
-  );
-  const splitBy = hadOwnCouncil ? forkedAt : (ledger.history.times[index] ?? m.now) + COUNCIL_LEAD_MS;
-  if (isBelieved && (hadOtherList || isSplit(ledger.history) || isSplit(rival ?? live.ledger.history)))
-    return outageSince(m, [live.ledger, ledger], forkedAt, splitBy);
-  return outageAround(m, forkedAt + COUNCIL_LEAD_MS);
+function isThiefsBranch({ joining: { seats } }: Machine, { index, ledger, isOwn }: LostBranch): boolean {
+  const takeover = ledger.history.recoveries.find((each) => each.index >= index);
+  return !isOwn && takeover?.voters.every((node) => seats?.isLockedOut(node) === true) === true;
 }
 
 /** The facts that an organizer's machine stamped over there come with their stamps. */
-function stampFound(m: Machine, book: FactBook, lost: FactBook, facts: readonly Fact[], outage: Outage): void {
+function stampFound(m: Machine, live: Live, lost: FactBook, facts: readonly Fact[]): void {
   const authority = knownAuthority(m, lost.result, []);
   // Otherwise a removed machine's extension would still count for its own room.
   const wasMisled = [...lost.result.decisions.values()].some(
@@ -235,8 +199,10 @@ function stampFound(m: Machine, book: FactBook, lost: FactBook, facts: readonly 
     if (fact === undefined) continue;
     const marks = lost.result.marks.get(fact.id) ?? [];
     if (marks.some(({ stamp }) => stamp.isSingle !== true && hasAuthority(authority, stamp))) continue;
-    const isOpen = !wasMisled && lost.result.councilStamps.get(fact.id)?.some((each) => each.isOpen) === true;
-    stampInOutage(m, book, fact, { at: found.at, isOpen, outage });
+    const councilStamps = lost.result.councilStamps.get(fact.id) ?? [];
+    const isOpen = !wasMisled && councilStamps.some((each) => each.isOpen);
+    const { council = [] } = councilStamps.toSorted((a, b) => a.at - b.at)[0] ?? {};
+    vouchFor(m, live, fact, [{ at: found.at, council, isOpen, isDropped: true }]);
   }
 }
 

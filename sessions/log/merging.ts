@@ -1,5 +1,5 @@
 /** What a node believes and holds back while the facts of a losing branch are on their way into the log. */
-import type { CutOffCouncil } from "../../protocol/ledger/attestation.ts";
+import type { Council } from "../../protocol/ledger/attestation.ts";
 import type { Live, Machine } from "../state.ts";
 import { hasFact } from "../../protocol/ledger/facts/state.ts";
 import { decisionIn } from "../../protocol/result/reading.ts";
@@ -17,11 +17,11 @@ function mergeWaitMs(m: Machine): number {
  * which never got a receipt there, and the log cannot verify that proof. For a short time, the sage therefore does.
  * A member that has left the branch remembers its councils too, so that it knows which proofs to show to the sage.
  */
-export function believeCouncils(m: Machine, { forks }: Live, councils: readonly CutOffCouncil[]): void {
+export function believeCouncils(m: Machine, { forks }: Live, councils: readonly Council[]): void {
   forks.droppedCouncils = { until: m.now + mergeWaitMs(m), councils };
 }
 
-export function believedCouncils(m: Machine, { forks: { droppedCouncils } }: Live): readonly CutOffCouncil[] {
+export function believedCouncils(m: Machine, { forks: { droppedCouncils } }: Live): readonly Council[] {
   return droppedCouncils !== null && m.now < droppedCouncils.until ? droppedCouncils.councils : [];
 }
 

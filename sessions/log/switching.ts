@@ -18,9 +18,6 @@ import { beginReplay, continueReplay } from "./replay.ts";
 import { salvage } from "./salvage.ts";
 import { markReviewed } from "./review.ts";
 import { keepDropped, keepDroppedLog } from "./dropped.ts";
-import { reopenOutage } from "../stamps/outages.ts";
-import { bookToStamp } from "../stamps/stamping.ts";
-import { outageOf } from "./exchange.ts";
 import { carryPromise, storeAcknowledged } from "../election/promise.ts";
 import { replaceLive, replaceMemberList } from "../joining/new-contest.ts";
 import { carryUncollected } from "../administration/collecting.ts";
@@ -61,8 +58,6 @@ function finishSwitch(m: Machine, old: Live, { fresh, rival, own, ownKeys, certi
   markReviewed(fresh, old.ledger.history, old.chain.committed.head.hash);
   const branch = { index, ledger: old.ledger, blocks, isBelieved, isOwn: true };
   const facts = leaveBranch(m, old, fresh, branch);
-  const outage = bookToStamp(m, fresh) && outageOf(m, fresh, branch, rival.history);
-  if (outage !== undefined) reopenOutage(m, outage);
   const left = { old, fork: index, groups: own, facts };
   if (certificate === undefined) keepDropped(m, left);
   else keepDroppedLog(m, left);

@@ -39,7 +39,9 @@ interface MachinePeriod {
 
 export interface OutageView extends MachinePeriod {
   readonly isRejected: boolean;
-  /** Those whose times rest on the council's stamps from this outage. */
+  /** It lists the receipts of a machine that has lost its authority. */
+  readonly lockedOut?: true;
+  /** Those whose times rest on the council's stamps from this outage, or on that machine. */
   readonly submissions: Listed<ReviewedSubmission>;
 }
 
@@ -96,9 +98,10 @@ export function reviewOf(m: Machine): ResultsReview | null {
         .slice(0, LISTED_MAX)
         .map((each) => decisionView(m, ledger, each)),
     },
-    outages: outages.map(({ machine, from, until, isRejected, submissions }) => ({
+    outages: outages.map(({ machine, from, until, isRejected, lockedOut, submissions }) => ({
       ...periodOf("outage", machine, from, until),
       isRejected,
+      ...(lockedOut && { lockedOut }),
       submissions: listed(submissions, submissionOf),
     })),
     disagreements: disagreementsOf(ledger, book),

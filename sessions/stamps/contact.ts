@@ -1,21 +1,21 @@
 /**
- * An organizer's machine keeps asking the council for the end of its log, so that it knows when it was out of touch.
- * Only then does it believe a council about a time that it did not see for itself.
+ * An organizer's machine keeps asking the council for all that it has. The answers bound the council's times
+ * (`answers.ts`), and their absence tells the organizer when this machine was out of touch.
  */
 import { endOf, isOverForAll, withOvertime } from "../../protocol/contest/index.ts";
-import type { FactBook } from "../../protocol/ledger/facts/state.ts";
-import { codec, type Hash, type NodeId, STORED } from "../../protocol/model/index.ts";
+import { codec, type NodeId, STORED } from "../../protocol/model/index.ts";
 import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
 import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import { lastHeardAt, setTimer, store } from "../effects.ts";
 import { checkIntervalMs } from "../recovery/takeover.ts";
 import type { Live, Machine } from "../state.ts";
+import { adoptLastContact, ANSWERS_MAX, lastSettledAnswerAt, noteAnswer, settledAnswers } from "./answers.ts";
 import { IN_FLIGHT_MS } from "./outages.ts";
 import { holdsForMajority, sendPoll } from "./polling.ts";
 import { forgetSightings } from "./sightings.ts";
 import { recountUnlogged, signStamp } from "./signing.ts";
 import { bookToStamp, mayStampNow, stampLate } from "./stamping.ts";
-import { type Contact, CONTACT_TIMER, isBeingStamped, type Poll } from "./state.ts";
+import { type Contact, CONTACT_TIMER, type Poll } from "./state.ts";
 import type { Outage } from "../../protocol/model/messages/facts.ts";
 import { stampIn } from "../../protocol/result/reading.ts";
 import { unloggedOf } from "../unlogged/set.ts";
@@ -24,13 +24,13 @@ import { unloggedOf } from "../unlogged/set.ts";
 const POLL_MS = 2000;
 /** Two polls that are each this late still fit into the five seconds. */
 const LATE_MS = (COUNCIL_LEAD_MS - 2 * POLL_MS) / 2;
-/** A council that had lost its leader needs a few seconds to log what it attested meanwhile. */
+/** A break that follows an outage this closely is part of it. */
 const AFTERMATH_MS = 15_000;
 /** After a crash, the outage begins at most this much too early. */
 const STORE_EVERY_MS = 4000;
 /** A timer that is this late means that the machine was asleep. */
 const ASLEEP_MS = 5000;
-/** A shorter break is signed only if the council stamped something in it. */
+/** A shorter break is not signed. */
 const NOTABLE_MS = 10_000;
 /** Each such stamp takes a block, so a long contest has them less often. */
 const SAY_IN_TOUCH_MS = 30_000;
@@ -39,6 +39,16 @@ const SAY_IN_TOUCH_TIMES = 600;
 const storedContact = codec.struct({
   aliveAt: codec.integer(0, INSTANT_MAX),
   inTouchAt: codec.integer(0, INSTANT_MAX),
+  answers: codec.optional(
+    codec.list(
+      codec.struct({
+        at: codec.integer(0, INSTANT_MAX),
+        council: codec.hash,
+        index: codec.integer(-1, Number.MAX_SAFE_INTEGER),
+      }),
+      ANSWERS_MAX,
+    ),
+  ),
 });
 
 export function restoreContact(m: Machine, value: Uint8Array | undefined): void {
@@ -53,24 +63,13 @@ export function startWatchingContact(m: Machine, live: Live): void {
   const book = bookToStamp(m, live);
   if (book === undefined || m.stamping.contact.poll !== null) return;
   setTimer(m, CONTACT_TIMER, 0);
+  adoptLastContact(m, live);
   // This machine may have been stopped before it could look at the last stamps that came late.
-  const sinceAt = live.chain.committed.at - AFTERMATH_MS;
-  for (const [id, stamps] of book.result.councilStamps) {
-    const isRecentlyRetimed = stamps.length > 1 && stamps.some(({ at }) => at >= sinceAt);
-    if (isRecentlyRetimed || mayHaveMissed(m, book, id)) m.stamping.late.add(id);
+  const { councilStamps, marks } = book.result;
+  for (const [id, stamps] of councilStamps) {
+    const stampedAt = Math.min(...(marks.get(id) ?? []).map(({ at, councilAt = at }) => councilAt));
+    if (stamps.some(({ at }) => at < stampedAt)) m.stamping.late.add(id);
   }
-}
-
-/**
- * Suppose that the sage comes back from an outage, and Ann sends it her submission again. It stamps that with the
- * present time, then finds her earlier receipt in the log, and crashes before it has named the receipt in its outage.
- * The submission has a stamp, so nothing else would make the sage look at it again.
- */
-function mayHaveMissed(m: Machine, { result }: FactBook, id: Hash): boolean {
-  const hasLoggedStamp = result.marks.get(id)?.some(({ stamp }) => stamp.by === m.self) === true;
-  if (!hasLoggedStamp && !isBeingStamped(m.stamping, id)) return false;
-  const awaySince = m.stamping.contact.inTouchAt - IN_FLIGHT_MS;
-  return (result.councilStamps.get(id) ?? []).some(({ at }) => at >= awaySince);
 }
 
 export function onContactTimer(m: Machine, live: Live): void {
@@ -93,6 +92,7 @@ export function onContactTimer(m: Machine, live: Live): void {
   followOutage(m, live, contact, isCatchingUp);
   // The blocks that are still to come may have another machine's stamps.
   if (!(isCatchingUp && isProgressing)) stampLate(m, live, book);
+  if (contact.poll !== null && m.stamping.late.size === 0) noteAnswer(m, live, contact.poll);
   if (contact.outage?.until != null && m.now >= contact.outage.until + AFTERMATH_MS) contact.outage = null;
   if (m.stamping.late.size === 0) forgetSightings(m, live);
   contact.aliveAt = m.now;
@@ -174,33 +174,30 @@ function isRunning({ ledger }: Live, at: number): boolean {
 
 /** Before the start one record is enough, and so it is after the end, once no outage reaches back into the contest. */
 function storeContact(m: Machine, live: Live, contact: Contact): void {
-  const { stored, outage } = contact;
-  // An outage that may still name stamps has to survive a restart.
-  let inTouchAt = Math.min(contact.inTouchAt, (outage?.from ?? contact.inTouchAt) + IN_FLIGHT_MS);
-  // Sightings are not stored, so the outage of a crash must cover those that are still needed.
-  for (const [id, sighting] of m.stamping.sightings) {
-    if (live.ledger.facts.result.teamFacts.has(id)) continue;
-    inTouchAt = Math.min(inTouchAt, (sighting.outage?.from ?? sighting.at - COUNCIL_LEAD_MS) + IN_FLIGHT_MS);
-  }
+  const { stored } = contact;
+  const inTouchAt = Math.min(contact.inTouchAt, lastSettledAnswerAt(m, live));
   if (stored !== null) {
     const isBehind = isRunning(live, stored.inTouchAt - IN_FLIGHT_MS) && inTouchAt !== stored.inTouchAt;
     if (m.now < live.basis.startsAt || !(isBehind || isRunning(live, stored.at))) return;
     if (isRunning(live, m.now) && m.now - stored.at < STORE_EVERY_MS) return;
   }
   contact.stored = { at: m.now, inTouchAt };
-  store(m, { key: STORED.contact, value: codec.encode(storedContact, { aliveAt: m.now, inTouchAt }) });
+  const record = { aliveAt: m.now, inTouchAt: contact.inTouchAt, answers: settledAnswers(m) };
+  store(m, { key: STORED.contact, value: codec.encode(storedContact, record) });
 }
 
 /**
- * Every stamp says that this machine is in touch. If there is nothing to stamp while another of the organizer's
+ * Every stamp names the council's last answer. If there is nothing to stamp while another of the organizer's
  * machines is away, it says so anyway. That machine would otherwise believe the council about all of its absence.
  */
-function sayInTouch(m: Machine, live: Live, { outage, inTouchAt, saidInTouchAt }: Contact): void {
-  if (outage !== null || inTouchAt <= live.basis.startsAt || !isRunning(live, saidInTouchAt - IN_FLIGHT_MS)) return;
+function sayInTouch(m: Machine, live: Live, { saidInTouchAt }: Contact): void {
+  const inTouchAt = lastSettledAnswerAt(m, live);
+  if (inTouchAt <= Math.max(saidInTouchAt, live.basis.startsAt) || !isRunning(live, saidInTouchAt - IN_FLIGHT_MS))
+    return;
   const everyMs = Math.max(SAY_IN_TOUCH_MS, live.ledger.administration.timeline.durationMs / SAY_IN_TOUCH_TIMES);
   if (inTouchAt - saidInTouchAt < everyMs && isRunning(live, inTouchAt - IN_FLIGHT_MS)) return;
   const isAway = (node: NodeId): boolean => node !== m.self && (lastHeardAt(m, node) ?? 0) < m.now - SAY_IN_TOUCH_MS;
-  if (m.stamping.late.size === 0 && m.joining.seats?.holders().some(isAway) === true) signStamp(m, live, [], undefined);
+  if (m.stamping.unsigned.size === 0 && m.joining.seats?.holders().some(isAway) === true) signStamp(m, live, []);
 }
 
 function poll(m: Machine, live: Live, contact: Contact): void {

@@ -8,14 +8,15 @@
  * A sighting only confirms a council's time. It never gives one, or a team could name several programs before the end
  * and deliver the best one afterwards.
  */
-import { type Hash, type NodeId, requestIdOf } from "../../protocol/model/index.ts";
+import { decodeBody, type Hash, type NodeId, requestIdOf } from "../../protocol/model/index.ts";
 import { SIGHTED_MAX } from "../../protocol/model/messages/sightings.ts";
+import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import { send } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { isBeingStamped, type Sighting } from "./state.ts";
 
-/** Anything older has been in a dozen reports. */
-const RECENT_MS = 30_000;
+/** A committed fact is reported for this long. A machine that has missed that must read the block. */
+export const RECENT_MS = 30_000;
 /** How far the log may move on without a sighted fact. */
 const KEPT_MS = 120_000;
 /** Enough for a backlog of two minutes at a hundred submissions a second. */
@@ -31,7 +32,7 @@ export function reportSightings(m: Machine, live: Live, sage: NodeId, question: 
   send(m, sage, "sightings", { facts: facts.slice(0, SIGHTED_MAX), poll: facts.length > SIGHTED_MAX ? null : poll });
 }
 
-function* unstampedFacts({ now }: Machine, { chain, leading, attested, ledger }: Live): Generator<Hash> {
+function* unstampedFacts({ now, self }: Machine, { chain, leading, attested, ledger }: Live): Generator<Hash> {
   const sinceAt = Math.min(now, chain.committed.at) - RECENT_MS;
   for (const entry of chain.tail.flatMap(({ block }) => block.entries)) {
     if (entry.type === "receipt") yield entry.submission;
@@ -40,7 +41,12 @@ function* unstampedFacts({ now }: Machine, { chain, leading, attested, ledger }:
   for (const proposal of leading?.queue ?? []) if (proposal.type === "receipt") yield proposal.id;
   const { unstamped, councilStamps } = ledger.facts.result;
   for (const id of unstamped) if (councilStamps.get(id)?.some(({ at }) => at >= sinceAt) === true) yield id;
-  for (const [id, { since }] of attested) if (since >= sinceAt && !ledger.submissions.has(id)) yield id;
+  for (const [id, { attestations }] of attested) {
+    const own = attestations.get(self);
+    const loggedAt = ledger.submissions.get(id)?.at;
+    if (own === undefined) continue;
+    if (loggedAt === undefined || (decodeBody("attestation", own.body)?.at ?? loggedAt) < loggedAt) yield id;
+  }
 }
 
 export function councilToPoll({ ledger, chain }: Live): readonly NodeId[] {
@@ -60,13 +66,28 @@ export function keepSightings(m: Machine, live: Live, facts: readonly Hash[], by
 /** Returns false if it found no room. */
 export function keepSighting(m: Machine, live: Live, id: Hash, { by, after }: Pick<Sighting, "by" | "after">): boolean {
   const { sightings, sightingCounts, contact } = m.stamping;
-  if (sightings.has(id) || live.ledger.facts.result.marks.has(id)) return true;
+  const sighting = { at: m.now, by, after, answers: contact.answers };
+  if (sightings.has(id) || (live.ledger.facts.result.marks.has(id) && !followsSilence(sighting))) return true;
   const count = sightingCounts.get(by) ?? 0;
   if (count >= (isWitness(m, live, by) ? KEPT_PER_WITNESS_MAX : KEPT_PER_MEMBER_MAX)) return false;
   sightingCounts.set(by, count + 1);
-  const outage = contact.outage && { from: contact.outage.from, until: contact.outage.until ?? m.now };
-  sightings.set(id, { at: m.now, by, after, outage });
+  sightings.set(id, sighting);
   return true;
+}
+
+/** Whether the fact may have a receipt from long before it was sighted. */
+function followsSilence({ at, answers }: Sighting): boolean {
+  return (answers.at(-1)?.at ?? 0) < at - COUNCIL_LEAD_MS;
+}
+
+/** Whether the log has the earliest time that the fact can get. */
+function isSettled({ ledger }: Live, id: Hash, sighting: Sighting): boolean {
+  const { outcomes, teamFacts, unstamped } = ledger.facts.result;
+  const outcome = outcomes.get(id);
+  if (outcome === undefined) return teamFacts.has(id) && !unstamped.has(id);
+  const { fact, time } = outcome;
+  if (time.source === "council") return false;
+  return time.at <= (followsSilence(sighting) ? Math.min(sighting.at, fact.signedAt + COUNCIL_LEAD_MS) : sighting.at);
 }
 
 /** Whether this node leads or sits on the council, or did so when the latest poll was sent. */
@@ -87,11 +108,10 @@ export function sightedAtOf({ stamping }: Machine, { ledger }: Live, id: Hash): 
 }
 
 /** Call this only when everything in the log has been stamped. */
-export function forgetSightings({ stamping: { sightings, sightingCounts } }: Machine, { chain, ledger }: Live): void {
-  for (const [id, { at, by }] of sightings) {
-    const time = ledger.facts.result.outcomes.get(id)?.time;
-    const isConfirmed = time?.source === "organizer" && time.at <= at;
-    if (!isConfirmed && chain.committed.at - at < KEPT_MS) continue;
+export function forgetSightings({ stamping: { sightings, sightingCounts } }: Machine, live: Live): void {
+  for (const [id, sighting] of sightings) {
+    const { at, by } = sighting;
+    if (!isSettled(live, id, sighting) && live.chain.committed.at - at < KEPT_MS) continue;
     sightings.delete(id);
     sightingCounts.set(by, (sightingCounts.get(by) ?? 1) - 1);
   }

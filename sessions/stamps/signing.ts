@@ -7,20 +7,16 @@ import { signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { sweepWithin } from "../submissions/rush.ts";
 import { keepFact, unloggedOf } from "../unlogged/set.ts";
+import { lastSettledAnswerAt } from "./answers.ts";
 import { STAMP_TIMER } from "./state.ts";
 
 /** Each item has its own time, so waiting costs nothing, and a verdict does not queue behind its own stamp. */
 const BATCH_MS = 500;
 
-interface Circumstances {
-  readonly outage?: Outage | undefined;
-  /** The scoreboard is wrong until the log has this item. */
-  readonly isDecisive: boolean;
-}
-
-export function addItem(m: Machine, item: StampItem, { outage, isDecisive }: Circumstances): void {
+/** @param isDecisive the scoreboard is wrong until the log has this item */
+export function addItem(m: Machine, item: StampItem, isDecisive: boolean): void {
   const { stamping } = m;
-  stamping.unsigned.set(item.fact, { item, outage });
+  stamping.unsigned.set(item.fact, item);
   if (isDecisive) stamping.decisive.add(item.fact);
   sweepWithin(m, stamping, STAMP_TIMER, isDecisive ? 0 : BATCH_MS);
 }
@@ -28,25 +24,19 @@ export function addItem(m: Machine, item: StampItem, { outage, isDecisive }: Cir
 export function signItems(m: Machine, live: Live): void {
   const { stamping } = m;
   stamping.timerAt = Number.POSITIVE_INFINITY;
-  const groups = Map.groupBy(stamping.unsigned.values(), ({ outage }) => outage?.from);
+  const items = [...stamping.unsigned.values()];
   stamping.unsigned.clear();
-  for (const [from, group] of groups) {
-    const until = group.reduce((latest, { outage }) => Math.max(latest, outage?.until ?? 0), 0);
-    for (let first = 0; first < group.length; first += STAMP_ITEMS_MAX) {
-      const items = group.slice(first, first + STAMP_ITEMS_MAX).map(({ item }) => item);
-      signStamp(m, live, items, from === undefined ? undefined : { from, until });
-    }
-  }
+  for (let first = 0; first < items.length; first += STAMP_ITEMS_MAX)
+    signStamp(m, live, items.slice(first, first + STAMP_ITEMS_MAX));
 }
 
-export function signStamp(m: Machine, live: Live, items: readonly StampItem[], outage: Outage | undefined): void {
+export function signStamp(m: Machine, live: Live, items: readonly StampItem[], outage?: Outage): void {
   const { stamping } = m;
   const previous = stamping.last === undefined ? lastOwnStamp(m, live) : stamping.last;
-  const { contact } = stamping;
-  const isInTouch = contact.outage === null && contact.poll !== null && stamping.late.size === 0;
-  const said = outage === undefined ? isInTouch && { inTouchAt: contact.inTouchAt } : { outage };
+  const inTouchAt = outage === undefined && stamping.unsigned.size === 0 ? lastSettledAnswerAt(m, live) : 0;
+  const said = { ...(outage && { outage }), ...(inTouchAt > 0 && { inTouchAt }) };
   stamping.last = keepFact(m, signed(m, STAMP_KIND, { previous, at: m.now, items, ...said }));
-  if (outage === undefined && isInTouch) contact.saidInTouchAt = contact.inTouchAt;
+  if (inTouchAt > 0) stamping.contact.saidInTouchAt = inTouchAt;
   noteUnlogged(m, items);
 }
 

@@ -3,36 +3,31 @@
  * (docs/internals/results.md). A stamp says when its signer had a fact. The council, the nodes that commit the log,
  * stamps facts too. A mark is a sage's logged stamp on one fact, and the book holds all logged facts and stamps.
  *
- * A sage stamps each fact with its own time. If it sees one late, there are two explanations. Either it was out of
- * touch, and then it accepts the council's time and names the outage that excuses it. Or it was in touch, and the
- * council is lying: three members have taken a solution from after the end and dated it to the first minute. Then only
- * its own time is believed.
+ * A sage stamps each fact with its own time. If it sees one late, it passes the council's time on as that council's
+ * word, but never one before the council's last answer that lacked the fact (`answers.ts`).
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  *
- * An outage is a period in which this machine was out of touch with the council. An attestation is a stamp on a single
- * fact, which the submitter gets at once (`isSingle`). In a stamp, `at` is when this machine had the fact, and
- * `councilAt` is the council's earlier time that it confirms. `COUNCIL_LEAD_MS` is how far a council's time may
- * honestly precede the moment at which the sage sees the fact.
+ * An attestation is a stamp on a single fact, which the submitter gets at once (`isSingle`). In a stamp, `at` is when
+ * this machine had the fact, and `councilAt` is the council's earlier time that it confirms. `COUNCIL_LEAD_MS` is how
+ * far a council's time may honestly precede the moment at which the sage sees the fact.
  */
 import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
-import type { Outage } from "../../protocol/model/messages/facts.ts";
 import { hasAuthority } from "../../protocol/result/authority.ts";
-import { type CouncilStamp, outageKey, type TeamFact } from "../../protocol/result/facts.ts";
+import type { TeamFact } from "../../protocol/result/facts.ts";
 import { isOpenFor, withWindows } from "../../protocol/result/outcomes.ts";
 import { COUNCIL_LEAD_MS, type Mark, notBeforeOwnTime } from "../../protocol/result/times.ts";
 import { knownDecisions } from "../administration/deciding.ts";
 import { mayAdministerSoon } from "../administration/entitled.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
-import { believedReplacements, mayStillDeliver } from "../submissions/cut-off-council.ts";
 import { completeUpload } from "../submissions/uploads.ts";
 import type { Live, Machine } from "../state.ts";
-import { IN_FLIGHT_MS, outageAround, outageOfSighting, outageSince, timeBefore } from "./outages.ts";
+import { type CouncilsWord, lastAnswerLacking } from "./answers.ts";
+import { IN_FLIGHT_MS } from "./outages.ts";
 import { sightedAtOf } from "./sightings.ts";
 import { addItem } from "./signing.ts";
 import { isBeingStamped } from "./state.ts";
-import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 
 /** The facts of this contest, if this machine is one that stamps them. */
 export function bookToStamp(m: Machine, live: Live): FactBook | undefined {
@@ -92,7 +87,7 @@ function stampIfTimely(m: Machine, live: Live, book: FactBook, id: Hash, latestT
   // Compare the councils' times with it.
   const times = councilStamps.map(({ at }) => Math.min(at, latestAt));
   const seenAt = withSighting(m, live, id, hadAt, times);
-  // Confirm the earliest time that is close enough to this machine's own. Any earlier one needs an outage.
+  // Confirm the earliest time that is close enough to this machine's own. `stampLate` looks at earlier ones.
   const councilAt = Math.min(seenAt, ...times.filter((at) => at >= seenAt - COUNCIL_LEAD_MS));
   const isTimely = times.every((at) => at >= councilAt);
   // A second stamp is needed only to confirm an earlier time than the first one did.
@@ -124,29 +119,39 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
     const fact = book.result.teamFacts.get(id);
     if (fact === undefined || stampIfTimely(m, live, book, id, latestTimeOf)) continue;
     const latestAt = latestTimeOf(fact);
-    // The team's own time can lie before the outage, so the time that the council gave is tried too.
-    const councilStamps = (book.result.councilStamps.get(id) ?? [])
-      .flatMap((councilStamp) =>
-        latestAt < councilStamp.at ? [{ ...councilStamp, at: latestAt }, councilStamp] : [councilStamp],
-      )
-      .sort((a, b) => a.at - b.at);
-
-    // An early time is excused if it falls into an outage.
-    const excused = councilStamps.flatMap((councilStamp) => {
-      const missedIn = outageAround(m, councilStamp.at) ?? outageOfSighting(m, id, councilStamp.at);
-      const ownOutage = wasAnotherThere(m, book, id, councilStamp.at) ? undefined : missedIn;
-      const outage = ownOutage ?? outageOfReplaced(m, live, councilStamp);
-      return outage === undefined ? [] : [{ ...councilStamp, outage }];
-    });
-
-    // Accept the earliest excused time. Without one, a fact that no sage has stamped gets this machine's own time.
-    const [earliestExcused] = excused;
-    if (earliestExcused !== undefined) stampInOutage(m, book, fact, earliestExcused);
-    else if (book.result.unstamped.has(id) && !isBeingStamped(stamping, id)) {
-      const times = councilStamps.map(({ at }) => at);
-      stamp(m, book, fact, { at: withSighting(m, live, id, m.now, times) });
-    }
+    const councilStamps = book.result.councilStamps.get(id) ?? [];
+    vouchFor(
+      m,
+      live,
+      fact,
+      councilStamps.map((each) => ({ ...each, at: Math.min(each.at, latestAt) })),
+    );
   }
+}
+
+export interface FoundStamp extends CouncilsWord {
+  /** Whether the council took the contest to be open at that time. */
+  readonly isOpen: boolean;
+}
+
+/** Passes on the earliest of these times, unless one of the organizer's machines has given it to the fact already. */
+export function vouchFor(m: Machine, live: Live, fact: TeamFact, found: readonly FoundStamp[]): void {
+  const book = live.ledger.facts;
+  const previous = ownStampTimes(m, book, fact.id);
+  const times = found.map(({ at }) => at);
+  const seenAt = withSighting(m, live, fact.id, previous?.at ?? m.now, times);
+  const bounded = found.map((each) => {
+    const answeredAt = lastAnswerLacking(m, live, fact.id, each);
+    const wasSilent = answeredAt < seenAt - COUNCIL_LEAD_MS;
+    const at = Math.max(each.at, answeredAt - IN_FLIGHT_MS, wasSilent ? 0 : seenAt - COUNCIL_LEAD_MS);
+    // A council that answered has had this machine's decisions, so it knows no better whether the contest was open.
+    return { at: Math.min(at, m.now), isOpen: each.isOpen && wasSilent && at === each.at };
+  });
+  const [earliest] = bounded.sort((a, b) => a.at - b.at);
+  if (earliest === undefined || (previous !== undefined && previous.earliest <= earliest.at)) return;
+  const { at, isOpen } = earliest;
+  if (countedMarks(book, fact.id).some((mark) => mark.stamp.by !== m.self && (mark.councilAt ?? mark.at) <= at)) return;
+  stamp(m, book, fact, { at: Math.max(at, seenAt), councilAt: at, isOpenForCouncil: isOpen });
 }
 
 /** Gives the latest time at which a logged fact can have arrived, judging by the dates of the blocks since. */
@@ -171,75 +176,6 @@ function latestTimesIn({ ledger: { submissions, history } }: Live): LatestTimes 
   };
 }
 
-/**
- * Whether another of the organizer's machines was in touch at that time, or saw the fact while this one was still away.
- * It has named whatever it had missed itself, so this machine's absence excuses nothing more.
- *
- * That includes a predecessor. A machine that takes over at 11:00 has been away since the start, and a council could
- * use that moment to date a solution to the first minute. A removed machine may have lied, so it is left out.
- */
-function wasAnotherThere(m: Machine, book: FactBook, id: Hash, at: number): boolean {
-  for (const [by, { until, stamp }] of book.inTouch) {
-    if (by === m.self || m.joining.seats?.wasRemoved(by) === true) continue;
-    if (hasAuthority(book.result.authority, stamp) && at < until - IN_FLIGHT_MS) return true;
-  }
-  const backAt = m.stamping.contact.outage?.until ?? m.now;
-  return countedMarks(book, id).some((mark) => mark.stamp.by !== m.self && mark.at < backAt - COUNCIL_LEAD_MS);
-}
-
-/**
- * The outage that excuses a time from a replaced council. A council that a sage gave up for dead may have continued to
- * attest, long after that sage was back in touch with a new one.
- */
-function outageOfReplaced(m: Machine, live: Live, { at, council }: CouncilStamp): Outage | undefined {
-  const { history } = live.ledger;
-  for (const { index } of believedReplacements(live, m.timing.recoveryMs)) {
-    const replaced = history.councils.findLast((change) => change.index < index)?.council;
-    // The same signatures can be a majority of two councils, and the log names the first.
-    const shared = replaced?.filter((member) => council.includes(member)) ?? [];
-    if (replaced === undefined || shared.length < majorityOf(replaced.length)) continue;
-    if (!mayStillDeliver(m, live, index)) continue;
-    const outage = outageSince(m, [live.ledger], timeBefore(live.ledger, index, m.now));
-    if (at >= outage.from) return outage;
-  }
-  return undefined;
-}
-
-/** A council's stamp that falls into an outage. */
-export interface FoundStamp {
-  readonly at: number;
-  /** Whether the council took the contest to be open at that time. */
-  readonly isOpen: boolean;
-  readonly outage: Outage;
-}
-
-/**
- * Names a council's stamp in an outage, unless one of the organizer's machines has given the fact that time already.
- */
-export function stampInOutage(m: Machine, book: FactBook, fact: TeamFact, { at, isOpen, outage }: FoundStamp): void {
-  if (at < outage.from || at > outage.until) return;
-  const isStampedByAnother = countedMarks(book, fact.id).some(
-    (mark) => mark.stamp.by !== m.self && (mark.councilAt ?? mark.at) <= at,
-  );
-  const previous = ownStampTimes(m, book, fact.id);
-  if (isStampedByAnother || (previous !== undefined && previous.earliest <= at)) return;
-  const excuse = partAfterRejection(m, book, outage, at);
-  stamp(m, book, fact, { at: Math.max(at, previous?.at ?? m.now), councilAt: at, outage: excuse, isOpen });
-}
-
-/**
- * A rejection covers only what had happened when it was given. Suppose that the link fails again seconds after an
- * outage, so that both count as one, and the organizer then rejects the times of the first. Ann's receipt from a minute
- * later would fall with them, although no one has looked at it. So the rest is an outage of its own.
- */
-function partAfterRejection(m: Machine, book: FactBook, outage: Outage, at: number): Outage {
-  const rejection = knownDecisions(m, book.result).inForce.get(`reject-outage/${outageKey(m.self, outage.from)}`);
-  // `out` is false if the organizer has taken the rejection back.
-  if (rejection?.action.type !== "reject-outage" || !rejection.action.out) return outage;
-  if (rejection.at <= outage.from || at <= rejection.at) return outage;
-  return partAfterRejection(m, book, { from: rejection.at, until: outage.until }, at);
-}
-
 /** The marks on a fact whose signers had the authority to stamp. */
 function countedMarks({ result }: FactBook, id: Hash): readonly Mark[] {
   return result.marks.get(id)?.filter(({ stamp }) => hasAuthority(result.authority, stamp)) ?? [];
@@ -256,7 +192,7 @@ function ownStampTimes(
   const ownStamps: { readonly at: number; readonly councilAt?: number }[] = [
     ...(result.marks.get(id)?.filter(({ stamp }) => isOwn(stamp)) ?? []),
   ];
-  const unsigned = stamping.unsigned.get(id)?.item;
+  const unsigned = stamping.unsigned.get(id);
   const unlogged = stamping.unlogged.get(id);
   if (unsigned !== undefined) ownStamps.push(unsigned);
   if (unlogged !== undefined) ownStamps.push(unlogged);
@@ -270,19 +206,21 @@ function ownStampTimes(
 interface StampDetails {
   readonly at: number;
   readonly councilAt?: number;
-  readonly outage?: Outage;
-  /** Someone who was there took the contest to be open. */
+  /** This machine takes the contest to have been open, whatever the schedule says. */
   readonly isOpen?: boolean;
+  readonly isOpenForCouncil?: boolean;
 }
 
 /** Queues a stamp for signing. It is decisive if it changes the time or the openness that the results show now. */
 export function stamp(m: Machine, { result }: FactBook, fact: TeamFact, details: StampDetails): void {
-  const { at, councilAt = at, outage } = details;
+  const { at, councilAt = at } = details;
   // Its own decisions bind this machine even while a dishonest leader keeps them out of the log.
   const decided = knownDecisions(m, result);
   const timeline = decided === result.decided ? result.timeline : withWindows(decided.timeline, result.windows);
   const countsAt = Math.min(at, notBeforeOwnTime(fact, councilAt, at));
-  const isOpen = details.isOpen === true || isOpenFor({ decided, timeline }, fact, countsAt);
+  const isSeenOpen = details.isOpen === true || isOpenFor({ decided, timeline }, fact, countsAt);
+  const isOpen = isSeenOpen || details.isOpenForCouncil === true;
+  const isVouched = countsAt < at - COUNCIL_LEAD_MS || isOpen !== isSeenOpen;
 
   // Compare that with what the results show now.
   const shown = result.outcomes.get(fact.id)?.time;
@@ -290,7 +228,7 @@ export function stamp(m: Machine, { result }: FactBook, fact: TeamFact, details:
   const isDecisive = Math.abs(shownAt - countsAt) > DECISIVE_MS || (shown !== undefined && shown.wasOpen !== isOpen);
 
   const item = { fact: fact.id, at, ...(councilAt < at && { councilAt }), ...(isOpen && { open: true as const }) };
-  addItem(m, item, { outage, isDecisive });
+  addItem(m, isVouched ? { ...item, vouched: true } : item, isDecisive);
 }
 
 /** A smaller difference is only that between two clocks. */

@@ -1,13 +1,13 @@
 /** What an organizer's machine keeps in order to stamp facts (docs/internals/results.md). */
 import type { Hash, NodeId } from "../../protocol/model/index.ts";
-import type { Outage, StampItem } from "../../protocol/model/messages/facts.ts";
+import type { StampItem } from "../../protocol/model/messages/facts.ts";
 
 export const CONTACT_TIMER = "contact";
 export const STAMP_TIMER = "stamp";
 
 export interface Stamping {
   /** Items that wait for the next signature, by fact. */
-  readonly unsigned: Map<Hash, { readonly item: StampItem; readonly outage?: Outage | undefined }>;
+  readonly unsigned: Map<Hash, StampItem>;
   /** For each fact in a stamp that is signed and not logged yet, the item with the earliest time. */
   readonly unlogged: Map<Hash, StampItem>;
   /** The facts whose time or outcome will change when those stamps are logged. */
@@ -32,8 +32,17 @@ export interface Sighting {
   readonly after: readonly Hash[];
   /** When the leader or a council member first named the fact. */
   reportedAt?: number;
-  /** The outage that kept this machine from hearing of the fact sooner. */
-  readonly outage: Outage | null;
+  /** The answers that lacked the fact. */
+  readonly answers: readonly Answer[];
+}
+
+/** A majority of a council has told this machine of everything that it had. See `answers.ts`. */
+export interface Answer {
+  /** When the poll was sent. */
+  readonly at: number;
+  /** The hash of the council, and this machine's last committed block. */
+  readonly council: Hash;
+  readonly index: number;
 }
 
 export interface Poll {
@@ -57,7 +66,11 @@ export interface Contact {
   aliveAt: number | null;
   /** As of this time, it knows of everything that the council had committed. */
   inTouchAt: number;
-  /** The last such time that it has signed. */
+  /** The last answer of each council that has answered, oldest first. */
+  answers: readonly Answer[];
+  /** The latest period in which the council's answers had no member to spare. */
+  narrow: { readonly from: number; readonly until: number } | null;
+  /** The last answer that it has signed. */
   saidInTouchAt: number;
   stored: { readonly at: number; readonly inTouchAt: number } | null;
   poll: Poll | null;
@@ -78,7 +91,16 @@ export function newStamping(): Stamping {
     late: new Set(),
     last: undefined,
     timerAt: Number.POSITIVE_INFINITY,
-    contact: { aliveAt: null, inTouchAt: 0, saidInTouchAt: 0, stored: null, poll: null, outage: null },
+    contact: {
+      aliveAt: null,
+      inTouchAt: 0,
+      answers: [],
+      narrow: null,
+      saidInTouchAt: 0,
+      stored: null,
+      poll: null,
+      outage: null,
+    },
     sightings: new Map(),
     sightingCounts: new Map(),
   };

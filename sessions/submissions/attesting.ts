@@ -6,7 +6,7 @@
  * That signature is an attestation, and its signer an attestor. A sage is an organizer's machine. The council is the
  * group of nodes that commit the log, and a receipt is the entry that records a submission. One sage's attestation is a
  * proof of the time, and so are those of a majority of the council. To offer is to send what this node holds to the
- * central leader. A stamp is a sage's lasting record of the time, which also names any outage that delayed it.
+ * central leader. A stamp is a sage's lasting record of the time.
  *
  * The sages are the holders of the contest's `seats`. A cut-off council is one that was replaced during an outage, and
  * kept attesting on its side of the split. A sweep is one pass over all that this node holds. A guest is a contestant
@@ -44,7 +44,7 @@ import { completeUpload } from "./uploads.ts";
 import { holdMsMax } from "./window.ts";
 import { takesAttestedTime } from "../../protocol/ledger/facts/entries.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
-import { bookToStamp, stampArrival, stampInOutage } from "../stamps/stamping.ts";
+import { bookToStamp, stampArrival, vouchFor } from "../stamps/stamping.ts";
 import { isBeingStamped } from "../stamps/state.ts";
 import { measureOpenWait, queueWaitMs, retryDelayMs, sweepIntervalMs } from "./retries.ts";
 import { park, unpark } from "./delivery.ts";
@@ -185,6 +185,7 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
   const isEntitled =
     isAttestor(live, signer) ||
     stampers(m, live).includes(signer) ||
+    ledger.administration.seats.wasSage(signer) ||
     wasOnCouncil ||
     wasOnCutOffCouncil(m, live, signer);
   if (!isEntitled) return ignore("not-an-attestor");
@@ -229,26 +230,18 @@ export function onAttestation(m: Machine, live: Live, { submission }: Attestatio
 /** A sage turns the proof of a cut-off or a losing branch's council into its own, which the log can verify. */
 function adoptDroppedProof(m: Machine, live: Live, id: Hash): void {
   const cutOffCouncilProof = live.ledger.administration.seats.isHolder(m.self) ? cutOffProof(m, live, id) : undefined;
-  if (cutOffCouncilProof !== undefined) vouchForCouncil(m, live, id, cutOffCouncilProof);
+  if (cutOffCouncilProof !== undefined) vouchForCouncil(m, live, id, cutOffCouncilProof, false);
   const losingBranchProof = earliestProof(m, live, id, believedCouncils(m, live));
-  if (losingBranchProof !== undefined) vouchForCouncil(m, live, id, losingBranchProof);
+  if (losingBranchProof !== undefined) vouchForCouncil(m, live, id, losingBranchProof, true);
 }
 
-/**
- * Stamps the time that such a council has proven. The sage does not pass it off as its own, but names the outage in
- * which that council was out of its reach. All submissions of that council name an outage with the same start, so that
- * the organizer can reject a pretended split with one decision.
- */
-function vouchForCouncil(m: Machine, live: Live, id: Hash, { at, council }: CouncilProof): void {
+function vouchForCouncil(m: Machine, live: Live, id: Hash, { at, council }: CouncilProof, isDropped: boolean): void {
   const { ledger } = live;
   const held = live.attested.get(id)?.submission;
   const header = held ? decodeBody("submission", held.body)?.header : undefined;
   const fact = ledger.facts.result.teamFacts.get(id) ?? (header && submissionIn(header));
   if (fact === undefined || bookToStamp(m, live) === undefined) return;
-  // This machine was only a member when it left that council's branch, so it knows of no outage that explains it.
-  if (council.since === undefined) return;
-  const outage = { from: council.since, until: m.now };
-  stampInOutage(m, ledger.facts, fact, { at: Math.max(at, outage.from), isOpen: false, outage });
+  vouchFor(m, live, fact, [{ at, council: council.council, isOpen: false, isDropped }]);
 }
 
 /** Whether a sage or a council is known to have taken the submission. */

@@ -2,55 +2,31 @@
  * A council that was replaced during an outage keeps attesting, and the log accepts its word for only ten minutes
  * (protocol.md §6.2). After that, a sage believes its times for as long as it would believe a branch of that council.
  */
-import { attestedTime, attestingSince, type CutOffCouncil, recentCouncils } from "../../protocol/ledger/attestation.ts";
+import { attestedTime, type Council, recentCouncils } from "../../protocol/ledger/attestation.ts";
+import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
+import { missingSince } from "../../protocol/ledger/clusters/mandates.ts";
 import { councilBackAt, isFresh, type LoggedRecovery } from "../../protocol/ledger/forks.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { Hash, Instant, NodeId } from "../../protocol/model/index.ts";
-import { hasAuthority } from "../../protocol/result/authority.ts";
 import { forkAt } from "../log/forks.ts";
 import { believedCouncils } from "../log/merging.ts";
-import { outageSince, timeBefore } from "../stamps/outages.ts";
 import type { Live, Machine } from "../state.ts";
 
-type Councils = readonly CutOffCouncil[];
+type Councils = readonly Council[];
+
+/** The takeovers and the members' recoveries, oldest first. */
+export function replacementsIn({ history }: Ledger): readonly LoggedRecovery[] {
+  return [...history.recoveries, ...history.replacements].sort((a, b) => a.index - b.index);
+}
 
 /** @param matters is asked first, because finding out when a council came back means verifying signatures. */
-function cutOffCouncils(m: Machine, live: Live, matters: (council: Councils[number]) => boolean): Councils {
+function cutOffCouncils(m: Machine, live: Live, matters: (council: Council) => boolean): Councils {
   const { ledger } = live;
-  const { history } = ledger;
-  return believedReplacements(live, m.timing.recoveryMs).flatMap((replacement) => {
-    const { index } = replacement;
-    const replaced = history.councils.findLast((council) => council.index < index);
+  return replacementsIn(ledger).flatMap(({ index }) => {
+    const replaced = ledger.history.councils.findLast((council) => council.index < index);
     if (replaced === undefined || recentCouncils(ledger, m.now).includes(replaced) || !matters(replaced)) return [];
-    return mayStillDeliver(m, live, index) ? [attestingSince(replaced, cutOffSince(m, live, replacement))] : [];
+    return mayStillDeliver(m, live, index) ? [replaced] : [];
   });
-}
-
-/**
- * A council is believed only about its time away. It could otherwise pretend to be cut off for ten minutes, and then
- * date a solution to any time since it took office. Only a sage knows when it lost touch, so members set no limit.
- */
-function cutOffSince(m: Machine, { ledger }: Live, { index, at }: LoggedRecovery): number {
-  if (!ledger.administration.seats.isHolder(m.self)) return 0;
-  return outageSince(m, [ledger], timeBefore(ledger, index, m.now), at).from;
-}
-
-/**
- * A council that the sages overruled within their reach has no outage to explain its times. But they also overrule one
- * that they hear and cannot reach, as happens when a link fails in one direction. That council never learns of it.
- */
-export function believedReplacements({ ledger }: Live, recoveryMs: number): readonly LoggedRecovery[] {
-  const { history, facts } = ledger;
-  // Every takeover causes a short outage of its own.
-  const wasOutOfReach = ({ at, voters }: LoggedRecovery): boolean =>
-    [...facts.result.outages.values()].some(
-      ({ outage, ...stamp }) =>
-        outage !== undefined &&
-        outage.from <= at - 2 * recoveryMs &&
-        at <= outage.until &&
-        voters.includes(stamp.by) &&
-        hasAuthority(facts.result.authority, stamp),
-    );
-  return [...history.recoveries, ...history.replacements].filter((each) => !each.overrules || wasOutOfReach(each));
 }
 
 /** A council that is back hands over what it has attested within a few retries. */
@@ -62,8 +38,19 @@ export function mayStillDeliver(m: Machine, live: Live, index: number): boolean 
   const fork = forkAt(m, live, index);
   if (!isFresh(fork, history, live.chain.committed.head, m.now)) return false;
   // This machine may itself have been away when that council came back.
-  if (m.stamping.contact.outage !== null) return true;
+  if (m.stamping.contact.outage !== null || isAway(m, live, index)) return true;
   return m.now - (councilBackAt(fork, history) ?? m.now) <= DELIVERY_MS;
+}
+
+/** Whether a majority of the council that was replaced at this block is missing, or has only just come back. */
+export function isAway({ now }: Machine, { ledger }: Live, index: number): boolean {
+  const { history, attendance } = ledger;
+  const council = history.councils.findLast((each) => each.index < index)?.council ?? [];
+  const away = council.filter((member) => {
+    const returnedAt = history.times[attendance.returned.get(member) ?? -1] ?? 0;
+    return missingSince(ledger, member) !== undefined || now - returnedAt <= DELIVERY_MS;
+  });
+  return away.length >= majorityOf(council.length);
 }
 
 /**
@@ -76,13 +63,13 @@ function councilsOfLostBranch(m: Machine, live: Live): Councils {
 }
 
 export function wasOnCutOffCouncil(m: Machine, live: Live, node: NodeId): boolean {
-  const hasNode = ({ council }: CutOffCouncil): boolean => council.includes(node);
+  const hasNode = ({ council }: Council): boolean => council.includes(node);
   return councilsOfLostBranch(m, live).some(hasNode) || cutOffCouncils(m, live, hasNode).length > 0;
 }
 
 export interface CouncilProof {
   readonly at: Instant;
-  readonly council: CutOffCouncil;
+  readonly council: Council;
 }
 
 /** The earliest time that one of these councils has attested, unless the log could verify one that is as early. */
@@ -98,7 +85,7 @@ export function earliestProof(m: Machine, live: Live, id: Hash, councils: Counci
 /** What a replaced council has attested, if the log has no earlier time and could verify no earlier proof. */
 export function cutOffProof(m: Machine, live: Live, id: Hash): CouncilProof | undefined {
   const loggedAt = live.ledger.submissions.get(id)?.at ?? Infinity;
-  const isEarlier = (council: CutOffCouncil): boolean =>
+  const isEarlier = (council: Council): boolean =>
     timeBy(m, live, id, [council]) < Math.min(timeBy(m, live, id), loggedAt);
   return earliestProof(m, live, id, cutOffCouncils(m, live, isEarlier));
 }

@@ -37,7 +37,7 @@ import { hasBecomePunctual } from "../../protocol/ledger/grading.ts";
 import { councilTimeOf } from "../../protocol/ledger/comparison/times.ts";
 import type { FactBook } from "../../protocol/ledger/facts/state.ts";
 import { actionInForce } from "../../protocol/result/decisions.ts";
-import { COUNCIL_LEAD_MS, isInOutage } from "../../protocol/result/times.ts";
+import { COUNCIL_LEAD_MS, isVouched } from "../../protocol/result/times.ts";
 import { confirmationStatus } from "../../protocol/ledger/views.ts";
 import { pendingClaim } from "./pending-claim.ts";
 import { awaitsOwnAdmission } from "../joining/late-joiner.ts";
@@ -140,9 +140,11 @@ function timeRulingOn(m: Machine, { id, submitter }: LedgerSubmission): Pick<Sub
  */
 function awaitsSecondStamp({ result, final, inTouch }: FactBook, id: Hash, councilAt: number): boolean {
   const marks = result.marks.get(id) ?? [];
-  if (final !== null || marks.length === 0 || marks.some(isInOutage)) return false;
+  if (final !== null || marks.length === 0 || marks.some(isVouched)) return false;
 
-  const outages = [...result.outages.values()].filter((stamp) => isInOutage({ stamp, at: stamp.at, councilAt }));
+  const outages = [...result.outages.values()].filter(
+    ({ outage }) => outage !== undefined && outage.from <= councilAt && councilAt <= outage.until,
+  );
   return marks.every(({ at, stamp: { by: sage } }) => {
     const wasAwayAtCouncilTime = outages.some((outage) => outage.by === sage);
     const hasCaughtUp = (inTouch.get(sage)?.until ?? 0) >= at;

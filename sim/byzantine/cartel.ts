@@ -11,6 +11,7 @@ import {
   encodeBody,
   type EntryOf,
   type Event,
+  type Hash,
   hashOf,
   type Instant,
   type LogEntry,
@@ -40,6 +41,8 @@ import { RECOVERIES_MAX } from "../../protocol/model/messages/recovery.ts";
 const TRIES_MAX = 40;
 const RETRY_MICROS = 250_000;
 const BUSY_MICROS = 1_000_000;
+/** A solution takes a moment to reach the sage, and must be there before the next answer. */
+const LAST_MOMENT_MS = 1000;
 const INVENTED_RECEIPTS = 10;
 /** Beyond the serial numbers of all planned submissions. */
 const SERIALS_FROM = 900_000;
@@ -63,6 +66,7 @@ class Cartel {
   readonly #delays: number[] = [];
   #censorsUntilMs = 0;
   #shunsUntilMs = 0;
+  #ignoresPollsUntilMs = 0;
   #busyUntilMs = 0;
   #strikesUntilMs = 0;
   #ignoresRemovals = false;
@@ -128,6 +132,13 @@ class Cartel {
       case "shun-sages":
         this.#shunsUntilMs = attack.atMs + attack.forMs;
         return true;
+      case "ignore-polls": {
+        const untilMs = attack.atMs + attack.forMs;
+        this.#ignoresPollsUntilMs = untilMs;
+        const backdating = { type: "backdate", atMs: untilMs - LAST_MOMENT_MS, toMs: attack.atMs } as const;
+        this.#contest.world.at(backdating.atMs * 1000, () => this.#try(backdating, 1));
+        return true;
+      }
       case "strike":
         this.#strikesUntilMs = attack.atMs + attack.forMs;
         return true;
@@ -153,6 +164,7 @@ class Cartel {
     const { world, scenario, nodeOf } = this.#contest;
     if (world.now < this.#shunsUntilMs * 1000 && (nodeOf.get(event.message.signer) ?? Infinity) < scenario.sages)
       return true;
+    if (kind === "time-request" && world.now < this.#ignoresPollsUntilMs * 1000) return true;
     const isCensoring = world.now < this.#censorsUntilMs * 1000;
     return (isCensoring && CENSORED.has(kind)) || (this.#ignoresRemovals && tellsOfAuthority(event));
   }
@@ -207,12 +219,22 @@ class Cartel {
     const friends = live.ledger.council.filter((node) => this.#members.has(node));
     const messages = friends.map((node) => this.#sign(node, "attestation", { submission, at }));
     const proof: readonly LogEntry[] = messages.length === 0 ? [] : [{ type: "attested", messages }];
+    this.#attestAsThief(submission, at, live.leader.leader);
     // A block as old as the log allows lets the receipt itself be old.
     const blockAt = Math.max(at, live.ledger.blockAt);
     const receipt = receiptFor(message, Math.max(at, blockAt - RECEIPT_AGE_MAX_MS));
     if (this.#commit([receipt, ...proof], blockAt, message)) return true;
     for (const each of [message, ...messages]) this.#send(cheater, live.leader.leader, each);
     return true;
+  }
+
+  /** A machine that is locked out is still believed if the team's own time agrees. */
+  #attestAsThief(fact: Hash, at: number, leader: NodeId): void {
+    const { scenario, world, organizer } = this.#contest;
+    const thief = scenario.removal?.isStolen === true ? world.hosts[scenario.removal.removed] : undefined;
+    if (thief?.status !== "up" || organizer.removedMs === Infinity) return;
+    const stamp = { previous: null, at: this.#now, items: [{ fact, at, open: true as const }] };
+    this.#send(thief, leader, this.#sign(thief.id, "stamp", stamp));
   }
 
   /** Uses up a rival's attempts. The receipts copy what they can from a submission that the cartel has signed. */

@@ -123,10 +123,12 @@ export const COMMANDS: Readonly<Record<OrganizerStep, Chooser>> = {
     })),
   "reject-outage": ({ ledger, random }) => {
     const outages = outagesOf(ledger).filter(({ isRejected, submissions }) => isRejected || submissions.length > 0);
-    return withAny(random, outages, ({ machine, from, isRejected }) => ({
+    return withAny(random, outages, ({ machine, from, until, lockedOut, isRejected }) => ({
       type: "reject-outage",
       machine,
       from,
+      until,
+      ...(lockedOut && { lockedOut }),
       out: !isRejected,
       reason,
     }));

@@ -148,6 +148,8 @@ type Attack =
   /** Receipts in a rival's name. */
   | { readonly type: "invent" }
   | { readonly type: "censor" | "keep-busy" | "shun-sages" | "strike"; readonly forMs: number }
+  /** The council does its work, but does not say what it has. At the end, it dates a solution to the beginning. */
+  | { readonly type: "ignore-polls"; readonly forMs: number }
   | { readonly type: "ignore-removals" }
   /** The organizer's commands are logged in blocks that are as old as the log allows. */
   | { readonly type: "backdate-commands" };

@@ -6,6 +6,7 @@ import { drawContest, STARTED_MS } from "./generate-organized.ts";
 import { drawRemovalScenario } from "./generate-removal.ts";
 
 const REMOVAL_SHARE = 0.25;
+const SILENCE_SHARE = 0.3;
 /** Attacks continue for this long after the contest was closed, when its results are usually final. */
 const AFTERMATH_MS = 20_000;
 
@@ -21,6 +22,7 @@ export function drawCartelScenario(seed: number): Scenario {
     size: Math.min(participants - 1, random.pick([1, majority, majority + 1, majority + 1, participants])),
     attacks: [
       ...Array.from({ length: random.between(1, 6) }, () => drawAttack(random, safetyMs)),
+      ...drawSilence(new Randomness(seed).stream(-1, "cartel's silence"), safetyMs),
       ...(removal === undefined ? [] : [{ type: "ignore-removals", atMs: removal.atMs } as const]),
     ],
     judging: random.pick([undefined, undefined, "conspiring", "sabotaging"] as const),
@@ -31,6 +33,12 @@ export function drawCartelScenario(seed: number): Scenario {
   // The cartel is cast from the first council. No organizer would hand a seat to a machine that is out of reach.
   const steps = agenda?.steps.filter(({ type }) => !SEAT_STEPS.has(type)) ?? [];
   return { ...contest, ...(agenda && { agenda: { ...agenda, steps } }), plot, safetyMs, livenessMs: 900_000 };
+}
+
+function drawSilence(random: RandomStream, safetyMs: number): readonly PlannedAttack[] {
+  const forMs = random.between(8000, 30_000);
+  const atMs = random.between(STARTED_MS, Math.max(STARTED_MS, safetyMs - forMs));
+  return random.chance(SILENCE_SHARE) ? [{ type: "ignore-polls", atMs, forMs }] : [];
 }
 
 function withTheft(scenario: Scenario, random: RandomStream): Scenario {

@@ -27,7 +27,7 @@ export class Contact {
       return [fault.type === "slow-disk" ? { ...period, node: fault.node } : period];
     });
     for (const attack of cartel?.attacks ?? []) {
-      if (attack.type !== "shun-sages") continue;
+      if (attack.type !== "shun-sages" && attack.type !== "ignore-polls") continue;
       const period = { fromMs: attack.atMs, untilMs: attack.atMs + attack.forMs };
       for (const node of cartel?.members ?? []) this.#disturbances.push({ ...period, node });
     }

@@ -20,14 +20,10 @@ export function correctedMs(history: History, { madeMs }: Pick<TrueSubmission, "
   });
 }
 
-/** Whether this time may be within an outage whose times the organizer has rejected. */
+/** Whether the organizer may have rejected a receipt with this time. */
 export function mayBeRejected(history: History, atMs: number): boolean {
-  return mayBeInForce(history, "reject-outage").some(({ machine, from, out }) => {
-    const node = history.contest.nodeOf.get(machine) as number;
-    const givenMs = history.signed("reject-outage").findLast(({ command }) => command.from === from)?.givenMs ?? 0;
-    const wasInTouch = history.contest.world.hosts.every(({ index }) =>
-      history.contact.held(node, index, atMs - TOLERANCE_MS, atMs + TOLERANCE_MS),
-    );
-    return out && from - EPOCH_MS - TOLERANCE_MS <= atMs && atMs <= givenMs && !wasInTouch;
+  return mayBeInForce(history, "reject-outage").some(({ from, until = Infinity, lockedOut, out }) => {
+    const isWithin = from - TOLERANCE_MS <= EPOCH_MS + atMs && EPOCH_MS + atMs <= until + TOLERANCE_MS;
+    return out && (lockedOut === true || isWithin);
   });
 }

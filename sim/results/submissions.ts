@@ -75,22 +75,31 @@ function* undeserved(
   each: LedgerSubmission,
 ): Generator<Finding> {
   const atMs = each.at - EPOCH_MS;
-  const earliestMs = Math.min(truth.madeMs, ...grantedMs(history, truth)) - TOLERANCE_MS;
-  // No one can tell a council that backdates during an outage from one that was really cut off. So the organizer
-  // must be shown that the time rests on that outage.
-  const isInOutage =
-    !truth.isHonest &&
-    atMs < earliestMs &&
-    !wasWatched(history, atMs) &&
-    (each.practice ||
-      outagesOf(shown).some(({ isRejected, submissions }) => !isRejected && submissions.includes(each.id)));
-  if (atMs < earliestMs && !isInOutage)
+  // The five seconds are those of the organizer's clock.
+  const toleranceMs = TOLERANCE_MS + history.contest.scenario.clockOffsetMsMax;
+  const earliestMs = Math.min(truth.madeMs, ...grantedMs(history, truth)) - toleranceMs;
+  if (atMs < earliestMs && (truth.isHonest || !mayBeBackdated({ history, schedule, shown }, truth, each)))
     yield { promise: "true-times", what: `${nameOf(truth)} counts from ${atMs} ms` };
   if (
     !each.practice &&
     schedule.isSurelyOver(truth.team, Math.min(earliestMs, atMs), !wasWatched(history, truth.madeMs))
   )
     yield { promise: "limits", what: `${nameOf(truth)} counts although the team's time was up` };
+}
+
+/**
+ * No one can tell a council that backdates while it is silent from one that was really cut off, or a thief's receipt
+ * from one that was given in good faith. So the organizer must be shown such a time.
+ */
+function mayBeBackdated({ history, shown }: Evidence, truth: TrueSubmission, each: LedgerSubmission): boolean {
+  const record = outagesOf(shown).find(({ isRejected, submissions }) => !isRejected && submissions.includes(each.id));
+  if (record === undefined && !each.practice) return false;
+  if (record?.lockedOut === true || (each.practice && history.contest.scenario.removal?.isStolen === true)) return true;
+  const atMs = each.at - EPOCH_MS;
+  // A council that was replaced is asked nothing more. Any other one has answered whenever it could.
+  const wasReplaced = shown.history.recoveries.length + shown.history.replacements.length > 0;
+  for (let ms = atMs; ms <= (wasReplaced ? atMs : truth.madeMs); ms += 1000) if (wasWatched(history, ms)) return false;
+  return true;
 }
 
 /** Checks what an honest team was promised for one of its submissions. */
@@ -162,18 +171,21 @@ function dueTime(
   truth: TrueSubmission,
   waitMs: number,
 ): { ms: number; promise: Finding["promise"] } | undefined {
+  // A locked-out machine's word counts only together with the team's own.
+  const isPrompt = (atMs: number): boolean =>
+    atMs - truth.madeMs < TOLERANCE_MS - clockSpreadMs(history.contest.scenario);
   const seen = truth.handovers.find(({ node, atMs, organizers }) =>
     organizers.some(
       (each) =>
         history.contact.held(node, each, atMs - TOLERANCE_MS, atMs + waitMs + TOLERANCE_MS) &&
         !isLostWithDisk(history, each, atMs) &&
-        !restsOnRemoved(history, each, atMs, [each]),
+        (isPrompt(atMs) || !restsOnRemoved(history, each, atMs, [each])),
     ),
   );
   if (seen !== undefined) return { ms: seen.atMs, promise: "true-times" };
   const receipts = truth.receipts.filter(
     ({ node, atMs, toldMs, witnesses }) =>
-      !isLostWithDisk(history, node, atMs) && !restsOnRemoved(history, node, toldMs, witnesses),
+      !isLostWithDisk(history, node, atMs) && (isPrompt(atMs) || !restsOnRemoved(history, node, toldMs, witnesses)),
   );
   if (receipts.length === 0) return undefined;
   return { ms: Math.max(truth.madeMs, Math.min(...receipts.map(({ atMs }) => atMs))), promise: "outages" };

@@ -52,7 +52,7 @@ export async function readerAt(checkout) {
       return {
         id: each.id,
         at: each.at,
-        time: time && [time.at, time.source],
+        time: time && [time.at, time.source === "vouched" ? "outage" : time.source],
         phase: each.phase,
         counts: [each.practice, each.dismissed, each.heldOut],
         judges: each.assignments.map(({ cluster, jury, members }) => [cluster, jury ?? members, jury !== null]),

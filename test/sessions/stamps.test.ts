@@ -1,12 +1,13 @@
-/** A sage signs when it was out of touch with the council, because only then is the council believed about times. */
+/** A sage polls the council. The answers bound the council's times, and it signs when there were none. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { peerOf } from "../../sessions/liveness/state.ts";
-import { hashOfText } from "../../protocol/model/index.ts";
+import { codec, hashOfText, STORED } from "../../protocol/model/index.ts";
 import { STAMP_ITEMS_MAX } from "../../protocol/model/messages/facts.ts";
 import { stampIn } from "../../protocol/result/reading.ts";
-import { onContactTimer, ownOutages, restoreContact } from "../../sessions/stamps/contact.ts";
-import { outageAround, outageSince, timeBefore } from "../../sessions/stamps/outages.ts";
+import { onContactTimer, ownOutages, restoreContact, startWatchingContact } from "../../sessions/stamps/contact.ts";
+import { doubtNarrowAnswers, lastAnswerLacking } from "../../sessions/stamps/answers.ts";
+import { keepSightings } from "../../sessions/stamps/sightings.ts";
 import { notePollAnswer } from "../../sessions/stamps/polling.ts";
 import { addItem, signItems, signStamp } from "../../sessions/stamps/signing.ts";
 import { unloggedOf } from "../../sessions/unlogged/set.ts";
@@ -17,7 +18,7 @@ const second = (count) => STARTS_AT + count * 1000;
 const period = (from, until) => ({ from: second(from), until: second(until) });
 
 /** It polls every two seconds. Its first ten seconds have passed without any trouble. */
-function watchingSage() {
+function watchingSage({ reports = false } = {}) {
   const node = loneNode(SAGES[0]);
   const { m, live } = node;
   const [leader, ...members] = live.chain.committed.councils[0];
@@ -29,6 +30,7 @@ function watchingSage() {
       for (const peer of answering) {
         peerOf(m, peer).heardAt = m.now - 1;
         notePollAnswer(m, m.clock.localMs, peer);
+        if (reports) m.stamping.contact.poll.reported.set(peer, live.chain.committed.head.index);
       }
       onContactTimer(m, live);
     }
@@ -39,43 +41,85 @@ function watchingSage() {
   return { ...node, leader, members, sages, pollUntil, stamps, outages: () => stamps().map(({ outage }) => outage) };
 }
 
-function saidAfter(change) {
-  const { m, live, stamps } = watchingSage();
-  change(m.stamping);
-  signStamp(m, live, [], undefined);
-  return [stamps()[0].inTouchAt, m.stamping.contact.saidInTouchAt];
+const FACT = hashOfText("fact");
+
+/** The second of the council's last answer without the fact. */
+function lackedAt({ m, live }, word = {}) {
+  const at = lastAnswerLacking(m, live, FACT, { at: 0, council: live.chain.committed.councils[0], ...word });
+  return at === 0 ? "never" : (at - STARTS_AT) / 1000;
 }
 
-test("stamps: one says that its sage is in touch only if it polls, has no outage and has named all that came late", () => {
-  assert.deepEqual(
-    saidAfter(() => {}),
-    [second(8), second(8)],
-  );
-  for (const change of [
-    ({ contact }) => (contact.poll = null),
-    ({ contact }) => (contact.outage = period(2, 4)),
-    ({ late }) => late.add(hashOfText("late")),
-  ])
-    assert.deepEqual(saidAfter(change), [undefined, 0], String(change));
+test("answers: one needs the reports of a majority, but not the leader's", () => {
+  for (const [answering, expected] of [
+    [({ members }) => members, 18],
+    [({ leader }) => [leader], 8],
+  ] as const) {
+    const sage = watchingSage({ reports: true });
+    sage.pollUntil(20, answering(sage));
+    assert.equal(lackedAt(sage), expected, String(answering));
+  }
+  assert.equal(lackedAt(watchingSage()), "never", "a reply that lists nothing is no answer");
 });
 
-test("stamps: a batch is split by outage and by size, and each stamp names the one before", () => {
+test("answers: those after a fact was listed do not lack it, neither for another sage nor after a restart", () => {
+  const sage = watchingSage({ reports: true });
+  sage.pollUntil(30, []);
+  keepSightings(sage.m, sage.live, [FACT], sage.leader);
+  sage.pollUntil(50);
+  assert.equal(lackedAt(sage), 8);
+  signStamp(sage.m, sage.live, []);
+  assert.equal(sage.stamps().at(-1).inTouchAt, second(8));
+  const restarted = loneNode(SAGES[0]);
+  restoreContact(
+    restarted.m,
+    sage
+      .take("store")
+      .flatMap(({ writes }) => writes)
+      .findLast(({ key }) => key === STORED.contact).value,
+  );
+  assert.equal(lackedAt(restarted), 8);
+});
+
+test("answers: after a silence, one counts only when the blocks that it names have arrived", () => {
+  const sage = watchingSage({ reports: true });
+  sage.pollUntil(60, []);
+  for (const member of sage.members) sage.m.stamping.contact.poll.reported.set(member, 5);
+  sage.pollUntil(62, []);
+  assert.equal(lackedAt(sage), 8);
+  sage.pollUntil(64);
+  assert.equal(lackedAt(sage), 62);
+});
+
+test("answers: a fork takes back those that depended on a single member, and no others", () => {
+  const [whole, narrow] = [watchingSage({ reports: true }), watchingSage({ reports: true })];
+  whole.pollUntil(30);
+  narrow.pollUntil(30, narrow.members);
+  for (const { m } of [whole, narrow]) doubtNarrowAnswers(m);
+  assert.deepEqual([lackedAt(whole), lackedAt(narrow)], [28, 8]);
+});
+
+test("answers: a record of release 0.11.0 bounds the council by its last contact", () => {
+  const node = loneNode(SAGES[0]);
+  const instant = codec.integer(0, Number.MAX_SAFE_INTEGER);
+  const record = { aliveAt: second(40), inTouchAt: second(30) };
+  restoreContact(node.m, codec.encode(codec.struct({ aliveAt: instant, inTouchAt: instant }), record));
+  startWatchingContact(node.m, node.live);
+  assert.equal(lackedAt(node), 30);
+});
+
+test("stamps: a batch is split by size, and each stamp names the one before", () => {
   const { m, live, stamps } = watchingSage();
-  const add = (name, outage) => addItem(m, { fact: hashOfText(name), at: m.now }, { outage, isDecisive: false });
-  add("early", period(2, 6));
-  add("later", period(2, 4));
-  for (let index = 0; index <= STAMP_ITEMS_MAX; index += 1) add(`${index}`);
+  for (let index = 0; index <= STAMP_ITEMS_MAX; index += 1)
+    addItem(m, { fact: hashOfText(`${index}`), at: m.now }, false);
   signItems(m, live);
-  const [first, full] = stamps();
   assert.deepEqual(
-    stamps().map(({ items, outage, previous }) => [items.length, outage, previous]),
+    stamps().map(({ items, previous }) => [items.length, previous]),
     [
-      [2, period(2, 6), null],
-      [STAMP_ITEMS_MAX, undefined, first.id],
-      [1, undefined, full.id],
+      [STAMP_ITEMS_MAX, null],
+      [1, stamps()[0].id],
     ],
   );
-  assert.deepEqual([m.stamping.unsigned.size, m.stamping.unlogged.size], [0, STAMP_ITEMS_MAX + 3]);
+  assert.deepEqual([m.stamping.unsigned.size, m.stamping.unlogged.size], [0, STAMP_ITEMS_MAX + 1]);
 });
 
 test("contact: with members that answer but do not report, the sage needs the leader and a majority, but not every member", () => {
@@ -91,17 +135,11 @@ test("contact: with members that answer but do not report, the sage needs the le
   }
 });
 
-test("contact: a short break is not signed, but excuses the council's times from it for 15 s more", () => {
-  const { m, pollUntil, outages } = watchingSage();
+test("contact: a short break is not signed", () => {
+  const { pollUntil, outages } = watchingSage();
   pollUntil(14, []);
-  assert.deepEqual(outageAround(m, second(12)), period(6, 14));
-  pollUntil(30);
-  assert.deepEqual(
-    [second(6) - 1, second(6), second(16), second(16) + 1].map((at) => outageAround(m, at)),
-    [undefined, period(6, 16), period(6, 16), undefined],
-  );
   pollUntil(32);
-  assert.deepEqual([outageAround(m, second(12)), outages()], [undefined, []]);
+  assert.deepEqual(outages(), []);
 
   const longer = watchingSage();
   longer.pollUntil(16, []);
@@ -140,31 +178,13 @@ test("contact: after a crash, the outage begins where the stored record ends", (
 });
 
 test("contact: while another sage is away, an idle one says every 30 s that it is in touch", () => {
-  const [together, alone] = [watchingSage(), watchingSage()];
+  const [together, alone] = [watchingSage({ reports: true }), watchingSage({ reports: true })];
   together.pollUntil(80);
   alone.pollUntil(80, [alone.leader, ...alone.members]);
   assert.deepEqual(together.stamps(), []);
   assert.deepEqual(
     alone.stamps().map(({ inTouchAt }) => inTouchAt),
     [second(38), second(68)],
-  );
-});
-
-test("outages: a fork is found: an outage that the sage noticed at the time has only lasted longer", () => {
-  const { m, live } = watchingSage();
-  signStamp(m, live, [], period(20, 30));
-  m.now = second(100);
-  const fromOf = (since, splitBy) =>
-    (outageSince(m, [live.ledger], second(since), second(splitBy)).from - STARTS_AT) / 1000;
-  assert.deepEqual([fromOf(30, 100), fromOf(31, 100), fromOf(10, 20), fromOf(10, 19)], [20, 29, 20, 8]);
-  assert.equal(outageSince(m, [], second(30)).until, m.now);
-});
-
-test("outages: blocks that were dated in the future do not say when the log was last whole", () => {
-  const ledger = { basis: { startsAt: 5 }, history: { times: [10, 20, 900, 30] } };
-  assert.deepEqual(
-    [0, 1, 2, 3, 4].map((index) => timeBefore(ledger, index, 100)),
-    [5, 10, 20, 20, 30],
   );
 });
 

@@ -205,7 +205,7 @@ transcript(
     s.world.start(0);
     s.until(46);
     assert.equal(s.describe(id), "AC at 25 s");
-    assert.equal(s.ledger().facts.result.outcomes.get(id).time.source, "outage");
+    assert.equal(s.ledger().facts.result.outcomes.get(id).time.source, "vouched");
   },
 );
 

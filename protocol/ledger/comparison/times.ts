@@ -2,10 +2,17 @@
 import { type Difference, isOverFor, type JudgedSubmission, ownElapsedMs, type Timeline } from "../../contest/index.ts";
 import type { Hash, Instant, NodeId } from "../../model/index.ts";
 import { hasAuthority, newAuthority } from "../../result/authority.ts";
-import type { Decided } from "../../result/decisions.ts";
+import { type Decided, subjectOf } from "../../result/decisions.ts";
 import { outageKey, type SubmissionFact, type TeamFact } from "../../result/facts.ts";
 import { compareTimed, type Outcome, outcomeOf, type Timed, windowsOf, withWindows } from "../../result/outcomes.ts";
-import { type BelievedTime, believedTime, COUNCIL_LEAD_MS, notBeforeOwnTime } from "../../result/times.ts";
+import {
+  type BelievedTime,
+  believedTime,
+  COUNCIL_LEAD_MS,
+  isVouched,
+  notBeforeOwnTime,
+  rejects,
+} from "../../result/times.ts";
 import type { Ledger } from "../state.ts";
 import { clockText, type Context, decidedBy, type Explanation, labelOf, unexplainedUnless } from "./context.ts";
 import { mayHaveHadTime, mayHaveMissed } from "./excuses.ts";
@@ -131,7 +138,7 @@ function explainTime(
 
   const decision = decisionBehind(context, outcome);
   if (decision !== undefined) return decidedBy(decision);
-  const signer = stamperOf(context, id);
+  const signer = outcome.time.source === "locked-out" ? (outcome.time.stamp?.by as NodeId) : stamperOf(context, id);
   // The council has dated it to a time before its own team signed it.
   const isProved = outcome.time.at - councilAt > COUNCIL_LEAD_MS && outcome.time.at <= fact.signedAt + COUNCIL_LEAD_MS;
   if (isProved) return { basis: "own-time", signer };
@@ -146,9 +153,14 @@ function decisionBehind({ ledger, decided, decisions }: Context, { fact, time, s
     return decisions.findLast(
       ({ action }) => action.type === "teams" && action.teams.some(({ id }) => id === fact.team),
     );
-  for (const { stamp, at } of result.marks.get(fact.id) ?? []) {
-    const rejection = stamp.outage && inForce(`reject-outage/${outageKey(stamp.by, stamp.outage.from)}`);
-    if (rejection?.action.type === "reject-outage" && rejection.action.out) return rejection;
+  for (const mark of result.marks.get(fact.id) ?? []) {
+    const { stamp, at, councilAt = at } = mark;
+    const rejection = [...decided.rejections, ...result.decided.rejections].find((each) =>
+      each.lockedOut === true
+        ? each.machine === stamp.by
+        : isVouched(mark) && rejects(each, mark, notBeforeOwnTime(fact, councilAt, at), [mark]),
+    );
+    if (rejection !== undefined) return inForce(subjectOf(rejection) ?? "");
     const correction = decided.clockCorrections.findLast(
       ({ machine, from, until }) => machine === stamp.by && from <= at && at <= until,
     );
@@ -221,7 +233,7 @@ function formerTimes({ ledger, decided }: Context, fact: TeamFact): readonly Bel
       // The receipt is always there.
       beginnings(result.councilStamps.get(fact.id))
         .slice(0, -1)
-        .flatMap((councilStamps) => believedTime({ authority, decided, marks, councilStamps }, fact) ?? []),
+        .flatMap((councilStamps) => believedTime({ ...result, authority, decided, marks, councilStamps }, fact) ?? []),
     ),
   );
 }

@@ -4,6 +4,7 @@ import { ADMINISTRATION } from "./administration.ts";
 import { JUDGING } from "./judging.ts";
 import { LINKS } from "./links.ts";
 import { LOG } from "./log.ts";
+import { RECEIPTS_IN_OUTAGES } from "./receipts-in-outages.ts";
 import { SECRECY } from "./secrecy.ts";
 import { SOLVER_PANELS } from "./solver-panels.ts";
 import { VIEWS } from "./views.ts";
@@ -13,6 +14,7 @@ export const ledgerRulebookOf = rulebooksFrom([
   ...JUDGING,
   ...LINKS,
   ...LOG,
+  ...RECEIPTS_IN_OUTAGES,
   ...SECRECY,
   ...SOLVER_PANELS,
   ...VIEWS,

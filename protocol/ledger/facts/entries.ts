@@ -21,7 +21,7 @@ import type { TeamFact } from "../../result/facts.ts";
 import { isOpenFor } from "../../result/outcomes.ts";
 import { findingsIn, stampIn, startIn, submissionIn } from "../../result/reading.ts";
 import { addFact, type Changed } from "../../result/result.ts";
-import { keepsVouching, mayOrder } from "../administration/authority.ts";
+import { mayOrder } from "../administration/authority.ts";
 import { hiddenFrom } from "../administration/hidden-from.ts";
 import { isCountersigned } from "../administration/teams.ts";
 import { isContestant } from "../administration/windows.ts";
@@ -178,9 +178,7 @@ export function addAttested(
   if (!messages.every((message) => verifyMessage(verifier, ledger.basis.contest, message)))
     return [voided("attested", "forged")];
 
-  const isOfSage = ({ signer }: SignedMessage): boolean =>
-    ledger.administration.seats.isHolder(signer) || keepsVouching(ledger, signer);
-  const single = messages.find((each) => isOfSage(each) && attestedTime(ledger, fact.id, [each], block.at, []) === at);
+  const single = messages.find((each) => attestedTime(ledger, fact.id, [each], block.at, []) === at);
   const proves = (council: ReturnType<typeof recentCouncils>[number]): boolean =>
     attestedTime(ledger, fact.id, messages, block.at, [council]) === at;
   const changed =
@@ -235,5 +233,6 @@ export function addOrganizerFact(
   // It may have been the missing link between a removal and earlier stamps.
   if (fact.type === "stamp" && isAccepted(result.authority, fact)) return followAuthority(ledger, book, block);
   const changes = showWindows(ledger, book, timeline, changed);
-  return fact.type === "stamp" && fact.outage !== undefined ? [...changes, { type: "rederived" }] : changes;
+  const isNews = fact.type === "stamp" && (fact.outage !== undefined || fact.items.some(({ vouched }) => vouched));
+  return isNews ? [...changes, { type: "rederived" }] : changes;
 }

@@ -1,6 +1,5 @@
 /** The public notes of a ledger's scoreboard. */
 import { type FinalizationSummary, type ResultNotes, resultNotes } from "../../contest/index.ts";
-import { outageKey } from "../../result/facts.ts";
 import { leftOpenIn } from "../administration/left-open.ts";
 import type { Ledger } from "../state.ts";
 import type { LedgerSubmission } from "../submission.ts";
@@ -22,8 +21,13 @@ export function councilTimed(ledger: Ledger, now: number): readonly LedgerSubmis
 /** A quick test. If it is false, the notes are empty. */
 export function mayHaveNotes(ledger: Ledger, now: number): boolean {
   const { facts, submissions } = ledger;
-  const { outages, unstamped, decided } = facts.result;
-  if (outages.size > 0 || decided.finalizations.length > 1 || leftOpenIn(ledger) !== undefined) return true;
+  const { marked, unstamped, decided } = facts.result;
+  if (
+    marked.size + decided.rejections.length > 0 ||
+    decided.finalizations.length > 1 ||
+    leftOpenIn(ledger) !== undefined
+  )
+    return true;
   const [oldest] = unstamped;
   if (oldest === undefined) return false;
   return facts.final !== null || now - (submissions.get(oldest)?.loggedAt ?? 0) >= STAMPED_WITHIN_MS;
@@ -53,7 +57,7 @@ export function resultNotesOf(ledger: Ledger, now: number): ResultNotes {
 
 /** Whether the organizer's machine was off in every outage that a time rests on. */
 export function wasAsleep(ledger: Ledger): boolean {
-  const keys = new Set(restingOnCouncil(ledger).map(({ time }) => time.outage));
-  const outages = outagesOf(ledger).filter(({ machine, from }) => keys.has(outageKey(machine, from)));
+  // A rejected time stays on a final scoreboard until the next finalization.
+  const outages = outagesOf(ledger).filter(({ submissions, isRejected }) => isRejected || submissions.length > 0);
   return outages.length > 0 && outages.every(({ off }) => off.length > 0);
 }

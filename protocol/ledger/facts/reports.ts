@@ -6,11 +6,10 @@ import { actionInForce, compareDecisions } from "../../result/decisions.ts";
 import { type Decision, outageKey } from "../../result/facts.ts";
 import { type FinalSet, finalSetOf, missingFor } from "../../result/finalization.ts";
 import type { Outcome } from "../../result/outcomes.ts";
-import { believedTime, COUNCIL_LEAD_MS, isInOutage } from "../../result/times.ts";
+import { believedTime, COUNCIL_LEAD_MS, isVouched } from "../../result/times.ts";
 import type { Ledger } from "../state.ts";
 import { lateDecisions } from "./finalizing.ts";
 import type { FactBook } from "./state.ts";
-import { groupedBy } from "../../model/grouping.ts";
 
 export interface OutageRecord {
   readonly machine: NodeId;
@@ -19,24 +18,66 @@ export interface OutageRecord {
   /** The parts of it in which the machine was switched off or asleep. In the rest it was only cut off. */
   readonly off: readonly { readonly from: number; readonly until: number }[];
   readonly isRejected: boolean;
-  /** The submissions that count at a time for which only this outage and a council vouch. */
+  /** The record is not about an outage, but about the receipts of a machine that has lost its authority. */
+  readonly lockedOut?: true;
+  /** The submissions that count at a time for which only a council, or that machine, vouches. */
   readonly submissions: readonly Hash[];
 }
 
-/** In the order of their beginnings. */
-export function outagesOf(ledger: Ledger): readonly OutageRecord[] {
-  const { outages, outcomes } = ledger.facts.result;
-  const resting = groupedBy(
-    outages.size === 0 ? [] : [...outcomes.values()].filter(({ status }) => status === "counts"),
-    ({ time }) => time.outage,
-  );
-  return outageTimesOf(ledger).map((outage) => ({
-    ...outage,
-    submissions: resting.get(outageKey(outage.machine, outage.from))?.map(({ fact }) => fact.id) ?? [],
-  }));
+interface Group extends Omit<OutageRecord, "until" | "submissions"> {
+  until: number;
+  /** When the last of its times was found. The council was out of sight until then. */
+  foundAt: number;
+  readonly submissions: Hash[];
 }
 
-/** The same without their submissions, which are found only by reading all of the contest's. */
+/**
+ * The times that no trusted machine has seen for itself, in groups that one decision rejects. A signed outage only
+ * gives its group a name. In the order of their beginnings.
+ */
+export function outagesOf(ledger: Ledger): readonly OutageRecord[] {
+  const { outcomes, marked, decided } = ledger.facts.result;
+  const groupOf = (record: Omit<OutageRecord, "submissions">): Group => ({
+    ...record,
+    foundAt: record.until,
+    submissions: [],
+  });
+  const groups = outageTimesOf(ledger).map(groupOf);
+  for (const { machine, from, until, lockedOut } of decided.rejections) {
+    const signed = groups.find((each) => each.machine === machine && each.from === from && !lockedOut);
+    if (signed !== undefined) signed.until = until ?? signed.until;
+    else if (until !== undefined)
+      groups.push(groupOf({ machine, from, until, off: [], isRejected: true, ...(lockedOut && { lockedOut }) }));
+  }
+  // The order of a device's submissions can give a marked time to an earlier one too.
+  const all = marked.size === 0 ? [] : [...outcomes.values()];
+  const resting = all.filter(({ status, time }) => status === "counts" && time.stamp !== undefined);
+  for (const { fact, time } of resting.sort((a, b) => a.time.at - b.time.at)) {
+    const { at, source, stamp } = time as Required<Outcome["time"]>;
+    const lockedOut = source === "locked-out" || undefined;
+    const open = groups.filter((each) => !each.isRejected && each.lockedOut === lockedOut);
+    let group =
+      open.find((each) => each.machine === stamp.by && (lockedOut ?? each.from === stamp.outage?.from)) ??
+      open.find((each) => !lockedOut && each.from <= at && at <= each.foundAt);
+    if (group === undefined) {
+      group = groupOf({
+        machine: stamp.by,
+        from: at,
+        until: at,
+        off: [],
+        isRejected: false,
+        ...(lockedOut && { lockedOut }),
+      });
+      groups.push(group);
+    }
+    group.until = Math.max(group.until, at);
+    group.foundAt = Math.max(group.foundAt, stamp.at);
+    group.submissions.push(fact.id);
+  }
+  return groups.map(({ foundAt: _foundAt, ...record }) => record).sort((a, b) => a.from - b.from);
+}
+
+/** The outages that the organizer's machines have signed. */
 export function outageTimesOf({ facts }: Ledger): readonly Omit<OutageRecord, "submissions">[] {
   const { outages, authority, decided } = facts.result;
   const records = new Map<string, Omit<OutageRecord, "submissions">>();
@@ -57,9 +98,9 @@ export function outageTimesOf({ facts }: Ledger): readonly Omit<OutageRecord, "s
   return [...records.values()].sort((a, b) => a.from - b.from);
 }
 
-/** The submissions that count on a council's stamp alone: in an outage, or until an organizer's machine sees them. */
+/** The submissions whose times no machine of the organizer's has seen for itself, or only one that is locked out. */
 export function restingOnCouncil({ facts }: Ledger): readonly Pick<Outcome, "fact" | "time">[] {
-  return countedTimes(facts).filter(({ time }) => time.source === "outage" || time.source === "council");
+  return countedTimes(facts).filter(({ time }) => time.stamp !== undefined || time.source === "council");
 }
 
 /** An outage that is rejected after a finalization keeps its times on the scoreboard until the next one. */
@@ -89,7 +130,7 @@ export function distantStamps({ facts }: Ledger): readonly DistantStamp[] {
     const counted = marks.get(fact.id)?.filter(({ stamp }) => hasAuthority(authority, stamp)) ?? [];
     const [first] = counted.sort((a, b) => a.at - b.at);
     // An outage explains the difference, even if the organizer has rejected it.
-    return first === undefined || counted.some(isInOutage)
+    return first === undefined || counted.some(isVouched)
       ? []
       : [{ submission: fact.id, machine: first.stamp.by, stampedAt: time.at, councilAt }];
   });

@@ -43,6 +43,8 @@ export const stampItem = struct({
   councilAt: optional(instant),
   /** The signer took the contest to be open for that team and login. */
   open: optional(literal(true)),
+  /** Since protocol 8: for `councilAt` or for `open`, the signer has only a council's word. */
+  vouched: optional(literal(true)),
 });
 export type StampItem = ShapeOf<typeof stampItem>;
 
@@ -51,7 +53,7 @@ export const stamp = struct({
   previous: nullable(hash),
   at: instant,
   outage: optional(outage),
-  /** The signer had the council's log as of this time, and has no outage left in which to name a stamp. */
+  /** The council answered the signer's poll at this time, and the signer has stamped all that it had by then. */
   inTouchAt: optional(instant),
   items: list(stampItem, STAMP_ITEMS_MAX),
 });

@@ -150,8 +150,20 @@ export const action = union(
     /** The guard did not object, or a person overruled it. The keys and the frozen verdicts may then follow. */
     cleared: optional(literal(true)),
   }),
-  /** Since protocol 7: the council's stamps that this outage names are not believed. `out: false` undoes that. */
-  struct({ type: literal("reject-outage"), machine: nodeId, from: integer(0, INSTANT_MAX), out: boolean, reason }),
+  /**
+   * Since protocol 7: the times from `from` to `until` that rest on a council's word alone are not believed. With
+   * `lockedOut`, it rejects all receipts of that machine instead. `out: false` undoes either. Protocol 7 has neither
+   * field, and means the times that the machine's stamps name in that outage.
+   */
+  struct({
+    type: literal("reject-outage"),
+    machine: nodeId,
+    from: integer(0, INSTANT_MAX),
+    until: optional(integer(0, INSTANT_MAX)),
+    lockedOut: optional(literal(true)),
+    out: boolean,
+    reason,
+  }),
   /** Since protocol 7: adds `byMs` to the times from `from` to `until` that this machine stamped with a wrong clock. */
   struct({
     type: literal("correct-clock"),

@@ -51,6 +51,8 @@ export const OPEN_WORDS = {
   lateFacts: (...parts: string[]) => `${LATE_FACTS_TEXT}: ${parts.join("; ")}`,
   vouched: (machine: string, count: number, names: string) =>
     `${machine} was out of touch, so contestants' machines timed ${counted(count, "submission")}: ${names}`,
+  lockedOutTimes: (machine: string, count: number, names: string) =>
+    `${machine} is locked out, and no other machine confirms the time of ${counted(count, "submission")}: ${names}`,
   otherTimes: (machine: string, count: number, offset: string, isLater: boolean, names: string) =>
     `${machine} timed ${counted(count, "submission")} ${offset} ${isLater ? "later" : "earlier"} than the contestants' machines did: ${names}`,
   clockInDoubt: (offset: string) => `the contest's time is in doubt, by ${offset}`,

@@ -82,7 +82,7 @@ test("comparison: the log grows while the results are on their way: that is list
   const deliver = signResults(log);
   log.judged(CAT, "AC");
   correct(log, ann, "WA");
-  stamp(log, { fact: bob.id, at: minute(40) });
+  stamp(log, { fact: bob.id, at: minute(55) });
   log.order(override(bob, "WA"));
   deliver();
   assert.deepEqual(listed(), [
@@ -243,7 +243,7 @@ test("comparison: a stamp explains an official time to within a millisecond for 
     [2, "moved none"],
   ]) {
     const { log, ann, listed } = contest();
-    stamp(log, { fact: ann.id, at: minute(9) });
+    stamp(log, { fact: ann.id, at: ann.at - 1000 });
     finalize(log, ({ submissions }) => (submissions.find(({ submission }) => submission === ann.id).at += offMs));
     assert.deepEqual(listed(), [expected]);
   }

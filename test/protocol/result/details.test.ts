@@ -212,8 +212,8 @@ test("times: the council's stamp may lead the organizer's by five seconds, and a
   const named = (councilAt) => timeOf(councilAt, { councilAt, outage: [4, 6] });
   assert.deepEqual([3.99, 4, 6, 6.01].map(named), [
     ["organizer", minute(10)],
-    ["outage", minute(4)],
-    ["outage", minute(6)],
+    ["vouched", minute(4)],
+    ["vouched", minute(6)],
     ["organizer", minute(10)],
   ]);
 });

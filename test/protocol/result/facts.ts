@@ -25,10 +25,18 @@ export function councilStamp(fact, at, isOpen = at < 60) {
   return { type: "council-stamp", fact, at: minute(at), isOpen, council: [] };
 }
 
-export function stamp(fact, at, { by = "laptop", previous = null, councilAt, outage, open } = {}) {
+export function stamp(fact, at, { by = "laptop", previous = null, councilAt, outage, open, vouched } = {}) {
   const item = { fact, at: minute(at), ...(councilAt && { councilAt: minute(councilAt) }), ...(open && { open }) };
   const period = outage && { from: minute(outage[0]), until: minute(outage[1]) };
-  return { type: "stamp", id: `${by}/${fact}/${at}`, by, at: minute(at), previous, outage: period, items: [item] };
+  return {
+    type: "stamp",
+    id: `${by}/${fact}/${at}`,
+    by,
+    at: minute(at),
+    previous,
+    outage: period,
+    items: [{ ...item, ...(vouched && { vouched }) }],
+  };
 }
 
 export function decision(id, at, action, { by = "laptop", previous = null, replaces = [] } = {}) {

@@ -23,7 +23,7 @@ test("result, rule 1: a removal accepts the facts that it names and their predec
     decision("first", 5, endsAt(70), { by }),
     decision("last", 8, { type: "notice", problem: null, text: "Hello" }, { by, previous: "first" }),
     decision("forged", 9, endsAt(200), { by, previous: "last" }),
-    submission("s", 1),
+    submission("s", 0.5),
     councilStamp("s", 80),
     stamp("s", 80),
     stamp("s", 1, { by }),
@@ -32,6 +32,21 @@ test("result, rule 1: a removal accepts the facts that it names and their predec
   assert.equal(resultOf(basisWith(), facts, removed).timeline.durationMs, 70 * MINUTE);
   assert.deepEqual(outcomesOf(facts, basisWith(), removed), ["s practice 80"]);
   assert.deepEqual(outcomesOf(facts), ["s counts 1"]);
+});
+
+const rejecting = (fields) =>
+  decision("no", 55, { type: "reject-outage", machine: "laptop", from: minute(20), out: true, reason: "", ...fields });
+
+test("result, rule 1: a locked-out machine's receipt counts if the team's time agrees, until it is rejected", () => {
+  const facts = [submission("s", 10), councilStamp("s", 80), stamp("s", 80), stamp("s", 10, { by: "standby" })];
+  const removed = new Map([["standby", { at: minute(5), accepts: [] }]]);
+  const { time } = resultOf(basisWith(), facts, removed).outcomes.get("s");
+  assert.deepEqual([time.at, time.source, time.stamp.by], [minute(10), "locked-out", "standby"]);
+  const after = (fields) =>
+    outcomesOf([...facts, rejecting({ from: 0, until: minute(60), ...fields })], basisWith(), removed);
+  assert.deepEqual(after({ machine: "standby", lockedOut: true }), ["s practice 80"]);
+  assert.deepEqual(after({ machine: "other", lockedOut: true }), ["s counts 10"]);
+  assert.deepEqual(after({}), ["s counts 10"], "a council's times are another matter");
 });
 
 test("result, rule 1: a laptop that was only replaced still stamps, but no longer decides", () => {
@@ -81,6 +96,29 @@ test("result, rule 3: a council cannot date a submission before the team's own t
   assert.deepEqual(outcomesOf([submission("s", 30), councilStamp("s", 1)]), ["s counts 30"]);
 });
 
+test("result, rule 3: the team and the council agree against a slow clock: that is marked, and a person can overrule it", () => {
+  const facts = [submission("s", 30), councilStamp("s", 30), stamp("s", 29)];
+  const { time } = resultOf(basisWith(), facts).outcomes.get("s");
+  assert.deepEqual([time.at, time.source], [minute(30), "vouched"]);
+  assert.deepEqual(outcomesOf([...facts, rejecting({ until: minute(30) })]), ["s counts 29"]);
+  const correction = { type: "correct-clock", machine: "laptop", from: 0, until: minute(60), byMs: -MINUTE };
+  assert.deepEqual(outcomesOf([...facts, decision("clock", 55, correction)]), ["s counts 28"]);
+  assert.deepEqual(outcomesOf([...facts, councilStamp("s", 29)]), ["s counts 29"], "only the first receipt may agree");
+});
+
+test("result, rule 4: a council's word counts without any outage, and one decision rejects a period", () => {
+  const facts = [19, 25, 30, 31].flatMap((at) => [
+    submission(`s${at}`, at, { team: `team ${at}` }),
+    stamp(`s${at}`, 40, { by: at === 25 ? "standby" : "laptop", councilAt: at, vouched: true }),
+  ]);
+  assert.deepEqual(outcomesOf(facts), ["s19 counts 19", "s25 counts 25", "s30 counts 30", "s31 counts 31"]);
+  const rejected = [...facts, rejecting({ until: minute(30) })];
+  assert.deepEqual(outcomesOf(rejected), ["s19 counts 19", "s25 counts 39.92", "s30 counts 39.92", "s31 counts 31"]);
+  const undone = { ...rejecting({ until: minute(30), out: false }), id: "undo", counter: minute(56) };
+  assert.deepEqual(outcomesOf([...rejected, undone]), outcomesOf(facts));
+});
+
+/** A stamp of protocol 7, which an unfinished contest still has. */
 const found = (fact, councilAt) => stamp(fact, 40, { councilAt, outage: [20, 40], open: true });
 
 test("result, rule 4: an outage makes the council's stamps that it names count, until it is rejected", () => {
@@ -123,7 +161,7 @@ test("result, rule 4: two machines name the same stamp: rejecting either outage 
 test("result, rule 4: only a council took the contest to be open: that rests on its outage, however true the time", () => {
   const facts = [decision("end", 30, endsAt(30)), submission("s", 39.95), found("s", 39.95)];
   const { status, time } = resultOf(basisWith(), facts).outcomes.get("s");
-  assert.deepEqual([status, time.source, time.outage], ["counts", "outage", `laptop/${minute(20)}`]);
+  assert.deepEqual([status, time.source, time.stamp.by], ["counts", "vouched", "laptop"]);
   const rejection = decision("no", 45, { type: "reject-outage", machine: "laptop", from: minute(20), out: true });
   assert.deepEqual(outcomesOf([...facts, rejection]), ["s practice 39.95"]);
 });

@@ -66,7 +66,7 @@ test("late receipts: the sage stalls for 5.5 s at any point between two polls: a
   }
 });
 
-test("late receipts: the leader ignores the sage and dates a receipt nine seconds back: it gains nothing", () => {
+test("late receipts: the leader ignores the sage and dates a receipt nine seconds back: it gets only the usual five", () => {
   const s = begin(SMALL);
   const leader = s.leader();
   const outbound = (effects) => effects.filter(({ type, to }) => type !== "send" || to !== s.id(0));
@@ -80,7 +80,7 @@ test("late receipts: the leader ignores the sage and dates a receipt nine second
   s.state(leader).live.leading.queue.push({ type: "receipt", id, message, submission, at });
   s.submit(bystander(s));
   s.until(60);
-  assert.match(s.describe(id), /^AC at 5[0-2] s$/);
+  assert.match(s.describe(id), /^AC at 4[5-7] s$/);
   assert.deepEqual(outagesOf(s.ledger()), []);
 });
 
@@ -133,7 +133,7 @@ for (const kind of ["header", "sightings"])
     s.until(42);
     send(s.leader(), chosen);
     s.until(50);
-    assert.match(s.describe(id), /^AC at 4[2-4] s$/);
+    assert.match(s.describe(id), /^AC at 3[7-9] s$/);
   });
 
 test("uploads: a correction is logged before its long predecessor has arrived: both count from their headers", () => {

@@ -5,8 +5,6 @@ import { signStandby } from "../../../sage/index.ts";
 import { factsToAccept, heldCommandsOf } from "../../../sessions/index.ts";
 import { recoveryKeyOf } from "../../../sim/contest/standbys.ts";
 import { attempt, ROOMS, stopCleanly } from "./rooms.ts";
-import { requestIdOf } from "../../../protocol/model/index.ts";
-import { believedReplacements } from "../../../sessions/submissions/cut-off-council.ts";
 import { begin } from "./script.ts";
 
 /** The standby, node 1, runs a room with node 3 until second 200. */
@@ -219,21 +217,5 @@ test("members' recovery: liars log it all the same: the sage names and overrules
   assert.deepEqual(
     s.ledger().history.recoveries.map(({ overrules }) => overrules),
     [true],
-  );
-});
-
-test("members' recovery: the sage that overruled the liars has left, and claims an outage: they are still not believed", () => {
-  const s = falseRecovery(true);
-  const { now } = s.state();
-  const stamp = s.sign(0, "stamp", { previous: null, at: now, outage: { from: 0, until: now }, items: [] });
-  const [heir] = s.far;
-  s.world.hosts[s.leader()].receive(s.id(0), "direct", stamp);
-  s.command(0, { type: "transfer", to: s.id(heir), addresses: [] });
-  s.until(195);
-  const { live, timing } = s.state(heir);
-  assert.ok(live.ledger.facts.result.outages.has(requestIdOf(stamp)), "the log has the stamp");
-  assert.deepEqual(
-    believedReplacements(live, timing.recoveryMs).filter(({ overrules }) => overrules),
-    [],
   );
 });

@@ -40,7 +40,7 @@ test("stamps: the sage hands over: its successor believes no time from when the 
   s.until(70);
   const id = backdate(s, 25, [s.leader()]);
   s.until(80);
-  assert.equal(s.describe(id, heir), "AC at 70 s");
+  assert.equal(s.describe(id, heir), "AC at 65 s");
 });
 
 /** Returns when the sage has read the losing branch. `far` is the council that only that branch had. */
@@ -83,7 +83,7 @@ test("stamps: a member of the losing branch takes the seat: it opens no outage f
   assert.equal(outagesOf(s.ledger(heir)).filter(({ machine }) => machine === s.id(heir)).length, 1);
 });
 
-test("stamps: a standby that is locked out shows a branch of its own: the laptop, which was in touch, names no outage", () => {
+test("stamps: a standby that is locked out shows a branch of its own: the laptop does not vouch for it", () => {
   const options = { ...SMALL, sages: 2, appointed: { 1: "standby" } };
   // The thief makes the branch in a world of his own, which has the same first blocks as the real one.
   const staged = begin(options);
@@ -105,5 +105,12 @@ test("stamps: a standby that is locked out shows a branch of its own: the laptop
   s.until(130);
   assert.ok(s.state().live.forks.reviewed.size > 0, "the laptop has read the branch");
   const marks = s.ledger().facts.result.marks.get(id) ?? [];
-  assert.deepEqual([marks.filter(({ stamp }) => stamp.by === s.id(0)), outagesOf(s.ledger())], [[], []]);
+  assert.deepEqual(
+    marks.filter(({ stamp }) => stamp.by === s.id(0)),
+    [],
+  );
+  assert.deepEqual(
+    outagesOf(s.ledger()).filter(({ lockedOut }) => !lockedOut),
+    [],
+  );
 });

@@ -23,8 +23,6 @@ const MUST_HAPPEN = [
 ];
 const SEEDS = 500;
 const FIRST = 10_000;
-/** `scenarios/failing.long.test.ts` has this world, and checks what limits its harm. */
-const KNOWN_FAILURE = /^drawScenario\(10390\): 21-results\/outages: .* counts only from/;
 
 describe("simulator: random worlds, long", () => {
   const seen = new Map<string, number>();
@@ -38,10 +36,7 @@ describe("simulator: random worlds, long", () => {
         for (const [state, count] of Object.entries(result.sometimes)) seen.set(state, (seen.get(state) ?? 0) + count);
         if (result.failure !== undefined) failed.push(`drawScenario(${seed}): ${result.failure.what}`);
       }
-      assert.deepEqual(
-        failed.filter((what) => !KNOWN_FAILURE.test(what)),
-        [],
-      );
+      assert.deepEqual(failed, []);
     });
   }
 

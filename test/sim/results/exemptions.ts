@@ -112,6 +112,23 @@ export const CASES = {
 /** With the checks of a receipt's time and of secrecy, which have no exemption of their own. */
 export const ALL_CASES = {
   ...CASES,
+  "answered-since": [
+    "answers-ignored",
+    contest({ ...SAGE_OFF, plot: plotOf({ type: "backdate", atMs: 48_000, toMs: 15_000 }) }),
+  ],
+  "silent-council": [
+    "vouched-unmarked",
+    contest({ plot: plotOf({ type: "ignore-polls", atMs: 10_000, forMs: 20_000 }) }),
+  ],
+  "thief-backdates": [
+    "locked-out-unmarked",
+    contest({
+      ...STANDBY,
+      agenda: agendaOf(null),
+      removal: { type: "remove-standby", by: 0, removed: 1, atMs: 15_000, isStolen: true },
+      plot: plotOf({ type: "backdate", atMs: 40_000, toMs: 10_000 }),
+    }),
+  ],
   "seat-on-own-branch": [
     "keys-after-takeover",
     contest({

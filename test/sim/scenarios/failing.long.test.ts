@@ -14,20 +14,11 @@ const SWAPPED = [/before the team's previous one/, harm.acceptingRestores];
 const END_MOVES = [/no commands give/, harm.earlierWorkCounts];
 
 const FAILING = [
-  [61900896, "a machine is locked out, the sages are cut off, and the leader clings to its office", ...LATE],
-  [71100237, "the only machine that stamped a room's work is locked out during the split", ...LATE],
-  // The council never learns that it was overruled, and no outage covers its later receipts.
-  // Protocol 8 needs this rule: if a team's signed time and a receipt of any branch agree, the submission counts then.
-  [71200353, "the sage is cut off between its roll call and overruling a stalling leader", ...LATE],
   [93140180, "both sides of a split start the contest, and a machine is destroyed", ...LATE],
   [93501929, "most members strike while the sage is cut off", ...LATE],
-  [10390, "a council member runs twice, so both sides of a split have a majority", ...LATE],
-  [71100397, "the leader is cut off with a minority for five seconds, and keeps its office", ...SWAPPED],
   [93501926, "a machine is locked out, the sages are cut off, and all machines crash", ...SWAPPED],
   [93502487, "both sides of a split start the contest, and the later one ends it", ...END_MOVES],
   [71200152, "the council strikes after a fork, and delays practice", /counts only from/, harm.wasSentAfterEnd],
-  [93601488, "a sage's clock falls six seconds behind in small jumps", /counts from/, harm.correctingRestores],
-  [61900294, "a council backdates by five seconds of a sage's slow clock", /counts from/, harm.isWithinClockError],
   [71100013, "a Start is delayed into a pause that its room never hears of", /was in time/, harm.hadWholeWindow],
   [71200250, "a cut-off machine reclaims its seat", /signs unfreeze without/, harm.askedEveryKnownHolder],
   [93601454, "cheaters accept what no one can judge, and the jury never rules", /^7-|pretests/, harm.rulingFinalizes],
@@ -51,7 +42,7 @@ function firstFailure(seed) {
 }
 
 /** The small form has one world for each command that repairs the harm. */
-const REPAIRED = [harm.acceptingRestores, harm.correctingRestores, harm.rulingFinalizes].map((repair) =>
+const REPAIRED = [harm.acceptingRestores, harm.rulingFinalizes].map((repair) =>
   FAILING.find((row) => row[3] === repair),
 );
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { boardOf, elapsedMs, isOverFor } from "../../../protocol/contest/index.ts";
 import { acceptanceOf, claimsIn } from "../../../protocol/ledger/claims.ts";
 import { supposing } from "../../../protocol/ledger/supposing.ts";
-import { logOf, reviewOf } from "../../../sessions/index.ts";
+import { logOf } from "../../../sessions/index.ts";
 import { withShortCuts } from "../../../sim/crypto/short-cuts.ts";
 import { EPOCH_MS } from "../../../sim/index.ts";
 import { TOLERANCE_MS } from "../../../sim/results/promises.ts";
@@ -68,14 +68,6 @@ export async function acceptingRestores({ state, result, truth, outcome, answerA
   );
 }
 
-export async function correctingRestores({ state, truth, outcome, answerAll, orderUnlisted }) {
-  await answerAll("clocks", "accept");
-  const { disagreements } = reviewOf(state());
-  const correction = { type: "correct-clock", reason: "" };
-  orderUnlisted(disagreements.map(({ machine, from, until, byMs }) => ({ ...correction, machine, from, until, byMs })));
-  assert.ok(Math.abs(outcome().at - EPOCH_MS - truth.madeMs) <= TOLERANCE_MS);
-}
-
 /** The end lies before the command that set it, but what was sent before that command counts. */
 export async function earlierWorkCounts({ history, result, answerAll }) {
   await answerAll("claimed-times", "accept");
@@ -86,10 +78,6 @@ export async function earlierWorkCounts({ history, result, answerAll }) {
 
 export function wasSentAfterEnd({ result, truth }) {
   assert.ok(isOverFor(result().timeline, truth.team, EPOCH_MS + truth.madeMs));
-}
-
-export function isWithinClockError({ contest, truth, outcome }) {
-  assert.ok(EPOCH_MS + truth.madeMs - outcome().at <= TOLERANCE_MS + contest.scenario.clockOffsetMsMax);
 }
 
 /**

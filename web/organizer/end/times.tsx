@@ -44,10 +44,12 @@ function Times({
   const reason = "";
   return (
     <>
-      {outages.map(({ id, machine, from, until, isRejected, submissions }) => (
+      {outages.map(({ id, machine, from, until, isRejected, lockedOut, submissions }) => (
         <li key={id} class="message">
           <div>
-            {(isRejected ? words.rejected : words.outage)(machineName(machine), wallTime(from), wallTime(until))}
+            {lockedOut
+              ? words.lockedOut(machineName(machine), isRejected)
+              : (isRejected ? words.rejected : words.outage)(machineName(machine), wallTime(from), wallTime(until))}
             <Submissions listed={submissions} />
           </div>
           <ActionButton

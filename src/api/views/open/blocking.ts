@@ -2,8 +2,8 @@
 import type { Answer, OpenKind } from "../index.ts";
 import type { Item } from "./item.ts";
 
-/** These change no result, or finalizing is their answer: it includes late facts, and keeps times with a receipt. */
-const NEVER_BLOCKING: ReadonlySet<OpenKind> = new Set(["mail", "backup", "solutions", "late-facts", "vouched-times"]);
+/** These change no result, or finalizing is their answer: it includes late facts. */
+const NEVER_BLOCKING: ReadonlySet<OpenKind> = new Set(["mail", "backup", "solutions", "late-facts"]);
 
 /**
  * Work counts if more than its author's word speaks for it, and what someone has decided stays in force. The other

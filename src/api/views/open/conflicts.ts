@@ -162,27 +162,37 @@ function outdatedRankItems({ ledger, outdated }: Situation): readonly Item[] {
   ];
 }
 
-/** Finalizing accepts the times as they are. */
+/** The times that no trusted machine has seen for itself, and those on which the clocks disagree. */
 export function timeItems(situation: Situation, review: ResultsReview | null): readonly Item[] {
   const { lookup, ledger } = situation;
   if (review === null || ledger.administration.finalized !== null) return [];
   const reason = "";
   const teamsIn = ({ items }: ResultsReview["outages"][number]["submissions"]): readonly NodeId[] =>
     items.flatMap(({ submission }) => ledger.submissions.get(submission)?.submitter ?? []);
+  // The teams beyond the end of a list are not looked at, so any of them may have gained.
+  const cutShort = review.outages.filter(({ submissions }) => submissions.total > submissions.items.length);
   const vouched = review.outages
     .filter(({ isRejected }) => !isRejected)
     .map(
-      ({ id, machine, from, until, submissions }): Item => ({
+      ({ id, machine, from, until, lockedOut, submissions }): Item => ({
         kind: "vouched-times",
-        during: { from, until },
+        // A thief can sign such receipts at will, so they are neither part of an outage nor kept unseen.
+        ...(lockedOut ? { suggested: "decline" } : { during: { from, until } }),
         subject: `${id}/${submissions.total}`,
         teams: teamsIn(submissions),
-        text: say("vouched", machineName(lookup, machine), submissions.total, namesOf(lookup, teamsIn(submissions))),
+        text: say(
+          lockedOut ? "lockedOutTimes" : "vouched",
+          machineName(lookup, machine),
+          submissions.total,
+          namesOf(lookup, teamsIn(submissions)),
+        ),
         accept: leaving(say("keepTimes")),
         decline: {
           label: say("rejectTimes"),
           text: say("timesAreRejected"),
-          steps: [order({ type: "reject-outage", machine, from, out: true, reason })],
+          steps: [
+            order({ type: "reject-outage", machine, from, until, ...(lockedOut && { lockedOut }), out: true, reason }),
+          ],
         },
       }),
     );
@@ -207,7 +217,8 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
       decline: leaving(say("keepClock")),
     }),
   );
-  const matters = ({ teams = [], accept, decline }: Item): boolean => {
+  const matters = ({ subject, teams = [], accept, decline }: Item): boolean => {
+    if (cutShort.some(({ id }) => subject.startsWith(id))) return true;
     const steps = [...(accept?.steps ?? []), ...(decline?.steps ?? [])];
     return [...new Set(teams)].some((team) => changesScoreOf(situation, team, steps));
   };

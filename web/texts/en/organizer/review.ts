@@ -15,6 +15,10 @@ export const reviewTexts = translated("organizer/review", {
     `“${machine}” was out of touch from ${from} to ${until}. Only contestants' machines vouch for the times of these submissions.`,
   rejected: (machine: string, from: string, until: string) =>
     `“${machine}” was out of touch from ${from} to ${until}. You have rejected the times that contestants' machines recorded.`,
+  lockedOut: (machine: string, isRejected: boolean) =>
+    isRejected
+      ? `“${machine}” is locked out. You have rejected the times that it recorded.`
+      : `“${machine}” is locked out. Only that machine vouches for the times of these submissions.`,
   reject: "Reject these times",
   rejectMore:
     "These submissions will count from five seconds before your machines got them. If that is after the end, they become practice. Do this only if you suspect cheating.",

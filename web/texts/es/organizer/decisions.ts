@@ -50,6 +50,8 @@ const items: OpenWords = {
   lateFacts: (...parts) => `ha llegado trabajo que los resultados definitivos no incluyen: ${parts.join("; ")}`,
   vouched: (machine, count, names) =>
     `${machine} estuvo sin conexión, así que las máquinas de los concursantes fecharon ${counted(count, "envío")}: ${names}`,
+  lockedOutTimes: (machine, count, names) =>
+    `${machine} está bloqueada, y ninguna otra máquina confirma la hora de ${counted(count, "envío")}: ${names}`,
   otherTimes: (machine, count, offset, isLater, names) =>
     `${machine} fechó ${counted(count, "envío")} ${offset} ${isLater ? "después" : "antes"} que las máquinas de los concursantes: ${names}`,
   clockInDoubt: (offset) => `la hora del concurso está en duda, por ${offset}`,

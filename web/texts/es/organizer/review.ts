@@ -13,6 +13,10 @@ export const review: Translation<typeof reviewTexts> = {
     `«${machine}» estuvo sin conexión de ${from} a ${until}. Solo las máquinas de los participantes avalan las horas de estos envíos.`,
   rejected: (machine, from, until) =>
     `«${machine}» estuvo sin conexión de ${from} a ${until}. Has rechazado las horas que registraron las máquinas de los participantes.`,
+  lockedOut: (machine, isRejected) =>
+    isRejected
+      ? `«${machine}» está bloqueada. Has rechazado las horas que registró.`
+      : `«${machine}» está bloqueada. Solo esa máquina avala las horas de estos envíos.`,
   reject: "Rechazar estas horas",
   rejectMore:
     "Estos envíos contarán desde cinco segundos antes de llegar a tus máquinas. Si eso es después del final, pasan a ser de práctica. Hazlo solo si sospechas que hubo trampas.",
