@@ -12,8 +12,8 @@ import {
   ACK_KIND,
   type Block,
   block,
-  BLOCK_BYTES_MAX,
   BLOCK_KIND,
+  BLOCK_SIZE_MAX,
   codec,
   type Committed,
   type ContestId,
@@ -98,9 +98,6 @@ export type LinkError =
   | "parent-uncommitted"
   | "forged-block";
 
-/** Room for a term's certificates beside the entries. */
-const BLOCK_MESSAGE_BYTES_MAX = 2 * BLOCK_BYTES_MAX;
-
 /** A received block that has been parsed but not validated. */
 export interface ParsedBlock {
   readonly message: SignedMessage;
@@ -115,7 +112,7 @@ export function parseBlock(message: SignedMessage): ParsedBlock | undefined {
   if (message.kind !== BLOCK_KIND) return undefined;
   const known = parsedBlocks.get(message);
   if (known !== undefined) return known;
-  const content = codec.decode(block, message.body, BLOCK_MESSAGE_BYTES_MAX);
+  const content = codec.decode(block, message.body, BLOCK_SIZE_MAX);
   if (content === undefined) return undefined;
   const parsed = { message, block: content, hash: hashOf(message.body) };
   parsedBlocks.set(message, parsed);

@@ -17,11 +17,10 @@ const malformed = new Malformed();
 let input: Uint8Array = EMPTY;
 let position = 0;
 
-/**
- * Decodes all the bytes with a reader composed of the functions below. Returns undefined if it refuses them. Not
- * reentrant.
- */
+/** Decodes all the bytes with a reader composed of the functions below. Returns undefined if it refuses them. */
 export function decodeBy(reader: () => unknown, encoded: Uint8Array): unknown {
+  const outerInput = input;
+  const outerPosition = position;
   input = encoded;
   position = 0;
   try {
@@ -31,7 +30,8 @@ export function decodeBy(reader: () => unknown, encoded: Uint8Array): unknown {
     if (error instanceof Malformed || error instanceof TypeError) return undefined;
     throw error;
   } finally {
-    input = EMPTY;
+    input = outerInput;
+    position = outerPosition;
   }
 }
 
@@ -51,6 +51,10 @@ export function readIfNext(bytes: Uint8Array): boolean {
   for (let index = 0; index < length; index += 1) if (input[position + index] !== bytes[index]) return false;
   position += length;
   return true;
+}
+
+export function isByteStringNext(): boolean {
+  return (input[position] ?? 0) >> 5 === BYTES;
 }
 
 export function readNull(): boolean {

@@ -25,6 +25,7 @@ import {
   writeText,
 } from "./cbor.ts";
 import {
+  isByteStringNext,
   type KnownTexts,
   lookInMap,
   readByteString,
@@ -39,6 +40,7 @@ import {
 } from "./cbor-reading.ts";
 import { type Hash, type NodeId, parseHash, parseNodeId } from "./ids.ts";
 import { memo } from "./memo.ts";
+import { pack, unpack } from "./packing.ts";
 import type { Shape, ShapeOf } from "./shape.ts";
 
 export { decode, decodeOnce, encode, type Shape, type ShapeOf, shareEncodings } from "./shape.ts";
@@ -277,6 +279,28 @@ export function repeated<T extends object>(inner: Shape<T>): Shape<T> {
       else writeBytes(known);
     },
     inner.read,
+  );
+}
+
+/**
+ * A struct that is written as a byte string in the encoding of `packing.ts` if its field `packed` is set, and as usual
+ * if not. So each value still has one encoding, and what was signed without that field keeps its bytes.
+ */
+export function packable<T extends { readonly packed?: true }>(inner: Shape<T>, sizeMax: number): Shape<T> {
+  return shape(
+    inner.accepts,
+    (value) => {
+      if ((value as T | null)?.packed !== true) inner.write(value);
+      else writeByteString(pack(inner.accepts(value) ? value : misfit()));
+    },
+    () => {
+      if (!isByteStringNext()) {
+        const plain = inner.read();
+        return plain.packed === true ? refuse() : plain;
+      }
+      const value = unpack(readByteString(sizeMax, 0), sizeMax);
+      return inner.accepts(value) && value.packed === true ? value : refuse();
+    },
   );
 }
 

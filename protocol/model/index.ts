@@ -172,6 +172,7 @@ export {
   APPEND_BODIES_MAX,
   BLOCK_ENTRIES_MAX,
   BLOCK_KIND,
+  BLOCK_SIZE_MAX,
   committed,
   type Committed,
   distrust,

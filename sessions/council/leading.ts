@@ -249,7 +249,8 @@ function propose(
     previous: end.head.hash,
     at: nextBlockTime(m, live),
     entries,
-  };
+    packed: true,
+  } as const;
   const message = signed(m, BLOCK_KIND, content);
   const next = linked(end, { message, block: content, hash: hashOf(message.body) });
   const tail = [...live.chain.tail, next];

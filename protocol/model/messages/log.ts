@@ -18,6 +18,7 @@ import {
   nodeId,
   oneOf,
   optional,
+  packable,
   type ShapeOf,
   struct,
   text,
@@ -41,6 +42,8 @@ export const COUNCIL_MAX = 15;
 /** A block is cut at this many entries or bytes. */
 export const BLOCK_ENTRIES_MAX = 4096;
 export const BLOCK_BYTES_MAX = 1024 * 1024;
+/** With room for a term's certificates beside the entries. It also bounds what a packed block expands to. */
+export const BLOCK_SIZE_MAX = 2 * BLOCK_BYTES_MAX;
 
 /** The first entry of a term: the leader, the votes that elected it, and the council from this block on. */
 const termEntry = struct({
@@ -198,13 +201,18 @@ export type LogEntry = ShapeOf<typeof logEntry>;
 export type EntryOf<T extends LogEntry["type"]> = Extract<LogEntry, { readonly type: T }>;
 
 /** Signed by the leader of its term. Its hash is sha256 of this encoding. */
-export const block = struct({
-  index: integer(0, BLOCKS_MAX),
-  term: integer(0, TERM_MAX),
-  previous: hash,
-  at: integer(0, INSTANT_MAX),
-  entries: list(logEntry, BLOCK_ENTRIES_MAX),
-});
+export const block = packable(
+  struct({
+    index: integer(0, BLOCKS_MAX),
+    term: integer(0, TERM_MAX),
+    previous: hash,
+    at: integer(0, INSTANT_MAX),
+    entries: list(logEntry, BLOCK_ENTRIES_MAX),
+    /** Since protocol 8. It changes only the block's bytes, and nothing about its meaning. */
+    packed: optional(literal(true)),
+  }),
+  BLOCK_SIZE_MAX,
+);
 export type Block = ShapeOf<typeof block>;
 
 /** A council member's statement that it holds the log up to this block in this term. */
