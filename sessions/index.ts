@@ -134,7 +134,7 @@ export { disputesOf } from "./disputes/command.ts";
 export { refusalOf } from "./submissions/delivery.ts";
 export { notStartedMessage } from "./submissions/outbox.ts";
 export { forgetDetail, type Report as DetailReport, restoreDetail } from "./submissions/details.ts";
-export { missingReport, submissionSummaryOf } from "./submissions/view.ts";
+export { missingReport, queuePlaceOf, submissionSummaryOf } from "./submissions/view.ts";
 export { disqualificationOf, reasonOf } from "./administration/reasons.ts";
 export { channelFor } from "./secrecy/keyring.ts";
 export { REPAIRING } from "./repair/repair.ts";

@@ -50,9 +50,14 @@ export function addLoad(m: Loaded): void {
   m.batching.loadAt = m.now;
 }
 
-function hasBacklog({ live, now }: Loaded): boolean {
-  const scheduler = live?.ledger.scheduler;
-  if (scheduler === undefined || now - scheduler.arrivals.rushAt >= RUSH_LASTS_MS) return false;
+function isInRush({ live, now }: Loaded): boolean {
+  const arrivals = live?.ledger.scheduler.arrivals;
+  return arrivals !== undefined && now - arrivals.rushAt < RUSH_LASTS_MS;
+}
+
+function hasBacklog(m: Loaded): boolean {
+  const scheduler = m.live?.ledger.scheduler;
+  if (scheduler === undefined || !isInRush(m)) return false;
   return scheduler.assigned.size >= BACKLOG_PER_CLUSTER * Math.max(1, scheduler.clusters.length);
 }
 
@@ -63,6 +68,15 @@ export function cycleMs(m: Loaded): number {
   // A slow machine never reaches `busyLoad` while it signs each message separately, so its backlog counts too.
   if (load >= BACKLOG_LOAD_MIN && hasBacklog(m)) return BACKLOG_CYCLE_FACTOR * roundMaxMs;
   return load <= busyLoad ? 0 : Math.ceil(roundMaxMs * Math.min(1, load / (FULL_CYCLE_FACTOR * busyLoad)));
+}
+
+/**
+ * The least time between a busy leader's blocks. Every node pays for each block with signatures and a write to its
+ * disk, and the judges' messages follow the blocks. So in a rush these have the longest cycle.
+ */
+export function blockCycleMs(m: Loaded): number {
+  const ownMs = cycleMs(m);
+  return ownMs > 0 && isInRush(m) ? BACKLOG_CYCLE_FACTOR * m.timing.roundMaxMs : ownMs;
 }
 
 /** Returns false if a cycle is open already. */

@@ -31,7 +31,7 @@ import {
   termOf,
   termOfCertificate,
 } from "../../protocol/model/index.ts";
-import { addLoad, cycleMs } from "../batching/load.ts";
+import { addLoad, blockCycleMs } from "../batching/load.ts";
 import { buggify, clearTimer, emit, forward, notify, setTimer, signed } from "../effects.ts";
 import { justificationFor } from "../evidence/justification.ts";
 import { nextRound } from "../election/central-election.ts";
@@ -55,6 +55,7 @@ import { nextBlockTime } from "./block-time.ts";
 import { promiseAtLeast } from "../election/promise.ts";
 import { advanceCentralRound } from "../election/changes.ts";
 import { slackMs } from "../line.ts";
+import { shortenBodies } from "./short-bodies.ts";
 import { deferReceipts, SPREAD_AGAIN_MS } from "./spreading.ts";
 import { votersOf } from "../../protocol/model/messages/election.ts";
 
@@ -229,7 +230,7 @@ export function pump(m: Machine, live: Live): void {
  */
 function batchMs(m: Machine, live: Live): number {
   const delayMs = m.line.isFull ? Math.min(m.timing.suspectMs, m.line.delayMs) : 0;
-  return Math.max(m.timing.blockBatchMs, delayMs, cycleMs(m), announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
+  return Math.max(m.timing.blockBatchMs, delayMs, blockCycleMs(m), announceMs(m, live) / BLOCKS_REPORTED_TOGETHER);
 }
 
 const BLOCKS_REPORTED_TOGETHER = 8;
@@ -264,7 +265,10 @@ function propose(
     term: leading.term,
     blocks: tail.map((link) => link.message),
     // Bodies that were sent ahead of their block are not sent again.
-    bodies: bodies.filter((body) => !leading.spreading.delete(submissionIdOf(body))),
+    ...shortenBodies(
+      tail,
+      bodies.filter((body) => !leading.spreading.delete(submissionIdOf(body))),
+    ),
   });
   leading.inFlight = { since: m.now, end: next, acks: new Map(), message: appendMessage };
   for (const member of members) if (member !== m.self) forward(m, member, appendMessage);

@@ -28,6 +28,7 @@ import { ackOf, type LinkedBlock, type ParsedBlock, parseBlocks } from "../../pr
 import { keepTail } from "../log/following.ts";
 import { checkHead } from "../log/forks.ts";
 import { keepBodies, requestBodies, withoutBody } from "./bodies.ts";
+import { completeBodies } from "./short-bodies.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import { CLOCK_SKEW_MAX_MS, contradictsAcknowledged, objectionTo } from "./validate-block.ts";
@@ -72,7 +73,8 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
   if (supersedes(live.chain, tail) && forksTerm(live.chain, tail)) return ignore("forked");
 
   // The sources of all receipts must be here before the block is acknowledged.
-  const missing = withoutBody(live, tail, body.bodies);
+  const bodies = [...body.bodies, ...completeBodies(blocks, body.shortBodies)];
+  const missing = withoutBody(live, tail, bodies);
   if (missing.length > 0) {
     requestBodies(m, [signer], missing);
     return ignore("without-bodies");
@@ -83,9 +85,9 @@ export function onAppend(m: Machine, live: Live, body: codec.ShapeOf<typeof appe
 
   // Store the tail if it is newer. A repeat of the stored one is acknowledged again, and anything older is not.
   if (supersedes(live.chain, tail)) {
-    const objection = objectionToAppend(m, live, tail, body.bodies);
+    const objection = objectionToAppend(m, live, tail, bodies);
     if (objection !== undefined) return ignore(objection);
-    keepTail(m, live, tail, keepBodies(m, live, body.bodies));
+    keepTail(m, live, tail, keepBodies(m, live, bodies));
     followTerm(live, body.term);
     learnLeader(m, live, end);
   } else if (endOf(live.chain).head.hash !== end.hash) return ignore("stale");

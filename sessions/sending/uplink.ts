@@ -12,6 +12,7 @@ import { Lanes } from "./lanes.ts";
 import { type Item, type Line, Link, WAITING_BYTES_MAX } from "./link.ts";
 import { Offers } from "./offers.ts";
 import { PartCache, REMEMBERED_MS } from "./part-cache.ts";
+import { split } from "./parts.ts";
 import { Receiver } from "./receiving.ts";
 import { Recent } from "./recent.ts";
 import { medianOf, Reporter } from "./reporting.ts";
@@ -28,6 +29,8 @@ const BUSY_MS = 250;
 /** A peer counts as behind the same router if its round trip is this short, and most are that many times longer. */
 const NEIGHBOUR = { roundTripMs: 8, factor: 3 };
 const COSTLY_COPIES = 2;
+/** A shorter block holds a few submissions, for which the detour would cost more time than it saves bytes. */
+const RUSH_BLOCK_BYTES = 4096;
 /** A shorter message costs little more than its offer. */
 const CHEAP_BYTES = 256;
 
@@ -78,7 +81,8 @@ export class Uplink {
   publish(to: NodeId, message: SignedMessage, nowMs: number): void {
     const { holders } = this.#offers.note(message, nowMs);
     const isBlock = message.kind === "committed";
-    if (isBlock && holders.size >= BLOCK_COPIES_MAX) return this.offer(to, message, nowMs, true);
+    const isWithCouncil = isBlock && this.#sendToCouncil(message, holders, nowMs);
+    if (isWithCouncil || (isBlock && holders.size >= BLOCK_COPIES_MAX)) return this.offer(to, message, nowMs, true);
     // Verdicts wait for blocks, so those are rationed further only on a saturated uplink.
     const isBulky = isLarge(message) && !isBlock;
     const isCostly = isBulky || (this.#line.pacer.isSaturated(nowMs) && message.body.length >= CHEAP_BYTES);
@@ -86,6 +90,24 @@ export class Uplink {
     if (isCostly && (holders.size >= COSTLY_COPIES || isBehind)) return this.offer(to, message, nowMs, true);
     holders.add(to);
     this.send(to, message, "gossip", nowMs);
+  }
+
+  /**
+   * The peers that this node has just sent a rush's blocks to, which are the council, need only the outline of their
+   * commit. Returns true if enough of them have it to pass it on, so that the leader need not upload the blocks again.
+   */
+  #sendToCouncil(message: SignedMessage, holders: Set<NodeId>, nowMs: number): boolean {
+    const blocks = split(message)?.parts.filter(({ bytes }) => bytes.length >= RUSH_BLOCK_BYTES) ?? [];
+    if (blocks.length === 0) return false;
+    const council = [...this.#links.values()].filter(({ connection }) =>
+      blocks.every(({ name }) => connection?.known.get(name) !== undefined),
+    );
+    for (const { peer } of council) {
+      if (holders.has(peer)) continue;
+      holders.add(peer);
+      this.send(peer, message, "gossip", nowMs);
+    }
+    return council.length >= COSTLY_COPIES;
   }
 
   /** Passes gossip on to a peer that may have it already. A last resort is asked only if no one else offers it. */

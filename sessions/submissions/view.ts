@@ -164,6 +164,12 @@ export function confirmationOf({ live }: Machine, logged: LedgerSubmission): Pic
   return confirmation === undefined ? {} : { confirmation };
 }
 
+/** The `place` of the submitter's own view, without the cost of the rest. */
+export function queuePlaceOf(m: Machine, id: Hash): number | undefined {
+  const logged = m.live?.ledger.pending.get(id);
+  return logged && placeOf(m, logged).place;
+}
+
 /** Its place in the queue, estimated without a scan: its receipt's number, less the submissions that are done. */
 function placeOf({ live, details }: Machine, { id, index, verdict }: LedgerSubmission): Pick<SubmissionView, "place"> {
   if (live === null || verdict !== null || !live.ledger.pending.has(id)) return {};

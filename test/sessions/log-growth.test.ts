@@ -1,11 +1,11 @@
-/** What a rush adds to the log (protocol.md §5, "Packed blocks"). */
+/** What a rush adds to the log, and what the leader sends its council (protocol.md §5). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";
 
 const COUNT = 400;
 
-test("log: a rush in clusters of five: each submission adds at most 700 bytes", () => {
+function playRush() {
   const workload = Array.from({ length: COUNT }, (_, index) => ({
     atMs: 5000 + 3 * index,
     node: 1 + (index % 10),
@@ -15,16 +15,31 @@ test("log: a rush in clusters of five: each submission adds at most 700 bytes", 
   }));
   const scenario = plainScenario({ participants: 10, clusterSize: 5, problems: 10, sessionMs: 600_000, workload });
   const contest = new ContestWorld(scenario, idealKeys(1));
-  const groups = new Set();
+  const sent = new Set();
   let settled = 0;
   contest.world.observers.push({
-    sent: (_, message) => message.kind === "committed" && settled > 0 && groups.add(message),
+    sent: (_, message) => sent.add(message),
     noticed: (host, { type }) => host.index === 0 && type === "verdict-settled" && (settled += 1),
   });
   contest.begin();
   contest.world.runWhile(() => settled < COUNT, 20_000_000);
 
   assert.equal(settled, COUNT);
-  const bytes = [...groups].reduce((sum, { body }) => sum + body.length, 0) / COUNT;
+  return Object.groupBy(sent, ({ kind }) => kind);
+}
+
+const sent = playRush();
+const bytesEach = (messages) => messages.reduce((sum, { body }) => sum + body.length, 0) / COUNT;
+
+test("log: a rush in clusters of five: each submission adds at most 700 bytes", () => {
+  const bytes = bytesEach(sent.committed);
   assert.ok(bytes > 200 && bytes <= 700, `${bytes} bytes`);
+});
+
+test("log: a rush of short programs: the council gets no header twice, and has to ask for no source", () => {
+  const bytes = bytesEach(sent.append) - bytesEach(sent.committed);
+  assert.ok(bytes > 50 && bytes <= 250, `${bytes} bytes`);
+  const leaders = new Set(sent.append.map(({ signer }) => signer));
+  const answers = (sent.submissions ?? []).filter(({ signer }) => leaders.has(signer));
+  assert.ok(bytesEach(answers) < 200, `${bytesEach(answers)} bytes`);
 });

@@ -59,10 +59,8 @@ export const PANEL = CLUSTERS_MAX + 2;
 const sourceFile = { filename: text(100, FILENAME), source: bytes(SUBMITTED_BYTES_MAX) };
 export type SourceFile = { readonly filename: string; readonly source: Uint8Array };
 
-/** Signed by the submitter; its id is {@link submissionIdOf}. */
-export const submission = struct({
-  problem: text(60, SHORT_NAME),
-  language: oneOf(SUBMISSION_LANGUAGES),
+/** The fields of a submission that do not follow from its header. */
+export const programFields = {
   /** The main file, which is the entry point in languages that have one. */
   ...sourceFile,
   /** The program's other files. */
@@ -71,9 +69,16 @@ export const submission = struct({
   oneTimeKey: optional(nodeId),
   /** Distinguishes two submissions of the same source. */
   nonce: bytes(16, 16),
-  at: integer(0, INSTANT_MAX),
   /** After a team's login was reset: the signature of its new login key. */
   login: countersignature,
+};
+
+/** Signed by the submitter; its id is {@link submissionIdOf}. */
+export const submission = struct({
+  problem: text(60, SHORT_NAME),
+  language: oneOf(SUBMISSION_LANGUAGES),
+  ...programFields,
+  at: integer(0, INSTANT_MAX),
   /** Since protocol 7: the signed {@link submissionHeader}. */
   header: optional(signedMessage),
 });

@@ -29,7 +29,7 @@ import { PROTOCOL } from "../protocol-versions.ts";
 import { SIGNATURE_BYTES, signedMessage } from "../signing.ts";
 import { ATTESTATIONS_MAX, DEPARTURES_MAX } from "./attendance.ts";
 import { BLOCKS_MAX, leaderCertificate, logHead, TERM_MAX } from "./election.ts";
-import { ATTEMPTS_MAX, PANEL, SUBMITTED_BYTES_MAX, verdictCertificate } from "./evaluation.ts";
+import { ATTEMPTS_MAX, PANEL, programFields, SUBMITTED_BYTES_MAX, verdictCertificate } from "./evaluation.ts";
 import { JUDGE_ROLL_MAX } from "./secrecy.ts";
 import { OFFENCES } from "./evidence.ts";
 import { INSTANT_MAX, SHORT_NAME } from "./manifest.ts";
@@ -231,12 +231,21 @@ export type Committed = ShapeOf<typeof committed>;
 /** The maximum number of sources that are sent with one block. */
 export const APPEND_BODIES_MAX = 1024;
 
+/** A submission without what its receipt says. `receipt` is the place of that among all the receipts in the `append`. */
+const shortBody = struct({
+  ...programFields,
+  receipt: integer(0, Number.MAX_SAFE_INTEGER),
+  signature: bytes(SIGNATURE_BYTES, SIGNATURE_BYTES),
+});
+export type ShortBody = ShapeOf<typeof shortBody>;
+
 /** leader → council: store and acknowledge. Bodies of submissions come ahead as messages of their own. */
 export const append = struct({
   term: integer(0, TERM_MAX),
   /** In order; the last one is of this term. */
   blocks: list(signedMessage, 1024, 1),
   bodies: list(signedMessage, APPEND_BODIES_MAX),
+  shortBodies: optional(list(shortBody, APPEND_BODIES_MAX, 1)),
 });
 
 /** council member → leader: this term is over, or blocks are missing. */

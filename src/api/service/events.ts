@@ -13,6 +13,7 @@ import { currentTime, defer, monotonicTime, poll, setInterval } from "../../../s
 import {
   isClosed,
   type Notice,
+  queuePlaceOf,
   standingsChange,
   type Status,
   submissionOf,
@@ -278,8 +279,7 @@ export class EventHub {
     // The outbox has the submissions that were made through this node. `pending` has those without a verdict.
     for (const [id, { message }] of outbox) {
       if (live?.ledger.pending.has(id) !== true || !this.#listeners.has(message.signer)) continue;
-      const place = submissionSummaryOf(this.#audience.stateOf(message.signer), id)?.place;
-      if (place !== this.#queuePlaces.get(id)) this.#emitSubmission(id);
+      if (queuePlaceOf(this.#node.state, id) !== this.#queuePlaces.get(id)) this.#emitSubmission(id);
     }
   }
 

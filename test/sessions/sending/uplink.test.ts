@@ -1,7 +1,7 @@
 /** The rules of docs/internals/sending.md, on the uplink alone. */
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
-import { encodeMessage, MESSAGE_BYTES_MAX } from "../../../protocol/model/index.ts";
+import { encodeBody, encodeMessage, MESSAGE_BYTES_MAX } from "../../../protocol/model/index.ts";
 import { nameOf } from "../../../sessions/sending/frames.ts";
 import { assemble, split } from "../../../sessions/sending/parts.ts";
 import { DEFLATE } from "../../../src/node/network/compression.ts";
@@ -171,6 +171,32 @@ test("uplink: a long member list: two peers get a copy, and a third only if no o
   net.run(3000);
   for (const node of net.nodes.slice(1)) assertGot(node, [list]);
 });
+
+for (const [council, copies] of [
+  [["1", "2"], 0],
+  [["1"], 1],
+])
+  test(`uplink: a rush's block that ${council.length} peers have: its commit takes ${copies} more copies at once`, () => {
+    const net = homes(4).greet();
+    const blocks = [messageOf("block", noise("a", 10_000))];
+    const committed = messageOf(
+      "committed",
+      encodeBody("committed", { blocks, acks: [{ member: BOB, signature: noise("", 64) }] }),
+    );
+    for (const member of council)
+      net.send(0, member, messageOf("append", encodeBody("append", { term: 0, blocks, bodies: [] })));
+    net.run(500);
+    net.greet();
+
+    // The council need not be in the leader's mesh.
+    net.nodes[0].uplink.publish("3", committed, net.now);
+    net.run(200);
+    for (const member of council) assertGot(net.nodes[member], [committed]);
+    assert.equal(Math.floor(net.nodes[0].sentBytes / 10_000), copies);
+    // No member passes it on here, so the leader is the last resort.
+    net.run(2000);
+    assertGot(net.nodes[3], [committed]);
+  });
 
 const bytesFor = (message) => {
   const net = homes(2).greet();
