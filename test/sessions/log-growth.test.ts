@@ -39,7 +39,6 @@ test("log: a rush in clusters of five: each submission adds at most 700 bytes", 
 test("log: a rush of short programs: the council gets no header twice, and has to ask for no source", () => {
   const bytes = bytesEach(sent.append) - bytesEach(sent.committed);
   assert.ok(bytes > 50 && bytes <= 250, `${bytes} bytes`);
-  const leaders = new Set(sent.append.map(({ signer }) => signer));
-  const answers = (sent.submissions ?? []).filter(({ signer }) => leaders.has(signer));
-  assert.ok(bytesEach(answers) < 200, `${bytesEach(answers)} bytes`);
+  const council = new Set(sent.ack.map(({ signer }) => signer));
+  assert.ok(!(sent["submission-request"] ?? []).some(({ signer }) => council.has(signer)));
 });
