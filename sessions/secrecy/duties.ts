@@ -13,6 +13,7 @@ import { owesFreeze, sendAutomaticCommand } from "./automatic-orders.ts";
 import { offerGrants } from "./grants.ts";
 import { expireJudges, feedJudges, lineUp, watchJudges } from "./judge-queue.ts";
 import { lockedProblems, requestKeys } from "./key-exchange.ts";
+import { dealShares } from "./shares.ts";
 import { reportPanelWork } from "../evaluation/evaluator.ts";
 import { hasUsableSandbox } from "../upgrades/own-sandbox.ts";
 
@@ -95,7 +96,8 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
     live,
     changes.flatMap((change) => (change.type === "assigned" ? [change.submission] : [])),
   );
-  let isDue = false;
+  dealShares(m, live, changes);
+  let [isDue, hasWork] = [false, false];
   for (const change of changes) {
     if (change.type === "ordered" || change.type === "authority" || change.type === "merged") isDue = true;
     if (change.type === "settled" || change.type === "heard")
@@ -106,9 +108,10 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
     if (change.type !== "assigned" || !isReservedCluster(change.submission.assignments.at(-1)?.cluster)) continue;
     lineUp(live, m.secrets.queue, change.submission);
     isDue ||= isInvolved && !m.secrets.isTicking;
+    hasWork ||= change.submission.assignments.at(-1)?.jury?.includes(m.self) === true;
   }
   // This node may have become a solver, or have been given its first work.
-  isDue ||= !m.secrets.isTicking && changes.length > 0 && lockedProblems(m, live).length > 0;
+  isDue ||= (hasWork || !m.secrets.isTicking) && changes.length > 0 && lockedProblems(m, live).length > 0;
   if (isDue) onSecrecyTimer(m);
   else if (m.secrets.isTicking) feedJudges(m, live);
 }

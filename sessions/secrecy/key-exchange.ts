@@ -2,8 +2,8 @@
  * Trusted judges and solvers ask for the keys that the log entitles them to. Any holder answers, after checking the
  * entitlement in its own ledger. The log names the hash of every key, so a wrong key is never accepted.
  */
-import { type BodyOf, codec, concat, type Hash, hashOf, type NodeId, STORED } from "../../protocol/model/index.ts";
-import { KEYS_SENT_MAX, keyShares } from "../../protocol/model/messages/secrecy.ts";
+import { type BodyOf, concat, type Hash, hashOf, type NodeId, STORED } from "../../protocol/model/index.ts";
+import { KEYS_SENT_MAX } from "../../protocol/model/messages/secrecy.ts";
 import { sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import { isSolver, solversOf } from "../../protocol/ledger/secrecy/solvers.ts";
@@ -14,7 +14,7 @@ import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { inTurn, openParcel, parcelFor, trustedToAsk, workmatesOf } from "./delivery.ts";
 import { entryOf, keepKey, sourceKeyFor, testsKeyFor } from "./keyring.ts";
-import { lacksShare, restoreShare, shareDueTo } from "./shares.ts";
+import { lacksShare, restoreShare, sendShares, shareDueTo } from "./shares.ts";
 
 const KEY_BYTES = 32;
 
@@ -88,7 +88,7 @@ export function onKeyRequest(m: Machine, live: Live, { problems }: BodyOf<"key-r
   const keys = answers.flatMap(({ held }) => held).slice(0, KEYS_SENT_MAX);
   const shares = answers.flatMap(({ share }) => share ?? []);
   if (keys.length > 0) send(m, signer, "keys", parcelFor(m, signer, concat(...keys)));
-  if (shares.length > 0) send(m, signer, "shares", parcelFor(m, signer, codec.encode(keyShares, shares)));
+  sendShares(m, signer, shares);
   return keys.length + shares.length === 0 ? ignore("not-entitled") : ACCEPT;
 }
 

@@ -5,15 +5,15 @@
 import { type BodyOf, codec, type Hash, hashOf, type NodeId, STORED } from "../../protocol/model/index.ts";
 import { keyFromShares, type Share, shareOf, SHARES_NEEDED } from "../../protocol/model/key-shares.ts";
 import { type KeyShare, keyShare, keyShares } from "../../protocol/model/messages/secrecy.ts";
-import { contestantOf } from "../../protocol/ledger/clusters/mandates.ts";
+import { contestantOf, nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
 import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import { isSolver } from "../../protocol/ledger/secrecy/solvers.ts";
 import { testsAt } from "../../protocol/ledger/secrecy/tests.ts";
-import type { Ledger } from "../../protocol/ledger/state.ts";
-import { notify, store } from "../effects.ts";
+import type { Ledger, LedgerChange } from "../../protocol/ledger/state.ts";
+import { notify, send, store } from "../effects.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
-import { decodeParcel, workmatesOf } from "./delivery.ts";
+import { decodeParcel, parcelFor, workmatesOf } from "./delivery.ts";
 import { keepKey, testsKeyFor } from "./keyring.ts";
 
 /** For each key. A new share is tried with every pair of the others, which is 120 pairs at most. */
@@ -48,8 +48,35 @@ export function shareDueTo(m: Machine, { ledger }: Live, node: NodeId, problem: 
   return value && { problem, keyHash, holder: contestantOf(ledger, m.self), value };
 }
 
+export function sendShares(m: Machine, to: NodeId, shares: readonly KeyShare[]): void {
+  if (shares.length > 0) send(m, to, "shares", parcelFor(m, to, codec.encode(keyShares, shares)));
+}
+
+/**
+ * The trusted judge whose verdict or confirmation makes a solver deals the share with that block. The solver's request
+ * could come before the block does, and this machine may be off by the next one.
+ */
+export function dealShares(m: Machine, live: Live, changes: readonly LedgerChange[]): void {
+  const { ledger } = live;
+  if (!isTrustedJudge(ledger, m.self)) return;
+  for (const id of changes.flatMap((change) => signedBy(m.self, change))) {
+    const { submitter, problem } = ledger.submissions.get(id) ?? {};
+    if (problem === undefined || submitter === undefined) continue;
+    const solver = nodeOf(ledger, submitter);
+    const isNew = ledger.secrecy.solves.get(problem)?.get(submitter)?.submission === id;
+    const share = isNew ? shareDueTo(m, live, solver, problem) : undefined;
+    if (share !== undefined) sendShares(m, solver, [share]);
+  }
+}
+
+function signedBy(judge: NodeId, change: LedgerChange): readonly Hash[] {
+  if (change.type === "confirmed") return change.by === judge ? change.submissions : [];
+  const isVerdict = change.type === "settled" || change.type === "rejudged" || change.type === "heard";
+  return isVerdict && change.submission.verdict?.voters.includes(judge) === true ? [change.submission.id] : [];
+}
+
 export function onShares(m: Machine, live: Live, parcel: BodyOf<"shares">, signer: NodeId): Validity {
-  if (live.ledger.secrecy.solves.size === 0) return ignore("no-solvers");
+  if (live.basis.manifest.evaluators !== "solvers") return ignore("no-solvers");
   const shares = decodeParcel(m, signer, parcel, keyShares);
   if (shares === undefined) return reject("malformed");
   let isNew = false;

@@ -75,9 +75,13 @@ export function idealAgreement(self: NodeId): KeyAgreement {
   return { own: (peer) => sharedBy(self, peer), of, idOf: idealIdOf };
 }
 
-/** A node that submits a decoy names another one-time key than the one that it encrypts with. */
-export function agreementIn({ workload }: Scenario, node: number, self: NodeId): KeyAgreement {
-  const cheats = workload.some((planned) => planned.node === node && planned.decoy !== undefined);
+export function submitsDecoys({ workload }: Scenario, node: number): boolean {
+  return workload.some((planned) => planned.node === node && planned.decoy !== undefined);
+}
+
+/** A node that submits decoys names another one-time key than the one that it encrypts with. */
+export function agreementIn(scenario: Scenario, node: number, self: NodeId): KeyAgreement {
+  const cheats = submitsDecoys(scenario, node);
   return { ...idealAgreement(self), ...(cheats && { idOf: (secretKey) => idealIdOf(hashBytesOf(secretKey)) }) };
 }
 

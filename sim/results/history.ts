@@ -9,6 +9,7 @@ import type { ContestWorld } from "../contest/contest-world.ts";
 import { verdictIn } from "../contest/judge.ts";
 import { problemId } from "../contest/manifest.ts";
 import { isCheater, mayLackHelp, nodesFrom } from "../contest/scenario.ts";
+import { submitsDecoys } from "../contest/secrets.ts";
 import { EPOCH_MS } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
 import { Contact } from "./contact.ts";
@@ -155,7 +156,8 @@ export class History {
     if (command.type === "reclaim") this.reclaimsMs.push(this.nowMs);
     if (command.type === "submit") {
       const { problem, source } = command;
-      this.#requests.set(request, { type: "submission", team: host.id, problem, verdict: verdictIn(source) });
+      const verdict = submitsDecoys(this.contest.scenario, host.index) ? "CE" : verdictIn(source);
+      this.#requests.set(request, { type: "submission", team: host.id, problem, verdict });
     }
     if (command.type !== "present") return;
     const { kind, signer: team } = command.message;

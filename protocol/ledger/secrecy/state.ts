@@ -11,7 +11,7 @@ export interface NamedJudge {
 export interface Solve {
   readonly submission: Hash;
   readonly at: Instant;
-  /** It was overridden or overturned, and the problem has moved on to its next source key. */
+  /** It was overridden or overturned. */
   readonly isRevoked?: true;
 }
 

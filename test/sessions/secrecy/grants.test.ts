@@ -19,7 +19,7 @@ import {
 } from "../../../sessions/secrecy/judging.ts";
 import { onKeyRequest, onKeys, requestKeys, restoreKey } from "../../../sessions/secrecy/key-exchange.ts";
 import { channelFor, holdRootKeys, keepKey } from "../../../sessions/secrecy/keyring.ts";
-import { onShares } from "../../../sessions/secrecy/shares.ts";
+import { dealShares, onShares } from "../../../sessions/secrecy/shares.ts";
 import { outboxItem } from "../../../sessions/submissions/state.ts";
 import {
   ANN,
@@ -113,6 +113,13 @@ test("shares: solvers without work get one each, and nothing from each other", (
   assert.deepEqual(settle().sort(), ["key-request", "key-request", "key-request", "shares", "shares", "shares"]);
   assert.equal(onKeyRequest(at(BOB).m, at(BOB).live, { problems: ["a"] }, ANN.id).code, "not-entitled");
   assert.deepEqual([hasTests(ANN), requestKeys(at(ANN).m, at(ANN).live)], [false, false]);
+});
+
+test("shares: the judge that makes a solver deals its share unasked", () => {
+  const { at, log, solves, settle } = round();
+  const changes = [solves[0], log.judged(EVE, "WA")].map((submission) => ({ type: "settled", submission }));
+  for (const { m, live } of [SAGE, BOB].map(at)) dealShares(m, live, changes);
+  assert.deepEqual([settle(), requestKeys(at(ANN).m, at(ANN).live)], [["shares"], false]);
 });
 
 test("shares: a cluster that is given work gets the tests while the sage is off, also after a restart", () => {
