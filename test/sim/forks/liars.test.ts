@@ -147,7 +147,7 @@ test("secrecy: a slow submission: its author gets progress only if the tests are
   assert.deepEqual(reports, [true, false]);
 });
 
-test("secrecy: a solver's solve is overridden: later sources get a key that it does not have", () => {
+test("secrecy: a solver's solve is overridden: it has no key to later sources", () => {
   const s = begin({ ...ONE_COUNCIL, evaluators: "solvers", clusterSize: 1 });
   const [solution] = [1, 3, 4].map((node) => s.submit(node));
   s.until(30);
@@ -155,6 +155,6 @@ test("secrecy: a solver's solve is overridden: later sources get a key that it d
   const rival = s.submit(2, "WA");
   s.until(50);
   const logged = s.ledger().submissions.get(rival);
-  assert.notEqual(channelFor(s.state(1), { ...logged, keyIndex: 0 }), undefined);
-  assert.equal(channelFor(s.state(1), logged), undefined);
+  const { keys, grants, offers } = s.state(1).secrets;
+  assert.deepEqual([channelFor(s.state(1), logged), keys.size, grants.size + offers.size], [undefined, 0, 0]);
 });

@@ -143,7 +143,7 @@ describe("simulator: team mandates", () => {
     });
     s.until(29);
     assert.deepEqual(
-      [1, 2, 3, 4].map((node) => [isSolver(s.ledger(), s.id(node), "p0"), s.state(node).secrets.keys.size > 0]),
+      [1, 2, 3, 4].map((node) => [isSolver(s.ledger(), s.id(node), "p0"), s.state(node).secrets.shares.size > 0]),
       [
         [true, true],
         [true, true],

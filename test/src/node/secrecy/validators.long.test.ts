@@ -59,7 +59,7 @@ async function secretsForGuestsOf(contest, name) {
 }
 
 test("secrecy, real sandbox: a checker and an interactor judge, and reach solvers only", async (t) => {
-  const contest = await startContest(t, "evaluators: solvers\n", 3, PROBLEMS, sandbox);
+  const contest = await startContest(t, "evaluators: solvers\n", 4, PROBLEMS, sandbox);
   await contest.open();
   const views = [
     await contest.judged("p1", "a", NEGATED),
@@ -83,14 +83,16 @@ test("secrecy, real sandbox: a checker and an interactor judge, and reach solver
   for (const name of ["p1", "p2"]) assert.deepEqual(await secretsAt(contest, name), [], "no panel can be drawn yet");
   for (const name of ["p2", "p3"])
     await Promise.all([contest.judged(name, "a", NEGATED), contest.judged(name, "b", SUM)]);
-  await contest.until("the solver has its keys", () => contest.network.node("p1").state.secrets.keys.size === 4);
+  assert.deepEqual(await secretsAt(contest, "p1"), [], "it has had no work yet");
+  await Promise.all([contest.judged("p4", "a", "print(3)\n"), contest.judged("p4", "b", "input()\nprint(3)\n")]);
+  await contest.until("the solver has the tests", () => contest.network.node("p1").state.secrets.keys.size === 2);
   assert.equal((await secretsAt(contest, "p1")).length, 4);
   for (const host of ["sage", "p1", "p2"]) assert.deepEqual(await secretsForGuestsOf(contest, host), [], host);
 
   await contest.end();
   await contest.order({ type: "finalize" });
   await contest.until("the keys are published", () => contest.ledger("sage").secrecy.rootKeys.size > 0);
-  assert.deepEqual((await contest.audit()).outcomes, Array(8).fill("equal"));
+  assert.deepEqual((await contest.audit()).outcomes, Array(10).fill("equal"));
 });
 
 test("secrecy, real sandbox: interactive_samples: always: contestants get the interactor, and no more", async (t) => {
