@@ -132,7 +132,7 @@ describe("simulator: team mandates", () => {
     assert.deepEqual(s.ledger().council, [2, 3, 4].map(s.id).sort());
   });
 
-  it("solvers with a member list: the nodes of the teams that solved a problem judge it for the others", () => {
+  it("solvers with a member list: the nodes of the teams that solved a problem judge it for the others, without the sage", () => {
     const early = [6000];
     const s = begin({
       nodes: [0, 1, 2, 3],
@@ -151,8 +151,10 @@ describe("simulator: team mandates", () => {
         [false, false],
       ],
     );
+    // The fourth team's own node must give the grant.
+    s.contest.world.crash(0);
     s.until(40);
-    const last = [...s.ledger().submissions.values()].at(-1);
+    const last = [...s.ledger(1).submissions.values()].at(-1);
     assert.equal(last.assignments[0].cluster, PANEL);
     assert.deepEqual(last.assignments[0].jury.toSorted(), [1, 2, 3].map(s.id).sort());
     assert.equal(last.verdict.statement.verdict, "AC");
