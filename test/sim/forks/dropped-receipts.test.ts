@@ -15,9 +15,8 @@ function forked() {
   const s = begin({ timing: { recoveryMs: 10_000 }, ignoresWithheld: true });
   const [team] = s.near;
   s.cutUntil(70);
-  s.until(25);
-  s.submit(s.far[0]);
   s.until(50);
+  s.submit(s.far[0]);
   const id = s.submit(team, "WA");
   s.until(60);
   assert.equal(s.describe(id), "WA at 50 s");
