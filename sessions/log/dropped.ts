@@ -16,6 +16,7 @@ import type { Live, Machine } from "../state.ts";
 import { turnAt } from "../unlogged/branches.ts";
 import { keepFact, unloggedOf } from "../unlogged/set.ts";
 import type { DroppedBranch } from "../unlogged/state.ts";
+import { provenTime } from "../submissions/attesting.ts";
 
 export const GROUPS_MAX = 4096;
 /** Room for the fields beside the blocks. */
@@ -65,10 +66,16 @@ export function keepDroppedLog(m: Machine, left: LeftBranch): void {
   if (head !== null && head.index >= 0)
     keepFact(m, signed(m, "rival-list", { certificate, weight: 0, head, isAnswer: true, hasLeft: true }));
   const { committed, rest, awaited } = divide(m, left, LOG_RANGE_BYTES_MAX - encodeCertificate(certificate).length);
-  if (committed.length === 0 || awaited.length === 0) return;
+  // Only the list tells a sage who that council was.
+  const holdsProof = holdsUnloggedProof(m, left.old);
+  if (!holdsProof && (committed.length === 0 || awaited.length === 0)) return;
   // The sage that signed the list merges its log, but it may be lost, or may have left before the last blocks.
   const message = signed(m, "dropped-log", { certificate, committed, ...(rest && { end: rest.end }) });
-  keep(m, left.old, message, { fork: 0, awaited, isBystander: !tookPart(m, left), rest });
+  keep(m, left.old, message, { fork: 0, awaited, isBystander: !holdsProof && !tookPart(m, left), rest });
+}
+
+function holdsUnloggedProof(m: Machine, old: Live): boolean {
+  return [...old.attested.keys()].some((id) => !old.ledger.submissions.has(id) && provenTime(m, old, id) !== undefined);
 }
 
 function keep(m: Machine, old: Live, message: SignedMessage, branch: DroppedBranch): void {

@@ -141,7 +141,8 @@ export function reviewOtherLog(
   rest?: BranchRest,
 ): void {
   const end = rest?.end ?? endOfGroups(groups);
-  if (end === undefined || live.forks.reviewed.has(end)) return;
+  if (end === undefined) return salvageFolded(m, live, { index: 0, fresh: other, blocks: [] });
+  if (live.forks.reviewed.has(end)) return;
   if (rest !== undefined && !acceptOffer(m, live, rest)) return;
   const branch = { index: 0, fresh: other, blocks: foldRival(m, other, { index: 0, groups }) };
   if (branch.blocks.length === 0) return;

@@ -31,7 +31,7 @@ import {
 import { isPaused } from "../../protocol/contest/index.ts";
 import { hiddenFrom, unfinished } from "../../protocol/ledger/administration/orders.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
-import type { Ledger } from "../../protocol/ledger/state.ts";
+import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import type { NodeId, Signer, TeamEntry } from "../../protocol/model/index.ts";
 import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
@@ -51,7 +51,7 @@ import {
   type Scenario,
 } from "./scenario.ts";
 import { recoveryKeyOf } from "./standbys.ts";
-import { failedFinalTests, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
+import { failedFinalTests, finalRunsOf, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
 import { mayApply, maySettle, SOURCE_WITHHELD } from "../../protocol/ledger/administration/settling.ts";
 
 interface OrganizedWorld {
@@ -271,14 +271,14 @@ export class Organizer {
   }
 
   /**
-   * Rules WA on a program that missed the final tests because a cartel of cheaters shows its source to no one. The
-   * contest cannot be finalized without that ruling.
+   * Rules WA on a program that missed the final tests because a cartel of cheaters shows its source to no one, or has
+   * accepted one that no machine can run. The contest cannot be finalized without that ruling.
    */
   #rejectHiddenSource(station: Station): void {
     const { ledger, state } = station;
     const hidden = problemsWithPretests(ledger)
       .flatMap((problem) => failedFinalTests(ledger, problem))
-      .find(({ id }) => state.live?.uncollected.has(id));
+      .find((each) => state.live?.uncollected.has(each.id) === true || finalTestRunsOf(ledger, each) > 1);
     if (hidden === undefined || this.#simulation.scenario.cartel === undefined) return;
     const ruling = { type: "override", submission: hidden.id, verdict: "WA", reason: "no source" } as const;
     this.#simulation.world.after(0, () => this.#issue(station, ruling));
@@ -427,4 +427,9 @@ export class Organizer {
     if (work.rejudgings > 0) return "rejudge-apply";
     return state.live !== null && leftOnOldTests(state.live).length > 0 ? "rejudge-missed" : "finalize";
   }
+}
+
+function finalTestRunsOf(ledger: Ledger, submission: LedgerSubmission): number {
+  const runs = finalRunsOf(ledger, submission.problem);
+  return runs.filter(({ status, submissions }) => status === "applied" && submissions.includes(submission)).length;
 }

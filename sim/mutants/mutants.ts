@@ -15,6 +15,7 @@ import { NOTICE_MUTANTS } from "./notices.ts";
 import { ONE_MACHINE_MUTANTS } from "./one-machine.ts";
 import { ORGANIZED_MUTANTS } from "./organized.ts";
 import { PROOF_MUTANTS } from "./proofs.ts";
+import { RECEIPT_MUTANTS } from "./receipts.ts";
 import { RESULT_MUTANTS } from "./results.ts";
 import { SCORE_MUTANTS } from "./scores.ts";
 import { STOPPING_MUTANTS } from "./stopping.ts";
@@ -79,6 +80,7 @@ export const MUTANTS: readonly Mutant[] = [
     " || heldBack.has(item)",
     "",
   ),
+  ...RECEIPT_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...UNLOGGED_MUTANTS.map((mutant) => singleEdit(...mutant)),
   {
     name: "late-freeze-readable",

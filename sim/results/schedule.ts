@@ -62,9 +62,9 @@ export class Schedule {
 
   /** Whether the team could submit throughout this time, under every schedule. */
   isSurelyOpen(team: NodeId, fromMs: number, untilMs: number): boolean {
-    const startMs = this.#hasWindows ? this.#earliestStart(team, fromMs) : undefined;
-    if (this.#hasWindows && startMs === undefined) return false;
-    return this.#clocksAt(fromMs - TOLERANCE_MS).every((clock) => !clock.isOverFor(team, untilMs, startMs));
+    const startsMs = this.#hasWindows ? this.#possibleStarts(team, fromMs) : [undefined];
+    const isOpen = (clock: ContestClock): boolean => startsMs.every((ms) => !clock.isOverFor(team, untilMs, ms));
+    return startsMs.length > 0 && this.#clocksAt(fromMs - TOLERANCE_MS).every(isOpen);
   }
 
   /**
@@ -94,19 +94,24 @@ export class Schedule {
     return (this.#allClocks ??= this.#clocksFrom(this.#decisions, new Set()));
   }
 
-  /** The earliest time from which the window of that moment can run. Undefined unless the team knew that it had one. */
-  #earliestStart(team: NodeId, atMs: number): number | undefined {
+  /**
+   * The window of that moment opened between the press of Start and the answer. The later time can close it sooner,
+   * because a pause stops only the windows that were open when it began. Empty unless the team knew that it had one.
+   */
+  #possibleStarts(team: NodeId, atMs: number): readonly number[] {
     const history = this.#history;
     const starts = history.starts.filter((each) => each.team === team && each.outcome !== "unsigned");
     const known = starts.filter(({ node, doneMs }) => doneMs <= atMs && !isLostWithDisk(history, node, doneMs));
-    if (known.length === 0) return undefined;
+    if (known.length === 0) return [];
     const restart = history
       .signed("restart-window")
       .findLast(
         (each) =>
           each.command.node === team && isBinding(history, each) && known.some((start) => knows(history, start, each)),
       );
-    return Math.min(...starts.flatMap(({ givenMs }) => (givenMs > (restart?.givenMs ?? -1) ? givenMs : [])));
+    const ofWindow = starts.filter(({ givenMs }) => givenMs > (restart?.givenMs ?? -1));
+    const toldMs = Math.min(atMs, ...ofWindow.map(({ doneMs }) => doneMs));
+    return [Math.min(...ofWindow.map(({ givenMs }) => givenMs)), toldMs];
   }
 }
 

@@ -7,7 +7,8 @@ import { committed } from "./log.ts";
 /** The blocks that a node dropped with its member list. Only that list can verify them. */
 export const droppedLog = struct({
   certificate: memberListCertificate,
-  committed: list(committed, 4096, 1),
+  /** Empty if that list's council only attested submissions. */
+  committed: list(committed, 4096),
   /** The last block, if that does not fit into this message. */
   end: optional(hash),
 });

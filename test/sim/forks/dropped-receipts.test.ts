@@ -45,7 +45,7 @@ test("dropped receipt: the jury has ruled on it, and its source is hidden: the r
   hideSources(true);
   s.until(100);
   s.assertRepaired();
-  assert.deepEqual([s.describe(id), onScoreboard().verdict, s.ledger().pending.size], ["AC at 50 s", "AC", 0]);
+  assert.deepEqual([s.describe(id), onScoreboard()?.verdict, s.ledger().pending.size], ["AC at 50 s", "AC", 0]);
   assert.equal(s.ledger().submissions.get(id).verdict, null);
   assert.equal(submissionView(s.state(team), id).verdict, "AC");
 });

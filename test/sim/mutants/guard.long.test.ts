@@ -29,6 +29,14 @@ const CASES = [
   ["unjudged-escapes", "../rules/interruptions", "gives no verdict: finalizing stops"],
   ["upgrade-unnamed", "../../released/upgrades", "before the start"],
   ["old-rules-acknowledged", "../../released/upgrades", "keeps the old rules"],
+  ["links-ignored", "../rules/order", "is overtaken"],
+  ["late-predecessor-moved", "../rules/order", "holds a predecessor back"],
+  ["gap-assigned", "../rules/order", "holds a predecessor back"],
+  ["announced-after-verdict", "../rules/order", "announces its solution"],
+  ["dropped-header-forgotten", "dropped-receipts", "the ruling counts"],
+  ["dropped-by-anyone", "dropped-receipts", "signs one itself"],
+  ["sourceless-verdict-counts", "../rules/corrupt-council", "she cannot reach the sage"],
+  ["victim-blamed", "../../sessions/confirmation", "after 16 requests"],
   ["held-back-escapes", "../rules/interruptions", "held back"],
 ];
 

@@ -62,7 +62,13 @@ test("guest order: a header names this guest's last submission for the problem, 
     if (refusal !== undefined) throw new NodeError(refusal, "no");
   };
   const host = { contest, offsetMs: 0, sealed: (plain) => plain, ask };
-  const store = new GuestStore(null, contest.id);
+  const items = new Map();
+  const storage = {
+    getItem: (name) => items.get(name) ?? null,
+    setItem: (name, text) => items.set(name, text),
+    removeItem: (name) => items.delete(name),
+  };
+  const store = new GuestStore(storage, contest.id);
   const hosts = { known: async () => host, ask: async (work) => await work(host), state: { peek: () => ({}) } };
   const outbox = new GuestOutbox(hosts, store);
   const submit = async (problem, previous) => {

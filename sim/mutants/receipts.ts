@@ -1,0 +1,65 @@
+/** Mutants of the order of a device's submissions, of dropped receipts, and of missing sources. */
+export const RECEIPT_MUTANTS: readonly (readonly [
+  name: string,
+  what: string,
+  file: string,
+  find: string,
+  replace: string,
+])[] = [
+  [
+    "links-ignored",
+    "a submission that was overtaken counts after its successor",
+    "protocol/result/order.ts",
+    "isOvertaken && follows(next.fact, fact)",
+    "false",
+  ],
+  [
+    "late-predecessor-moved",
+    "a predecessor counts first however long it was held back",
+    "protocol/result/order.ts",
+    "ownTime.at - next.time.at <= OVERTAKING_MS_MAX",
+    "true",
+  ],
+  [
+    "gap-assigned",
+    "a leader can have a submission judged while its predecessor is held back",
+    "protocol/ledger/tasks.ts",
+    "awaitsPrevious(ledger, submission, block.at)",
+    "false",
+  ],
+  [
+    "announced-after-verdict",
+    "a header keeps its time although its team has seen another verdict since",
+    "sessions/submissions/uploads.ts",
+    "hasSeenLaterVerdict(live, fact, at)",
+    "false",
+  ],
+  [
+    "dropped-header-forgotten",
+    "a dropped receipt is lost if its source is hidden",
+    "sessions/log/exchange.ts",
+    "keepHeaders(m, live, branch);",
+    "{}",
+  ],
+  [
+    "dropped-by-anyone",
+    "a leader can log a receipt without its source",
+    "protocol/ledger/facts/entries.ts",
+    "!mayOrder(ledger, dropped.signer)",
+    "false",
+  ],
+  [
+    "sourceless-verdict-counts",
+    "a verdict that no one can check stays on the scoreboard",
+    "sessions/confirmation/rulings.ts",
+    "mayBeMissed(ledger, submission)",
+    "false",
+  ],
+  [
+    "victim-blamed",
+    "a wrong attempt is suggested for a team that is out of reach",
+    "sessions/confirmation/withheld.ts",
+    "(live.confirming.ownRefusals.get(id) ?? 0) >= REFUSALS_MAX",
+    "true",
+  ],
+];
