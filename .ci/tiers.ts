@@ -117,7 +117,7 @@ export const JOURNEYS: Readonly<Record<string, string>> = {
   "the background evaluator": "test/bin/evaluator.long.test.ts",
   "the real sandbox behind nodes, and its audit": "test/src/host/kinds/audit.long.test.ts",
   "language packs between nodes": "test/src/node/language-packs.long.test.ts",
-  "nodes of the last release beside today's": "test/released/rolling-upgrade.long.test.ts",
+  "nodes of the last release beside today's": "test/released/continuing.long.test.ts",
   "the system's lock against sleep": "test/system/platform/sleep.long.test.ts",
   "multicast in a room": "test/src/node/nearby/hosts.long.test.ts",
   "home routers": "test/internet/homes.long.test.ts",

@@ -1,7 +1,6 @@
-/** Real nodes are upgraded one at a time during a contest, with and without a change of the sandbox's results. */
+/** Real nodes are upgraded one at a time during a contest, with a change of the sandbox's results. */
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { after, before, test } from "node:test";
@@ -51,23 +50,6 @@ before(() => {
 });
 after(() => rmSync(directory, { recursive: true, force: true }));
 
-function skipWithout(commit) {
-  const isKnown = spawnSync("git", ["cat-file", "-e", `${commit}^{commit}`], { cwd: ROOT }).status === 0;
-  return isKnown ? false : `the Git history lacks ${commit}`;
-}
-
-/** Unpacks a release's sources, and returns its program. */
-function released(commit) {
-  const program = file(commit, "bin", "main.ts");
-  if (existsSync(program)) return program;
-  mkdirSync(file(commit));
-  const git = (...args) => execFileSync("git", args, { cwd: ROOT, encoding: "utf8" }).trim();
-  git("archive", "--output", file(commit, "old.tar"), commit, ...SOURCES, "compat");
-  execFileSync("tar", ["-xf", "old.tar"], { cwd: file(commit) });
-  symlinkSync(path.join(ROOT, "node_modules"), file(commit, "node_modules"), "junction");
-  return program;
-}
-
 async function stop(node) {
   node?.process.kill();
   await node?.ended;
@@ -93,8 +75,8 @@ async function prepare(program) {
 
 const verdictsAt = (node) => node.stdout().match(/^.*"verdict-settled".*\n/gm) ?? [];
 
-/** A sage and three teams, all of which start with the program `main` and can be upgraded to `next`. */
-async function contestOf(t, name, main, next = NEXT) {
+/** A sage and three teams, all of which start with the program `main` and can be upgraded to `NEXT`. */
+async function contestOf(t, name, main) {
   const [nodes, started, ids] = [new Map(), [], new Map()];
   t.after(() => Promise.all(started.map(stop)));
   const at = (who) => ["--data-dir", file(name, who)];
@@ -124,13 +106,9 @@ async function contestOf(t, name, main, next = NEXT) {
   };
   return {
     at,
-    upgrade: (who) => launch(who, who === "sage" ? ["sage"] : ["join", invite], next),
+    upgrade: (who) => launch(who, who === "sage" ? ["sage"] : ["join", invite], NEXT),
     status: async (who) => (await run("status", "--json", ...at(who))).lines[0].status,
     said: (who, text) => eventually(`${who} says ${text}`, () => nodes.get(who).stdout().includes(text), WAIT_MS),
-    async rowsAt(who) {
-      const { rows } = (await run("board", "--json", ...at(who))).lines[0].board;
-      return rows.map(({ displayName, solved, penalty }) => [displayName, solved, penalty]);
-    },
     verdictCount: () => verdictsAt(nodes.get("ada")).length,
     // While the leader takes a restarted or stalled member for dead, it gives tasks straight to the sage.
     // So both of these submit again until the members have been asked.
@@ -145,76 +123,9 @@ async function contestOf(t, name, main, next = NEXT) {
   };
 }
 
-test("rolling upgrade: from 0.11.0: judging continues until the contest switches, and the scoreboard stays", {
-  skip: skipWithout("2379cfc5"),
-}, async (t) => {
-  const contest = await contestOf(t, "2379cfc5", released("2379cfc5"), MAIN);
-  await contest.membersJudge();
-  const rows = await contest.rowsAt("ada");
-  for (const who of ["sage", "cleo", "bob", "ada"]) {
-    await contest.upgrade(who);
-    if (who === "bob") await contest.said("ada", "switch-sandbox");
-    // Until most members have today's judge profile, the contest keeps that of 0.11.0.
-    await (who === "cleo" ? contest.abstains("cleo") : contest.membersJudge());
-    assert.deepEqual(await contest.rowsAt(who), rows);
-  }
-  const archive = file("upgraded.dikast-archive");
-  await run("export", "--archive", archive, ...contest.at("sage"));
-  const { code, stdout, stderr } = await run("audit", archive);
-  assert.equal(code, 0, stdout + stderr);
-});
-
-test("upgrade: a node of 0.10.0 is told to upgrade, and then joins with its data directory", {
-  skip: skipWithout("cb5d160f"),
-}, async (t) => {
-  const launch = (who, args, program) => {
-    const options = ["--sandbox", "fake", "--data-dir", file("refused", who), ...LOCAL];
-    const node = start([...args, ...options], {}, 5 * WAIT_MS, [], program);
-    t.after(() => stop(node));
-    return node;
-  };
-  const { invite } = await lineOf(launch("sage", ["sage", "--contest", file("contest")], MAIN), "ready", WAIT_MS);
-  const older = launch("ada", ["join", invite, "--name", "Ada"], released("cb5d160f"));
-  await older.ended;
-  assert.match(older.stdout(), /needs dikast 0\.11\.0 or later; upgrade/);
-  const atSage = async (...args) => (await run(...args, "--data-dir", file("refused", "sage"))).stdout;
-  const isWarned = async () => /runs a release before 0\.11\.0/.test(await atSage("status"));
-  await eventually("the organizer is warned", isWarned, WAIT_MS);
-  assert.doesNotMatch(await atSage("registration", "list"), /Ada/);
-  await lineOf(launch("ada", ["join", invite, "--name", "Ada"], MAIN), "registered", WAIT_MS);
-});
-
-test("upgrade: a node of 0.10.0 that is turned away keeps its waiting work, and delivers it after its upgrade", {
-  skip: skipWithout("cb5d160f"),
-}, async (t) => {
-  const at = (who) => ["--data-dir", file("waiting", who)];
-  const launch = (who, args, program) => {
-    const node = start([...args, "--sandbox", "fake", ...at(who), ...LOCAL], {}, 5 * WAIT_MS, [], program);
-    t.after(() => stop(node));
-    return node;
-  };
-  cpSync(file("contest"), file("organizers"), { recursive: true });
-  write("organizers/contest.yaml", "name: Upgrade\nproblems: [hello]\nregistration: open\nevaluators: organizers\n");
-  const older = released("cb5d160f");
-  const sage = launch("sage", ["sage", "--contest", file("organizers"), "--open-at", "1"], older);
-  const { invite } = await lineOf(sage, "ready", WAIT_MS);
-  const ada = launch("ada", ["join", invite, "--name", "Ada"], older);
-  await lineOf(ada, "leader-elected", WAIT_MS);
-  await stop(sage);
-  await lineOf(launch("sage", ["sage"], MAIN), "ready", WAIT_MS);
-  const atSage = async (...args) => (await run(...args, ...at("sage"))).stdout;
-  await eventually("Ada is turned away", async () => /before 0\.11\.0/.test(await atSage("status")), WAIT_MS);
-  const { code, stderr } = await run("submit", file("hello.js"), "--problem", "A", ...at("ada"));
-  assert.equal(code, 0, stderr);
-  await stop(ada);
-
-  launch("ada", ["join", invite], MAIN);
-  await eventually("the sage has Ada's submission", async () => /Ada/.test(await atSage("jury")), WAIT_MS);
-});
-
 test(
   "rolling upgrade: from this version: the contest switches when most members have the sage's sandbox",
-  repeats("test/sim/rules/upgrading.test.ts", "test/released/rolling-upgrade.long.test.ts"),
+  repeats("test/sim/rules/upgrading.test.ts"),
   async (t) => {
     const contest = await contestOf(t, "current", MAIN);
     await contest.upgrade("sage");

@@ -32,7 +32,7 @@ for (const release of sized(RELEASED_COMMITS.slice(-2), RELEASED_COMMITS)) {
   });
 }
 
-// test/released/rolling-upgrade.long.test.ts continues a contest of the newest release.
+// test/released/continuing.long.test.ts continues a contest of the newest release.
 const RUNNING_COMMITS = RELEASED_COMMITS.slice(RELEASED_COMMITS.indexOf("2971946"));
 for (const release of sized(RUNNING_COMMITS.slice(0, 1), RUNNING_COMMITS)) {
   test(`upgrade: a contest that ${release} started: its upgraded nodes judge a new submission`, async () => {
