@@ -1,4 +1,4 @@
-/** What `dikast audit` reports about the facts of a protocol 7 contest. */
+/** What `dikast audit` reports about the facts of a contest. */
 import { changesText } from "../../protocol/contest/index.ts";
 import { displayNameOf } from "../../protocol/ledger/clusters/history.ts";
 import { councilTimed, summaryOf } from "../../protocol/ledger/facts/notes.ts";

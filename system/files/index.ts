@@ -11,5 +11,13 @@ export { BROKER_VARIABLE, expectFiles, type FilePart, readPart, serveFiles } fro
 export { allowWrites, writeIn } from "./folder-writes.ts";
 export { KnownHashes } from "./known-hashes.ts";
 export { attempt, exists, ifMissing, ifUnreadable, isFile, isFolder, statOf } from "./missing.ts";
-export { decodeState, encodeState, readStateText, SPARE, type StateFile, stateFile } from "./state-file.ts";
+export {
+  decodeState,
+  encodeState,
+  FENCED_VERSION,
+  readStateText,
+  SPARE,
+  type StateFile,
+  stateFile,
+} from "./state-file.ts";
 export { replaceFileNow, replaceFileSync } from "./sync.ts";

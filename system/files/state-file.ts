@@ -12,6 +12,8 @@ import { replaceFileSync } from "./sync.ts";
 
 export const SPARE = ".spare";
 const VERSION = 1;
+/** The same format. Releases up to 0.11.0 refuse it, which keeps them away from data that they would misread. */
+export const FENCED_VERSION = 2;
 
 /** The part of Standard Schema that is needed here. Valibot's schemas have it. */
 interface Schema<In, Out> {
@@ -85,8 +87,8 @@ export function readStateText(file: string): string | undefined {
 }
 
 /** An object's fields stay at the top level, where scripts and earlier releases look for them. */
-export function encodeState(value: unknown): string {
-  const content = { fileVersion: VERSION, ...(Array.isArray(value) ? { fileItems: value } : (value as object)) };
+export function encodeState(value: unknown, fileVersion: number = VERSION): string {
+  const content = { fileVersion, ...(Array.isArray(value) ? { fileItems: value } : (value as object)) };
   return `${JSON.stringify({ fileChecksum: hash("sha256", JSON.stringify(content)), ...content })}\n`;
 }
 
@@ -98,6 +100,6 @@ export function decodeState(text: string, file: string): unknown {
   const { fileVersion, fileItems, ...fields } = content;
   if (fileChecksum === undefined && fileVersion === undefined) return parsed;
   if (fileChecksum !== hash("sha256", JSON.stringify(content))) return undefined;
-  if (fileVersion === VERSION) return fileItems ?? fields;
+  if (fileVersion === VERSION || fileVersion === FENCED_VERSION) return fileItems ?? fields;
   throw Object.assign(new Error(`${file} needs a newer version of dikast`), { code: "DIKAST_NEWER_FILE" });
 }

@@ -30,7 +30,7 @@ import { createLibp2pNetwork, recoveryNameOf, sharingOf, successorNameOf } from 
 import { type OrganizedContest, roundAliases } from "../organizer/index.ts";
 import { isForClassListOnly, OtherVersions, ReaderGate } from "../readers/index.ts";
 import { serveAsSuccessor, serveSages } from "../sages/index.ts";
-import { KEY_END, section, type Store } from "../store/index.ts";
+import { FENCE_KEY, KEY_END, section, type Store } from "../store/index.ts";
 import { storeJudgeRecord } from "./judge-record.ts";
 import { nodeRestoring } from "../../../sessions/core/index.ts";
 import { type Role, roleOf } from "../../../sessions/peering/index.ts";
@@ -53,7 +53,10 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
   const secretKey = organized?.nodeKeys?.[0] ?? options.secretKey;
   const appointed = organized?.authorities === undefined ? {} : { authorities: organized.authorities };
   const [sandbox, remembered] = await Promise.all([options.sandbox(), rememberedPeers(store)]);
-  if (options.isReadOnly !== true) await storeJudgeRecord(section(store, "machine/"), sandbox.profile);
+  if (options.isReadOnly !== true) {
+    await store.write([{ key: FENCE_KEY, value: new Uint8Array() }]);
+    await storeJudgeRecord(section(store, "machine/"), sandbox.profile);
+  }
 
   // The network. Its callbacks use `machine`, `gate` and `node`, which exist by the time that it starts.
   const formerContests = [...(organized?.predecessors?.map(contestIdOf) ?? []), ...roundAliases(organized)];

@@ -8,7 +8,7 @@
  * ```
  */
 export { inspectStore, salvageStore } from "./inspect.ts";
-export { blocksWith, LOG_KEYS, MACHINE, PROGRESS_FILE } from "./progress.ts";
+export { blocksWith, FENCE_KEY, LOG_KEYS, MACHINE, PROGRESS_FILE } from "./progress.ts";
 export { loadDatabase, openStore } from "./level-store.ts";
 export { holderOf, type Lock, LockError, lockDirectory, lockSoon, type LockSystem } from "./lock.ts";
 export { KEY_END, type RecordRange, section, type Store, StoreError } from "./store.ts";

@@ -8,7 +8,7 @@ import { STORED, type StoredRecord, type StoreWrite } from "../../../protocol/mo
 import { NativeCodeError } from "../../../system/platform/index.ts";
 import { KEY_END, type RecordRange, type Store, StoreError } from "./store.ts";
 import { inspectStore } from "./inspect.ts";
-import { blocksWith, LOG_KEYS, MACHINE, Progress } from "./progress.ts";
+import { blocksWith, FENCE_KEY, LOG_KEYS, MACHINE, Progress } from "./progress.ts";
 
 /** One batch; more waits for the next sync. */
 const BATCH_BYTES_MAX = 16 * 1024 * 1024;
@@ -193,7 +193,7 @@ export async function openStore(directory: string, platform: string = process.pl
     await level.open();
     const [last = ""] = await level.keys({ gte: LOG_KEYS, lt: LOG_KEYS + KEY_END, reverse: true, limit: 1 }).all();
     const blocks = blocksWith((await level.has(MACHINE + STORED.roster)) ? 0 : -1, last);
-    return new LevelStore(level, new Progress(directory, sequence, blocks, platform));
+    return new LevelStore(level, new Progress(directory, sequence, blocks, await level.has(FENCE_KEY), platform));
   } catch (error) {
     await level.close();
     const locked = (error as { cause?: { code?: string } }).cause?.code === "LEVEL_LOCKED";

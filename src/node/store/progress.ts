@@ -6,12 +6,17 @@ import { closeSync, constants, openSync, writeSync } from "node:fs";
 import { open } from "node:fs/promises";
 import path from "node:path";
 import * as v from "valibot";
-import { encodeState, stateFile } from "../../../system/files/index.ts";
+import { encodeState, FENCED_VERSION, stateFile } from "../../../system/files/index.ts";
 import { STORED, type StoreWrite } from "../../../protocol/model/index.ts";
 
 /** The part of the store that belongs to the state machines. */
 export const MACHINE = "machine/";
 export const LOG_KEYS = MACHINE + STORED.log;
+/**
+ * Present once a node has run on the store with today's rules. Release 0.11.0 would take its new blocks for damage, and
+ * could then sign against them. It reads the note before it opens a store, so the note turns it away.
+ */
+export const FENCE_KEY = "fence";
 
 /** `sequence` counts all writes, as LevelDB does. `blocks` is as in `Forgotten`. */
 export const PROGRESS_FILE = stateFile("PROGRESS", v.object({ sequence: v.number(), blocks: v.number() }), {
@@ -30,15 +35,23 @@ export class Progress {
   #file: number | undefined;
   #sequence: number;
   #blocks: number;
+  #isFenced: boolean;
   readonly #path: string;
   readonly #platform: string;
 
-  constructor(directory: string, sequence: number, blocks: number, platform: string = process.platform) {
+  constructor(
+    directory: string,
+    sequence: number,
+    blocks: number,
+    isFenced: boolean,
+    platform: string = process.platform,
+  ) {
     this.#path = path.join(directory, PROGRESS_FILE.name);
     this.#platform = platform;
     this.#file = openSync(this.#path, constants.O_WRONLY | constants.O_CREAT, 0o600);
     this.#sequence = sequence;
     this.#blocks = blocks;
+    this.#isFenced = isFenced;
     this.add([]);
   }
 
@@ -55,7 +68,9 @@ export class Progress {
   add(writes: readonly StoreWrite[]): void {
     this.#sequence += writes.length;
     for (const { key, value } of writes) if (value !== undefined) this.#blocks = blocksWith(this.#blocks, key);
-    const note = encodeState({ sequence: this.#sequence, blocks: this.#blocks });
+    this.#isFenced ||= writes.some(({ key }) => key === FENCE_KEY);
+    const version = this.#isFenced ? FENCED_VERSION : undefined;
+    const note = encodeState({ sequence: this.#sequence, blocks: this.#blocks }, version);
     if (this.#file !== undefined) writeSync(this.#file, note.padEnd(NOTE_BYTES), 0);
   }
 

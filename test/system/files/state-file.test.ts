@@ -40,7 +40,7 @@ test("state files: no intact copy, an unreadable file, or a newer version: an er
   const { directory, state, file } = await written(t, { damaged: (name) => new Error(`${name} is damaged`) });
   for (const each of [file, `${file}.spare`]) writeFileSync(each, '{"port":"none"}');
   assert.throws(() => state.read(directory), /a\.json is damaged/);
-  writeFileSync(file, JSON.stringify({ fileChecksum: hash("sha256", '{"fileVersion":2}'), fileVersion: 2 }));
+  writeFileSync(file, JSON.stringify({ fileChecksum: hash("sha256", '{"fileVersion":3}'), fileVersion: 3 }));
   assert.throws(() => state.read(directory), { code: "DIKAST_NEWER_FILE" });
   rmSync(file);
   mkdirSync(file);
