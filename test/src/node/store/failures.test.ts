@@ -5,6 +5,7 @@ import path from "node:path";
 import { after, test } from "node:test";
 import { STORED } from "../../../../protocol/model/index.ts";
 import {
+  FENCE_KEY,
   inspectStore,
   LOG_KEYS,
   MACHINE,
@@ -199,4 +200,16 @@ test("store files: each kind of Snappy's literals and copies is expanded, and an
   ];
   assert.deepEqual(writesInBlock(Buffer.from(block)), [{ key: "k", value: Buffer.from("abababaabaaa"), sequence: 7 }]);
   assert.throws(() => writesInBlock(Buffer.from([...entry(2, 0), 0, 0, 0, 0, 0])), /this entry is not a write/);
+});
+
+test("store: a node has run on it: its note has a version that 0.11.0 refuses, from then on", async (t) => {
+  const directory = await temporaryDirectory(t);
+  const versions = [];
+  for (const key of ["other", FENCE_KEY, "other"]) {
+    const store = await openStore(directory);
+    await store.write([{ key, value: new Uint8Array() }]);
+    await store.close();
+    versions.push(JSON.parse(readFileSync(path.join(directory, PROGRESS_FILE.name), "utf8")).fileVersion);
+  }
+  assert.deepEqual(versions, [1, 2, 2]);
 });
