@@ -88,6 +88,8 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
     case "confirmed":
       onConfirmed(m, live, change);
       break;
+    case "voted":
+      break;
     case "contradicted":
       onContradicted(m, change.challenge);
       break;

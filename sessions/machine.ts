@@ -31,7 +31,7 @@ import { onCommand } from "./command.ts";
 import type { ParticipantConfig } from "./config.ts";
 import { onReviewEvent } from "./review/alerts.ts";
 import { newReview } from "./review/state.ts";
-import { onConfirmationEvent, onRerunFinished } from "./confirmation/duties.ts";
+import { onConfirmationEvent } from "./confirmation/duties.ts";
 import { newGuard } from "./guard/state.ts";
 import { newGuests } from "./guests/state.ts";
 import { onInternalEvent } from "./internal-events.ts";
@@ -50,7 +50,8 @@ import { readClock } from "./clock/reading.ts";
 import { recordContact, onLeaderConnection } from "./liveness/heartbeats.ts";
 import { onRecordsRead } from "./reads.ts";
 import type { Machine, ParticipantEffect, ParticipantEvent } from "./state.ts";
-import { onEvaluationFinished, onEvaluationPaused, onEvaluationProgressed } from "./evaluation/evaluator.ts";
+import { newRunMemory } from "./evaluation/memory.ts";
+import { onSandboxEvent } from "./sandbox-events.ts";
 import { restoring } from "./restore.ts";
 import { ROUTES } from "./routes.ts";
 import { ACCEPT, ignore, reject, route, type Validity } from "./routing.ts";
@@ -139,6 +140,7 @@ export function* participantRestoring(config: ParticipantConfig): Restoring<Part
     review: newReview(),
     stamping: newStamping(),
     upgrades: newUpgrades(),
+    memory: newRunMemory(),
     live: null,
   };
 
@@ -204,14 +206,8 @@ function dispatch(m: Machine, event: LocalEvent): void {
       onLineMeasured(m, event.line);
       return;
     case "evaluation-progressed":
-      if (m.live !== null) onEvaluationProgressed(m, m.live, event);
-      return;
     case "evaluation-finished":
-      if (m.live === null) return;
-      // A run is either a rerun, which checks a logged verdict, or an ordinary evaluation.
-      if (event.outcome.type === "paused") onEvaluationPaused(m, m.live, event.task, event.outcome);
-      else if (!onRerunFinished(m, m.live, event.task, event.outcome))
-        onEvaluationFinished(m, m.live, event.task, event.outcome);
+      if (m.live !== null) onSandboxEvent(m, m.live, event);
       return;
     case "records-read":
       if (m.live !== null) onRecordsRead(m, m.live, event.read, event.records);

@@ -80,6 +80,7 @@ export type {
 import type { Outbox, SubmissionDetail, DetailUsage, Attested, Upload } from "./submissions/state.ts";
 import type { Backlog } from "./submissions/backlog.ts";
 import type { Stamping } from "./stamps/state.ts";
+import type { RunMemory } from "./evaluation/memory.ts";
 import type { Upgrades } from "./upgrades/state.ts";
 import type { UnloggedFacts } from "./unlogged/state.ts";
 import type { Review } from "./review/state.ts";
@@ -173,6 +174,8 @@ export interface Machine {
   readonly stamping: Stamping;
   /** What is known about other machines' sandboxes during an upgrade. @owner upgrades/ */
   readonly upgrades: Upgrades;
+  /** The results of this machine's own runs. They outlast a fork. @owner evaluation/ */
+  readonly memory: RunMemory;
   /** Null until the member list is known. @owner joining/ */
   live: Live | null;
 }

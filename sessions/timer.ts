@@ -21,6 +21,8 @@ import { onHedgeTimer, onTaskTimer } from "./evaluation/coordinator.ts";
 import { HEDGE_TIMER_PREFIX, TASK_TIMER_PREFIX } from "./evaluation/task.ts";
 import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer, resendOldAssignments } from "./evaluation/dispatch.ts";
 import { EVALUATION_TIMER_PREFIX, onEvaluationTimer, resumeHeldJobs } from "./evaluation/evaluator.ts";
+import { REPLAY_TIMER_PREFIX } from "./evaluation/running.ts";
+import { onReplayTimer } from "./sandbox-events.ts";
 import { onGuardTimer } from "./administration/command.ts";
 import { askWitnesses } from "./guard/restored.ts";
 import { GUARD_TIMER } from "./guard/waiting.ts";
@@ -127,6 +129,7 @@ const PREFIX_HANDLERS: readonly (readonly [string, (m: Machine, live: Live, id: 
   [DEPUTY_TIMER_PREFIX, onDeputyTimer],
   [ASSIGNMENT_TIMER_PREFIX, (m, live, id) => onAssignmentTimer(m, live, id as Hash)],
   [EVALUATION_TIMER_PREFIX, onEvaluationTimer],
+  [REPLAY_TIMER_PREFIX, onReplayTimer],
 ];
 
 export function onTimer(m: Machine, timer: string): void {

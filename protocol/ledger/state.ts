@@ -197,6 +197,8 @@ export type LedgerChange =
   | { readonly type: "released"; readonly node: NodeId; readonly index: number; readonly acquitted?: true }
   /** An organizer's machine ran these again. Each correction among them comes before this change, as `heard`. */
   | { readonly type: "confirmed"; readonly request: Hash; readonly by: NodeId; readonly submissions: readonly Hash[] }
+  /** A member has voted on verdicts that an organizer's machine gave alone. */
+  | { readonly type: "voted"; readonly request: Hash; readonly by: NodeId }
   /** A signed result that contradicts a verdict was logged. A separate change says whether a panel reviews it. */
   | {
       readonly type: "contradicted";

@@ -22,6 +22,7 @@ import {
   type VerdictCertificate,
 } from "../model/index.ts";
 import { isConcealed, openFinding } from "../model/sealed-verdict.ts";
+import type { RerunResult } from "../model/majority-counts.ts";
 import type { Figures } from "../model/messages/facts.ts";
 import type { Measure } from "../model/messages/manifest.ts";
 import type { Reputations } from "./study-rules.ts";
@@ -108,6 +109,8 @@ export interface LedgerSubmission {
   ruledBy?: Hash | undefined;
   /** The last verdict that an organizer's machine confirmed, and the false one that it replaced, if any. */
   confirmation?: { readonly attempt: number; readonly by: NodeId; readonly replaced: LedgerVerdict | undefined };
+  /** What the members found when they reran a verdict of an organizer's machine. It is replaced on change. */
+  reruns?: Reruns;
   /** The attempt whose verdict was in force when the receipt was amended. */
   misfiledAttempt?: number | undefined;
   /** Who signed what in its disputes, until an organizer's machine has decided who was right. */
@@ -120,6 +123,21 @@ export interface LedgerSubmission {
   sealedOverride?: (Pick<Override, "id" | "by" | "at"> & { readonly box: Uint8Array }) | undefined;
   /** Only in a study that keeps reputations: those at each attempt's assignment, until there is a verdict. */
   reputations?: Readonly<Record<number, Reputations | undefined>> | undefined;
+}
+
+export interface Reruns {
+  readonly attempt: number;
+  /** Once it is decided, these are the majority's. */
+  readonly votes: readonly RerunVote[];
+  readonly isDecided: boolean;
+}
+
+export interface RerunVote {
+  readonly node: NodeId;
+  /** Whether it ran with the verdict's deterministic sandbox. */
+  readonly exact: boolean;
+  /** Undefined if it agrees. */
+  readonly found: RerunResult | undefined;
 }
 
 /** The loads behind an assignment: a cluster's pending work for its capacity, before it got the task. */

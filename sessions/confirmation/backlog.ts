@@ -2,7 +2,13 @@
 import { placeOfTeam, rankingOf } from "../../protocol/contest/index.ts";
 import { isRuledOn } from "../../protocol/ledger/administration/settling.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
-import { awaitsConfirmation, createRelevanceTest, mayScore } from "../../protocol/ledger/confirmation/status.ts";
+import { awaitsVote } from "../../protocol/ledger/confirmation/majority.ts";
+import {
+  awaitsConfirmation,
+  createRelevanceTest,
+  isSignedAlone,
+  mayScore,
+} from "../../protocol/ledger/confirmation/status.ts";
 import { mayCount } from "../../protocol/ledger/facts/finalizing.ts";
 import { trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
@@ -11,6 +17,7 @@ import { canJudgeIn } from "../../protocol/model/language-table.ts";
 import type { Live, Machine } from "../state.ts";
 import { hasUsableSandbox } from "../upgrades/own-sandbox.ts";
 import { needsCrossCheck } from "./cross-check.ts";
+import { voteDelayMs, votesFirst } from "./votes.ts";
 import { STALLED_AFTER } from "./withheld.ts";
 
 /** An idle machine of the organizer's confirms a verdict within this time, which saves everyone else the run. */
@@ -20,6 +27,8 @@ const ACTIVE_MS = 60_000;
 /** Planning sorts the whole backlog, so a plan is used for this long, and that of a large backlog for longer. */
 const PLAN_MS = 5000;
 const PLAN_MS_PER_VERDICT = 10;
+/** A member checks a verdict after this long, even if the organizer's machines are still on their way to it. */
+const DEFERRED_MS_MAX = 300_000;
 /** After this many failures a member gives up, and finalizing no longer waits for this machine. */
 export const FAILURES_MAX = 3;
 const RETRY_MIN_MS = 1000;
@@ -27,7 +36,13 @@ const RETRY_MAX_MS = 600_000;
 
 export function isDue(m: Machine, live: Live, submission: LedgerSubmission): boolean {
   const { ledger, confirming } = live;
-  return confirming.isTrusted ? awaitsConfirmation(ledger, submission) : needsCrossCheck(live, submission, m.self);
+  if (confirming.isTrusted) return awaitsConfirmation(ledger, submission);
+  return isSignedAlone(submission) ? awaitsVote(ledger, submission, m.self) : needsCrossCheck(live, submission, m.self);
+}
+
+/** Whether this node's run is a member's vote on a verdict that an organizer's machine gave alone. */
+export function isVote({ confirming }: Live, submission: LedgerSubmission | undefined): boolean {
+  return !confirming.isTrusted && submission !== undefined && isSignedAlone(submission);
 }
 
 export function canRerun(m: Machine, live: Live, { language, submitter }: LedgerSubmission): boolean {
@@ -41,7 +56,8 @@ export function addToBacklog(m: Machine, live: Live, submission: LedgerSubmissio
   if (!isDue(m, live, submission)) return;
   // A sage that cannot run it still has to know that finalizing waits for it.
   if (!confirming.isTrusted && !canRerun(m, live, submission)) return;
-  const retryAt = confirming.isTrusted ? 0 : m.now + GRACE_MS;
+  const delayMs = isVote(live, submission) ? voteDelayMs(live, submission, m.self) : GRACE_MS;
+  const retryAt = confirming.isTrusted ? 0 : m.now + delayMs;
   const firstSeenAt = confirming.backlog.get(submission.id)?.firstSeenAt ?? m.now;
   confirming.backlog.set(submission.id, { since: m.now, firstSeenAt, failures: 0, reason: "", retryAt });
   noteChange(m, live, submission);
@@ -80,7 +96,8 @@ export function noteChange(m: Machine, live: Live, submission: LedgerSubmission)
     live.confirming.changedAt = m.now;
 }
 
-export function recordFailure(m: Machine, { confirming }: Live, id: Hash, reason: string): void {
+export function recordFailure(m: Machine, live: Live, id: Hash, reason: string): void {
+  const { confirming, ledger } = live;
   confirming.reruns.delete(id);
   confirming.findings.delete(id);
   const waiting = confirming.backlog.get(id);
@@ -88,7 +105,9 @@ export function recordFailure(m: Machine, { confirming }: Live, id: Hash, reason
   waiting.retryAt = m.now + Math.min(RETRY_MAX_MS, RETRY_MIN_MS * 4 ** waiting.failures);
   waiting.failures += 1;
   waiting.reason = reason;
-  if (!confirming.isTrusted && waiting.failures >= FAILURES_MAX) confirming.backlog.delete(id);
+  // A vote keeps waiting, because the nodes that have the source may come back days later.
+  const givesUp = !confirming.isTrusted && !isVote(live, ledger.submissions.get(id));
+  if (givesUp && waiting.failures >= FAILURES_MAX) confirming.backlog.delete(id);
 }
 
 /** The submissions of the backlog that still need a run. It forgets the others. */
@@ -108,7 +127,8 @@ export function renewPlan(m: Machine, live: Live): void {
   const lastsMs = Math.max(PLAN_MS, PLAN_MS_PER_VERDICT * confirming.backlog.size);
   if (!isOutOfWork && m.now - confirming.plannedAt < lastsMs) return;
   const available = dueSubmissions(m, live).filter((submission) => isAvailable(m, live, submission));
-  const ordered = confirming.isTrusted && available.length > 0 ? inOrderOfUrgency(m, live, available) : available;
+  const inOrder = confirming.isTrusted ? inOrderOfUrgency : inMembersOrder;
+  const ordered = available.length > 0 ? inOrder(m, live, available) : available;
   confirming.plan = ordered.map(({ id }) => id).reverse();
   confirming.plannedAt = m.now;
 }
@@ -126,8 +146,26 @@ function isAvailable(m: Machine, live: Live, submission: LedgerSubmission): bool
   const { backlog, reruns, findings } = live.confirming;
   const { id } = submission;
   if (reruns.has(id) || findings.has(id) || (backlog.get(id)?.retryAt ?? 0) > m.now) return false;
+  if (isLeftToOrganizer(m, live, submission)) return false;
   // A sage is collecting that source already.
   return !live.uncollected.has(id) && canRerun(m, live, submission);
+}
+
+/** A confirmation makes the members' check needless. It comes later in a rush, or behind a backlog. */
+function isLeftToOrganizer(m: Machine, live: Live, submission: LedgerSubmission): boolean {
+  const { isTrusted, deferredAt, backlog } = live.confirming;
+  if (isTrusted || isVote(live, submission) || m.now - deferredAt >= GRACE_MS) return false;
+  return m.now - (backlog.get(submission.id)?.firstSeenAt ?? 0) < DEFERRED_MS_MAX;
+}
+
+/** Checks can still change a verdict, so they go first. The votes that others should give go last. */
+function inMembersOrder(m: Machine, live: Live, available: readonly LedgerSubmission[]): readonly LedgerSubmission[] {
+  const kindOf = (submission: LedgerSubmission): "checks" | "votes" | "spare" => {
+    if (!isVote(live, submission)) return "checks";
+    return votesFirst(live, submission, m.self) ? "votes" : "spare";
+  };
+  const { checks = [], votes = [], spare = [] } = Object.groupBy(available, kindOf);
+  return [...checks, ...votes, ...spare];
 }
 
 /** This machine, and the organizer's other machines that have confirmed something lately. Sorted. */

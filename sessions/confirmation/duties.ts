@@ -1,5 +1,7 @@
 /** Connects the reruns to the machine's events. Its timer runs only at nodes that have a verdict to check. */
-import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
+import { awaitsMajority } from "../../protocol/ledger/confirmation/majority.ts";
+import { isSignedAlone } from "../../protocol/ledger/confirmation/status.ts";
+import { isTrustedJudge, keepsSecrets } from "../../protocol/ledger/secrecy/judges.ts";
 import type { Ledger, LedgerChange, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import {
   decodeMessage,
@@ -18,7 +20,7 @@ import { sendDetail } from "../evaluation/evaluator.ts";
 import { stopIdleRun } from "../evaluation/idle.ts";
 import { submissionIn } from "../evaluation/task.ts";
 import type { InternalEvent, Live, Machine } from "../state.ts";
-import { addToBacklog, noteChange, renewPlan } from "./backlog.ts";
+import { addToBacklog, FAILURES_MAX, isVote, noteChange, renewPlan } from "./backlog.ts";
 import { crossCheckersOf } from "./cross-check.ts";
 import { deliverSources } from "./delivery.ts";
 import { reportFindings } from "./reporting.ts";
@@ -26,6 +28,8 @@ import { advanceReruns, concludeRerun } from "./reruns.ts";
 import { noteFound, noteRuling, removeOutdatedRulings, reportMissingSources } from "./rulings.ts";
 import { acceptSource, requestSource, SOURCE_READ_PREFIX } from "./sources.ts";
 import { newConfirming } from "./state.ts";
+import { awaitedVoters, mayShiftVotes } from "./votes.ts";
+import { isLogBusy } from "../submissions/rush.ts";
 import { isHidden } from "../submissions/view.ts";
 import { endIdleRun } from "../evaluation/changes.ts";
 
@@ -40,10 +44,24 @@ export function onConfirmationTimer(m: Machine, live: Live): void {
   // The clock was set back, so the waits that were measured on it would last too long.
   if (m.now < Math.max(live.confirming.plannedAt, live.confirming.changedAt)) return startOver(m, live);
   live.confirming.wakesAt = null;
+  if (isLogBusy(m, live)) live.confirming.deferredAt = m.now;
+  renewShare(m, live);
   renewPlan(m, live);
   reportMissingSources(m, live);
   removeOutdatedRulings(m, live);
   advance(m, live);
+}
+
+/** Looks through the log for the verdicts that this member should vote on. Those that have failed are tried again. */
+function renewShare(m: Machine, live: Live): void {
+  const { confirming, ledger } = live;
+  if (!confirming.isShareStale) return;
+  confirming.isShareStale = false;
+  for (const submission of ledger.submissions.values()) {
+    if (!awaitsMajority(ledger, submission)) continue;
+    const failures = confirming.backlog.get(submission.id)?.failures;
+    if (failures === undefined || failures >= FAILURES_MAX) addToBacklog(m, live, submission);
+  }
 }
 
 function advance(m: Machine, live: Live): void {
@@ -53,8 +71,8 @@ function advance(m: Machine, live: Live): void {
 }
 
 function schedule(m: Machine, { confirming, uncollected, ledger }: Live): void {
-  const { backlog, reruns, findings, changedAt, wakesAt } = confirming;
-  const isWorking = reruns.size + findings.size > 0;
+  const { backlog, reruns, findings, changedAt, wakesAt, isShareStale } = confirming;
+  const isWorking = reruns.size + findings.size > 0 || isShareStale;
   if (backlog.size + uncollected.size + ledger.facts.missingSources.size === 0 && !isWorking) return;
   const inMs = isWorking || m.now - changedAt < SLOW_TICK_MS ? TICK_MS : SLOW_TICK_MS;
   if (wakesAt !== null && wakesAt <= m.now + inMs) return;
@@ -86,7 +104,9 @@ function startOver(m: Machine, live: Live): void {
   // The log does not say what a member has checked, so it repeats only the latest verdicts.
   const since = isTrusted ? 0 : live.ledger.blockAt - live.basis.manifest.sessionMs;
   for (const submission of live.ledger.submissions.values()) {
-    if (submission.verdict !== null && submission.verdict.at >= since) addToBacklog(m, live, submission);
+    const isLone = isVote(live, submission);
+    live.confirming.hasLoneVerdicts ||= isLone;
+    if (submission.verdict !== null && (isLone || submission.verdict.at >= since)) addToBacklog(m, live, submission);
     if (isTrusted) noteRuling(m, live, submission);
   }
   schedule(m, live);
@@ -115,8 +135,10 @@ function onBlock(m: Machine, live: Live, changes: readonly LedgerChange[]): void
     reportMissingSources(m, live);
     removeOutdatedRulings(m, live);
   } else {
-    for (const id of crossChecksIn(ledger, changes).get(m.self) ?? [])
-      addToBacklog(m, live, ledger.submissions.get(id) as LedgerSubmission);
+    const { byMember, hasLoneVerdicts } = checksIn(ledger, changes);
+    for (const id of byMember.get(m.self) ?? []) addToBacklog(m, live, ledger.submissions.get(id) as LedgerSubmission);
+    confirming.hasLoneVerdicts ||= hasLoneVerdicts;
+    confirming.isShareStale ||= confirming.hasLoneVerdicts && !keepsSecrets(ledger) && mayShiftVotes(changes);
   }
   schedule(m, live);
 }
@@ -146,23 +168,32 @@ function appliedWith(
 }
 
 /** In a large contest most verdicts concern other clusters, so nodes in one process share this table. */
-const crossChecks = memo<readonly LedgerChange[], ReadonlyMap<NodeId, ReadonlySet<Hash>>>();
+const checks = memo<readonly LedgerChange[], Checks>();
 
-function crossChecksIn(ledger: Ledger, changes: readonly LedgerChange[]): ReadonlyMap<NodeId, ReadonlySet<Hash>> {
-  const known = crossChecks.get(changes);
+interface Checks {
+  readonly byMember: ReadonlyMap<NodeId, ReadonlySet<Hash>>;
+  readonly hasLoneVerdicts: boolean;
+}
+
+function checksIn(ledger: Ledger, changes: readonly LedgerChange[]): Checks {
+  const known = checks.get(changes);
   if (known !== undefined) return known;
   const byMember = new Map<NodeId, Set<Hash>>();
-  for (const change of changes.filter(bringsVerdicts)) {
-    for (const submission of affectedBy(ledger, change))
-      for (const member of crossCheckersOf(submission))
-        byMember.set(member, (byMember.get(member) ?? new Set<Hash>()).add(submission.id));
+  let hasLoneVerdicts = false;
+  for (const submission of changes.filter(bringsVerdicts).flatMap((change) => affectedBy(ledger, change))) {
+    const isLone = isSignedAlone(submission);
+    hasLoneVerdicts ||= isLone;
+    for (const member of isLone ? awaitedVoters(ledger, submission) : crossCheckersOf(submission))
+      byMember.set(member, (byMember.get(member) ?? new Set<Hash>()).add(submission.id));
   }
-  crossChecks.set(changes, byMember);
-  return byMember;
+  const found = { byMember, hasLoneVerdicts };
+  checks.set(changes, found);
+  return found;
 }
 
 function bringsVerdicts(change: LedgerChange): boolean {
-  return change.type === "settled" || (change.type === "ordered" && change.order.action.type === "rejudge-apply");
+  if (change.type === "ordered") return change.order.action.type === "rejudge-apply";
+  return change.type === "settled" || (change.type === "heard" && isSignedAlone(change.submission));
 }
 
 /** The test results that the submitter has are those of the false verdict. */
@@ -175,6 +206,7 @@ function explainCorrection(m: Machine, live: Live, submission: LedgerSubmission)
 export function onConfirmed(m: Machine, live: Live, change: Extract<LedgerChange, { type: "confirmed" }>): void {
   const { by, submissions } = change;
   live.confirming.activeAt.set(by, m.now);
+  live.confirming.deferredAt = m.now;
   for (const id of submissions) noteChange(m, live, live.ledger.submissions.get(id) as LedgerSubmission);
   if (m.config.isUnattended === true) return;
   // Verdicts that give points are confirmed first, so the order would hint at frozen ones.

@@ -1,6 +1,7 @@
-/** Gets the findings of an organizer's machine into the log. The leader's side is here too. */
+/** Gets the findings of an organizer's machine, or a member's votes, into the log. The leader's side is here too. */
 import { isOverForAll } from "../../protocol/contest/index.ts";
 import { effectiveParts, isEffective } from "../../protocol/ledger/confirmation/fold.ts";
+import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import {
   type Hash,
@@ -16,17 +17,19 @@ import {
   type CheckedVerdict,
   CONFIRMATION_KIND,
   CONFIRMED_AT_ONCE_MAX,
+  openConfirmation,
 } from "../../protocol/model/messages/confirmation.ts";
 import { ATTEMPTS_MAX } from "../../protocol/model/messages/evaluation.ts";
 import { watchRequest } from "../council/ignored.ts";
 import { enqueueOnce } from "../council/leading.ts";
 import { backOff, forward, signed } from "../effects.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
-import type { Live, Machine } from "../state.ts";
+import type { Leading, Live, Machine } from "../state.ts";
 import { profileField } from "../upgrades/own-sandbox.ts";
 import { recordFailure } from "./backlog.ts";
 import { stillDue } from "./reruns.ts";
 import type { Finding } from "./state.ts";
+import { voteFor, voteGatheringMs } from "./votes.ts";
 
 /** Results that change nothing are gathered for this long, because every message may cost a block. */
 const GATHER_MS = 2000;
@@ -64,6 +67,8 @@ function watchersOf(m: Machine, live: Live): ReadonlySet<NodeId> {
   const { council, administration } = live.ledger;
   const sages = administration.seats.holders();
   if (isUrgent(live)) return new Set([...council, ...sages]);
+  // No one waits for a vote that agrees.
+  if (!live.confirming.isTrusted) return new Set();
   // This machine cannot tell whether the organizer is waiting to finalize on another one.
   return new Set(isOverForAll(administration.timeline, m.now) ? sages : []);
 }
@@ -80,7 +85,8 @@ function isTimeToReport(m: Machine, live: Live): boolean {
   const { findings } = live.confirming;
   const [oldest] = findings.values();
   if (oldest === undefined) return false;
-  return findings.size >= CONFIRMED_AT_ONCE_MAX || m.now - oldest.at >= GATHER_MS || isUrgent(live);
+  const gatherMs = live.confirming.isTrusted ? GATHER_MS : Math.max(GATHER_MS, voteGatheringMs(live));
+  return findings.size >= CONFIRMED_AT_ONCE_MAX || m.now - oldest.at >= gatherMs || isUrgent(live);
 }
 
 function signReport(m: Machine, live: Live): void {
@@ -89,11 +95,11 @@ function signReport(m: Machine, live: Live): void {
   for (const [id, finding] of [...confirming.findings].slice(0, CONFIRMED_AT_ONCE_MAX)) {
     const submission = ledger.submissions.get(id) as LedgerSubmission;
     // A correction is a new attempt, and only a few are reserved for corrections.
-    if (!finding.agrees && submission.assignments.length >= ATTEMPTS_MAX) {
+    if (confirming.isTrusted && !finding.agrees && submission.assignments.length >= ATTEMPTS_MAX) {
       recordFailure(m, live, id, "this machine found another result, but the log has no attempt left to correct it");
       continue;
     }
-    const change = changeFor(m, live, submission, finding);
+    const change = confirming.isTrusted ? changeFor(m, live, submission, finding) : voteFor(m, submission, finding);
     const checked = { submission: id, attempt: finding.statement.attempt, exact: finding.isExact, ...change };
     if (isEffective(ledger, m.self, checked)) verdicts.push(checked);
     else recordFailure(m, live, id, "this machine's result does not fit the problem");
@@ -130,13 +136,32 @@ function signCorrection(m: Machine, live: Live, submission: LedgerSubmission, fi
 /** The leader queues a confirmation, and the council and the sages see to it that it does. */
 export function onConfirmation(m: Machine, live: Live, message: SignedMessage): Validity {
   const { ledger, chain, leading } = live;
-  if (effectiveParts(ledger, message, chain.committed.head).length === 0) return ignore("nothing-to-confirm");
+  const parts = effectiveParts(ledger, message, chain.committed.head);
+  if (parts.length === 0) return ignore("nothing-to-confirm");
   if (leading === null) {
     watchRequest(m, live, message);
     return ACCEPT;
   }
   const id = requestIdOf(message);
-  if (leading.queued.has(id)) return ignore("known");
+  if (leading.queued.has(id) || areVotesQueued(live, leading, message.signer, parts)) return ignore("known");
   enqueueOnce(m, live, id, { type: "entry", entry: { type: "confirmation", message } });
   return ACCEPT;
+}
+
+/** A member could otherwise fill the queue with many messages that all carry one vote. */
+function areVotesQueued(
+  { ledger }: Live,
+  { queue }: Leading,
+  signer: NodeId,
+  parts: readonly CheckedVerdict[],
+): boolean {
+  if (isTrustedJudge(ledger, signer)) return false;
+  const queued = new Set<Hash>();
+  for (const proposal of queue) {
+    if (proposal.type !== "entry" || proposal.entry.type !== "confirmation") continue;
+    const { message } = proposal.entry;
+    const votes = message.signer === signer ? (openConfirmation(message)?.verdicts ?? []) : [];
+    for (const { submission } of votes) queued.add(submission);
+  }
+  return parts.every(({ submission }) => queued.has(submission));
 }

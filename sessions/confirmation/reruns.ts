@@ -4,9 +4,10 @@ import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/subm
 import type { EvaluationOutcome, Hash, TaskId } from "../../protocol/model/index.ts";
 import { CONFIRMED_AT_ONCE_MAX } from "../../protocol/model/messages/confirmation.ts";
 import { hasIdleSlot, startIdleRun, stopIdleRun } from "../evaluation/idle.ts";
+import { takesSlot } from "../evaluation/running.ts";
 import { evaluationOf } from "../secrecy/judging.ts";
 import type { Live, Machine } from "../state.ts";
-import { isDue, recordFailure, takeNext } from "./backlog.ts";
+import { isDue, isVote, recordFailure, takeNext } from "./backlog.ts";
 import { findingOf, matches } from "./comparing.ts";
 import { disputeDifference } from "./cross-check.ts";
 import { readOwnCopy, requestSource } from "./sources.ts";
@@ -48,7 +49,8 @@ export function advanceReruns(m: Machine, live: Live): void {
       recordFailure(m, live, id, HUNG);
     }
   }
-  while (reruns.size < m.slots + PREFETCHED && findings.size < FINDINGS_MAX) {
+  const replays = [...live.evaluator.idle.values()].filter((run) => !takesSlot(run)).length;
+  while (reruns.size < m.slots + PREFETCHED + Math.min(replays, FINDINGS_MAX) && findings.size < FINDINGS_MAX) {
     const next = takeNext(m, live);
     if (next === undefined) return;
     const { attempt } = (next.verdict as LedgerVerdict).statement;
@@ -80,7 +82,7 @@ export function concludeRerun(m: Machine, live: Live, id: Hash, outcome: Evaluat
   }
   confirming.failing = null;
   if (!finding.agrees) {
-    // A difference gets someone excluded, so this machine first tests its own sandbox and repeats the run.
+    // A difference is a serious claim, so this machine first tests its own sandbox and repeats the run.
     if (rerun.first === undefined) {
       rerun.first = finding.statement;
       return;
@@ -89,7 +91,7 @@ export function concludeRerun(m: Machine, live: Live, id: Hash, outcome: Evaluat
       return recordFailure(m, live, id, "two runs on this machine gave different results");
   }
   confirming.reruns.delete(id);
-  if (confirming.isTrusted) {
+  if (confirming.isTrusted || isVote(live, submission)) {
     confirming.findings.set(id, finding);
     return;
   }

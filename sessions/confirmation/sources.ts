@@ -1,4 +1,5 @@
 /** Gets the source of a verdict that is run again: from this node's store, or else from the nodes that keep it. */
+import { awaitsVote } from "../../protocol/ledger/confirmation/majority.ts";
 import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import {
@@ -78,5 +79,6 @@ export function acceptSource(m: Machine, live: Live, message: SignedMessage): vo
 export function mayRerun({ ledger }: Live, node: NodeId, id: Hash): boolean {
   const submission = ledger.submissions.get(id);
   if (submission === undefined) return false;
-  return isTrustedJudge(ledger, node) || (!ledger.excluded.has(node) && crossCheckersOf(submission).includes(node));
+  if (isTrustedJudge(ledger, node) || awaitsVote(ledger, submission, node)) return true;
+  return !ledger.excluded.has(node) && crossCheckersOf(submission).includes(node);
 }

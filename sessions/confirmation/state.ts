@@ -13,7 +13,7 @@ import type {
 } from "../../protocol/model/index.ts";
 
 export interface Confirming {
-  /** Whether this node confirms as one of the organizer's machines. Otherwise it checks its own cluster's verdicts. */
+  /** Whether this node confirms as one of the organizer's machines. Otherwise it checks as a member. */
   isTrusted: boolean;
   /** The submissions whose verdicts may need a run. */
   readonly backlog: Map<Hash, Waiting>;
@@ -27,6 +27,11 @@ export interface Confirming {
   report: { readonly message: SignedMessage; tries: number; retryAt: number } | null;
   /** When each of the organizer's machines last had a confirmation logged. */
   readonly activeAt: Map<NodeId, Instant>;
+  /** When an organizer's machine last confirmed something, or a rush last kept it from that. */
+  deferredAt: number;
+  /** At a member: whether the log has verdicts that one machine gave, and whether to look for its share of them. */
+  hasLoneVerdicts: boolean;
+  isShareStale: boolean;
   /** At a sage: the sources that it has asked for without success (`withheld.ts`). */
   readonly withheld: Set<Hash>;
   /** At a sage: how often it has asked for each missing source while it could hear the council. */
@@ -86,6 +91,9 @@ export function newConfirming(): Confirming {
     findings: new Map(),
     report: null,
     activeAt: new Map(),
+    deferredAt: 0,
+    hasLoneVerdicts: false,
+    isShareStale: false,
     withheld: new Set(),
     ownRefusals: new Map(),
     refusals: new Map(),

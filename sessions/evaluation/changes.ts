@@ -1,6 +1,7 @@
 /** The changes that other modules may make to the tasks that this node leads or runs. */
 import type { Hash, NodeId, TaskId } from "../../protocol/model/index.ts";
 import type { Leading, Live, Machine } from "../state.ts";
+import { retimePlaying } from "./running.ts";
 
 /**
  * The clock has stepped. Running jobs continue with new timeouts, and the central leader sends the other tasks again.
@@ -13,6 +14,7 @@ export function restartTasks({ now }: Machine, live: Live): void {
   evaluator.workedAt.clear();
   for (const job of [...evaluator.queue.values(), ...evaluator.running.values()]) {
     job.progressAt = now;
+    retimePlaying(job, now);
     if (job.run !== undefined) job.run = { ...job.run, turnAt: now, aliveAt: now };
     if (job.pause !== undefined) job.pause = { ...job.pause, at: now };
   }

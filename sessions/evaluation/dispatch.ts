@@ -95,6 +95,7 @@ export function onChange(m: Machine, live: Live, change: LedgerChange): void {
       return;
     case "resealed":
     case "confirmed":
+    case "voted":
       forgetRequest(leading, change.request);
       return;
     case "authority":

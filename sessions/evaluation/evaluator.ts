@@ -50,7 +50,8 @@ import { nextTurn, quickLaneOpensInMs } from "./turns.ts";
 import type { JudgingPause } from "../../protocol/model/judging-turn.ts";
 import { mustAbstain, OTHER_SANDBOX } from "../upgrades/own-sandbox.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
-import { makeRoomForTask, stopIdleRun } from "./idle.ts";
+import { fitIdleRuns, makeRoomForTask } from "./idle.ts";
+import { beginTurn, freshSince, prepareTurn, takesSlot } from "./running.ts";
 import { collect } from "../administration/collecting.ts";
 import type { Detail } from "../../protocol/model/secrecy.ts";
 import { keepForUnheardHosts } from "../guests/hosts.ts";
@@ -214,10 +215,13 @@ function startNext(m: Machine, live: Live): void {
       continue;
     }
 
-    makeRoomForTask(m, live);
+    const inTurn = turn === undefined ? request : { ...request, turn };
+    prepareTurn(m, live, job, inTurn, freshSince(live, job.task));
+    if (takesSlot(job)) makeRoomForTask(m, live);
+    else if (isDecidedAlone(live.ledger, job.task.cluster)) emit(m, { type: "judge-room-changed" });
     running.set(id, job);
     if (job.task.cluster === PANEL && !m.secrets.isTicking) emit(m, { type: "panel-work-started" });
-    m.effects.push({ type: "evaluate", request: turn === undefined ? request : { ...request, turn } });
+    beginTurn(m, job, inTurn);
     const isQuick = turn?.quickTestMs !== undefined;
     job.run = { spentMs: 0, wastedMs: 0, restarts: 0, ...job.run, turnAt: m.now, aliveAt: m.now, isQuick };
     setTimer(m, EVALUATION_TIMER_PREFIX + id, timeLeftMs(m, live, job));
@@ -235,8 +239,7 @@ export function setSlots(m: Machine, slots: number): void {
   const { live } = m;
   m.slots = slots;
   if (live === null) return;
-  const { idle, running } = live.evaluator;
-  for (const task of [...idle.keys()].slice(Math.max(0, slots - running.size))) stopIdleRun(m, live, task);
+  fitIdleRuns(m, live, slots);
   startNext(m, live);
   emit(m, { type: "judge-room-changed" });
 }

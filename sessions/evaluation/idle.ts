@@ -5,31 +5,42 @@
 import type { EvaluationRequest, TaskId } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { isHostInRush } from "../submissions/rush.ts";
+import { beginTurn, prepareTurn, takesSlot } from "./running.ts";
 
 /** Stopping a run costs the sandbox a process, so none is started while tasks follow each other this closely. */
 const QUIET_MS = 500;
 
 export function hasIdleSlot(m: Machine, live: Live): boolean {
   if (isHostInRush(m, live)) return false;
-  const { queue, running, idle, taskStartedAt } = live.evaluator;
+  const { queue, taskStartedAt } = live.evaluator;
   // The clock may have been set back since.
   if (queue.size > 0 || Math.abs(m.now - taskStartedAt) < QUIET_MS) return false;
-  return running.size + idle.size < m.slots;
+  return slotsInUse(live) < m.slots;
 }
 
-export function startIdleRun(m: Machine, { evaluator }: Live, request: EvaluationRequest): void {
-  evaluator.idle.set(request.task, { startedAt: m.now, aliveAt: m.now });
-  m.effects.push({ type: "evaluate", request });
+function slotsInUse({ evaluator: { running, idle } }: Live): number {
+  return [...running.values(), ...idle.values()].filter(takesSlot).length;
+}
+
+export function startIdleRun(m: Machine, live: Live, request: EvaluationRequest): void {
+  const run = { startedAt: m.now, aliveAt: m.now, playing: undefined };
+  prepareTurn(m, live, run, request);
+  live.evaluator.idle.set(request.task, run);
+  beginTurn(m, run, request);
 }
 
 export function stopIdleRun(m: Machine, { evaluator }: Live, task: TaskId): void {
   if (evaluator.idle.delete(task)) m.effects.push({ type: "cancel-evaluation", task });
 }
 
-/** Call this before a task starts. The newest run gives way, because it loses the least work. */
+/** Call this before a task takes a slot. */
 export function makeRoomForTask(m: Machine, live: Live): void {
-  const { running, idle } = live.evaluator;
   live.evaluator.taskStartedAt = m.now;
-  if (idle.size === 0 || running.size + idle.size < m.slots) return;
-  stopIdleRun(m, live, [...idle.keys()].at(-1) as TaskId);
+  fitIdleRuns(m, live, m.slots - 1);
+}
+
+/** Stops idle runs until no more slots than these are in use. The newest go first, because they lose the least work. */
+export function fitIdleRuns(m: Machine, live: Live, slots: number): void {
+  for (const [task, run] of [...live.evaluator.idle].reverse())
+    if (takesSlot(run) && slotsInUse(live) > slots) stopIdleRun(m, live, task);
 }

@@ -13,6 +13,7 @@ import type {
 } from "../../protocol/model/index.ts";
 import type { JudgingRequest } from "../../protocol/model/messages/evaluation.ts";
 import type { MeterLimits } from "../../protocol/model/sealed-verdict.ts";
+import type { Playable } from "./memory.ts";
 
 /** At the leader of the cluster that a task was assigned to. */
 export interface CoordinatedTask {
@@ -95,7 +96,7 @@ export interface Evaluator {
   /** turns.ts: when this trusted judge last made room for a new task. */
   madeRoomAt?: Instant;
   /** idle.ts: the runs that use free slots, each with its start and last progress, and when a task last started. */
-  readonly idle: Map<string, { readonly startedAt: Instant; aliveAt: Instant }>;
+  readonly idle: Map<string, Playable & { readonly startedAt: Instant; aliveAt: Instant }>;
   taskStartedAt: number;
 }
 
@@ -107,7 +108,7 @@ export interface UnsignedResult {
   readonly languages: readonly string[];
 }
 
-export interface EvaluationJob {
+export interface EvaluationJob extends Playable {
   readonly task: Task;
   readonly revision: number;
   readonly submission: Submission;

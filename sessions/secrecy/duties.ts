@@ -15,6 +15,7 @@ import { expireJudges, feedJudges, lineUp, watchJudges } from "./judge-queue.ts"
 import { lockedProblems, requestKeys } from "./key-exchange.ts";
 import { dealShares } from "./shares.ts";
 import { reportPanelWork } from "../evaluation/evaluator.ts";
+import { takesSlot } from "../evaluation/running.ts";
 import { hasUsableSandbox } from "../upgrades/own-sandbox.ts";
 
 export const SECRECY_TIMER = "secrecy";
@@ -67,9 +68,9 @@ export function reportStatus(m: Machine, live: Live): boolean {
   return true;
 }
 
-/** The leader then sends further tasks for the quick lane. */
+/** The leader then sends further tasks, for the quick lane or for the slot that a replay leaves free. */
 function isLongTask({ evaluator }: Live, task: string): boolean {
-  return evaluator.paused.has(task);
+  return evaluator.paused.has(task) || !takesSlot(evaluator.running.get(task) ?? {});
 }
 
 /** Called after the other submodules have handled the event. */

@@ -222,6 +222,8 @@ export class LogModel {
     for (const { submission: id, attempt, exact, correction } of openConfirmation(message)?.verdicts ?? []) {
       const submission = this.submissions.get(id);
       if (submission?.verdict?.attempt !== attempt) continue;
+      // A member's vote on the verdict of an organizer's machine changes nothing.
+      if (submission.verdict.cluster === TRUSTED && correction === undefined) continue;
       this.#heard.add(submission);
       if (correction !== undefined && this.#isTaken(correction.statement, block))
         changes.push(this.#review(submission, correction));

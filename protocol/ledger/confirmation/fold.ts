@@ -1,4 +1,7 @@
-/** Folds what the organizer's machines found when they ran the peers' verdicts again (protocol.md §7). */
+/**
+ * Folds what the organizer's machines found when they ran the peers' verdicts again (protocol.md §7). The same entry
+ * carries a member's votes on the organizer's verdicts, which `majority.ts` counts.
+ */
 import {
   type Block,
   type EntryOf,
@@ -29,6 +32,7 @@ import { judgedRevision, problemOf } from "../secrecy/tests.ts";
 import { type Ledger, type LedgerChange, voided } from "../state.ts";
 import { type LedgerSubmission, type LedgerVerdict, rescore, verdictOf } from "../submission.ts";
 import { restsOnFalseReceipt } from "./amendment.ts";
+import { applyVote, hasMajorityReruns, isEffectiveVote } from "./majority.ts";
 import { awaitsConfirmation, wasRerun } from "./status.ts";
 
 /**
@@ -36,12 +40,19 @@ import { awaitsConfirmation, wasRerun } from "./status.ts";
  * @param end the end of the log, for a caller outside the fold
  */
 export function effectiveParts(ledger: Ledger, message: SignedMessage, end?: LogHead): readonly CheckedVerdict[] {
-  const body = isTrustedJudge(ledger, message.signer) ? openConfirmation(message) : undefined;
+  const body = mayConfirm(ledger, message.signer) ? openConfirmation(message) : undefined;
   if (body === undefined || hashIn(ledger.history, body.head.index, end) !== body.head.hash) return [];
   return body.verdicts.filter((checked) => isEffective(ledger, message.signer, checked));
 }
 
+function mayConfirm(ledger: Ledger, signer: NodeId): boolean {
+  return isTrustedJudge(ledger, signer) || (hasMajorityReruns(ledger) && ledger.maps.members.has(signer));
+}
+
 export const isEffective = rule((ledger: Ledger, signer: NodeId, checked: CheckedVerdict): boolean => {
+  if (!isTrustedJudge(ledger, signer)) return isEffectiveVote(ledger, signer, checked);
+  // A node that was a member when it signed this has not confirmed the verdict.
+  if (checked.found !== undefined) return false;
   const submission = ledger.submissions.get(checked.submission);
   if (submission === undefined || !awaitsConfirmation(ledger, submission)) return false;
   // A panel or a rejudging has replaced the verdict meanwhile.
@@ -68,8 +79,14 @@ export function applyConfirmation(
 ): readonly LedgerChange[] {
   const { signer } = message;
   const { contest } = ledger.basis;
-  if (!isTrustedJudge(ledger, signer)) return [voided("confirmation", "not-entitled")];
+  if (!mayConfirm(ledger, signer)) return [voided("confirmation", "not-entitled")];
   if (!verifyMessage(verifier, contest, message)) return [voided("confirmation", "forged")];
+  if (!isTrustedJudge(ledger, signer)) {
+    // The message may name a submission twice.
+    for (const checked of effectiveParts(ledger, message))
+      if (isEffectiveVote(ledger, signer, checked)) applyVote(ledger, signer, checked);
+    return [{ type: "voted", request: requestIdOf(message), by: signer }];
+  }
   const changes: LedgerChange[] = [];
   const submissions = new Set<LedgerSubmission["id"]>();
   for (const checked of effectiveParts(ledger, message)) {

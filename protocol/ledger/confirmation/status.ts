@@ -10,12 +10,15 @@ import { isSealed, type LedgerSubmission } from "../submission.ts";
 
 /** Whether an organizer's machine has signed the verdict in force, or has run it again with the same result. */
 export function isConfirmed(submission: LedgerSubmission): boolean {
-  const { verdict } = submission;
+  return isSignedAlone(submission) || wasRerun(submission);
+}
+
+/** Whether the verdict in force has the signature of one machine of the organizer's, and no majority's. */
+export function isSignedAlone({ verdict }: LedgerSubmission): boolean {
   if (verdict === null) return false;
   const { cluster } = verdict.statement;
   // Only a trusted judge decides a dispute alone. A panel of peers needs at least three signatures.
-  const isTrusted = cluster === TRUSTED || (cluster === DISPUTE_PANEL && verdict.voters.length === 1);
-  return isTrusted || wasRerun(submission);
+  return cluster === TRUSTED || (cluster === DISPUTE_PANEL && verdict.voters.length === 1);
 }
 
 /** Whether a confirmation has upheld or produced the verdict in force. Peers can no longer overturn it. */

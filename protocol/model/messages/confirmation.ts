@@ -1,8 +1,12 @@
-/** An organizer's machine has run the peers' verdicts again (protocol.md §7, "Confirmation"). Since protocol 6. */
+/**
+ * An organizer's machine has run the peers' verdicts again (protocol.md §7, "Confirmation"). Since protocol 6. Since
+ * protocol 8, a member also reports in this way that it has rerun verdicts of the organizer's machines.
+ */
 import { boolean, decode, hash, integer, list, nodeId, oneOf, optional, type ShapeOf, struct, text } from "../codec.ts";
 import { hashOfText } from "../hashing.ts";
 import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import type { SignedMessage } from "../signing.ts";
+import { VALUE_MICROS_MAX, VERDICTS } from "../verdict.ts";
 import { logHead } from "./election.ts";
 import { ATTEMPTS_MAX, RESULT_BYTES_MAX, type VerdictCertificate, verdictCertificate } from "./evaluation.ts";
 import type { LogEntry } from "./log.ts";
@@ -35,6 +39,8 @@ const checkedVerdict = struct({
   correction: optional(verdictCertificate),
   /** What the source says, if the receipt says something else. It confirms nothing, and a correction follows later. */
   amendment: optional(amendment),
+  /** A member's result, if it differs. A member corrects nothing. */
+  found: optional(struct({ verdict: oneOf(VERDICTS), scoreMicros: integer(0, VALUE_MICROS_MAX) })),
 });
 export type CheckedVerdict = ShapeOf<typeof checkedVerdict>;
 

@@ -690,9 +690,9 @@ export const MESSAGES = {
     confirmation,
     CONFIRMATION_BYTES_MAX,
     "normal",
-    "trusted judge",
+    "trusted judge, member",
     "central leader",
-    "confirms or corrects verdicts",
+    "confirms or corrects verdicts, or votes on them",
   ),
   trial: row(
     trial,
