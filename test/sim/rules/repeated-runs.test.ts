@@ -1,0 +1,173 @@
+/** No machine runs the same source on the same tests twice, and no submitter can tell. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { MEMORY_BYTES_MAX, newRunMemory, recall, remember } from "../../../sessions/evaluation/memory.ts";
+import { EPOCH_MS } from "../../../sim/index.ts";
+import { begin } from "../forks/script.ts";
+import { lie, range, rerunsAt, verdictOf, wait } from "./liars.ts";
+
+/** The sage judges everything, in one slot. */
+const ALONE = { participants: 4, evaluators: "organizers", machines: { 0: { slots: 1, speed: 1 } } };
+
+function send(s, node, text, { problem = "p0", filename = "a.cpp" } = {}) {
+  const source = new TextEncoder().encode(`// ${text} 1`);
+  const replies = s.command(node, { type: "submit", problem, language: "cpp", filename, companions: [], source });
+  wait(s, 0.01);
+  return replies[0].submission;
+}
+
+/** The runs that the node's sandbox has begun. */
+function runsAt(s, node = 0) {
+  const runs = [];
+  s.world.observers.push({
+    stepped(host, _event, effects) {
+      for (const { type, request } of host.index === node ? effects : [])
+        if (type === "evaluate" && request.turn?.checkpoint === undefined) runs.push(request);
+    },
+  });
+  return runs;
+}
+
+function tookMs(s, id) {
+  const { verdict, assignments } = s.ledger().submissions.get(id);
+  return verdict.at - assignments[0].at;
+}
+
+for (const [when, afterS] of [
+  ["later", 10],
+  ["while it runs", 0.4],
+])
+  for (const costMs of [1000, 7000])
+    test(`memory: a rival sends a program of ${costMs} ms ${when}: it runs once, and takes her as long`, () => {
+      const s = begin({ ...ALONE, machines: { 0: { slots: 2, speed: 1 } } });
+      const runs = runsAt(s);
+      const first = send(s, 1, `WA ${costMs}`);
+      wait(s, afterS);
+      const second = send(s, 2, `WA ${costMs}`);
+      wait(s, 12);
+      assert.deepEqual([runs.length, verdictOf(s, second, 0)], [1, "WA"]);
+      const ratio = tookMs(s, second) / tookMs(s, first);
+      assert.ok(ratio > 0.99 && ratio < 1.15, `${ratio} times as long`);
+    });
+
+test("memory: replays take no slot, so another program does not wait for them", () => {
+  const s = begin(ALONE);
+  send(s, 1, "WA 900");
+  wait(s, 3);
+  for (const node of [1, 2, 3]) send(s, node, "WA 900");
+  const other = send(s, 4, "AC 50");
+  wait(s, 0.5);
+  assert.deepEqual([verdictOf(s, other, 0), s.ledger().pending.size], ["AC", 3]);
+});
+
+test("memory: public tests: the rival gets the same progress messages at the same pace", () => {
+  const s = begin({ participants: 3, clusterSize: 3, reruns: "none" });
+  const progress = { 1: [], 2: [] };
+  s.world.observers.push({
+    stepped(host, { at }, effects) {
+      for (const { type, to, message } of host.index === 3 ? effects : [])
+        if (type === "send" && message.kind === "progress" && to === s.id(submitter))
+          progress[submitter].push(at - from);
+    },
+  });
+  let [submitter, from] = [0, 0];
+  const runs = runsAt(s, 3);
+  for (submitter of [1, 2]) {
+    from = EPOCH_MS + s.world.now / 1000;
+    send(s, submitter, "WA 1500");
+    wait(s, 5);
+  }
+  assert.deepEqual([runs.length, progress[1].length, progress[2].length], [1, 2, 2]);
+  for (const [index, ms] of progress[1].entries()) assert.ok(Math.abs(progress[2][index] / ms - 1.05) < 0.1);
+});
+
+test("memory: another problem, file name or restart, or a sandbox that measures time: it runs again", () => {
+  const s = begin({ ...ALONE, problems: 2 });
+  const runs = runsAt(s);
+  const countAfter = (contest, list, options) => {
+    send(contest, 1, "WA 50", options);
+    wait(contest, 2);
+    return list.length;
+  };
+  assert.deepEqual(
+    [{}, {}, { problem: "p1" }, { filename: "b.cpp" }].map((each) => countAfter(s, runs, each)),
+    [1, 1, 2, 3],
+  );
+  s.world.crash(0);
+  s.world.start(0);
+  wait(s, 20);
+  assert.equal(countAfter(s, runs), 4);
+  const measured = begin({ ...ALONE, manifest: { deterministic: false } });
+  const measuredRuns = runsAt(measured);
+  assert.deepEqual([countAfter(measured, measuredRuns), countAfter(measured, measuredRuns)], [1, 2]);
+});
+
+test("memory: the final tests run it again, once for both teams", () => {
+  const s = begin({ ...ALONE, finalTests: true, durationMs: 40_000, sessionMs: 40_000 });
+  const runs = runsAt(s);
+  for (const node of [1, 2]) send(s, node, "AC 50");
+  s.until(75);
+  assert.deepEqual(
+    runs.map(({ revision }) => revision),
+    [0, 1],
+  );
+});
+
+for (const doubt of ["rejudging", "dispute"])
+  test(`memory: a faulty run: a ${doubt} runs it again, and later copies get the new result`, () => {
+    const s = begin({ ...ALONE, sessionMs: 50_000 });
+    const runs = runsAt(s);
+    const reform = lie(s, [0]);
+    const submission = send(s, 1, "AC 50");
+    wait(s, 2);
+    reform();
+    const selection = { submission, problem: null, language: null, verdict: null };
+    if (doubt === "dispute") s.command(1, { type: "dispute", submission, reason: "It is right." });
+    else s.order({ type: "rejudge-apply", rejudging: s.order({ type: "rejudge", selection, reason: "" }) });
+    s.until(70);
+    const copy = send(s, 2, "AC 50");
+    wait(s, 2);
+    assert.deepEqual([verdictOf(s, submission, 0), verdictOf(s, copy, 0), runs.length], ["AC", "AC", 2]);
+  });
+
+test("memory: the run that a copy waits for fails: the copy is run itself", () => {
+  const s = begin(ALONE);
+  const host = s.world.hosts[0];
+  const honest = host.evaluator;
+  const first = send(s, 1, "AC 1000");
+  const failsFirst = (request) =>
+    request.task === `${first}/1` ? { type: "abstained", reason: "out of memory" } : honest.outcome(request);
+  host.evaluator = { ...honest, outcome: failsFirst };
+  const copy = send(s, 2, "AC 1000");
+  wait(s, 4);
+  assert.equal(verdictOf(s, copy, 0), "AC");
+});
+
+test("memory: the sage confirms six copies with one run", () => {
+  const s = begin({ participants: 6, clusterSize: 5 });
+  const runs = runsAt(s);
+  const ids = range(1, 6).map((node) => send(s, node, "AC 200"));
+  wait(s, 10);
+  assert.deepEqual([runs.length, ids.filter((id) => s.ledger().submissions.get(id).confirmation).length], [1, 6]);
+});
+
+test("memory: it is full: the result that was used longest ago goes", () => {
+  const memory = newRunMemory();
+  const result = { tests: [], compileLog: "x".repeat(MEMORY_BYTES_MAX / 5) };
+  const run = { steps: [], end: { outcome: { result } } };
+  for (const key of ["a", "b"]) remember(memory, key, run);
+  recall(memory, "a");
+  remember(memory, "c", run);
+  assert.deepEqual([...memory.runs.keys()], ["a", "c"]);
+});
+
+test("cross-check: the sage is working through a backlog: the members leave it to the sage", () => {
+  const s = begin({ participants: 5, clusterSize: 5, problems: 1, machines: { 0: { slots: 1, speed: 0.05 } } });
+  const runs = range(1, 5).map((node) => rerunsAt(s, node));
+  const ids = range(1, 20).map((count) => s.submit(1 + (count % 5)));
+  wait(s, 40);
+  assert.deepEqual(
+    [runs.flat().length, ids.filter((id) => s.ledger().submissions.get(id).confirmation).length],
+    [0, 20],
+  );
+});
