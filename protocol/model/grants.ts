@@ -4,7 +4,7 @@
  *
  * The cipher does not commit to its key: Mallory can make bytes that are a solution under one key, and a wrong answer
  * under another. If she could hand the first key to the solvers, the organizer's machine would find the second program
- * and exclude them as liars. But only one secret fits the named key, and it gives the channel that the source key gives.
+ * and exclude them as liars. But only one secret fits the named key, and it opens what the source key opens.
  */
 import { toHex } from "./bytes.ts";
 import { unlessMalformed } from "./decoding.ts";

@@ -1,5 +1,5 @@
 /**
- * Shamir's secret sharing for the key of a problem's tests. Any three shares give the key, and two say nothing about it.
+ * Shamir's secret sharing for the key of a problem's tests. Any three shares give the key, and two reveal nothing.
  * The polynomial follows from the key, so all trusted judges deal the same shares without talking to each other.
  */
 import { etc } from "@noble/secp256k1";

@@ -137,7 +137,7 @@ export function onAsked(m: Machine, live: Live, body: JudgingRequest, signer: No
   return ACCEPT;
 }
 
-/** Queues the jobs whose keys have come. One that has waited in vain is queued too, and then abstains. */
+/** Queues the jobs whose keys have come. One that has waited too long is queued too, and then abstains. */
 export function resumeHeldJobs(m: Machine, live: Live): void {
   const released = releaseHeldJobs(m, live);
   for (const [id, job] of released) addJob(live, id, job);

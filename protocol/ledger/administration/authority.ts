@@ -49,7 +49,7 @@ export function readersOf({ administration, basis }: Ledger): readonly NodeId[] 
   ].sort();
 }
 
-/** The key that a team's secrets are encrypted for. After a reset, whoever had the old login knows the team's own. */
+/** The key that a team's secrets are encrypted for. After a reset it is not the team's, which the old login has. */
 export function readerOfTeam({ administration }: Ledger, team: NodeId): NodeId {
   return administration.teams.get(team)?.login ?? team;
 }

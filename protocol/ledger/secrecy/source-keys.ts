@@ -1,6 +1,6 @@
 /**
- * A key cannot be taken back, so a problem moves on to its next source key when a trusted judge is removed. The manifest
- * names all keys in advance, so this needs no sage, and a guest's browser need not trust its host for them.
+ * A key cannot be taken back, so a problem moves on to its next source key when a trusted judge is removed. The
+ * manifest names all keys in advance, so this needs no sage, and a guest's browser need not trust its host for them.
  */
 import { type NodeId, rule } from "../../model/index.ts";
 import { sourceKeysOf } from "../../model/secrecy.ts";

@@ -110,7 +110,10 @@ const ABSTAINS = { type: "abstained", reason: NO_KEY };
 test("shares: solvers without work get one each, and nothing from each other", () => {
   const { at, ask, settle, hasTests } = round();
   ask(ANN, BOB, CAT, EVE);
-  assert.deepEqual(settle().sort(), ["key-request", "key-request", "key-request", "shares", "shares", "shares"]);
+  assert.deepEqual(
+    settle().sort((a, b) => a.localeCompare(b)),
+    ["key-request", "key-request", "key-request", "shares", "shares", "shares"],
+  );
   assert.equal(onKeyRequest(at(BOB).m, at(BOB).live, { problems: ["a"] }, ANN.id).code, "not-entitled");
   assert.deepEqual([hasTests(ANN), requestKeys(at(ANN).m, at(ANN).live)], [false, false]);
 });
@@ -170,7 +173,7 @@ for (const [what, takeBack, others] of [
   ["overridden", ({ log, solves }) => log.order(override(solves[0], "WA")), "ok"],
   ["on replaced tests", ({ log }) => log.order(replacement("a", { secretTests: lockedBundle("new") })), "not-entitled"],
 ])
-  test(`keys: a solve that is ${what} earns no key, share or grant for work that was assigned before`, () => {
+  test(`keys: a solve that is ${String(what)} earns no key, share or grant for work that was assigned before`, () => {
     const r = round();
     const { job } = r.assign();
     takeBack(r);

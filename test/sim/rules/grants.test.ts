@@ -1,4 +1,4 @@
-/** Solvers judge with shares and grants alone, while the organizer's machine is off (administration.md, "Secret tests"). */
+/** Solvers judge with shares and grants alone, while the sage is off (administration.md, "Secret tests"). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { PANEL } from "../../../protocol/model/index.ts";

@@ -41,6 +41,16 @@ test("reasons: only the team and the organizers can read why it got extra time o
   assert.deepEqual([lengths.length, new Set(lengths).size], [3, 1]);
 });
 
+async function assertReads(guest, { submission, question, word }) {
+  const view = (await ask(guest, "submission", { submission })).submission;
+  const asked = (await ask(guest, "clarifications")).questions.find(({ id }) => id === question);
+  const { files } = await ask(guest, "source", { submission });
+  assert.deepEqual(
+    [view.verdict, view.tests?.length, asked?.text, asked?.answers[0].text, files[0].text],
+    ["AC", 1, `${word}?`, `${word}!`, `${RIGHT}# ${word}\n`],
+  );
+}
+
 test("reset: the old login decrypts nothing that follows, and the new one reads what came before", async (t) => {
   await openWorld(t);
   const contest = await startContest(t, "evaluators: organizers\nduration: 1h\nscoreboard_freeze_duration: 1h\n", 2);
@@ -81,16 +91,6 @@ test("reset: the old login decrypts nothing that follows, and the new one reads 
     );
     await until("the answer is there", () => ledger("p2").administration.questions.get(question)?.answers.length === 1);
     return { submission, question, word };
-  }
-
-  async function assertReads(guest, { submission, question, word }) {
-    const view = (await ask(guest, "submission", { submission })).submission;
-    const asked = (await ask(guest, "clarifications")).questions.find(({ id }) => id === question);
-    const { files } = await ask(guest, "source", { submission });
-    assert.deepEqual(
-      [view.verdict, view.tests?.length, asked?.text, asked?.answers[0].text, files[0].text],
-      ["AC", 1, `${word}?`, `${word}!`, `${RIGHT}# ${word}\n`],
-    );
   }
 
   /** What a key opens of everything that a rival's node has, if that node hosts Ada. */

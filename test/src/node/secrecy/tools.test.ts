@@ -133,7 +133,7 @@ test("secrecy: evaluators: solvers: a dispute, a hand-over, and tests that overt
   await judged("p4", "a", RIGHT);
   await until("a solver has a share of the new tests", () => network.node("p1").state.secrets.shares.size === 2);
 
-  // p3 is no solver any more. As the guest's host it holds the guest's ciphertext, and nothing that it was given may open it.
+  // p3 is no solver any more. As the guest's host it holds the guest's ciphertext, and must not be able to open it.
   await order({ type: "freeze" }, "spare");
   // A guest that polls for long runs into the host's rate limit, so the waiting is done at the host.
   await until("the host knows of the freeze", () => network.node("p3").status().frozen);
