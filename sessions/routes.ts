@@ -29,7 +29,7 @@ import {
   TRIAL_KIND,
   VOTE_KIND,
 } from "../protocol/model/index.ts";
-import { notify } from "./effects.ts";
+import { isBusy, notify } from "./effects.ts";
 import { onRerunSources } from "./confirmation/duties.ts";
 import { onConfirmation } from "./confirmation/reporting.ts";
 import { mayRerun } from "./confirmation/sources.ts";
@@ -92,7 +92,7 @@ import { mayExamine, onDroppedBlocks } from "./log/forks.ts";
 import { onDroppedLog, onRivalList } from "./joining/rival-list.ts";
 import { onJudgeRequest } from "./secrecy/approval.ts";
 import { reportStatus } from "./secrecy/duties.ts";
-import { onJudgeAbstained, onJudgeFinished, onJudgeStatus } from "./secrecy/judge-queue.ts";
+import { feedJudges, onJudgeAbstained, onJudgeFinished, onJudgeStatus } from "./secrecy/judge-queue.ts";
 import { onGrantRequest, onGrants } from "./secrecy/grants.ts";
 import { onKeyRequest, onKeys } from "./secrecy/key-exchange.ts";
 import { onShares } from "./secrecy/shares.ts";
@@ -473,12 +473,16 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
   "trim-request": route("trim-request", { handle: onTrimRequest }),
   verdict: evaluators("verdict", {
     selfCertifying: true,
-    handle: (m, live, body) =>
-      handleEach(body.certificates, (certificate) => {
+    handle(m, live, body) {
+      const overall = handleEach(body.certificates, (certificate) => {
         const validity = onVerdict(m, live, certificate);
         if (validity === ACCEPT) onJudgeFinished(m, live, certificate);
         return validity;
-      }),
+      });
+      // A busy leader's next block is a cycle away, and a trusted judge has room now.
+      if (overall === ACCEPT && isBusy(m)) feedJudges(m, live);
+      return overall;
+    },
   }),
 
   // The judges' sandboxes and keys.

@@ -78,7 +78,7 @@ export function onSecrecyEvent(m: Machine, event: InternalEvent): void {
   const { live } = m;
   if (live === null) return;
   if (event.type === "block-committed") onBlock(m, live, event.changes);
-  else if (event.type === "body-kept") feedJudges(m, live);
+  else if (event.type === "body-kept" && live.ledger.submissions.has(event.submission)) feedJudges(m, live);
   else if (
     event.type === "roster-known" ||
     event.type === "central-led" ||

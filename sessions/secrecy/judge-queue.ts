@@ -1,6 +1,7 @@
 /**
  * The central leader's queue for trusted judges. Judges report what they hold, and the leader gives each as many tasks
- * as it can run, plus one. Long tasks leave room for new ones, which the judge tries in its quick lane.
+ * as it can run, plus one. Long tasks leave room for new ones, which the judge tries in its quick lane. In a rush, a
+ * judge also gets as many as it has lately finished, so that its tasks and verdicts travel in batches.
  * A task for which no judge is online waits without using up an attempt.
  */
 import {
@@ -19,7 +20,7 @@ import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { addToBatch } from "../batching/lists.ts";
 import { enqueue } from "../council/leading.ts";
-import { notify, send } from "../effects.ts";
+import { isBusy, notify, send } from "../effects.ts";
 import { placementFor } from "../evaluation/fallback.ts";
 import { judgingTimeoutMs, noteJudgingTime, noteWork } from "../evaluation/hung-judges.ts";
 import { lookAgainMs } from "../evaluation/shortage.ts";
@@ -36,6 +37,8 @@ import { markHung, noteJudgeAbstained } from "../evaluation/changes.ts";
 const WARNED_MAX = 256;
 /** Tasks behind this many that no free judge can take wait for `watchJudges`, which looks at the whole line. */
 const SKIPS_MAX = 64;
+/** Longer than the cycles in which a verdict reaches a busy leader and the next task reaches the judge. */
+const ROUND_TRIP_MS = 1000;
 
 interface Awaited {
   readonly id: string;
@@ -48,7 +51,13 @@ function queueOf(m: Machine, { leading }: Live): JudgeQueue | null {
   else if (m.secrets.queue?.term !== leading.term) {
     // Judges get one `deadMs` to report to the new leader before submitters are warned.
     const warnedAt = (m.now + m.timing.deadMs - lookAgainMs(m)) as Instant;
-    m.secrets.queue = { term: leading.term, tasks: new Map(), line: new WaitingLine(), warnedAt };
+    m.secrets.queue = {
+      term: leading.term,
+      tasks: new Map(),
+      line: new WaitingLine(),
+      verdictTimes: new Map(),
+      warnedAt,
+    };
     // Tasks that an earlier leader handed out would otherwise be judged twice, and hold up new ones.
     for (const [judge, { tasks }] of m.secrets.judges)
       for (const { submission, attempt } of tasks) hold(m.secrets.queue, `${submission}/${attempt}`, judge, m.now);
@@ -133,6 +142,14 @@ function isBackgroundTask({ ledger }: Live, { task }: Awaited): boolean {
   return task.cluster === DISPUTE_PANEL || ledger.administration.inWork.has(task.submission);
 }
 
+/** When the judge's verdicts of the last round trip arrived. Older ones are dropped. */
+function recentVerdicts({ now }: Machine, { verdictTimes }: JudgeQueue, judge: NodeId): Instant[] {
+  const times = verdictTimes.get(judge) ?? [];
+  verdictTimes.set(judge, times);
+  while (times.length > JUDGE_TASKS_MAX || Math.abs(now - (times[0] ?? now)) >= ROUND_TRIP_MS) times.shift();
+  return times;
+}
+
 /** Gives waiting tasks to judges that have room. */
 export function feedJudges(m: Machine, live: Live, skipsMax = SKIPS_MAX): void {
   const queue = queueOf(m, live);
@@ -143,9 +160,12 @@ export function feedJudges(m: Machine, live: Live, skipsMax = SKIPS_MAX): void {
   const loadOf = ([node]: Judge): number => loads.get(node) ?? 0;
   const longTasks = longTasksOf(queue);
   const hasSlot = (judge: Judge): boolean => loadOf(judge) <= judge[1].slots;
+  const limitOf = ([node, { slots }]: Judge): number =>
+    slots + 1 + (longTasks.get(node) ?? 0) + (isBusy(m) ? recentVerdicts(m, queue, node).length : 0);
+  const limits = new Map(judges.map((judge) => [judge, Math.min(JUDGE_TASKS_MAX, limitOf(judge))]));
   const withRoom = (): Judge[] =>
     judges
-      .filter((judge) => loadOf(judge) < Math.min(JUDGE_TASKS_MAX, judge[1].slots + 1 + (longTasks.get(judge[0]) ?? 0)))
+      .filter((judge) => loadOf(judge) < (limits.get(judge) ?? 0))
       .sort(
         (a, b) => Number(hung.has(a[0])) - Number(hung.has(b[0])) || loadOf(a) / a[1].slots - loadOf(b) / b[1].slots,
       );
@@ -263,9 +283,11 @@ export function onJudgeStatus(
 
 /** Called with a verdict that the leader has accepted. */
 export function onJudgeFinished(m: Machine, live: Live, { statement, votes: [vote] }: VerdictCertificate): void {
-  const held = m.secrets.queue?.tasks.get(taskId(statement));
+  const { queue } = m.secrets;
+  const held = queue?.tasks.get(taskId(statement));
   const submission = live.ledger.submissions.get(statement.submission);
-  if (held === undefined || submission === undefined || vote === undefined) return;
+  if (queue === null || held === undefined || submission === undefined || vote === undefined) return;
+  recentVerdicts(m, queue, vote.evaluator).push(m.now);
   const askedAt = held.judge === vote.evaluator ? held.askedAt : held.overdue.get(vote.evaluator);
   noteWork(m, live, vote.evaluator);
   if (askedAt !== undefined) noteJudgingTime(live, submission, m.now - askedAt);

@@ -76,6 +76,8 @@ export interface JudgeQueue {
   /** By task id. Tasks that no judge has been asked for yet have no entry. */
   readonly tasks: Map<string, QueuedTask>;
   readonly line: WaitingLine;
+  /** When each judge's latest verdicts arrived, oldest first. */
+  readonly verdictTimes: Map<NodeId, Instant[]>;
   /** When submitters were last told that no judge is online. */
   warnedAt: Instant;
 }

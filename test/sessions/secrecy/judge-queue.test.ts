@@ -158,7 +158,7 @@ test("judges: the request carries the task's revision and source, and waits for 
   live.bodies.delete(id);
   assert.deepEqual(watch(), []);
   live.bodies.set(id, message);
-  onSecrecyEvent(m, { type: "body-kept" });
+  onSecrecyEvent(m, { type: "body-kept", submission: id });
   assert.deepEqual(sent(), [
     {
       to: JUDGE.id,
