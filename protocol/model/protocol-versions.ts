@@ -134,7 +134,7 @@ export const CAPABILITIES = {
   privateReasons: 8,
   /** Once the tests are published, the clusters rerun what the organizer's machines judged alone. */
   majorityReruns: 8,
-  /** One assignment, commitment and certificate cover many submissions. */
+  /** Each step of judging is one message for many tasks. No rule of the log changes. */
   batchedTasks: 8,
   /** A block stores what its entries have in common once. */
   compactBlocks: 8,

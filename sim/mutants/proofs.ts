@@ -16,4 +16,11 @@ export const PROOF_MUTANTS: readonly (readonly [string, string, string, string, 
     "nonce, signature: tree.signatureOf(leaf, signature)",
     "nonce, signature: tree.signatureOf(0, signature)",
   ],
+  [
+    "deputies-never-told",
+    "evaluators keep their results from the deputies, although the cluster's leader withholds the verdict",
+    "sessions/evaluation/deputy.ts",
+    'addToBatch(m, deputy, "results", done);',
+    "void deputy;",
+  ],
 ];

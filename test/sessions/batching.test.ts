@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario, runScenario } from "../../sim/index.ts";
+import { partsOf } from "../../sim/contest/batches.ts";
 import { parseBlock } from "../../protocol/ledger/linked-block.ts";
 import { hasBatchSignature } from "../../protocol/model/batch-signature.ts";
 import { decodeBody, encodeBody, signMessage } from "../../protocol/model/index.ts";
@@ -19,7 +20,7 @@ function rush(count, everyMs, rest = {}) {
   return plainScenario({ participants: 5, clusterSize: 5, problems: 10, sessionMs: 600_000, workload, ...rest });
 }
 
-function play(scenario) {
+function play(scenario, prepare = () => {}) {
   const contest = new ContestWorld(scenario, idealKeys(1));
   const sent = [];
   const settledAt = [];
@@ -28,6 +29,8 @@ function play(scenario) {
     noticed: (host, { type }) => host.index === 0 && type === "verdict-settled" && settledAt.push(contest.world.now),
   });
   contest.begin();
+  contest.world.runUntil((FROM_MS - 1) * 1000);
+  prepare(contest);
   contest.world.runWhile(() => settledAt.length < scenario.workload.length, 20_000_000);
   assert.equal(settledAt.length, scenario.workload.length);
   const verdicts = sent
@@ -52,6 +55,76 @@ test("batching: a rush: a third of the messages, and most verdicts share their s
   const plain = play(rush(250, 2, { timing: { roundMaxMs: 0 } }));
   assert.ok(busy.sent.length < plain.sent.length / 3, `${busy.sent.length} against ${plain.sent.length}`);
   assert.ok(busy.verdicts.filter(hasBatchSignature).length > busy.verdicts.length / 2);
+});
+
+/** The bodies of one kind, whether they travelled alone or in a batch. */
+const bodiesOf = ({ sent }, wanted) =>
+  sent
+    .flatMap((message) => [message, ...partsOf(message)])
+    .flatMap(({ kind, body }) => (kind === wanted ? [decodeBody(kind, body)] : []));
+const leaderIn = (contest) => contest.world.hosts.find((host) => contest.stateOf(host).live.leading !== null);
+
+/** Changes the bodies of one kind that an idle node sends. */
+function rewrite(contest, host, kind, change) {
+  const changed = ({ body }) => sign(contest, kind, change(decodeBody(kind, body)), host.index);
+  const outbound = (effects) =>
+    effects.map((effect) => (effect.message?.kind === kind ? { ...effect, message: changed(effect.message) } : effect));
+  host.interceptors = [{ name: "rewriting", outbound }];
+}
+
+test("batching: a rush: each step is one message for many tasks, and each result is revealed once", () => {
+  for (const kind of ["ask", "commitment", "reveal-request", "results"])
+    assert.ok(bodiesOf(busy, kind).length < 250 / 3, `${bodiesOf(busy, kind).length} of ${kind}`);
+  const revealed = bodiesOf(busy, "results").flatMap(({ results }) => results.map(({ nonce }) => nonce.join()));
+  assert.equal(new Set(revealed).size, revealed.length);
+});
+
+test("batching: a slow program in a rush: the others that were asked with it do not wait for it", () => {
+  const scenario = rush(60, 2, {
+    machines: Object.fromEntries([1, 2, 3, 4, 5].map((n) => [n, { slots: 2, speed: 1 }])),
+  });
+  const workload = scenario.workload.with(30, { ...scenario.workload[30], costMs: 3000 });
+  const { settledAt } = play({ ...scenario, workload });
+  assert.ok(settledAt.at(-2) < (FROM_MS + 2000) * 1000);
+  assert.ok(settledAt.at(-1) > (FROM_MS + 3000) * 1000);
+});
+
+test("batching: a rush for a trusted judge: it keeps up, and its verdicts share signatures", () => {
+  const { settledAt, verdicts } = play(rush(300, 4, { evaluators: "organizers" }));
+  assert.ok(settledAt.at(-1) < (FROM_MS + 4000) * 1000, `the last verdict came at ${settledAt.at(-1)} µs`);
+  assert.ok(verdicts.filter(hasBatchSignature).length > verdicts.length / 2);
+});
+
+test("batching: the council is asked without sources, and a member that lacks one requests it", () => {
+  const withSource = (played) =>
+    bodiesOf(played, "ask").flatMap(({ assignments }) => assignments.filter(({ message }) => message));
+  assert.equal(withSource(busy).length, 0);
+
+  const forgetting = play(rush(1, 1), (contest) => {
+    for (const host of contest.world.hosts.filter((each) => each !== leaderIn(contest))) {
+      const inbound = (event) => (event.message?.kind === "ask" && contest.stateOf(host).live.bodies.clear(), event);
+      host.interceptors = [{ name: "forgetting", inbound }];
+    }
+  });
+  assert.ok(withSource(forgetting).length >= 2);
+  assert.ok(forgetting.settledAt[0] < (FROM_MS + 1000) * 1000);
+});
+
+test("batching: a judge reveals results that it has not committed to: no certificate has its vote", () => {
+  const votesOf = (liar, { verdicts }) =>
+    verdicts.filter(({ certificate }) => certificate.votes.some(({ evaluator }) => evaluator === liar.id));
+  const scenario = rush(5, 300, { timing: { evaluationSilentMs: 1000, standbyMs: 60_000 } });
+  const followerIn = (contest) => contest.world.hosts.findLast((host) => host !== leaderIn(contest));
+  const honest = play(scenario);
+  assert.notDeepEqual(votesOf(followerIn(honest.contest), honest), []);
+
+  const lying = play(scenario, (contest) =>
+    rewrite(contest, followerIn(contest), "results", ({ results, signature }) => ({
+      results: results.map(({ body }) => ({ body, nonce: new Uint8Array(16) })),
+      signature,
+    })),
+  );
+  assert.deepEqual(votesOf(followerIn(lying.contest), lying), []);
 });
 
 test("batching: five submissions a second: no verdict comes later than without cycles", () => {

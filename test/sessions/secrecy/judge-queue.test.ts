@@ -421,7 +421,7 @@ test("duties: they are looked at when a block concerns this node, and on a chang
     block({ type: "settled", submission: rival }),
     block({ type: "present", node: BOB.id }),
     block({ type: "assigned", submission: own }),
-    { type: "body-kept" },
+    { type: "body-kept", submission: own.id },
     { type: "session-begun" },
   ];
   assert.deepEqual([due.filter((event) => !isDue(event)), others.filter(isDue)], [[], []]);
@@ -454,7 +454,7 @@ test("judges: the tasks behind 64 that no free judge can take wait for the next 
   for (const [id] of sources) live.bodies.delete(id);
   assert.deepEqual([watch(), report(JUDGE), watch()], [[], [], ["first 64"]]);
   live.bodies.set(...sources[63]);
-  onSecrecyEvent(m, { type: "body-kept" });
+  onSecrecyEvent(m, { type: "body-kept", submission: made[63].id });
   assert.deepEqual(asked(), ["first 63"]);
 });
 

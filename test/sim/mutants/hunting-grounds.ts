@@ -20,14 +20,16 @@ const ONE_SESSION = { sessionMs: 600_000 };
 const ONE_CLUSTER = { participants: 5, clusterSize: 5 };
 const SLOW_NETWORK = { latency: { type: "log-normal", medianMicros: 30_000, sigma: 0.8 } };
 
-/** A world whose first central leader has this role. The role must make no difference until it leads. */
-const ledBy = (role, rest) => (seed) => {
-  const contest = new ContestWorld(plainScenario({ ...rest, seed }), idealKeys(seed));
-  const leader = () => contest.world.hosts.find((host) => contest.stateOf(host)?.live?.leading);
-  contest.begin();
-  contest.world.runWhile(() => leader() === undefined, 10_000_000);
-  return { ...rest, liars: { [leader().index]: role } };
-};
+/** A world whose first leader, by default the central one, has this role. The role must make no difference until it leads. */
+const ledBy =
+  (role, rest, leads = (live) => live?.leading) =>
+  (seed) => {
+    const contest = new ContestWorld(plainScenario({ ...rest, seed }), idealKeys(seed));
+    const leader = () => contest.world.hosts.find((host) => leads(contest.stateOf(host)?.live, host));
+    contest.begin();
+    contest.world.runWhile(() => leader() === undefined, 10_000_000);
+    return { ...rest, liars: { [leader().index]: role } };
+  };
 const lying = (role, rest) => (seed) => ({ ...ONE_CLUSTER, liars: { [1 + (seed % 5)]: role }, ...rest });
 /** Each submission is faster than the one before. */
 const scored = (rules, kind, rest) => () => ({
@@ -351,6 +353,14 @@ const FAMILIES = {
     workload: work(5, 20, 5000, 1, 1),
     livenessMs: 10_000,
   }),
+  "deputies-never-told": ledBy(
+    "withholding",
+    { participants: 10, clusterSize: 5, ...ONE_SESSION, workload: work(10, 6, 4000, 10), livenessMs: 10_000 },
+    (live, host) =>
+      live?.leader &&
+      !live.leading &&
+      [...(live?.sessions[0]?.leaders.values() ?? [])].some((each) => each.leader === host.id),
+  ),
   "refusals-obeyed": lying("stirring", { workload: work(3, 3) }),
 };
 
