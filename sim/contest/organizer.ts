@@ -31,7 +31,7 @@ import {
 import { isPaused } from "../../protocol/contest/index.ts";
 import { hiddenFrom, unfinished } from "../../protocol/ledger/administration/orders.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
-import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
+import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { NodeId, Signer, TeamEntry } from "../../protocol/model/index.ts";
 import { isSecretLevel } from "../../protocol/model/secrecy.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
@@ -51,8 +51,8 @@ import {
   type Scenario,
 } from "./scenario.ts";
 import { recoveryKeyOf } from "./standbys.ts";
-import { failedFinalTests, finalRunsOf, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
-import { mayApply, maySettle, SOURCE_WITHHELD } from "../../protocol/ledger/administration/settling.ts";
+import { failedFinalTests, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
+import { isRuledOn, mayApply, maySettle, SOURCE_WITHHELD } from "../../protocol/ledger/administration/settling.ts";
 
 interface OrganizedWorld {
   readonly scenario: Scenario;
@@ -228,6 +228,7 @@ export class Organizer {
     world.after(POLL_MICROS, () => this.#watchWithheld());
     for (const host of world.hosts) {
       const station = this.#stationAt(host.index);
+      if (station !== undefined && unloggedOf(station.state, "request").length === 0) this.#rejectHiddenSource(station);
       const withheld = station?.state.live == null ? [] : withheldSubmissions(station.state.live);
       if (station === undefined || withheld.length === 0 || unloggedOf(station.state, "request").length > 0) continue;
       for (const { id, verdict, lacksSource } of withheld) {
@@ -253,7 +254,6 @@ export class Organizer {
         if (reply.code === "cut-off" && this.#overrulesGuard())
           return this.#simulation.world.after(0, () => this.#issue(station, command, onRefused, true));
         if (reply.code === "clock-disputed") this.#settleClock(station);
-        if (reply.code === "final-tests-due") this.#rejectHiddenSource(station);
         onRefused?.();
       }
       if (reply.type !== "ordered") return;
@@ -278,8 +278,17 @@ export class Organizer {
     const { ledger, state } = station;
     const hidden = problemsWithPretests(ledger)
       .flatMap((problem) => failedFinalTests(ledger, problem))
-      .find((each) => state.live?.uncollected.has(each.id) === true || finalTestRunsOf(ledger, each) > 1);
-    if (hidden === undefined || this.#simulation.scenario.cartel === undefined) return;
+      .find(
+        ({ id }) => state.live?.uncollected.has(id) === true || this.#simulation.plannedOf.get(id)?.verdict === "JE",
+      );
+    if (this.#simulation.scenario.cartel === undefined) return;
+    // The sage tries it again by itself, and that run need not finish once the jury has ruled.
+    const needless = [...ledger.secrecy.finalRuns].find((id) => {
+      const { status, submissions = [], results } = ledger.administration.rejudgings.get(id) ?? {};
+      return status === "judging" && submissions.every((each) => results?.has(each.id) || isRuledOn(ledger, each));
+    });
+    if (needless !== undefined) return this.#issue(station, { type: "rejudge-apply", rejudging: needless });
+    if (hidden === undefined) return;
     const ruling = { type: "override", submission: hidden.id, verdict: "WA", reason: "no source" } as const;
     this.#simulation.world.after(0, () => this.#issue(station, ruling));
   }
@@ -427,9 +436,4 @@ export class Organizer {
     if (work.rejudgings > 0) return "rejudge-apply";
     return state.live !== null && leftOnOldTests(state.live).length > 0 ? "rejudge-missed" : "finalize";
   }
-}
-
-function finalTestRunsOf(ledger: Ledger, submission: LedgerSubmission): number {
-  const runs = finalRunsOf(ledger, submission.problem);
-  return runs.filter(({ status, submissions }) => status === "applied" && submissions.includes(submission)).length;
 }

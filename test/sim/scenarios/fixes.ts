@@ -234,4 +234,32 @@ export const FIXES = {
     fixed: "againstSlowClock(context, fact)",
     undone: "undefined",
   },
+  "end-from-other-start": {
+    situation: "both sides of a split start the contest, and the later one ends it",
+    breaks: "21-results/decisions",
+    file: "protocol/result/decisions.ts",
+    fixed: "durationMs + laterMs",
+    undone: "durationMs",
+  },
+  "other-list-only-attests": {
+    situation: "both sides of a split start the contest, and a machine is destroyed",
+    breaks: "21-results/outages",
+    file: "sessions/log/dropped.ts",
+    fixed: "holdsUnloggedProof(m, left.old)",
+    undone: "false",
+  },
+  "disqualified-hides-source": {
+    situation: "a disqualified cheater hides its source",
+    breaks: "21-results/verdicts",
+    file: "sessions/confirmation/rulings.ts",
+    fixed: "mayBeMissed(ledger, submission)",
+    undone: "false",
+  },
+  "source-hidden-after-fork": {
+    situation: "a cheater hides the source of a ruled submission on a dropped branch",
+    breaks: "7-liveness",
+    file: "sessions/log/exchange.ts",
+    fixed: "keepHeaders(m, live, branch)",
+    undone: "undefined",
+  },
 };

@@ -1,6 +1,6 @@
 /** What still holds in a world that is known to fail: its results are right, or the organizer can put them right. */
 import assert from "node:assert/strict";
-import { boardOf, elapsedMs, isOverFor } from "../../../protocol/contest/index.ts";
+import { boardOf, elapsedMs } from "../../../protocol/contest/index.ts";
 import { acceptanceOf, claimsIn } from "../../../protocol/ledger/claims.ts";
 import { supposing } from "../../../protocol/ledger/supposing.ts";
 import { logOf } from "../../../sessions/index.ts";
@@ -68,30 +68,6 @@ export async function acceptingRestores({ state, result, truth, outcome, answerA
   );
 }
 
-/** The end lies before the command that set it, but what was sent before that command counts. */
-export async function earlierWorkCounts({ history, result, answerAll }) {
-  await answerAll("claimed-times", "accept");
-  const [{ givenMs }] = history.signed("extend");
-  const sent = [...history.submissions.values()].filter(({ madeMs }) => madeMs < givenMs);
-  assert.deepEqual(new Set(sent.map(({ id }) => result().outcomes.get(id)?.status)), new Set(["counts"]));
-}
-
-export function wasSentAfterEnd({ result, truth }) {
-  assert.ok(isOverFor(result().timeline, truth.team, EPOCH_MS + truth.madeMs));
-}
-
-/**
- * The judge of results takes the window to run from the press of Start, and so to be stopped by the pause. It
- * opened later, and ran for its full length in a room that was never paused.
- */
-export function hadWholeWindow({ history, result, truth }) {
-  const { starts, windowMs } = result().timeline;
-  const openedMs = starts[truth.team] - EPOCH_MS;
-  const toldMs = history.starts.find(({ team }) => team === truth.team).doneMs;
-  assert.ok(toldMs - openedMs <= TOLERANCE_MS, "the team was told when its window opened");
-  assert.ok(truth.madeMs > openedMs + windowMs, "it submitted after the end that it was shown");
-}
-
 /** To the signer, the machine that has reclaimed looks like one that was switched off after its hand-over. */
 export function askedEveryKnownHolder({ contest, what }) {
   const [signer, reclaimer] = what.match(/(?<=node )\d+/g).map((index) => contest.world.hosts[index]);
@@ -99,24 +75,4 @@ export function askedEveryKnownHolder({ contest, what }) {
   const others = joining.seats.holders().filter((id) => id !== signer.id);
   assert.ok(!others.includes(reclaimer.id));
   assert.deepEqual([...guard.reports.keys()], others);
-}
-
-export async function rulingFinalizes({ state, wait, answerAll }) {
-  assert.notDeepEqual(await answerAll("final-test-errors", "decline"), []);
-  wait(60);
-  assert.notEqual(state().live.ledger.administration.finalized, null);
-}
-
-/** Only a cheater's own submission is missing, and the decision on it is still in force. */
-export function rulingIsKept({ contest, what, state, result }) {
-  const [, prefix] = /ruling on (\w+)/.exec(what);
-  const [id, { node }] = [...contest.plannedOf].find(([each]) => each.startsWith(prefix));
-  assert.ok(contest.scenario.cartel.members.includes(node));
-  assert.equal(state().live.ledger.submissions.has(id), false);
-  assert.equal(result().decided.inForce.get(`override/${id}`)?.action.type, "override");
-}
-
-export function isOffScoreboard({ state, truth }) {
-  const { standings, administration } = state().live.ledger;
-  assert.deepEqual([standings.teams.has(truth.team), administration.finalized], [false, null]);
 }
