@@ -1,11 +1,13 @@
 /** Prints what `dikast audit` has found, as text or as JSON. */
 import { isIncomplete, outageNoteLines, statusOfDifference } from "../../protocol/contest/index.ts";
+import { majorityCounts } from "../../protocol/ledger/confirmation/majority.ts";
 import { confirmationCounts } from "../../protocol/ledger/confirmation/status.ts";
 import { resultNotesOf } from "../../protocol/ledger/facts/notes.ts";
 import { resultsAgeOf } from "../../protocol/ledger/results-age.ts";
 import { confirmationsText } from "../../protocol/model/confirmation-counts.ts";
 import { formatDuration } from "../../protocol/model/format.ts";
 import { profileOfRecord, releaseOfProfile } from "../../protocol/model/judge-profile.ts";
+import { differenceTexts, majorityText } from "../../protocol/model/majority-counts.ts";
 import { secondText } from "../../protocol/model/time.ts";
 import type { AuditedArchive, AuditFault } from "../../src/archive/index.ts";
 import { boardText } from "../support/board.ts";
@@ -65,6 +67,7 @@ function printAsJson(audited: AuditedArchive, { differences, unverified, against
     asOf: resultsAgeOf(audited.ledger).asOf,
     unfinished: log.unfinished,
     confirmations: confirmationCounts(audited.ledger),
+    majority: majorityCounts(audited.ledger),
     disputes: log.disputes.map(({ submission, outcome, by, dissenters, liars, confirmedBy }) => ({
       submission,
       outcome,
@@ -107,6 +110,10 @@ function printAsText(audited: AuditedArchive, findings: Findings, options: Repor
     `${counted(blocks, "block")} of ${counted(terms, "term")}, ${counted(signatures, "signature")}, ${counted(log.submissions.length, "submission")}, ${counted(sources, "source")}, ${counted(bundles, "bundle")}, ${opened} opened`,
   );
   print(confirmationsText(confirmationCounts(audited.ledger)));
+  const majority = majorityCounts(audited.ledger);
+  if (majority !== undefined) print(majorityText(majority));
+  for (const text of majority === undefined ? [] : differenceTexts(majority))
+    print(`  ${styled("yellow", printable(text))}`);
   for (const [what, times] of Object.entries(voids)) {
     // The sage and its standbys each approve a new judge, and only the first approval is needed.
     const text = what === "order: unknown-judge" ? "repeated or outdated changes to the trusted judges" : what;

@@ -67,6 +67,7 @@ function jsonOf(overview: Overview) {
     successors: successors?.isLastSage === true ? successors.nodes : undefined,
     forum: forum?.url ? forum : undefined,
     doubts: doubts?.doubts ?? [],
+    majority: overview["result-notes"]?.majority,
     resources: resources && { use: resources.use, limits: resources.limits },
     unknown: unknown.length > 0 ? unknown : undefined,
   };

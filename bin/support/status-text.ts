@@ -2,6 +2,7 @@
 import { currentTime } from "../../system/clock/index.ts";
 import { decisionText } from "../../protocol/contest/index.ts";
 import { formatDuration, formatMs } from "../../protocol/model/format.ts";
+import { differenceTexts, hasMajority, majorityText } from "../../protocol/model/majority-counts.ts";
 import type { Status } from "../../sessions/index.ts";
 import type { Overview } from "../../src/api/client/index.ts";
 import type { NodeInfo } from "../../src/api/operations/index.ts";
@@ -37,6 +38,7 @@ export function printOverview(overview: Overview, isVerbose: boolean): void {
       ["registered", registeredText(status, people, node)],
       ...(isVerbose ? technicalRows(overview, people) : []),
       ...conditionRows(overview, isVerbose),
+      ...majorityRows(overview, isVerbose),
       ...decisionRows(overview),
       ...workRows(overview),
     ]),
@@ -60,6 +62,13 @@ export function stageRows(overview: Overview): string[][] {
   ];
   if (node.isEarlier === true) return [...rows, ["read-only", hinted(EARLIER_CONTEST)]];
   return [...rows, ["start", startText(status)], ["end", endText(status)]];
+}
+
+function majorityRows({ "result-notes": reply }: Overview, isVerbose: boolean): string[][] {
+  const counts = reply?.majority;
+  if (counts === undefined || !(isVerbose || hasMajority(counts))) return [];
+  const differences = differenceTexts(counts).map((text) => ["", styled("yellow", oneLine(text))]);
+  return [["verdicts", majorityText(counts)], ...differences];
 }
 
 function decisionRows({ life }: Overview): string[][] {

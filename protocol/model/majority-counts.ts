@@ -43,6 +43,11 @@ const REST_TEXTS: Readonly<Record<NonNullable<MajorityCounts["rest"]>, string>> 
   "too-few": "too few of their nodes are online to rerun the rest",
 };
 
+/** False where no cluster has run anything or will, as in a class that works in browsers. */
+export function hasMajority({ confirmed, differing, rest }: MajorityCounts): boolean {
+  return confirmed + differing > 0 || rest === "running" || rest === "secret";
+}
+
 export function majorityText({ verdicts, confirmed, differing, judges, rest }: MajorityCounts): string {
   return [
     `${confirmed} of ${counted(verdicts, "verdict")} confirmed by a majority of ${judges}`,

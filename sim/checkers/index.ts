@@ -24,6 +24,8 @@ import { solverClusters } from "./solver-clusters.ts";
 import { liveness } from "./liveness.ts";
 import { cleanStops } from "./clean-stops.ts";
 import { lots } from "./lots.ts";
+import { majorityReruns } from "./majority-reruns.ts";
+import { repeatedRuns } from "./repeated-runs.ts";
 import { nobodyFramed } from "./no-false-accusation.ts";
 import { oneLeader } from "./one-leader.ts";
 import { oneLog } from "./one-log.ts";
@@ -82,6 +84,8 @@ export const CHECKERS: readonly CheckerMaker[] = [
   scores,
   results,
   organizerNotAccused,
+  majorityReruns,
+  repeatedRuns,
 ];
 
 /** These hold even against a cartel: cheaters who control the leader and the council, and so write the log. */

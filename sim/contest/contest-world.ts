@@ -350,7 +350,7 @@ export class ContestWorld {
         planned.extraBytes === undefined
           ? []
           : [{ filename: "more", source: this.#padding(planned.extraBytes, serial) }],
-      source: sourceOf(planned.decoy ?? planned.verdict, planned.costMs, serial),
+      source: sourceOf(planned.decoy ?? planned.verdict, planned.costMs, planned.copyOf ?? serial),
     } as const;
 
     let isAnswered = false;

@@ -54,6 +54,8 @@ export interface PlannedSubmission {
   readonly verdict: Verdict;
   /** The cost of judging it on an ordinary node. */
   readonly costMs: number;
+  /** The index in the workload of an equal submission, whose source it has too. */
+  readonly copyOf?: number;
   /** The size of a second file, as large as the answers to an output-only problem. */
   readonly extraBytes?: number;
   /**
@@ -203,8 +205,11 @@ export interface Scenario {
   readonly redundancy: number | null;
   /** The share of verdicts that are drawn by lot and judged again. */
   readonly checksPercent: number;
-  /** Who runs verdicts again in idle time, if not both the clusters' members and the sages. */
-  readonly reruns?: "members" | "none" | undefined;
+  /**
+   * Who runs verdicts again in idle time, if not both the clusters' members and the sages. With `awaited` both do, and
+   * the run lasts until a majority has run every verdict.
+   */
+  readonly reruns?: "members" | "none" | "awaited" | undefined;
   /** The organizers do not answer the open items about withheld sources. */
   readonly ignoresWithheld?: boolean;
   /** The processor time of each received message; absent: none. */

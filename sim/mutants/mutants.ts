@@ -11,6 +11,7 @@
  */
 
 import { CONFIRMATION_MUTANTS } from "./confirmation.ts";
+import { RERUN_MUTANTS } from "./reruns.ts";
 import { NOTICE_MUTANTS } from "./notices.ts";
 import { ONE_MACHINE_MUTANTS } from "./one-machine.ts";
 import { ORGANIZED_MUTANTS } from "./organized.ts";
@@ -60,6 +61,7 @@ function withoutAssertion(condition: string, mutant: Mutant): Mutant {
 
 export const MUTANTS: readonly Mutant[] = [
   ...CONFIRMATION_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...RERUN_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...UPGRADE_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...RESULT_MUTANTS.map((mutant) => singleEdit(...mutant)),
   singleEdit(

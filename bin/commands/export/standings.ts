@@ -68,6 +68,7 @@ export async function officialStandings(options: ExportOptions): Promise<Exporte
       : await api.call("confirmations", {}).catch(warnUnknown("how many verdicts are confirmed"));
     if (counts === undefined) return standings;
     const { verdicts, confirmed, corrected } = counts;
-    return { ...standings, confirmations: { verdicts, confirmed, corrected } };
+    const reruns = await api.call("result-notes", {}).catch(warnUnknown("how many verdicts a majority has confirmed"));
+    return { ...standings, confirmations: { verdicts, confirmed, corrected }, majority: reruns?.majority };
   });
 }

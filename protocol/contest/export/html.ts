@@ -6,9 +6,15 @@ import { type ExportedStandings, oneLine, triesOf } from "./model.ts";
 import { pageColumns } from "./team-columns.ts";
 import { rankText } from "../team-details.ts";
 import { confirmationsText } from "../../model/confirmation-counts.ts";
+import { differenceTexts, type MajorityCounts, majorityText } from "../../model/majority-counts.ts";
 import { LATE_FACTS_TEXT, resultsAgeText } from "../../model/results-age.ts";
 import { resultNoteLines } from "../result-notes.ts";
 import { sectionsOf } from "../divisions.ts";
+
+function majorityHtml(counts: MajorityCounts | undefined): string {
+  const lines = counts === undefined ? [] : [majorityText(counts), ...differenceTexts(counts)];
+  return lines.map((line) => `\n<p>${htmlLine(line)}.</p>`).join("");
+}
 
 export function htmlLine(text: string): string {
   return escapeHtml(oneLine(text));
@@ -29,7 +35,7 @@ th[scope=row], .name { text-align: left; white-space: normal; overflow-wrap: any
 .pending { background: #9a670033; }
 @media print { body { margin: 0; max-width: none; } }`;
 
-export function standingsHtml({ contestName, board, confirmations, age, notes }: ExportedStandings): string {
+export function standingsHtml({ contestName, board, confirmations, majority, age, notes }: ExportedStandings): string {
   const icpc = board.rules === "icpc";
   const problems = board.problems.map(
     ({ label, name }) => `<th scope="col"><abbr title="${htmlLine(name)}">${htmlLine(label)}</abbr></th>`,
@@ -83,7 +89,7 @@ export function standingsHtml({ contestName, board, confirmations, age, notes }:
 <tbody>
 ${rows.join("\n")}
 </tbody>
-</table>${confirmations === undefined ? "" : `\n<p>${confirmationsText(confirmations)}.</p>`}${footnotes.join("")}
+</table>${confirmations === undefined ? "" : `\n<p>${confirmationsText(confirmations)}.</p>`}${majorityHtml(majority)}${footnotes.join("")}
 </body>
 </html>
 `;

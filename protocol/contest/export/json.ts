@@ -3,7 +3,7 @@ import { type ExportedStandings, measuredField, oneLine } from "./model.ts";
 import type { BoardRow } from "../board.ts";
 import { teamDetailsOf } from "../team-details.ts";
 
-export function standingsJson({ contestName, board, confirmations, notes }: ExportedStandings): string {
+export function standingsJson({ contestName, board, confirmations, majority, notes }: ExportedStandings): string {
   const rows = board.rows.map((row) => ({
     rank: row.unofficial ? null : row.rank,
     team_id: row.team,
@@ -32,6 +32,7 @@ export function standingsJson({ contestName, board, confirmations, notes }: Expo
     frozen: board.frozen,
     left_open: notes?.leftOpen,
     confirmations,
+    majority,
     problems: board.problems.map(({ id, label, name }) => ({ id, label, name: oneLine(name) })),
     rows,
   };

@@ -3,6 +3,7 @@ import type { Medals } from "../awards.ts";
 import type { Board, BoardCell, BoardRow } from "../board.ts";
 import type { ConfirmationCounts } from "../../model/confirmation-counts.ts";
 import { EXACT_COST_PER_MS } from "../../model/format.ts";
+import type { MajorityCounts } from "../../model/majority-counts.ts";
 import type { ResultsAge } from "../../model/results-age.ts";
 import type { ResultNotes } from "../result-notes.ts";
 
@@ -13,6 +14,7 @@ export interface ExportedStandings {
   readonly medals?: Medals | null;
   /** Left out of a frozen scoreboard. */
   readonly confirmations?: ConfirmationCounts | undefined;
+  readonly majority?: MajorityCounts | undefined;
   /** Only the page shows these two in full, because the other formats are read by programs. */
   readonly age?: ResultsAge | undefined;
   readonly notes?: ResultNotes | null | undefined;

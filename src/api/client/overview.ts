@@ -13,6 +13,7 @@ const BRIEF_PARTS = {
   resources: "what this node uses",
   successors: "whether this is the last sage",
   forum: "the state of the forum's entry",
+  "result-notes": "how many verdicts a majority has confirmed",
 } as const;
 
 const PARTS = {

@@ -18,6 +18,7 @@ import { ApiError } from "../client/errors.ts";
 import type { DownloadKind } from "../views/index.ts";
 import { askMachine } from "./machine.ts";
 import type { ServiceNode, ServiceOptions } from "./node-info.ts";
+import { majorityFor } from "./majority.ts";
 import { confirmationCounts } from "../../../protocol/ledger/confirmation/status.ts";
 import { resultsAgeOf } from "../../../protocol/ledger/results-age.ts";
 import { logOf } from "../../../sessions/index.ts";
@@ -113,12 +114,15 @@ async function write(
     if (board === null) throw new ApiError("DIKAST_NO_BOARD", "the contest has no scoreboard yet");
     const { live } = node.state;
     const confirmations = board.frozen || live === null ? undefined : confirmationCounts(live.ledger);
+    const majority = board.frozen
+      ? undefined
+      : node.named(majorityFor(node.state, node.organizing.isOrganizer)).majority;
     const age = live === null ? undefined : resultsAgeOf(live.ledger);
     const notes = node.named(notesFor(node.state, node.organizing.isOrganizer));
     // A web page is made to be published.
     const shown =
       what === "html" ? board : addExternalIds(board, (team) => node.organizing.roster.recordOf(team)?.externalId);
-    const text = STANDINGS[what]({ contestName, board: node.named(shown), confirmations, age, notes });
+    const text = STANDINGS[what]({ contestName, board: node.named(shown), confirmations, majority, age, notes });
     await writeAtomic(target, text, { mode: 0o600 });
     return { bytes: Buffer.byteLength(text), missing: [], isFrozen: board.frozen };
   }

@@ -26,6 +26,7 @@ import { readerNameOf } from "../handlers/membership.ts";
 import { askMachine, type MachineReply, problemId, startedContest } from "../handlers/machine.ts";
 import { guestFolderOf, languagesOf, problemFile, renderPage } from "../handlers/problem-page.ts";
 import { notesFor } from "../handlers/results-review.ts";
+import { majorityFor } from "../handlers/majority.ts";
 import { resultCheckFor } from "../handlers/result-check.ts";
 import { rulesOf } from "../handlers/rules.ts";
 import type { CONTEST_OPERATIONS } from "../operations/contest.ts";
@@ -109,6 +110,7 @@ export const CONTEST_HANDLERS: Handlers<typeof CONTEST_OPERATIONS, Context> = {
   "result-notes": ({ node, state, guest }) => ({
     type: "result-notes",
     notes: notesFor(state, guest === null && node.organizing.isOrganizer),
+    ...majorityFor(state, guest === null && node.organizing.isOrganizer),
   }),
   "result-check": async ({ state, guest, teamLogin }) => ({
     type: "result-check",

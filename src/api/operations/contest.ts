@@ -11,6 +11,7 @@
  *   keeps a request on the node, `signs` lets the client sign it, and `if-sealed` passes it on only while the node
  *   itself cannot decrypt the problems.
  */
+import type { MajorityCounts } from "../../../protocol/model/majority-counts.ts";
 import * as v from "valibot";
 import {
   type BoardPart,
@@ -138,9 +139,12 @@ export const CONTEST_OPERATIONS = {
     allow: ["owner", "guest"],
     invalidatedBy: ["freeze-changed", "access-changed"],
   },
-  /** Null if the caller may not see the scoreboard. Ask only if the status has `mayHaveNotes`. */
+  /**
+   * Null if the caller may not see the scoreboard. Pages ask only after the end, or if the status has `mayHaveNotes`.
+   * `majority` is absent until there is a verdict.
+   */
   "result-notes": {
-    reply: typed<{ type: "result-notes"; notes: ResultNotes | null }>(),
+    reply: typed<{ type: "result-notes"; notes: ResultNotes | null; majority?: MajorityCounts }>(),
     allow: ["owner", "guest"],
     invalidatedBy: ["contest-changed", "freeze-changed", "access-changed"],
   },

@@ -16,6 +16,7 @@ export const OPEN_KINDS = [
   "replaced-tests",
   "unconfirmed",
   "withheld",
+  "reruns",
   "late-facts",
   "conflicts",
   "held",

@@ -100,6 +100,11 @@ export const OPEN_WORDS = {
     `${counted(count, "verdict")} of problem ${problem} came from tests that were replaced`,
   unconfirmed: (count: number, names: string) =>
     `${counted(count, "verdict")} of contestants' machines cannot be confirmed, and may be false: ${names}`,
+  rerunDiffers: (name: string, problem: string, judged: string, found: string) =>
+    `a majority of contestants reran the submission of ${name} for problem ${problem} and found ${judged === found ? "other test results" : found}, where your machine found ${judged}`,
+  rerunBeforeFinalizing: "No one is accused. Rejudge the submission to see which result is right.",
+  rerunAfterFinalizing:
+    "No one is accused, and the final results stay. To see which result is right, audit the archive with --reexecute all on another machine.",
   cannotConfirm: (reason: string) => `The reason is that ${reason}.`,
 
   mailRefused: (names: string, reason: string) => `the mail server refused the message to ${names}: ${reason}`,

@@ -133,7 +133,33 @@ const afterRestart = () => ({
   workload: work(5, 2, 9000),
 });
 
+/** The sage judges alone, and then publishes the tests. */
+const published = (rest) => () => ({
+  ...ONE_CLUSTER,
+  ...ONE_SESSION,
+  evaluators: "organizers",
+  reruns: "awaited",
+  disputers: "none",
+  durationMs: 8000,
+  workload: work(5, 3),
+  orders: [{ atMs: 12_000, order: { type: "finalize" } }],
+  safetyMs: 14_000,
+  ...rest,
+});
+const copies = () => ({
+  ...ONE_CLUSTER,
+  ...ONE_SESSION,
+  evaluators: "organizers",
+  disputers: "none",
+  workload: work(5, 3, 4000, 1000, 300).map((each) => ({ ...each, verdict: "WA", copyOf: 0 })),
+});
+
 const FAMILIES = {
+  "one-vote-decides": published(),
+  "publication-unnoticed": published(),
+  "runs-forgotten": copies,
+  "replay-at-once": copies,
+  "vote-always-agrees": published({ evaluatorRoles: { 0: "wrong" } }),
   "two-solvers-judge": solving(3),
   "author-among-solvers": solving(3),
   "solvers-judge-frozen": solving(3, { orders: [{ atMs: 7000, order: { type: "freeze" } }] }),

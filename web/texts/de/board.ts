@@ -29,6 +29,15 @@ export const board: Translation<typeof boardTexts> = {
   legendPending: "Ausstehend oder eingefroren",
   frozen: "Die Rangliste ist eingefroren. Spätere Ergebnisse bleiben verborgen, bis die Leitung sie freigibt.",
   mayChange: "Die endgültigen Ergebnisse können sich noch ändern, weil Daten eingetroffen sind, die darin fehlen.",
+  majority: {
+    contestants: (confirmed: number, verdicts: number) =>
+      `Eine Mehrheit der Teilnehmenden hat ${confirmed} von ${verdicts} Urteilen bestätigt.`,
+    jurors: (confirmed: number, verdicts: number) =>
+      `Eine Mehrheit der Juroren hat ${confirmed} von ${verdicts} Urteilen bestätigt.`,
+    rest: "Ihre Rechner prüfen die übrigen nach, sobald die Tests öffentlich sind.",
+    differing: (count: number) =>
+      `Urteile, bei denen die Mehrheit ein anderes Ergebnis hatte als der Rechner der Veranstalter: ${count}. Das ändert kein Ergebnis und beschuldigt niemanden.`,
+  },
   leftOpen: (what: string) => `Als die Ergebnisse endgültig wurden, war dies noch offen: ${what}.`,
   revised: (times: string) => `Die Veranstalter haben die endgültigen Ergebnisse überarbeitet: ${times}.`,
   wasAsleep:

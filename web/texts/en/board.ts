@@ -1,5 +1,6 @@
 /** The scoreboard. The few words that other views share with it are in `main.ts`. */
 import { ordinal } from "../../../protocol/model/format.ts";
+import { counted } from "../plural.ts";
 import { translated } from "../translated.ts";
 
 export const boardTexts = translated("board", {
@@ -28,6 +29,15 @@ export const boardTexts = translated("board", {
   legendPending: "Pending or hidden",
   frozen: "The scoreboard is frozen. Later results stay hidden until the organizers reveal them.",
   mayChange: "The final results may change, because work has arrived that they do not include.",
+  majority: {
+    contestants: (confirmed: number, verdicts: number) =>
+      `A majority of contestants has confirmed ${confirmed} of ${counted(verdicts, "verdict")}.`,
+    jurors: (confirmed: number, verdicts: number) =>
+      `A majority of the jurors has confirmed ${confirmed} of ${counted(verdicts, "verdict")}.`,
+    rest: "Their machines rerun the rest once the tests are public.",
+    differing: (count: number) =>
+      `Verdicts for which the majority got another result than the organizer's machine: ${count}. This changes no result, and accuses no one.`,
+  },
   leftOpen: (what: string) => `The results were finalized while this was still open: ${what}.`,
   revised: (times: string) => `The organizers have revised the final results: ${times}.`,
   wasAsleep: "The organizer's machine was asleep or off for a while, so the other machines kept the time.",

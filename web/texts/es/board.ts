@@ -28,6 +28,15 @@ export const board: Translation<typeof boardTexts> = {
   frozen:
     "La clasificación está congelada. Los resultados posteriores quedan ocultos hasta que la organización los revele.",
   mayChange: "Los resultados definitivos pueden cambiar, porque han llegado datos que no incluyen.",
+  majority: {
+    contestants: (confirmed: number, verdicts: number) =>
+      `Una mayoría de concursantes ha confirmado ${confirmed} de ${verdicts} veredictos.`,
+    jurors: (confirmed: number, verdicts: number) =>
+      `Una mayoría de los jueces ha confirmado ${confirmed} de ${verdicts} veredictos.`,
+    rest: "Sus máquinas repiten el resto cuando los casos de prueba son públicos.",
+    differing: (count: number) =>
+      `Veredictos en los que la mayoría obtuvo otro resultado que la máquina de la organización: ${count}. Esto no cambia ningún resultado ni acusa a nadie.`,
+  },
   leftOpen: (what: string) => `Los resultados se declararon definitivos con esto aún pendiente: ${what}.`,
   revised: (times: string) => `La organización ha revisado los resultados definitivos: ${times}.`,
   wasAsleep: "La máquina de la organización estuvo un tiempo apagada o suspendida, y las demás registraron las horas.",

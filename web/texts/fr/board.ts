@@ -30,6 +30,15 @@ export const board: Translation<typeof boardTexts> = {
   frozen:
     "Le classement est gelé. Les résultats suivants restent masqués jusqu’à ce que les organisateurs les dévoilent.",
   mayChange: "Les résultats définitifs peuvent encore changer, car ils n’incluent pas des données arrivées depuis.",
+  majority: {
+    contestants: (confirmed: number, verdicts: number) =>
+      `Une majorité de participants a confirmé ${confirmed} verdicts sur ${verdicts}.`,
+    jurors: (confirmed: number, verdicts: number) =>
+      `Une majorité des jurés a confirmé ${confirmed} verdicts sur ${verdicts}.`,
+    rest: "Leurs machines vérifient les autres dès que les tests sont publics.",
+    differing: (count: number) =>
+      `Verdicts pour lesquels la majorité a obtenu un autre résultat que la machine des organisateurs : ${count}. Cela ne change aucun résultat et n’accuse personne.`,
+  },
   leftOpen: (what: string) => `Les résultats ont été rendus définitifs alors que ceci restait en suspens : ${what}.`,
   revised: (times: string) => `Les organisateurs ont révisé les résultats définitifs : ${times}.`,
   wasAsleep: "La machine des organisateurs a été éteinte ou en veille un moment. Les autres ont relevé les heures.",

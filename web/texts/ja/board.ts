@@ -26,6 +26,15 @@ export const board: Translation<typeof boardTexts> = {
   legendPending: "ジャッジ待ち、または凍結で非表示",
   frozen: "順位表は凍結されています。以降の結果は運営が公開するまで表示されません。",
   mayChange: "最終結果に含まれていないデータが届いたため、結果が変わる可能性があります。",
+  majority: {
+    contestants: (confirmed: number, verdicts: number) =>
+      `${verdicts} 件の判定のうち ${confirmed} 件を参加者の過半数が確認しました。`,
+    jurors: (confirmed: number, verdicts: number) =>
+      `${verdicts} 件の判定のうち ${confirmed} 件を審判の過半数が確認しました。`,
+    rest: "残りはテストの公開後に再実行されます。",
+    differing: (count: number) =>
+      `過半数の結果が主催者のマシンと異なった判定：${count} 件。結果は変わらず、誰かの不正を示すものでもありません。`,
+  },
   leftOpen: (what: string) => `次の事項が未解決のまま結果が確定されました：${what}`,
   revised: (times: string) => `主催者が最終結果を修正しました：${times}`,
   wasAsleep: "主催者のマシンが一時的に停止またはスリープしていたため、他のマシンが時刻を記録しました。",

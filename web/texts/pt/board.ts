@@ -29,6 +29,15 @@ export const board: Translation<typeof boardTexts> = {
   legendPending: "Pendente, ou oculto pelo congelamento",
   frozen: "O placar está congelado. Os resultados seguintes ficam ocultos até a organização revelá-los.",
   mayChange: "Os resultados finais podem mudar, porque chegaram dados que eles não incluem.",
+  majority: {
+    contestants: (confirmed: number, verdicts: number) =>
+      `Uma maioria dos competidores confirmou ${confirmed} de ${verdicts} veredictos.`,
+    jurors: (confirmed: number, verdicts: number) =>
+      `Uma maioria dos jurados confirmou ${confirmed} de ${verdicts} veredictos.`,
+    rest: "As máquinas deles repetem os demais assim que os testes forem públicos.",
+    differing: (count: number) =>
+      `Veredictos em que a maioria obteve um resultado diferente do da máquina da organização: ${count}. Isso não muda nenhum resultado nem acusa ninguém.`,
+  },
   leftOpen: (what: string) => `Os resultados foram finalizados com isto ainda pendente: ${what}.`,
   revised: (times: string) => `A organização revisou os resultados finais: ${times}.`,
   wasAsleep: "A máquina da organização ficou um tempo desligada ou suspensa, e as outras registraram os horários.",

@@ -26,6 +26,12 @@ export const board: Translation<typeof boardTexts> = {
   legendPending: "待评测或因封榜隐藏",
   frozen: "已封榜。之后的结果在主办方公布前不会显示。",
   mayChange: "最终结果可能会变化，因为收到了尚未计入的数据。",
+  majority: {
+    contestants: (confirmed: number, verdicts: number) => `多数选手已确认 ${verdicts} 个评测结果中的 ${confirmed} 个。`,
+    jurors: (confirmed: number, verdicts: number) => `多数裁判已确认 ${verdicts} 个评测结果中的 ${confirmed} 个。`,
+    rest: "其余的会在测试数据公开后重新运行。",
+    differing: (count: number) => `多数机器的结果与主办方机器不同的评测：${count} 个。这不会改变成绩，也不指控任何人。`,
+  },
   leftOpen: (what: string) => `确定最终结果时，以下事项尚未解决：${what}。`,
   revised: (times: string) => `主办方已修订最终结果：${times}。`,
   wasAsleep: "主办方的机器曾一度关机或休眠，期间由其他机器记录时间。",

@@ -39,6 +39,7 @@ const PUBLIC_NAMES: Partial<Record<OpenKind, string>> = {
   "replaced-tests": "verdicts from tests that were replaced",
   unconfirmed: "verdicts that could not be confirmed",
   withheld: "verdicts whose source was withheld",
+  reruns: "verdicts for which the contestants found another result",
   conflicts: "conflicting decisions",
   held: "decisions of a removed machine",
 };

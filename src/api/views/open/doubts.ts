@@ -26,6 +26,7 @@ const EFFECTS: Partial<Record<OpenKind, GradeDoubt["effect"]>> = {
   disputes: "changes-verdicts",
   unconfirmed: "changes-verdicts",
   withheld: "changes-verdicts",
+  reruns: "changes-verdicts",
   rejudgings: "changes-verdicts",
   "new-verdicts": "changes-verdicts",
   "replaced-tests": "changes-verdicts",

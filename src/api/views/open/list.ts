@@ -18,6 +18,7 @@ import { mailItems } from "./mail.ts";
 import { missingItems } from "./missing.ts";
 import { withDelaysGivenBack, withOutagesJoined } from "./outages.ts";
 import { previewOf } from "./preview.ts";
+import { rerunItems } from "./reruns.ts";
 import { solutionItems } from "./solutions.ts";
 import { unconfirmedItems } from "./unconfirmed.ts";
 import { blocksFinalizing, suggestionFor } from "./blocking.ts";
@@ -58,6 +59,7 @@ export function itemsIn(situation: Snapshot | Situation): readonly Item[] {
     ...judgingItems(situation),
     ...withheldItems(situation),
     ...unconfirmedItems(situation),
+    ...rerunItems(situation),
     ...lateFactItems(situation, review),
     ...mailItems(situation),
     ...backupItems(situation),

@@ -10,6 +10,7 @@ const kinds: Partial<Record<OpenKind, string>> = {
   drafts: "Drafts",
   "late-work": "Late work",
   marks: "Marks",
+  reruns: "Differing reruns",
   mail: "Mail",
   "judge-errors": "Judging errors",
   questions: "Questions",

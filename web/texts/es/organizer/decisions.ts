@@ -96,6 +96,11 @@ const items: OpenWords = {
   rejudging: (count) => `no se ha aplicado una reevaluación de ${counted(count, "envío")}`,
   unconfirmed: (count, names) =>
     `no hay forma de confirmar ${counted(count, "veredicto")} de las máquinas de los equipos: ${names}`,
+  rerunDiffers: (name, problem, judged, found) =>
+    `una mayoría de concursantes repitió el envío de ${name} para el problema ${problem} y obtuvo ${judged === found ? "otros resultados en los casos" : found}, donde tu máquina obtuvo ${judged}`,
+  rerunBeforeFinalizing: "No se acusa a nadie. Vuelve a juzgar el envío para ver qué resultado es correcto.",
+  rerunAfterFinalizing:
+    "No se acusa a nadie, y los resultados definitivos se mantienen. Para ver cuál es correcto, audita el archivo con --reexecute all en otra máquina.",
   cannotConfirm: (reason) => `Motivo: ${reason}.`,
   replacedTests: (count, problem) =>
     `el problema ${problem} tiene ${counted(count, "veredicto")} de pruebas que se reemplazaron`,
