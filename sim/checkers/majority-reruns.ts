@@ -44,5 +44,11 @@ export const majorityReruns: CheckerMaker = ({ contest, folded, isHonest }) => {
     return isComplete ? undefined : "no majority has run some of the verdicts";
   };
 
-  return { name: NAME, kinds: [], checkpoint: check, settled: check, awaited };
+  const settled = (): void => {
+    check();
+    const missing = awaited();
+    if (missing !== undefined) throw new Violation(NAME, missing);
+  };
+
+  return { name: NAME, kinds: [], checkpoint: check, settled, awaited };
 };

@@ -131,6 +131,7 @@ export interface PlannedAdminCommand {
   readonly order:
     | { readonly type: "freeze" }
     | { readonly type: "unfreeze" }
+    | { readonly type: "finalize" }
     /** The node should have no submissions planned. */
     | { readonly type: "disqualify"; readonly node: number }
     | { readonly type: "judge"; readonly node: number; readonly trusted: boolean };

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { printOverview } from "../../../../bin/support/status-text.ts";
 import { FakeSandbox } from "../../../../sandbox/index.ts";
+import { collectOverview } from "../../../../src/api/client/overview.ts";
 import { run } from "../../../support/in-process.ts";
 import { openWorld } from "../../../support/world/index.ts";
 import { RIGHT, startContest, WRONG } from "./contest.ts";
@@ -41,7 +42,7 @@ test("reruns: a default round of six with a planted verdict: every node, the ope
   const said = new RegExp(
     `6 of 7 verdicts confirmed by a majority of contestants; 1 differs\\n +${submission.slice(0, 8)} .*judged AC, but the majority found WA`,
   );
-  const overview = await contest.api(nodes[1]).ask("overview", { isBrief: false });
+  const overview = await collectOverview(async (name) => await contest.api(nodes[1]).ask(name, {}), false);
   let printed = "";
   const write = t.mock.method(process.stdout, "write", (text) => Boolean((printed += text)));
   printOverview(overview, false);
