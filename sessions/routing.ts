@@ -28,12 +28,10 @@ export function reject(code: string): Validity {
  * Handles the items of a message one by one. It is rejected if any item is, and otherwise accepted if any item is.
  */
 export function handleEach<T>(items: readonly T[], handle: (item: T) => Validity): Validity {
-  let overall: Validity | undefined;
-  for (const item of items) {
-    const validity = handle(item);
-    if (overall?.outcome !== "reject" && (overall === undefined || validity.outcome !== "ignore")) overall = validity;
-  }
-  return overall ?? ACCEPT;
+  const validities = items.map((item) => handle(item));
+  const firstWith = (wanted: Validity["outcome"]): Validity | undefined =>
+    validities.find(({ outcome }) => outcome === wanted);
+  return firstWith("reject") ?? firstWith("accept") ?? validities[0] ?? ACCEPT;
 }
 
 export interface Route {

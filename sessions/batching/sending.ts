@@ -1,12 +1,12 @@
 /** Sends the lists of `lists.ts` in as few messages as their limits allow. */
 import type { NodeId, VerdictCertificate } from "../../protocol/model/index.ts";
 import { LEAVES_MAX } from "../../protocol/model/batch-signature.ts";
-import { ELECTION_BYTES_MAX } from "../../protocol/model/messages/election.ts";
 import {
   ASSIGNMENTS_FULL_BYTES,
   type JudgingRequest,
   RESULT_BYTES_MAX,
   TASKS_PER_MESSAGE,
+  VERDICTS_BYTES_MAX,
 } from "../../protocol/model/messages/evaluation.ts";
 import { send } from "../effects.ts";
 import { certificatesOf, revealOf } from "../evaluation/signing.ts";
@@ -58,7 +58,7 @@ function sendList<Kind extends keyof Items>(m: Machine, { kind, to, items }: Lis
 
 function sendVerdicts(m: Machine, to: NodeId, items: readonly VerdictCertificate[]): void {
   const bytesOf = ({ votes }: VerdictCertificate): number => RESULT_BYTES_MAX + votes.length * VOTE_BYTES;
-  for (const certificates of split(items, TASKS_PER_MESSAGE, bytesOf, ELECTION_BYTES_MAX))
+  for (const certificates of split(items, TASKS_PER_MESSAGE, bytesOf, VERDICTS_BYTES_MAX))
     send(m, to, "verdict", { certificates });
 }
 

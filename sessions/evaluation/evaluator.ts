@@ -105,10 +105,10 @@ export function onAsked(m: Machine, live: Live, body: JudgingRequest, signer: No
   if (cluster !== DISPUTE_PANEL && live.ledger.submissions.get(submission)?.phase === "settled")
     return ignore("settled");
   const message = body.message ?? live.bodies.get(submission);
-  const decoded = message === undefined ? "no-source" : openAssignment(m, { submission, message });
-  if (message === undefined || typeof decoded === "string") {
-    if (body.message !== undefined) return reject(decoded as string);
-    // The leader counted on this node's own copy.
+  const decoded = message && openAssignment(m, { submission, message });
+  if (body.message !== undefined && typeof decoded === "string") return reject(decoded);
+  if (message === undefined || typeof decoded !== "object") {
+    // The leader counted on this node's own copy, which is missing or invalid.
     addToBatch(m, signer, "source-request", task);
     return ACCEPT;
   }
@@ -169,14 +169,21 @@ export function mayAskPanelMember(m: Machine, live: Live, task: Task, signer: No
   return ignore(loggedAttempts < task.attempt ? "not-logged-yet" : "no-juror");
 }
 
-const SUMMONS_MAX = 64;
+/** In a rush, a judge gets whole lists of tasks before their block. Only a few may have large sources. */
+const SUMMONS_MAX = 1024;
+const LARGE_SUMMONS_MAX = 64;
 
 /** A summons is a request that came before the block with its assignment. It is kept until that block arrives. */
 function keepSummons(live: Live, task: Task, body: JudgingRequest, signer: NodeId): void {
   const { summons } = live.evaluator;
-  const [oldest] = summons.keys();
-  if (summons.size >= SUMMONS_MAX && oldest !== undefined) summons.delete(oldest);
   summons.set(taskId(task), { signer, body });
+  const large = hasLargeSource(body) ? [...summons].filter(([, each]) => hasLargeSource(each.body)) : [];
+  const [oldest] = large.length > LARGE_SUMMONS_MAX ? large.map(([id]) => id) : summons.keys();
+  if (oldest !== undefined && (large.length > LARGE_SUMMONS_MAX || summons.size > SUMMONS_MAX)) summons.delete(oldest);
+}
+
+function hasLargeSource({ message }: JudgingRequest): boolean {
+  return message !== undefined && message.body.length > SMALL_BYTES_MAX;
 }
 
 /** When the log has a task, an evaluator that was asked earlier starts to judge. */

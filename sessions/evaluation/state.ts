@@ -76,7 +76,7 @@ export interface Evaluator {
   /** This node's results and the details for their submitters. Bounded; the oldest are dropped. */
   readonly done: Map<string, EvaluationDone>;
   /**
-   * Requests to judge a dispute that arrived before the block that names the panel. The oldest are dropped when it is
+   * Requests to judge that arrived before the block with their assignment. The oldest are dropped when it is
    * full.
    */
   readonly summons: Map<string, { readonly signer: NodeId; readonly body: JudgingRequest }>;

@@ -5,7 +5,7 @@ import { ContestWorld, idealKeys, plainScenario, runScenario } from "../../sim/i
 import { partsOf } from "../../sim/contest/batches.ts";
 import { parseBlock } from "../../protocol/ledger/linked-block.ts";
 import { hasBatchSignature } from "../../protocol/model/batch-signature.ts";
-import { decodeBody, encodeBody, signMessage } from "../../protocol/model/index.ts";
+import { decodeBody, encodeBody, hashOfText, signMessage, TRUSTED } from "../../protocol/model/index.ts";
 
 const FROM_MS = 5000;
 
@@ -42,8 +42,8 @@ function play(scenario, prepare = () => {}) {
 const sign = (contest, kind, body, node = 2) =>
   signMessage(contest.keys.signer(node), contest.contest, kind, encodeBody(kind, body));
 
-function receive({ world }, message) {
-  const { machine, clock } = world.hosts[1];
+function receive({ world }, message, node = 1) {
+  const { machine, clock } = world.hosts[node];
   const event = { type: "message-received", at: clock.read(world.now), from: message.signer, via: "direct", message };
   return machine.step(event).validity.code;
 }
@@ -93,6 +93,20 @@ test("batching: a rush for a trusted judge: it keeps up, and its verdicts share 
   const { settledAt, verdicts } = play(rush(300, 4, { evaluators: "organizers" }));
   assert.ok(settledAt.at(-1) < (FROM_MS + 4000) * 1000, `the last verdict came at ${settledAt.at(-1)} µs`);
   assert.ok(verdicts.filter(hasBatchSignature).length > verdicts.length / 2);
+});
+
+test("batching: tasks that overtake their block: a judge keeps whole lists, but only 64 large sources", () => {
+  const { contest } = play(rush(1, 1, { evaluators: "organizers" }));
+  const ask = (count, bytes) => {
+    const message = { ...sign(contest, "trim-request", {}), kind: "submission", body: new Uint8Array(bytes) };
+    for (let index = 0; index < count; index += 1) {
+      const task = { submission: hashOfText(`${bytes}/${index}`), attempt: 1, session: 0, cluster: TRUSTED };
+      const body = { assignments: [{ ...task, revision: 0, message }] };
+      assert.equal(receive(contest, sign(contest, "ask", body, leaderIn(contest).index), 0), "not-logged-yet");
+    }
+    return contest.stateOf(contest.world.hosts[0]).live.evaluator.summons.size;
+  };
+  assert.deepEqual([ask(256, 100), ask(70, 10_000), ask(1100, 101)], [256, 256 + 64, 1024]);
 });
 
 test("batching: the council is asked without sources, and a member that lacks one requests it", () => {

@@ -230,6 +230,7 @@ export const TASK_LIST_BYTES_MAX = TASKS_PER_MESSAGE * 256;
 
 /** cluster leader, deputy or trusted judge → central leader. */
 export const verdicts = struct({ certificates: list(verdictCertificate, TASKS_PER_MESSAGE, 1) });
+export const VERDICTS_BYTES_MAX = 512 * 1024;
 
 const assigned = {
   ...task,

@@ -49,6 +49,7 @@ import {
   submissionRequest,
   taskName,
   verdicts,
+  VERDICTS_BYTES_MAX,
   RESULT_BYTES_MAX,
   submissionHeader,
   HEADER_BYTES_MAX,
@@ -611,7 +612,7 @@ export const MESSAGES = {
   ),
   verdict: row(
     verdicts,
-    2 * ELECTION_BYTES_MAX,
+    VERDICTS_BYTES_MAX,
     "normal",
     "cluster leader, deputy",
     "central leader",
