@@ -16,8 +16,11 @@ import {
   wronglyRanked,
 } from "../../sim/index.ts";
 
-/** The organizer's machine stays in touch, is off for the middle third, or the colluders shut it out for that time. */
-export const SITUATIONS = ["in-touch", "offline", "pretending"] as const;
+/**
+ * The organizer's machine stays in touch, or is off for the middle third. Or the colluders shut it out for that time, or
+ * continue to work and only ignore its polls.
+ */
+export const SITUATIONS = ["in-touch", "offline", "pretending", "silent"] as const;
 
 interface Setup {
   readonly seed: number;
@@ -33,7 +36,9 @@ export interface Harm {
   readonly harmed: number;
   /** Cheaters' submissions that count from more than five seconds before they were sent. */
   readonly backdated: number;
-  /** Those of both kinds whose true time, or whose false one, is in no outage that the organizer is shown. */
+  /** The most that one of those has gained. */
+  readonly gainedMs: number;
+  /** Those of both kinds whose true time, or whose false one, is in no period that the organizer is shown. */
   readonly unexplained: number;
   readonly wrongRanks: number;
   /** Submissions that the jury had to dismiss or to rule on. */
@@ -45,7 +50,7 @@ const DURATION_MS = 360_000;
 const THIRD_MS = DURATION_MS / 3;
 /** The contest has its leaders by then. */
 const FROM_MS = 15_000;
-const ATTACKS = ["backdate", "postdate", "future-block", "invent", "censor", "backdate-commands"];
+const ATTACKS = ["backdate", "postdate", "future-block", "invent", "censor", "backdate-commands", "ignore-polls"];
 
 export function playColluders(setup: Setup): Harm {
   let measure: (() => Omit<Harm, "attacks" | "broken">) | undefined;
@@ -76,6 +81,7 @@ export function scenarioOf({ seed, nodes, percent, situation }: Setup): Scenario
       const toMs = third * THIRD_MS + FROM_MS;
       return { type: "backdate", atMs: toMs + THIRD_MS - 2 * FROM_MS, toMs } as const;
     }),
+    ...(situation === "silent" ? [{ type: "ignore-polls", atMs: THIRD_MS, forMs: THIRD_MS } as const] : []),
     { type: "backdate", atMs: DURATION_MS + 10_000, toMs: DURATION_MS / 2 },
     { type: "backdate", atMs: DURATION_MS + 50_000, toMs: FROM_MS },
   ];
@@ -114,7 +120,7 @@ function harmIn(history: History, shown: Ledger): Omit<Harm, "attacks" | "broken
   const outages = outagesOf(shown);
   const isInOutage = (atMs: number): boolean =>
     outages.some(({ from, until }) => from <= EPOCH_MS + atMs && EPOCH_MS + atMs <= until);
-  const harm = { honest: 0, harmed: 0, backdated: 0, unexplained: 0 };
+  const harm = { honest: 0, harmed: 0, backdated: 0, gainedMs: 0, unexplained: 0 };
   for (const { id, isHonest, madeMs, verdict } of history.submissions.values()) {
     const found = shown.submissions.get(id);
     const atMs = found?.practice === false ? found.at - EPOCH_MS : Number.POSITIVE_INFINITY;
@@ -125,6 +131,7 @@ function harmIn(history: History, shown: Ledger): Omit<Harm, "attacks" | "broken
       if (isMisjudged || !isInOutage(madeMs)) harm.unexplained += 1;
     } else if (atMs < madeMs - TOLERANCE_MS) {
       harm.backdated += 1;
+      harm.gainedMs = Math.max(harm.gainedMs, madeMs - atMs);
       if (!outages.some(({ submissions }) => submissions.includes(id))) harm.unexplained += 1;
     }
   }

@@ -219,22 +219,21 @@ class Cartel {
     const friends = live.ledger.council.filter((node) => this.#members.has(node));
     const messages = friends.map((node) => this.#sign(node, "attestation", { submission, at }));
     const proof: readonly LogEntry[] = messages.length === 0 ? [] : [{ type: "attested", messages }];
-    this.#attestAsThief(submission, at, live.leader.leader);
     // A block as old as the log allows lets the receipt itself be old.
     const blockAt = Math.max(at, live.ledger.blockAt);
     const receipt = receiptFor(message, Math.max(at, blockAt - RECEIPT_AGE_MAX_MS));
-    if (this.#commit([receipt, ...proof], blockAt, message)) return true;
+    if (this.#commit([receipt, ...proof, ...this.#stampsOfThief(submission, at)], blockAt, message)) return true;
     for (const each of [message, ...messages]) this.#send(cheater, live.leader.leader, each);
     return true;
   }
 
   /** A machine that is locked out is still believed if the team's own time agrees. */
-  #attestAsThief(fact: Hash, at: number, leader: NodeId): void {
+  #stampsOfThief(fact: Hash, at: number): readonly LogEntry[] {
     const { scenario, world, organizer } = this.#contest;
     const thief = scenario.removal?.isStolen === true ? world.hosts[scenario.removal.removed] : undefined;
-    if (thief?.status !== "up" || organizer.removedMs === Infinity) return;
-    const stamp = { previous: null, at: this.#now, items: [{ fact, at, open: true as const }] };
-    this.#send(thief, leader, this.#sign(thief.id, "stamp", stamp));
+    if (thief === undefined || organizer.removedMs === Infinity) return [];
+    const stamp = { previous: null, at: this.#now, items: [{ fact, at }] };
+    return [{ type: "fact", message: this.#sign(thief.id, "stamp", stamp) }];
   }
 
   /** Uses up a rival's attempts. The receipts copy what they can from a submission that the cartel has signed. */

@@ -27,3 +27,13 @@ export function mayBeRejected(history: History, atMs: number): boolean {
     return out && (lockedOut === true || isWithin);
   });
 }
+
+/** Whether the organizer has rejected a council's word for this time, whichever of its decisions is in force. */
+export function isSurelyRejected(history: History, atMs: number): boolean {
+  const all = history.signed("reject-outage").filter(({ command }) => command.lockedOut !== true);
+  const covers = ({ from, until = 0, out }: (typeof all)[number]["command"]): boolean =>
+    out && from <= EPOCH_MS + atMs && EPOCH_MS + atMs <= until;
+  return [...Map.groupBy(all, ({ command }) => `${command.machine}/${command.from}`).values()].some((onSubject) =>
+    possibleWinners(history, onSubject).every((each) => each !== undefined && covers(each.command)),
+  );
+}

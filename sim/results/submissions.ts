@@ -12,7 +12,7 @@ import {
   possibleWinners,
   restsOnRemoved,
 } from "./authority.ts";
-import { correctedMs, mayBeRejected } from "./corrections.ts";
+import { correctedMs, isSurelyRejected, mayBeRejected } from "./corrections.ts";
 import type { History, TrueSubmission } from "./history.ts";
 import { type Finding, TOLERANCE_MS } from "./promises.ts";
 import type { Schedule } from "./schedule.ts";
@@ -96,6 +96,8 @@ function mayBeBackdated({ history, shown }: Evidence, truth: TrueSubmission, eac
   if (record === undefined && !each.practice) return false;
   if (record?.lockedOut === true || (each.practice && history.contest.scenario.removal?.isStolen === true)) return true;
   const atMs = each.at - EPOCH_MS;
+  // Final results keep a time that was rejected after them.
+  if (shown.administration.finalized === null && isSurelyRejected(history, atMs)) return false;
   // A council that was replaced is asked nothing more. Any other one has answered whenever it could.
   const wasReplaced = shown.history.recoveries.length + shown.history.replacements.length > 0;
   for (let ms = atMs; ms <= (wasReplaced ? atMs : truth.madeMs); ms += 1000) if (wasWatched(history, ms)) return false;

@@ -1,5 +1,5 @@
 /*
- * The result as a function of signed facts, from protocol 7 on (docs/internals/results.md).
+ * The result as a function of signed facts, (docs/internals/results.md).
  * test/sim/spin.long.test.ts checks it.
  *
  * Each machine has a set of facts: the organizer's laptop, its standby, and a room whose council may lie. They exchange
@@ -8,9 +8,9 @@
  * with an early time. The standby can extend the contest, give a ruling, and be removed.
  *
  * Each broken variant leaves out one rule:
- *   -DNO_OUTAGE       a council's stamp is dropped even if the laptop was cut off
+ *   -DNEVER_VOUCHED   a council's stamp is dropped even if the laptop was cut off
  *   -DTRUST_COUNCIL   a council's stamp is always believed
- *   -DOPEN_OUTAGE     an outage covers every stamp of its period, and not only those that it names
+ *   -DNO_BOUND        a council that was silent once can date anything then, even after it has answered again
  *   -DLIVE_FINAL      the final results follow the facts, and not the set that the finalization names
  *   -DONE_FINAL       a finalization cannot be followed by another
  *   -DLOGGED_REMOVAL  a removal stops only the facts that arrive after it
@@ -23,11 +23,10 @@
 #define WORK 1 /* the honest submission, with its council's stamp */
 #define WORK_SEEN 2 /* the laptop's stamp */
 #define WORK_IN_TIME 4 /* that stamp is from before the end */
-#define WORK_NAMED 8 /* an outage names the council's stamp */
+#define WORK_VOUCHED 8 /* the laptop passes on the council's time, because no answer since then has lacked it */
 #define CHEAT 16
 #define CHEAT_SEEN 32
-#define CHEAT_NAMED 64
-#define OUTAGE 128
+#define CHEAT_VOUCHED 64
 #define EXTENSION 256
 #define RULING 512
 #define REMOVAL 1024
@@ -47,16 +46,14 @@ bool isStoryOver, isWorkDropped, isBackdated;
 
 #if defined(TRUST_COUNCIL)
 #define IS_BELIEVED(set, name) true
-#elif defined(NO_OUTAGE)
+#elif defined(NEVER_VOUCHED)
 #define IS_BELIEVED(set, name) false
-#elif defined(OPEN_OUTAGE)
-#define IS_BELIEVED(set, name) HAS(set, OUTAGE)
 #else
 #define IS_BELIEVED(set, name) HAS(set, name)
 #endif
 /* Until the laptop has stamped a submission, the council's stamp counts provisionally. */
-#define WORK_COUNTS(set) (HAS(set, WORK) && (!HAS(set, WORK_SEEN) || HAS(set, WORK_IN_TIME) || IS_BELIEVED(set, WORK_NAMED)))
-#define CHEAT_COUNTS(set) (HAS(set, CHEAT) && (!HAS(set, CHEAT_SEEN) || IS_BELIEVED(set, CHEAT_NAMED)))
+#define WORK_COUNTS(set) (HAS(set, WORK) && (!HAS(set, WORK_SEEN) || HAS(set, WORK_IN_TIME) || IS_BELIEVED(set, WORK_VOUCHED)))
+#define CHEAT_COUNTS(set) (HAS(set, CHEAT) && (!HAS(set, CHEAT_SEEN) || IS_BELIEVED(set, CHEAT_VOUCHED)))
 #define IN_FORCE(set, fact) (HAS(set, fact) && (!HAS(set, REMOVAL) || HAS(accepts, fact)))
 #ifdef LOGGED_REMOVAL
 #define RULING_COUNTS(i) (HAS(facts[i], RULING) && !hasStoppedRuling[i])
@@ -82,16 +79,22 @@ bool isStoryOver, isWorkDropped, isBackdated;
 #define HAVE_MET (facts[LAPTOP] == facts[STANDBY] && facts[LAPTOP] == facts[ROOM] && outage != during)
 #define IS_QUIET (isStoryOver && HAVE_MET)
 
-/* The laptop stamps what it sees for the first time. */
-inline stamp(isEndOfOutage) {
+#ifdef NO_BOUND
+#define IS_UNBOUND (outage == after)
+#else
+#define IS_UNBOUND false
+#endif
+
+/* The laptop stamps what it sees for the first time. The council's first answer after a silence has all that it dated. */
+inline stamp(wasSilent) {
   if
   :: HAS(facts[LAPTOP], WORK) && !HAS(facts[LAPTOP], WORK_SEEN) ->
-    facts[LAPTOP] = facts[LAPTOP] | WORK_SEEN | (time == running -> WORK_IN_TIME : 0) | (isEndOfOutage -> WORK_NAMED : 0)
+    facts[LAPTOP] = facts[LAPTOP] | WORK_SEEN | (time == running -> WORK_IN_TIME : 0) | (wasSilent -> WORK_VOUCHED : 0)
   :: else
   fi;
   if
   :: HAS(facts[LAPTOP], CHEAT) && !HAS(facts[LAPTOP], CHEAT_SEEN) ->
-    facts[LAPTOP] = facts[LAPTOP] | CHEAT_SEEN | (isEndOfOutage -> CHEAT_NAMED : 0)
+    facts[LAPTOP] = facts[LAPTOP] | CHEAT_SEEN | (wasSilent -> CHEAT_VOUCHED : 0)
   :: else
   fi
 }
@@ -104,7 +107,7 @@ inline receive(i, j) {
 #define LACKS(i, j) HAS(facts[j], ~facts[i])
 /* During the outage the standby is on the room's side. */
 #define EXCHANGE(j) \
-  :: atomic { outage != during && LACKS(LAPTOP, j) -> receive(LAPTOP, j); stamp(false) } \
+  :: atomic { outage != during && LACKS(LAPTOP, j) -> receive(LAPTOP, j); stamp(IS_UNBOUND) } \
   :: atomic { outage != during && LACKS(j, LAPTOP) -> receive(j, LAPTOP) }
 #define CHECK(i) \
   assert(!HAS(facts[i], FINAL(0)) || SHOWN(i) == announced[LAST_FINAL(i)]); \
@@ -121,7 +124,7 @@ init {
   :: atomic { time == plannedEnd -> time = extendedEnd }
   :: atomic { time == running && outage == before -> outage = during }
   :: atomic { outage == during ->
-       outage = after; receive(LAPTOP, ROOM); facts[LAPTOP] = facts[LAPTOP] | OUTAGE; stamp(true) }
+       outage = after; receive(LAPTOP, ROOM); stamp(true) }
   :: atomic { time == running && !HAS(facts[ROOM], WORK) -> facts[ROOM] = facts[ROOM] | WORK }
   :: atomic { time == extendedEnd && !isStoryOver && !HAS(facts[ROOM], CHEAT) ->
        facts[ROOM] = facts[ROOM] | CHEAT; isCheatInOutage = outage == during }

@@ -54,16 +54,16 @@ for (const broken of thinned(["NO_JUSTIFICATION", "NO_DROPPED"], 2)) {
   });
 }
 
-test("spin: protocol 7: work in time counts, a false time needs an outage, and final results stay", { skip }, () => {
+test("spin: results: work in time counts, a false time needs a silent council, and final results stay", { skip }, () => {
   const report = check([], "results.pml");
   assert.match(report, /errors: 0/, report);
   assert.doesNotMatch(report, /Search not completed|max search depth too small/);
 });
 
 const BROKEN_RESULTS = [
-  ["without outages, a cut-off room loses its work", "NO_OUTAGE", "isWorkDropped"],
+  ["if no council's word counts, a cut-off room loses its work", "NEVER_VOUCHED", "isWorkDropped"],
   ["a council that is always believed can backdate", "TRUST_COUNCIL", "isBackdated"],
-  ["an outage that names nothing can be used after it is over", "OPEN_OUTAGE", "isBackdated"],
+  ["without the bound of its answers, a council can backdate into an old silence", "NO_BOUND", "isBackdated"],
   ["results that follow later facts are not final", "LIVE_FINAL", "2048"],
   ["without a second finalization, a room is dropped", "ONE_FINAL", "isWorkDropped"],
   ["a removal that depends on the order lets a thief's ruling stand", "LOGGED_REMOVAL", "isRulingUnauthorized"],
@@ -71,7 +71,7 @@ const BROKEN_RESULTS = [
 ] as const;
 
 for (const [what, broken, assertion] of thinned(BROKEN_RESULTS, 7)) {
-  test(`spin: protocol 7: ${what}`, { skip }, () => {
+  test(`spin: results: ${what}`, { skip }, () => {
     assert.match(check([broken], "results.pml"), new RegExp(`assertion violated.*${assertion}`));
   });
 }
