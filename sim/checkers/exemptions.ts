@@ -35,7 +35,7 @@ export const PREMISES = {
   "one-copy": ["promises.md", "One copy must survive"],
   "reached-no-one": ["promises.md", "counts from when it is accepted"],
   "in-touch": ["promises.md", "must stay in touch with the council"],
-  "times-corrected": ["internals/results.md", "one decision rejects an outage"],
+  "times-corrected": ["internals/results.md", "One decision rejects the marked times"],
   "right-clock": ["internals/results.md", "its times stand until the organizer corrects them"],
   paused: ["internals/threat-model.md", "waits until the log has the `resume`"],
   uncheckable: ["internals/threat-model.md", "no sandbox can check stands until finalizing"],
