@@ -1,5 +1,6 @@
 /** `dikast recovery-key` and `dikast recover`: take a contest over when all of the organizer's machines are lost. */
 import { createReadStream } from "node:fs";
+import { secondText } from "../../protocol/model/time.ts";
 import path from "node:path";
 import process from "node:process";
 import { buffer } from "node:stream/consumers";
@@ -90,13 +91,20 @@ async function replaceKey(options: KeyOptions): Promise<{ type: string; key: str
     "The old key, your standbys, your trusted judges and your earlier backups will stop working for this contest. Replace the key?";
   if (options.yes !== true && options.json !== true && (await confirm(question)) === false)
     throw new CommandError("DIKAST_RECOVERY_KEY", "nothing was changed");
-  const reply = await withApi(options, async (api) => await api.call("replace-recovery-key", {}));
+  const [reply, { records }] = await withApi(
+    options,
+    async (api) => [await api.call("replace-recovery-key", {}), await api.call("time-records", {})] as const,
+  );
   printNote("the old key and earlier backups can no longer take this contest over; make a new backup\n");
   printNote("your judges are no longer trusted; give them a new invite or secret file, or use: dikast judges add\n");
-  if (reply.removed.length > 0)
-    printNote(
-      `removed: ${printable(reply.removed.join(", "))}; add those that you still have with: dikast standby invite\n`,
-    );
+  if (reply.removed.length === 0) return reply;
+  printNote(
+    `removed: ${printable(reply.removed.join(", "))}; add those that you still have with: dikast standby invite\n`,
+  );
+  printNote("their receipts count until you reject them; `dikast decide` lists those that change a score\n");
+  const resting = records?.outages.flatMap(({ lockedOut, submissions }) => (lockedOut ? submissions.items : [])) ?? [];
+  for (const { displayName, problem, at } of resting)
+    printNote(`  ${printable(displayName)}, ${printable(problem)}, at ${secondText(at)}\n`);
   return reply;
 }
 

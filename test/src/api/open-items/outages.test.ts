@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boardOf, differenceText } from "../../../../protocol/contest/index.ts";
 import { compareResults } from "../../../../protocol/ledger/comparison/compare.ts";
+import { recoveryKeyOf } from "../../../../sim/contest/standbys.ts";
+import { signRemoval } from "../../../../sim/faults/removal.ts";
 import { previewLines } from "../../../../src/api/views/index.ts";
 import { openExam, PUBLIC_ROUND } from "./exam.ts";
 
@@ -75,6 +77,51 @@ test("outage: a script answers its parts by their kinds: each does what it did a
     (await decisions()).map(({ kind }) => kind),
     ["vouched-times"],
   );
+});
+
+test("outage: a time that only the council has seen changes a score: finalizing waits until it is rejected", async (t) => {
+  const exam = await openExam(t, { ...PUBLIC_ROUND, pupils: 0, participants: 3, durationMs: 200_000 });
+  exam.s.world.crash(0);
+  exam.wait(20);
+  const id = exam.s.submit(1);
+  exam.wait(100);
+  await exam.restart();
+  exam.wait(120);
+  await exam.answer("lost-time", "decline");
+  const sentAt = exam.s.ledger().submissions.get(id).at;
+  assert.deepEqual(await exam.kinds(), ["vouched-times"]);
+  await assert.rejects(exam.finalize(), /contestants' machines timed 1 submission/);
+  await exam.answer("vouched-times", "decline");
+  assert.ok(exam.s.ledger().submissions.get(id).at > sentAt + 90_000);
+  await exam.finalize();
+  assert.notEqual(exam.s.ledger().administration.finalized, null);
+});
+
+test("lock-out: a team has only that machine's attestation: it counts and is listed, until one answer rejects it", async (t) => {
+  const standby = { sages: 2, appointed: { 1: "standby" } };
+  const exam = await openExam(t, { ...PUBLIC_ROUND, ...standby, pupils: 0, participants: 5, durationMs: 400_000 });
+  const { s } = exam;
+  const team = s.near.find((node) => node > 1);
+  const [sentAt, backAt] = [exam.now(), s.world.now / 1e6 + 90];
+  s.cutUntil(backAt, [1, team]);
+  const id = s.submit(team);
+  exam.wait(8);
+  s.world.crash(1);
+  const key = recoveryKeyOf(s.contest.scenario, s.contest.keys.signer);
+  assert.ok(signRemoval({ type: "replace-key", removed: 1 }, s.world.hosts[0], s.state(), s.contest.keys, key));
+  exam.wait(120);
+  const delayMs = () => s.ledger().submissions.get(id).at - sentAt;
+  assert.ok(delayMs() < 5000, `${delayMs()} ms`);
+  const item = (await exam.list()).find(({ kind }) => kind === "vouched-times");
+  assert.match(item.text, /is locked out, and no other machine confirms the time of 1 submission/);
+  assert.deepEqual([item.blocksFinalizing, item.suggested], [true, "decline"]);
+
+  await exam.answer([item], "decline");
+  assert.ok(delayMs() > 80_000, `${delayMs()} ms`);
+  const [{ machine, from, isRejected }] = (await exam.call("time-records", {})).records.outages;
+  assert.equal(isRejected, true);
+  s.order({ type: "reject-outage", machine, from, out: false, reason: "" });
+  assert.ok(delayMs() < 5000, "it can be undone");
 });
 
 test("outage: it costs a guest no penalty minute: giving the time back still counts her work from its sending", async (t) => {
