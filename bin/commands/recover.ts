@@ -1,6 +1,5 @@
 /** `dikast recovery-key` and `dikast recover`: take a contest over when all of the organizer's machines are lost. */
 import { createReadStream } from "node:fs";
-import { secondText } from "../../protocol/model/time.ts";
 import path from "node:path";
 import process from "node:process";
 import { buffer } from "node:stream/consumers";
@@ -9,6 +8,7 @@ import { setTimeout, timeoutSignal } from "../../system/clock/index.ts";
 import { isFile, isFolder } from "../../system/files/index.ts";
 import { RECOVERY_TEXT_MAX } from "../../protocol/model/recovery-key.ts";
 import { decodeText } from "../../protocol/model/text.ts";
+import { secondText } from "../../protocol/model/time.ts";
 import { backupKeyOf } from "../../src/host/backup/secrets.ts";
 import type { Recoverable } from "../../src/host/takeover/from-escrow.ts";
 import type { Settings } from "../../src/node/config/index.ts";

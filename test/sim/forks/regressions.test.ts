@@ -1,6 +1,7 @@
 /** Faults that campaigns found. Each has a scenario here, because a seed's run changes with the protocol. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
+import { replacementsIn } from "../../../sessions/submissions/cut-off-council.ts";
 import { CENTRAL_ELECTION_TIMER } from "../../../sessions/index.ts";
 import { signAdminCommand } from "../../../sessions/administration/requests.ts";
 import { finalTestsOrder } from "../../../sessions/secrecy/automatic-orders.ts";
@@ -117,7 +118,7 @@ describe("simulator: faults that campaigns found", () => {
     s.until(40);
     const solution = s.submit(side[0]);
     s.until(750);
-    assert.ok(s.seconds(s.ledger().history.recoveries[0].at) < 150);
+    assert.ok(s.seconds(replacementsIn(s.ledger())[0].at) < 150);
     s.until(820);
     assert.deepEqual([s.describe(draft), s.describe(solution)], ["WA at 31 s", "AC at 41 s"]);
   });

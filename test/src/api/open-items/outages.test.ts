@@ -87,7 +87,6 @@ test("outage: a time that only the council has seen changes a score: finalizing 
   exam.wait(100);
   await exam.restart();
   exam.wait(120);
-  await exam.answer("lost-time", "decline");
   const sentAt = exam.s.ledger().submissions.get(id).at;
   assert.deepEqual(await exam.kinds(), ["vouched-times"]);
   await assert.rejects(exam.finalize(), /contestants' machines timed 1 submission/);
@@ -101,7 +100,7 @@ test("lock-out: a team has only that machine's attestation: it counts and is lis
   const standby = { sages: 2, appointed: { 1: "standby" } };
   const exam = await openExam(t, { ...PUBLIC_ROUND, ...standby, pupils: 0, participants: 5, durationMs: 400_000 });
   const { s } = exam;
-  const team = s.near.find((node) => node > 1);
+  const team = [2, 3, 4, 5, 6].find((node) => node !== s.leader());
   const [sentAt, backAt] = [exam.now(), s.world.now / 1e6 + 90];
   s.cutUntil(backAt, [1, team]);
   const id = s.submit(team);
