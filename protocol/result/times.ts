@@ -201,7 +201,7 @@ export function isVouched({ vouched, stamp: { outage }, councilAt }: Mark): bool
 
 type Rejection = ActionOf<"reject-outage">;
 
-function covers({ from, until, lockedOut }: Rejection, at: number): boolean {
+export function covers({ from, until, lockedOut }: Rejection, at: number): boolean {
   return lockedOut !== true && until !== undefined && from <= at && at <= until;
 }
 

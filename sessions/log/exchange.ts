@@ -26,11 +26,12 @@ import { knownAuthority } from "../administration/deciding.ts";
 import { signed } from "../effects.ts";
 import { accuse } from "../evidence/accusation.ts";
 import { learnAuthorities } from "../joining/joining.ts";
-import { doubtNarrowAnswers } from "../stamps/answers.ts";
+import { adoptingCouncil, doubtNarrowAnswers } from "../stamps/answers.ts";
 import { recountUnlogged } from "../stamps/signing.ts";
 import { bookToStamp, vouchFor } from "../stamps/stamping.ts";
 import type { Live, Machine } from "../state.ts";
 import { hold, isAttestor } from "../submissions/attesting.ts";
+import { noteDroppedAdmission } from "../submissions/newcomers.ts";
 import { keepFact } from "../unlogged/set.ts";
 import { believeCouncils } from "./merging.ts";
 import { type LostBranch, readSource } from "./lost-branch.ts";
@@ -56,7 +57,7 @@ export function takeFacts(m: Machine, live: Live, branch: LostBranch, lost: Fact
   if (book !== undefined && branch.isBelieved && !isThiefsBranch(m, branch)) {
     doubtNarrowAnswers(m);
     believeCouncils(m, live, councils);
-    stampFound(m, live, lost, facts);
+    stampFound(m, live, branch, facts);
   }
   for (const fact of facts) {
     if (fact.type === "signed") carry(m, live, fact.message);
@@ -169,6 +170,7 @@ function carry(m: Machine, live: Live, message: SignedMessage): void {
   if (message.kind === AUTHORITY_KIND) return;
   const isEveryones = bookToStamp(m, live) !== undefined || isAttestor(live, m.self);
   if (!isEveryones && message.signer !== m.self && message.kind !== "order") return;
+  noteDroppedAdmission(m, live, message);
   // A step that the other side has taken needs no guard any more.
   keepFact(m, message, {
     isAutomatic: true,
@@ -187,7 +189,8 @@ function isThiefsBranch({ joining: { seats } }: Machine, { index, ledger, isOwn 
 }
 
 /** The facts that an organizer's machine stamped over there come with their stamps. */
-function stampFound(m: Machine, live: Live, lost: FactBook, facts: readonly Fact[]): void {
+function stampFound(m: Machine, live: Live, { ledger }: LostBranch, facts: readonly Fact[]): void {
+  const lost = ledger.facts;
   const authority = knownAuthority(m, lost.result, []);
   // Otherwise a removed machine's extension would still count for its own room.
   const wasMisled = [...lost.result.decisions.values()].some(
@@ -202,7 +205,7 @@ function stampFound(m: Machine, live: Live, lost: FactBook, facts: readonly Fact
     const councilStamps = lost.result.councilStamps.get(fact.id) ?? [];
     const isOpen = !wasMisled && councilStamps.some((each) => each.isOpen);
     const { council = [] } = councilStamps.toSorted((a, b) => a.at - b.at)[0] ?? {};
-    vouchFor(m, live, fact, [{ at: found.at, council, isOpen, isDropped: true }]);
+    vouchFor(m, live, fact, [{ at: found.at, council, isOpen, isDropped: true, ...adoptingCouncil(ledger, fact.id) }]);
   }
 }
 

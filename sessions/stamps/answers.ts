@@ -87,8 +87,19 @@ function timeOnLog(ledger: Ledger, { at, council, index }: Answer): number {
 export interface CouncilsWord {
   readonly at: number;
   readonly council: readonly NodeId[];
-  /** It comes from a branch that has lost. */
+  /** It was given on the other side of a fork. */
   readonly isDropped?: boolean;
+}
+
+/**
+ * A leader that is cut off from its council cannot commit its last block. If the members then replace that council,
+ * the new one commits the block, and the old one's answers say nothing about it.
+ */
+export function adoptingCouncil({ history, submissions }: Ledger, id: Hash): Omit<CouncilsWord, "at"> | undefined {
+  const next = (submissions.get(id)?.block ?? Number.NaN) + 1;
+  const isAdopted = history.replacements.some(({ index }) => index === next);
+  const change = isAdopted ? history.councils.find(({ index }) => index === next) : undefined;
+  return change && { council: change.council, isDropped: true };
 }
 
 /** When that council last answered one of the organizer's machines without this fact. Zero if it never did. */

@@ -23,7 +23,7 @@ import { mayAdministerSoon } from "../administration/entitled.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
 import { completeUpload } from "../submissions/uploads.ts";
 import type { Live, Machine } from "../state.ts";
-import { type CouncilsWord, lastAnswerLacking } from "./answers.ts";
+import { adoptingCouncil, type CouncilsWord, lastAnswerLacking } from "./answers.ts";
 import { IN_FLIGHT_MS } from "./outages.ts";
 import { sightedAtOf } from "./sightings.ts";
 import { addItem } from "./signing.ts";
@@ -124,7 +124,7 @@ export function stampLate(m: Machine, live: Live, book: FactBook): void {
       m,
       live,
       fact,
-      councilStamps.map((each) => ({ ...each, at: Math.min(each.at, latestAt) })),
+      councilStamps.map((each) => ({ ...each, ...adoptingCouncil(live.ledger, id), at: Math.min(each.at, latestAt) })),
     );
   }
 }

@@ -11,6 +11,8 @@ import {
   submission,
 } from "../../protocol/model/index.ts";
 import { keyIndexOf, sentBytesMax, sourceKeysOf } from "../../protocol/model/secrecy.ts";
+import { START_KIND } from "../../protocol/model/messages/jury.ts";
+import { unloggedOf } from "../unlogged/set.ts";
 import type { Live, Machine } from "../state.ts";
 import { isCurrentLogin } from "../../protocol/ledger/administration/teams.ts";
 import { cachingVerifierOf } from "../routing.ts";
@@ -74,6 +76,14 @@ export function isOvertakenByPause(m: Machine, live: Live, body: Submission, sub
   if (body.at > pause.from + PAUSE_SLACK_MS) return false;
   const refusal = validateSubmission(m, live, body, submitter, { at: pause.from - 1 });
   return refusal === undefined || refusal.code === "overloaded";
+}
+
+/** Whether only the log is behind: it is full, or a fork has dropped the team's start, which this node still carries. */
+export function waitsForLog(m: Machine, code: Refusal, submitter: NodeId): boolean {
+  if (code !== "not-started") return code === "overloaded";
+  return unloggedOf(m, "request", submitter).some(
+    ({ message, clearance }) => message.kind === START_KIND && clearance?.type === "forced",
+  );
 }
 
 const TEMPORARY: ReadonlySet<Refusal> = new Set(["overloaded", "not-started", "paused"]);

@@ -24,7 +24,7 @@ import { enqueue, enqueueOnce } from "../council/leading.ts";
 import type { Live, Machine } from "../state.ts";
 import { ACCEPT, type Validity } from "../routing.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
-import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission } from "./admissible.ts";
+import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission, waitsForLog } from "./admissible.ts";
 import { attest, attestedEntry, hasStamp, overtakesPractice } from "./attesting.ts";
 import { mayBeQueued } from "./retries.ts";
 import { completeUpload } from "./uploads.ts";
@@ -49,7 +49,7 @@ export function onSubmission(
   // reach only its current hosts, and miss a former host or another of its team's nodes.
   const sender = live.ledger.maps.guests.has(signer) ? from : undefined;
   const intake = admit(m, live, id, body, signer);
-  if (mustWait(m, live, intake) || isOvertakenByPause(m, live, body, signer)) attest(m, live, message, sender);
+  if (mustWait(m, live, intake, signer) || isOvertakenByPause(m, live, body, signer)) attest(m, live, message, sender);
 
   switch (intake.type) {
     case "new": {
@@ -105,11 +105,13 @@ function admit(m: Machine, live: Live, id: Hash, body: Submission, submitter: No
 }
 
 /** Whether a valid submission gets no receipt from this node now, so that an attestation has to keep its time. */
-function mustWait(m: Machine, { ledger }: Live, intake: Intake): boolean {
-  if (intake.type === "not-leading") return intake.code === undefined || intake.code === "overloaded";
+function mustWait(m: Machine, { ledger }: Live, intake: Intake, submitter: NodeId): boolean {
+  if (intake.type === "not-leading") return intake.code === undefined || waitsForLog(m, intake.code, submitter);
   if (intake.type === "queued") return intake.isStuck;
   // A sage that leads may be the only node that can attest.
-  return intake.type === "refused" && intake.code === "overloaded" && ledger.administration.seats.isHolder(m.self);
+  return (
+    intake.type === "refused" && waitsForLog(m, intake.code, submitter) && ledger.administration.seats.isHolder(m.self)
+  );
 }
 
 /** A leader that took over without the source gets it back from its submitter. */

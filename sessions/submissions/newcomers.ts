@@ -4,19 +4,30 @@
  * Suppose that the sage admits Ann while no block can be committed, and she submits at once. No log has her yet, so she
  * shows her admission to the attestors too. They attest her submission like any other, and deliver both.
  */
+import { openAdmission } from "../../protocol/ledger/administration/late-admission.ts";
 import { takesPart } from "../../protocol/ledger/clusters/history.ts";
 import type { Admission, NodeId, SignedMessage, Submission } from "../../protocol/model/index.ts";
 import { mayBeLogged } from "../joining/late-joiner.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import { keepFact } from "../unlogged/set.ts";
-import { validateSubmission } from "./admissible.ts";
+import { validateSubmission, waitsForLog } from "./admissible.ts";
 import { attest, mayAttest } from "./attesting.ts";
 
 /** Call this with an admission whose signature has been checked. A guest can submit only once the log has hers. */
 export function noteNewcomer(m: Machine, live: Live, admission: Admission, message: SignedMessage): void {
-  if (admission.role === "participant" && mayAttest(m, live) && mayBeLogged(m, live, message.signer, admission))
+  if (admission.role === "participant") keepNewcomer(m, live, admission, message);
+}
+
+function keepNewcomer(m: Machine, live: Live, admission: Admission, message: SignedMessage): void {
+  if (mayAttest(m, live) && mayBeLogged(m, live, message.signer, admission))
     live.newcomers.set(admission.node, message);
+}
+
+/** A fork has dropped this admission. Even a guest may continue to submit, because she was in the log. */
+export function noteDroppedAdmission(m: Machine, live: Live, message: SignedMessage): void {
+  const admission = openAdmission(message);
+  if (admission?.role === "participant" || admission?.role === "guest") keepNewcomer(m, live, admission, message);
 }
 
 /** Call this once the log has her admission. */
@@ -30,7 +41,7 @@ export function isNewcomer({ newcomers, ledger }: Live, node: NodeId): boolean {
 
 export function onNewcomerSubmission(m: Machine, live: Live, body: Submission, message: SignedMessage): Validity {
   const refusal = validateSubmission(m, live, body, message.signer, { isAdmitted: true });
-  if (refusal !== undefined && refusal.code !== "overloaded") return ignore(refusal.code);
+  if (refusal !== undefined && !waitsForLog(m, refusal.code, message.signer)) return ignore(refusal.code);
   // She may leave, and the leader takes her submission only after her admission.
   keepFact(m, live.newcomers.get(message.signer) as SignedMessage);
   attest(m, live, message);

@@ -5,14 +5,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runScenario } from "../../../sim/index.ts";
-import { sized } from "../../support/forms.ts";
 import * as harm from "./harm.ts";
 import { variationsOf } from "./stored.ts";
 
-const LATE = [/counts only from/, harm.acceptingRestores];
-
 const FAILING = [
-  [93501929, "most members strike while the sage is cut off", ...LATE],
   [71200250, "a cut-off machine reclaims its seat", /signs unfreeze without/, harm.askedEveryKnownHolder],
 ] as const;
 
@@ -29,13 +25,10 @@ function firstFailure(seed) {
   return assert.fail("this world no longer fails");
 }
 
-/** The small form has one world for each command that repairs the harm. */
-const REPAIRED = [harm.acceptingRestores].map((repair) => FAILING.find((row) => row[3] === repair));
-
-for (const [seed, situation, expected, assertLimit] of sized(REPAIRED, FAILING)) {
-  test(`known failure: seed ${seed}: ${situation}`, async (t) => {
+for (const [seed, situation, expected, assertLimit] of FAILING) {
+  test(`known failure: seed ${seed}: ${situation}`, () => {
     const failed = firstFailure(seed);
     assert.match(failed.what, expected);
-    await assertLimit(harm.aftermathOf(t, failed));
+    assertLimit(failed);
   });
 }

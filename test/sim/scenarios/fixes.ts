@@ -262,4 +262,18 @@ export const FIXES = {
     fixed: "keepHeaders(m, live, branch)",
     undone: "undefined",
   },
+  "guest-dropped-while-stalled": {
+    situation: "a fork drops a guest's admission and start, and the winning council strikes",
+    breaks: "21-results/true-times",
+    file: "sessions/log/exchange.ts",
+    fixed: "noteDroppedAdmission(m, live, message)",
+    undone: "undefined",
+  },
+  "block-adopted-by-members": {
+    situation: "the members commit the last block of a leader whose council was with the sages",
+    breaks: "21-results/outages",
+    file: "sessions/stamps/answers.ts",
+    fixed: "history.replacements.some(({ index }) => index === next)",
+    undone: "false",
+  },
 };

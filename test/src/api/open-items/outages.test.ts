@@ -92,6 +92,9 @@ test("outage: a time that only the council has seen changes a score: finalizing 
   await assert.rejects(exam.finalize(), /contestants' machines timed 1 submission/);
   await exam.answer("vouched-times", "decline");
   assert.ok(exam.s.ledger().submissions.get(id).at > sentAt + 90_000);
+  const [claim] = await exam.list();
+  assert.deepEqual([claim.kind, claim.suggested], ["claimed-times", "decline"], "the team can still be believed alone");
+  await exam.answer([claim], "decline");
   await exam.finalize();
   assert.notEqual(exam.s.ledger().administration.finalized, null);
 });
