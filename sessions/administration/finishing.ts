@@ -14,6 +14,7 @@ import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { resultOfFacts } from "../../protocol/ledger/views.ts";
 import { holdsDecisiveStamps } from "../stamps/stamping.ts";
 import { knownDecisions } from "./deciding.ts";
+import { holdsDroppedReceipts } from "../unlogged/dropped-receipts.ts";
 
 /** An end cannot be moved into the past, so the command needs some time to reach the log. */
 export const END_DELAY_MS = 5_000;
@@ -33,7 +34,7 @@ function knownTimeline(m: Machine, { ledger }: Live): Timeline {
 
 export function isDelivering(m: Machine, live: Live): boolean {
   if (awaitingReceipt(m, live).length > 0 || holdsEarlierTime(m, live) || holdsDecisiveStamps(m, live)) return true;
-  return holdsCarriedFacts(m) || unloggedOf(m, "receipt").length > 0;
+  return holdsCarriedFacts(m) || holdsDroppedReceipts(m, live) || unloggedOf(m, "receipt").length > 0;
 }
 
 /** Whether decisions or starts from the other side of a fork are still on their way into the log. */

@@ -24,7 +24,7 @@ import { isBeingMerged } from "../log/merging.ts";
 import { ACCEPT, cachingVerifierOf, ignore, reject, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import type { DeliveryRule, FactStatus } from "./rule.ts";
-import { keepFact } from "./set.ts";
+import { keepFact, unloggedOf } from "./set.ts";
 import type { UnloggedFact } from "./state.ts";
 
 /** A receipt with its source is better, so the machines that have one get this many `deadMs` to send it. */
@@ -35,6 +35,11 @@ export const DROPPED_RECEIPT_RULE: DeliveryRule = { statusOf };
 export function keepDroppedReceipt(m: Machine, header: SignedMessage, council: readonly NodeId[]): void {
   const retryAt = later(m.now, SOURCE_WAIT_PERIODS * m.timing.deadMs);
   keepFact(m, signed(m, "dropped-receipt", { header, council }), { isAutomatic: true, retryAt });
+}
+
+/** Whether the log is about to get such a receipt. */
+export function holdsDroppedReceipts(m: Machine, live: Live): boolean {
+  return unloggedOf(m, "header").some((fact) => statusOf(m, live, fact) === "due");
 }
 
 function statusOf(m: Machine, live: Live, { message }: UnloggedFact): FactStatus {

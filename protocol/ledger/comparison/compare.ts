@@ -224,7 +224,10 @@ function resultOfTeam(inputs: Inputs, listed: ListedGuest): TeamResult {
       // After an early end, practice shows what a team was still working on, but only until the results are final.
       if (!verdicts.has(fact.id) && logged.block > (ledger.facts.final?.block ?? Infinity)) return [];
       const verdict = known.has(fact.id) ? (known.get(fact.id) ?? null) : logged.verdict;
-      return [judged({ ...logged, at, verdict, afterEnd: true, finalFigures: undefined, override: undefined })];
+      // A forced finalization has counted the verdict without its source.
+      const lacksSource = logged.lacksSource === true && logged.finalFigures === undefined;
+      const unruled = { finalFigures: undefined, override: undefined, lacksSource };
+      return [judged({ ...logged, at, verdict, afterEnd: true, ...unruled })];
     });
     return { windows, submissions: submissions.sort((a, b) => a.index - b.index) };
   };

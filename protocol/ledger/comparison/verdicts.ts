@@ -13,7 +13,7 @@ import type { Rejudging } from "../administration/state.ts";
 import { isConfirmed } from "../confirmation/status.ts";
 import { isPretested } from "../secrecy/tests.ts";
 import { mayScore, pretested, problemsWithPretests } from "../secrecy/final-tests.ts";
-import { isSealed, type LedgerSubmission, type LedgerVerdict, openedVerdict } from "../submission.ts";
+import { isSealed, type LedgerSubmission, type LedgerVerdict, openedVerdict, restsOnRuling } from "../submission.ts";
 import { type Context, type Explanation, labelOf, unexplainedUnless } from "./context.ts";
 
 export interface VerdictHistory {
@@ -98,7 +98,7 @@ export function compareVerdict(
     add("verdict", `${textOf(logged)} → ${textOf(figures)}`, explanation);
   }
 
-  if (override !== undefined && figures !== undefined) {
+  if (override !== undefined && (figures !== undefined || restsOnRuling(submission))) {
     const { verdict, pointsMicros, by: signer, reason } = override;
     const ruled = pointsMicros === null ? verdict : `${verdict} ${formatPoints(pointsMicros)}`;
     add("verdict", `${textOf(figures)} → ${ruled}`, { basis: "decision", signer, decision: override.id, reason });

@@ -5,6 +5,7 @@ import { decodeBody, submissionIdOf } from "../../../protocol/model/index.ts";
 import { submissionView } from "../../../sessions/submissions/view.ts";
 import { EPOCH_MS } from "../../../sim/index.ts";
 import { begin } from "./script.ts";
+import { compareResults } from "../../../protocol/ledger/comparison/compare.ts";
 
 /** A machine neither offers the sources that it stored for the branch, nor gets any. */
 const withoutSources = (event) =>
@@ -48,6 +49,15 @@ test("dropped receipt: the jury has ruled on it, and its source is hidden: the r
   assert.deepEqual([s.describe(id), onScoreboard()?.verdict, s.ledger().pending.size], ["AC at 50 s", "AC", 0]);
   assert.equal(s.ledger().submissions.get(id).verdict, null);
   assert.equal(submissionView(s.state(team), id).verdict, "AC");
+
+  s.order({ type: "end" });
+  s.until(110);
+  s.order({ type: "finalize", skipConfirmations: true, force: true });
+  const listed = compareResults(s.ledger()).differences.filter(({ submission }) => submission === id);
+  assert.deepEqual(
+    [onScoreboard().verdict, listed.map(({ type, basis }) => `${type} ${basis}`)],
+    ["AC", ["verdict decision"]],
+  );
 });
 
 test("dropped receipt: a leader signs one itself, to keep a rival's source from the council: it is void", () => {
