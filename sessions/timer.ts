@@ -19,7 +19,7 @@ import { onClusterElectionTimer } from "./election/cluster-election.ts";
 import { CLUSTER_ELECTION_TIMER } from "./election/cluster-scope.ts";
 import { onHedgeTimer, onTaskTimer } from "./evaluation/coordinator.ts";
 import { HEDGE_TIMER_PREFIX, TASK_TIMER_PREFIX } from "./evaluation/task.ts";
-import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer, resendOldAssignments } from "./evaluation/dispatch.ts";
+import { onAssignmentTimer, resendOldAssignments } from "./evaluation/dispatch.ts";
 import { EVALUATION_TIMER_PREFIX, onEvaluationTimer, resumeHeldJobs } from "./evaluation/evaluator.ts";
 import { REPLAY_TIMER_PREFIX } from "./evaluation/running.ts";
 import { onReplayTimer } from "./sandbox-events.ts";
@@ -68,6 +68,7 @@ import { onContactTimer } from "./stamps/contact.ts";
 import { signItems } from "./stamps/signing.ts";
 import { CONTACT_TIMER, STAMP_TIMER } from "./stamps/state.ts";
 import { CLOSING_TIMER } from "./recovery/closing.ts";
+import { ASSIGNMENT_TIMER_PREFIX } from "./council/state.ts";
 
 type TimerHandler = (m: Machine, live: Live) => void;
 

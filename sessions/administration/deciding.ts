@@ -16,7 +16,9 @@ import { lobbyLedger } from "../lobby/ledger.ts";
 import type { Machine } from "../state.ts";
 import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
 import { resultOfFacts } from "../../protocol/ledger/views.ts";
-import { END_DELAY_MS } from "./finishing.ts";
+
+/** An end cannot be moved into the past, so the command needs some time to reach the log. */
+export const END_DELAY_MS = 5_000;
 
 /** The result of the logged facts, or of the lobby's while there is no log. Undefined until the manifest is known. */
 export function loggedResult(m: Machine): Result | undefined {

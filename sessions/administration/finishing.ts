@@ -13,11 +13,8 @@ import type { AdminCommand } from "./commands.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
 import { resultOfFacts } from "../../protocol/ledger/views.ts";
 import { holdsDecisiveStamps } from "../stamps/stamping.ts";
-import { knownDecisions } from "./deciding.ts";
+import { END_DELAY_MS, knownDecisions } from "./deciding.ts";
 import { holdsDroppedReceipts } from "../unlogged/dropped-receipts.ts";
-
-/** An end cannot be moved into the past, so the command needs some time to reach the log. */
-export const END_DELAY_MS = 5_000;
 
 /** The extension that ends the contest as soon as possible. It is 0 if the planned end comes first. */
 export function shiftToEndNow(m: Machine, live: Live): number {

@@ -44,7 +44,7 @@ import { abandonVerdict } from "../evaluation/changes.ts";
 import { awaitsPrevious, noteGap } from "../../protocol/ledger/facts/gaps.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
 import { setTimer } from "../effects.ts";
-import { ASSIGNMENT_TIMER_PREFIX } from "../evaluation/dispatch.ts";
+import { ASSIGNMENT_TIMER_PREFIX } from "./state.ts";
 
 /** The maximum size of the bodies that are sent with one block. */
 const BODIES_BYTES_MAX = 1024 * 1024;

@@ -116,6 +116,8 @@ export interface Abstained {
   moved: boolean;
 }
 
+export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
+
 export type Proposal =
   | {
       readonly type: "receipt";

@@ -10,11 +10,12 @@ import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
 import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import { clusterMembersOf, placementOf, placeTask } from "../../protocol/ledger/scheduling/placement.ts";
-import { ASSIGNMENT_TIMER_PREFIX, onAssignmentTimer } from "./dispatch.ts";
+import { onAssignmentTimer } from "./dispatch.ts";
 import { canJudge } from "./task.ts";
 import { enqueue } from "../council/leading.ts";
 import { isSandboxMismatch } from "../upgrades/own-sandbox.ts";
 import { mayFallBack } from "./fallback.ts";
+import { ASSIGNMENT_TIMER_PREFIX } from "../council/state.ts";
 
 /** Returns whether the abstention was for a task in progress. */
 export function countAbstention(m: Machine, live: Live, task: BodyOf<"abstention">, message: SignedMessage): boolean {

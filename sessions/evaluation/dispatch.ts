@@ -45,9 +45,7 @@ import { namesItsBlock } from "../../protocol/ledger/forks.ts";
 import { fitsProblem } from "../../protocol/ledger/disputes/finding.ts";
 import { problemOf } from "../../protocol/ledger/secrecy/tests.ts";
 import { hasAllowedProfile } from "../../protocol/ledger/profiles.ts";
-import { forgetRequest, queueReassignment } from "../council/state.ts";
-
-export const ASSIGNMENT_TIMER_PREFIX = "assignment/";
+import { ASSIGNMENT_TIMER_PREFIX, forgetRequest, queueReassignment } from "../council/state.ts";
 
 /** Reacts to a change that a committed block has made, if this node is the central leader. */
 export function onChange(m: Machine, live: Live, change: LedgerChange): void {

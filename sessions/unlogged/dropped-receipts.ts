@@ -1,7 +1,7 @@
 /**
  * Logs the receipts of a dropped branch from their headers (protocol.md §5, "Forks").
  *
- * Whoever has the source sends the submission again, and a council normally takes no receipt without it. But suppose
+ * A node that has the source sends the submission again, and a council takes no receipt without it. But suppose
  * that Ann's friends were that branch's council, and now hide her wrong attempt. The fork must not erase it, nor the
  * jury's ruling on it. So a sage that has folded the branch and checked its signatures signs for each such receipt.
  */

@@ -235,7 +235,7 @@ export class Organizer {
         const isOwnDoing = station.state.live !== null && isWithheldByTeam(station.state.live, id);
         if (!isOwnDoing && world.now < 1000 * scenario.safetyMs) continue;
         const subject = { submission: id, reason: SOURCE_WITHHELD };
-        // One that never had a verdict cannot be overridden. A dismissal cannot be undone, so the team has until the end.
+        // An override needs a verdict or a header. A dismissal cannot be undone, so the team has until the end.
         if (verdict !== null || lacksSource === true)
           this.#issue(station, { type: "override", verdict: "WA", ...subject });
         else if (maySettle(station.ledger, station.state.now)) this.#issue(station, { type: "dismiss", ...subject });
@@ -282,7 +282,7 @@ export class Organizer {
         ({ id }) => state.live?.uncollected.has(id) === true || this.#simulation.plannedOf.get(id)?.verdict === "JE",
       );
     if (this.#simulation.scenario.cartel === undefined) return;
-    // The sage tries it again by itself, and that run need not finish once the jury has ruled.
+    // The sage tries it again automatically, and that run need not finish once the jury has ruled.
     const needless = [...ledger.secrecy.finalRuns].find((id) => {
       const { status, submissions = [], results } = ledger.administration.rejudgings.get(id) ?? {};
       return status === "judging" && submissions.every((each) => results?.has(each.id) || isRuledOn(ledger, each));

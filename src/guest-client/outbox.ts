@@ -127,7 +127,7 @@ export class GuestOutbox {
     return { submission: submissionIdOf(message), message, body };
   }
 
-  /** Both lists have only this guest's work, whoever else uses the browser, and neither has what was refused. */
+  /** Both lists have only this guest's work, even in a shared browser, and neither has what was refused. */
   #lastSubmission(problem: string): Hash | undefined {
     const waiting = this.#waiting().findLast(({ view }) => view?.problem === problem);
     if (waiting !== undefined) return waiting.view?.submission;

@@ -7,8 +7,8 @@
 import type { ActionOf } from "../../result/decisions.ts";
 import { isConfirmed } from "../confirmation/status.ts";
 import type { Ledger } from "../state.ts";
-import { type LedgerSubmission, rescore, restsOnRuling } from "../submission.ts";
-import { revive, stopJudging } from "./rejudging.ts";
+import { type LedgerSubmission, rescore } from "../submission.ts";
+import { followRuling } from "../facts/showing.ts";
 
 type MissingSources = ActionOf<"missing-sources">;
 
@@ -42,17 +42,4 @@ export function setSourceMissing({ facts }: Ledger, submission: LedgerSubmission
   submission.lacksSource = isMissing;
   if (isMissing) facts.missingSources.add(submission.id);
   else facts.missingSources.delete(submission.id);
-}
-
-/** Nothing waits for a verdict while a ruling stands in for it. It is judged once the source or the ruling changes. */
-export function followRuling(ledger: Ledger, submission: LedgerSubmission): void {
-  const { id, lacksSource, verdict, dismissed } = submission;
-  if (lacksSource === undefined || verdict !== null || dismissed) return;
-  const isDue = ledger.pending.has(id) || ledger.administration.deadLetters.has(id);
-  if (!restsOnRuling(submission)) {
-    if (!isDue) revive(ledger, submission);
-    return;
-  }
-  ledger.administration.deadLetters.delete(id);
-  stopJudging(ledger, id);
 }

@@ -32,10 +32,7 @@ export function withRankChanges(
     if (each.type !== "verdict" || submission?.verdict !== null) continue;
     if (submission.practice || submission.dismissed) continue;
     unsigned.add(each);
-    record(
-      standings,
-      judged({ ...submission, finalFigures: undefined, ...(submission.verdict && { lacksSource: false }) }),
-    );
+    record(standings, judged({ ...submission, finalFigures: undefined }));
   }
   if (unsigned.size === 0 || !ranksDiffer()) return differences;
   return differences.map((each) => (unsigned.has(each) ? { ...each, changesRank: true, awaitsVerdict: true } : each));

@@ -25,9 +25,8 @@ import { CLAIM_MIN_MS } from "../attestation.ts";
 import { countReceipt, giveBack } from "../scheduling/limits.ts";
 import { sealLater } from "../secrecy/freeze.ts";
 import { type Ledger, type LedgerBasis, type LedgerChange, scoringRules } from "../state.ts";
-import { judged, type LedgerSubmission, rescore } from "../submission.ts";
+import { judged, type LedgerSubmission, rescore, restsOnRuling } from "../submission.ts";
 import type { FactBook } from "./state.ts";
-import { followRuling } from "../administration/missing-sources.ts";
 
 export function rulesUnder(basis: LedgerBasis, { inForce }: Decided, timeline: Timeline): ScoringRules {
   const withdrawn: string[] = [];
@@ -268,4 +267,17 @@ function showDismissal(ledger: Ledger, submission: LedgerSubmission): readonly L
   if (!ledger.administration.deadLetters.delete(submission.id)) stopJudging(ledger, submission.id);
   submission.phase = "dead-letter";
   return [];
+}
+
+/** Nothing waits for a verdict while a ruling stands in for it. It is judged once the source or the ruling changes. */
+export function followRuling(ledger: Ledger, submission: LedgerSubmission): void {
+  const { id, lacksSource, verdict, dismissed } = submission;
+  if (lacksSource === undefined || verdict !== null || dismissed) return;
+  const isDue = ledger.pending.has(id) || ledger.administration.deadLetters.has(id);
+  if (!restsOnRuling(submission)) {
+    if (!isDue) revive(ledger, submission);
+    return;
+  }
+  ledger.administration.deadLetters.delete(id);
+  stopJudging(ledger, id);
 }

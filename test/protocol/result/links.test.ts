@@ -24,7 +24,7 @@ for (const [what, second, fields, expected] of [
   ["another login names it: it keeps its time", 3, { login: "thief" }, "b 0, a 3"],
   ["a rival names it: it keeps its time", 3, { team: "bo" }, "a 3"],
   ["an older submission names it: it keeps its time", 3, { signedAt: minute(1) }, "b 0, a 3"],
-])
+] as const)
   test(`result, a predecessor: ${what}`, () => {
     assert.equal(timesOf(sent("a", 8, second), sent("b", 9, 0, { previous: "a", ...fields })), expected);
   });

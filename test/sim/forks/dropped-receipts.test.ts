@@ -56,7 +56,7 @@ test("dropped receipt: the jury has ruled on it, and its source is hidden: the r
   const listed = compareResults(s.ledger()).differences.filter(({ submission }) => submission === id);
   assert.deepEqual(
     [onScoreboard().verdict, listed.map(({ type, basis }) => `${type} ${basis}`)],
-    ["AC", ["verdict decision"]],
+    ["AC", ["moved stamp", "verdict decision"]],
   );
 });
 
