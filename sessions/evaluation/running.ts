@@ -2,9 +2,9 @@
  * Every evaluation begins here. It goes to the sandbox, unless this machine has run the same source on the same tests,
  * or is doing so now. It is then a *replay* of that run, which takes no slot.
  *
- * Suppose that Ben suspects that Ann has sent the obvious brute force, and submits it too. An instant verdict would tell
- * him. So a replay waits for its turn like any task, reports the run's progress at the same pace, pauses when a run
- * would, and ends no sooner.
+ * Suppose that Ben suspects that Ann has sent the obvious brute force, and submits it too. An instant verdict would
+ * tell him. So a replay waits for its turn like any task, reports the run's progress at the same pace, pauses when a
+ * run would, and ends no sooner.
  */
 import {
   DISPUTE_PANEL,
@@ -35,8 +35,7 @@ export function takesSlot({ playing }: Playable): boolean {
 }
 
 /**
- * Since when a run must have begun to answer this task. Whoever disputes a verdict or orders a rejudging doubts an
- * earlier run.
+ * Since when a run must have begun to answer this task. A dispute or a rejudging doubts an earlier run.
  */
 export function freshSince({ ledger }: Live, { submission, cluster }: Task): number {
   if (cluster === DISPUTE_PANEL) return Number.POSITIVE_INFINITY;

@@ -1,5 +1,5 @@
 /**
- * Once the tests are public, the clusters rerun what an organizer's machine has judged alone (protocol.md §7, "Reruns").
+ * Once the tests are public, the clusters rerun what an organizer's machine has judged alone (protocol.md §7).
  * Each member logs what it found, and a majority of the cluster decides. That changes no verdict and accuses no one.
  */
 import { canJudgeIn } from "../../model/language-table.ts";
