@@ -152,7 +152,7 @@ export const LASTING_REFUSALS: ReadonlySet<string | null> = new Set([
 ]);
 
 /** In an organized contest, everything that a node has accepted must be judged, or refused for a lasting reason. */
-function unfinishedAt(state: ParticipantState, { contest, excuses }: CheckerContext): string | undefined {
+function unfinishedAt(state: ParticipantState, { excuses }: CheckerContext): string | undefined {
   if (state.live === null) return "has not joined";
   const { ledger } = state.live;
   const [fact] = (["request", "admission", "transfers", "evidence"] as const).flatMap((type) =>

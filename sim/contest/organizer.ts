@@ -55,6 +55,7 @@ import { failedFinalTests, problemsWithPretests } from "../../protocol/ledger/se
 import { isRuledOn, mayApply, maySettle, SOURCE_WITHHELD } from "../../protocol/ledger/administration/settling.ts";
 
 interface OrganizedWorld {
+  readonly plannedOf: ReadonlyMap<string, { readonly verdict: string }>;
   readonly scenario: Scenario;
   readonly world: World;
   readonly keys: IdealKeys;

@@ -5,20 +5,14 @@
  * That goes for all attempts at the problem. Otherwise a team could reserve a place for its solution with a program
  * that does not compile, and try another one that names nothing.
  */
-import type { Hash, NodeId } from "../../model/index.ts";
+import type { NodeId } from "../../model/index.ts";
 import type { SubmissionFact } from "../../result/facts.ts";
 import { OVERTAKING_MS_MAX } from "../../result/order.ts";
 import type { Ledger } from "../state.ts";
+import type { Gap } from "./state.ts";
 
 /** The rest covers the seconds by which stamps can differ from the times of blocks. */
 export const GAP_WAIT_MS = 2 * OVERTAKING_MS_MAX;
-
-export interface Gap {
-  readonly missing: Hash;
-  readonly problem: string;
-  /** The time of the block that named it. */
-  readonly at: number;
-}
 
 /** Call this for each receipt. Returns a function that undoes it, for a leader that plans a block. */
 export function noteGap(ledger: Ledger, { team, problem, previous }: SubmissionFact, at: number): () => void {

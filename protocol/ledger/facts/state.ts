@@ -4,13 +4,20 @@ import type { ChainLink, ResultBasis } from "../../result/facts.ts";
 import type { FinalSet } from "../../result/finalization.ts";
 import { copyOfResult, type Result, resultOf } from "../../result/result.ts";
 import type { LoggedAdminCommand } from "../administration/commands.ts";
-import type { Gap } from "./gaps.ts";
 
 interface ShownEntry {
   readonly block: number;
   readonly entry: TeamEntry | undefined;
   /** The team's name until then. An entry overwrites the one under which a late joiner was admitted. */
   readonly nameBefore: string | undefined;
+}
+
+/** See `gaps.ts`. */
+export interface Gap {
+  readonly missing: Hash;
+  readonly problem: string;
+  /** The time of the block that named it. */
+  readonly at: number;
 }
 
 export interface FactBook {
