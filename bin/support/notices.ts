@@ -343,6 +343,6 @@ function attemptText(attempt: number): string {
 
 /** Some cluster numbers are reserved for groups of judges that are not drawn in a session. */
 function judgesText(cluster: number): string {
-  const reserved = { [DISPUTE_PANEL]: "dispute panel", [TRUSTED]: "trusted judges", [PANEL]: "panel of solvers" };
+  const reserved = { [DISPUTE_PANEL]: "dispute panel", [TRUSTED]: "trusted judges", [PANEL]: "cluster of solvers" };
   return reserved[cluster] ?? `cluster ${cluster}`;
 }

@@ -33,7 +33,7 @@ export function withSecrets(scenario: Scenario): Scenario {
   }
   const secret = { ...scenario, prying: true, orders: orders.sort((a, b) => a.atMs - b.atMs) };
   if (random.chance(0.35)) return { ...secret, evaluators: "organizers" };
-  // Panels need early solvers, a small pool, and a later session with work in it.
+  // Early solvers judge the later submissions, in clusters of three that are drawn again every few seconds.
   const sessionMs = Math.min(scenario.sessionMs, 8000);
   const nodes = random.shuffle(nodesFrom(sages, participants));
   const early = nodes.slice(0, Math.max(3, participants >> 1)).map((node) => solve(node, 1500));
@@ -44,7 +44,7 @@ export function withSecrets(scenario: Scenario): Scenario {
     ...secret,
     evaluators: "solvers",
     clusterSize: 1,
-    // A hung panel member holds its task this long, and the run must outlast that.
+    // A hung solver holds its slot this long, and the run must outlast that.
     timing: { ...scenario.timing, evaluationMaxMs: 120_000 },
     sessionMs,
     workload: [...scenario.workload, ...early, ...late],

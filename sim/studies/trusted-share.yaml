@@ -2,7 +2,7 @@ title: How the trusted judges' work shrinks as a contest grows
 question: "What share of the judging do trusted judges do at evaluators: solvers?"
 seeds: 1
 
-# A contest of 30 sessions, with its clock compressed to half an hour, three trusted judges, and panels of five.
+# A contest of 30 sessions, with its clock compressed to half an hour, three trusted judges, and clusters of five.
 contest:
   reruns: none # first verdicts only; the trusted judges confirm the rest in idle time
   nodes: [50, 100, 250, 1000]

@@ -245,7 +245,7 @@ export const CONTEST_SETTINGS = {
     kind: {
       type: "choice",
       choices: {
-        solvers: "your machines judge a problem until 15 contestants' nodes have solved it, and then those help",
+        solvers: "your machines judge a problem until three contestants' nodes have solved it, and then those do",
         organizers: "only your machines judge; contestants get statements and samples",
         all: "every machine judges; anyone who looks can find the tests and other contestants' solutions",
         "jurors-first": "judge-only machines, and others if there are too few; nothing is secret",
@@ -571,7 +571,7 @@ export const CONTEST_SETTINGS = {
       },
     },
     label: "Scheduling",
-    help: "Which cluster judges a submission. Panels of solvers are always drawn by lot.",
+    help: "Which cluster judges a submission.",
     default: "least-loaded",
   },
   checksPercent: {

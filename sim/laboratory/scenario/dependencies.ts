@@ -33,7 +33,6 @@ const DEPENDENCIES: readonly Dependency[] = [
   ignoredWith(["electionDelay", "electionWaits"], "electionOrder", "lot"),
   ignoredWith(["scheduling", "redundancy", "checks", "disputes", "reruns"], "evaluators", "organizers"),
   ignoredWith(Object.keys(EVALUATOR_ROLES), "evaluators", "organizers"),
-  ignoredWith(["scheduling"], "evaluators", "solvers"),
   ...["organizers", "solvers"].map((judges) => ignoredWith(["voting", "reputation"], "evaluators", judges)),
   ignoredWith(["appeals"], "evaluators", "organizers"),
   {

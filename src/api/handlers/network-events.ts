@@ -70,7 +70,7 @@ function revealsResult(step: SubmissionStep, { assignments }: LedgerSubmission, 
   if (step.type === "received") return false;
   // A later assignment may belong to a rejudging, which can select submissions by their verdict.
   if (assignments[0]?.index !== index) return true;
-  // Whether a panel of solvers or the trusted judges get a task depends on who has solved the problem.
+  // Whether a cluster of solvers or the trusted judges get a task depends on who has solved the problem.
   if (step.type === "assigned") return step.cluster >= DISPUTE_PANEL;
   return true;
 }

@@ -12,7 +12,7 @@ const WORLDS = {
   "one cluster": { participants: 3 },
   "two clusters": { participants: 6, clusterSize: 3 },
   "the only trusted judge": { participants: 3, evaluators: "organizers" },
-  "a panel of solvers": { participants: 10, evaluators: "solvers", sessionMs: 120_000, durationMs: 7_200_000 },
+  "a cluster of solvers": { participants: 10, evaluators: "solvers", sessionMs: 120_000, durationMs: 7_200_000 },
 };
 
 for (const [name, options] of Object.entries(WORLDS)) {
@@ -28,11 +28,11 @@ for (const [name, options] of Object.entries(WORLDS)) {
         repeatMicros: 30e6,
       };
     const id = s.submit(1, "TLE");
-    // A panel could be lying about its progress, so the trusted judges take over from it after 15 minutes.
+    // The trusted judge starts a few seconds after the solvers, who finish first.
     const isPanel = options.evaluators === "solvers";
-    s.until(SUBMITTED_AT + (isPanel ? 900 : 0) + TEST_SECONDS + 30);
+    s.until(SUBMITTED_AT + TEST_SECONDS + 30);
     const { verdict, assignments } = s.ledger().submissions.get(id);
-    assert.equal(verdict?.statement.attempt, isPanel ? 2 : 1);
+    assert.equal(verdict?.statement.attempt, 1);
     assert.equal(assignments[0].cluster === PANEL, isPanel);
     const isConfirmed = () => confirmationProgress(s.state(), s.state().live).waiting === 0;
     s.world.runWhile(() => !isConfirmed(), s.world.now + (TEST_SECONDS + 120) * 1e6, 30e6);

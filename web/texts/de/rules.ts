@@ -31,7 +31,7 @@ export const rules: Translation<typeof rulesTexts> = {
   judging: "Wer bewertet",
   levels: {
     solvers:
-      "Die Rechner der Leitung bewerten. Nur in einer großen Runde bewerten auch Rechner, deren Besitzer die Aufgabe gelöst haben. Andere können deinen Code nur bei Aufgaben lesen, die sie selbst gelöst haben.",
+      "Die Rechner der Leitung bewerten eine Aufgabe, bis drei Teilnehmende mit eigenem dikast sie gelöst haben. Dann bewerten auch die Rechner aller, die sie gelöst haben. Andere können deinen Code nur bei Aufgaben lesen, die sie selbst gelöst haben.",
     organizers:
       "Nur die Rechner der Leitung bewerten. Andere können während des Wettbewerbs weder deinen Code noch die geheimen Testfälle lesen.",
     open: "In diesem Wettbewerb ist nichts geheim: Die Rechner der anderen erhalten deinen Code und die Testfälle. Sie anzusehen ist Betrug.",

@@ -14,7 +14,7 @@ export const networkTexts = translated("network", {
   group: (number: number) => `Cluster ${number}`,
   jury: "Dispute panel",
   trusted: "Trusted judges",
-  solvers: "Panel of solvers",
+  solvers: "Cluster of solvers",
   moreGroups: (count: number) => `and ${count} more clusters`,
   legendYou: "Your machine",
   legendHead: "Cluster leader",

@@ -30,7 +30,7 @@ export const rulesTexts = translated("rules", {
   judging: "Who judges",
   levels: {
     solvers:
-      "The organizers' machines judge. Only in a large round do machines whose owners have solved a problem judge it too. Other contestants can read your code only for problems that they have solved.",
+      "The organizers' machines judge a problem until three contestants who run dikast have solved it. Then its solvers' machines judge it too. Other contestants can read your code only for problems that they have solved.",
     organizers:
       "Only the organizers' machines judge. Other contestants cannot read your code or the hidden tests during the contest.",
     open: "This contest keeps nothing secret: other contestants' machines receive your code and the hidden tests. Looking at them is cheating.",

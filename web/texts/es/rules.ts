@@ -30,7 +30,7 @@ export const rules: Translation<typeof rulesTexts> = {
   judging: "Quién evalúa",
   levels: {
     solvers:
-      "Evalúan las máquinas de la organización. Solo en una ronda grande evalúan también las de quienes ya resolvieron el problema. Los demás solo pueden leer tu código de los problemas que ya resolvieron.",
+      "Las máquinas de la organización evalúan un problema hasta que lo resuelven tres concursantes que ejecutan dikast. Después lo evalúan también las de quienes ya lo resolvieron. Los demás solo pueden leer tu código de los problemas que ya resolvieron.",
     organizers:
       "Solo evalúan las máquinas de la organización. Durante el concurso, los demás no pueden leer tu código ni las pruebas ocultas.",
     open: "Este concurso no guarda secretos: las máquinas de los demás reciben tu código y las pruebas ocultas. Mirarlos es hacer trampa.",

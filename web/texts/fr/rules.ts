@@ -31,7 +31,7 @@ export const rules: Translation<typeof rulesTexts> = {
   judging: "Qui évalue",
   levels: {
     solvers:
-      "Les machines des organisateurs évaluent. Celles de ceux qui ont résolu un problème ne l’évaluent aussi que dans un grand concours. Les autres ne peuvent lire votre code que pour les problèmes qu’ils ont résolus.",
+      "Les machines des organisateurs évaluent un problème jusqu’à ce que trois participants qui exécutent dikast l’aient résolu. Ensuite, celles de ceux qui l’ont résolu l’évaluent aussi. Les autres ne peuvent lire votre code que pour les problèmes qu’ils ont résolus.",
     organizers:
       "Seules les machines des organisateurs évaluent. Pendant le concours, les autres ne peuvent lire ni votre code ni les tests cachés.",
     open: "Ce concours ne garde aucun secret : les machines des autres reçoivent votre code et les tests cachés. Les consulter, c’est tricher.",

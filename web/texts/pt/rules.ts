@@ -30,7 +30,7 @@ export const rules: Translation<typeof rulesTexts> = {
   judging: "Quem julga",
   levels: {
     solvers:
-      "As máquinas da organização julgam. Só em uma rodada grande também julgam as de quem já resolveu o problema. Os outros só podem ler seu código nos problemas que já resolveram.",
+      "As máquinas da organização julgam um problema até que três participantes que executam o dikast o resolvam. Depois, também julgam as de quem já o resolveu. Os outros só podem ler seu código nos problemas que já resolveram.",
     organizers:
       "Só as máquinas da organização julgam. Durante a competição, os outros não podem ler seu código nem os testes ocultos.",
     open: "Esta competição não guarda segredos: as máquinas dos outros recebem seu código e os testes ocultos. Olhá-los é trapaça.",

@@ -63,7 +63,6 @@ export async function startContest(
     directory: root,
     contest: path.join(root, "contest"),
     participants,
-    // Panels then need a pool of three solvers.
     clusterSize: 1,
     sessionMs: 4000,
     sandbox,

@@ -1,0 +1,97 @@
+/** Who judges a round with the settings of `contest new`, on whole machines. */
+import assert from "node:assert/strict";
+import { cp, readFile, rm, writeFile } from "node:fs/promises";
+import { test } from "node:test";
+import { parseInvite } from "../../../src/node/config/invite.ts";
+import { run } from "../../support/in-process.ts";
+import { openWorld } from "../../support/world/index.ts";
+import { contestFolder, guestAt, newStorage, programOf, until } from "./machine.ts";
+
+const GUESTS = "127.0.0.1:8181";
+const NAMES = ["ada", "bo", "cy", "di", "ed", "flo"];
+
+/** Two problems for the fake sandbox replace the sample. With `hasRoster`, the nodes sign in with their teams' logins. */
+async function begin(t, hasRoster = false) {
+  const world = await openWorld(t);
+  const [laptop, ...nodes] = ["laptop", ...NAMES].map((name) => world.machine(name));
+  assert.equal((await run("contest", "new", world.at("round"))).code, 0);
+  const sum = `${await contestFolder(world.at("other"), "Other")}/sum`;
+  for (const name of ["first", "second"]) await cp(sum, world.at(`round/${name}`), { recursive: true });
+  await rm(world.at("round/sum"), { recursive: true });
+  const yaml = await readFile(world.at("round/contest.yaml"), "utf8");
+  await writeFile(world.at("round/contest.yaml"), yaml.replace(/^problems:\n( .*\n)+/m, "problems: [first, second]\n"));
+  const logins = NAMES.map((name) => `${name},${name},pear-${name}-7\n`);
+  if (hasRoster) await writeFile(world.at("round/roster.csv"), `Name,Username,Password\n${logins.join("")}`);
+  const { contest, invite } = await laptop.start(["sage", "--contest", world.at("round"), "--guests", GUESTS]);
+  for (const node of nodes) {
+    await node.start(["join", invite, ...(hasRoster ? [] : ["--name", node.name])]);
+    const login = hasRoster && (await node.command(["login", node.name], `pear-${node.name}-7\n`));
+    if (login) assert.equal(login.code, 0, login.stderr);
+  }
+  await until("all are registered", async () => (await laptop.call(contest, "status")).status.registered === 6);
+  await laptop.open(contest);
+  await world.settled();
+  const problems = (await laptop.call(contest, "problems")).problems.map(({ id }) => id);
+  const ids = await Promise.all(nodes.map(async (node) => (await node.call(contest, "status")).status.self));
+  let serial = 0;
+
+  /** Returns the contestants whose machines signed the verdict, which must be the expected one. */
+  async function signersOf(call, problem, verdict) {
+    const program = { ...programOf(verdict, `${(serial += 1)}`), problem };
+    const { submission } = await call("submit", program);
+    const view = await until("it is judged", async () => {
+      const reply = await call("submission", { submission });
+      return reply.submission.verdict !== null && reply.submission;
+    });
+    assert.equal(view.verdict, verdict);
+    return NAMES.filter((_, index) => view.voters.includes(ids[index]));
+  }
+  const submit = async (node, problem, verdict) =>
+    await signersOf(async (...request) => await node.call(contest, ...request), problem, verdict);
+  return { world, laptop, nodes, contest, invite, problems, signersOf, submit };
+}
+
+/** A solver that the organizer's machine has not confirmed yet does not judge, so two of three may be the majority. */
+function assertBySolvers(signers, solvers) {
+  assert.ok(signers.length >= 2 && signers.every((name) => solvers.includes(name)), `signed by [${signers}]`);
+}
+
+for (const hasRoster of [false, true]) {
+  const who = hasRoster ? "six teams of a roster" : "six nodes";
+  test(`a default round: ${who} solve every problem in turn: from the fourth on, contestants decide`, async (t) => {
+    const { world, laptop, nodes, contest, problems, submit } = await begin(t, hasRoster);
+    assert.equal(problems.length, 2);
+    for (const problem of problems) {
+      for (const [place, node] of nodes.entries()) {
+        for (const verdict of ["WA", "AC"]) {
+          const signers = await submit(node, problem, verdict);
+          if (place < 3) assert.deepEqual(signers, []);
+          else assertBySolvers(signers, NAMES.slice(0, place));
+        }
+      }
+    }
+    await world.pass(10_000);
+    const { solvers } = await laptop.call(contest, "judges");
+    assert.deepEqual(
+      solvers.map(({ count }) => count),
+      [6, 6],
+    );
+  });
+
+  test(`a default round: the laptop is off from the third solve on: ${who} keep judging`, async (t) => {
+    const { world, laptop, nodes, problems, submit } = await begin(t, hasRoster);
+    for (const node of nodes.slice(0, 3)) await submit(node, problems[0], "AC");
+    await world.pass(500);
+    await laptop.kill();
+    for (const node of nodes.slice(3))
+      for (const verdict of ["WA", "AC"]) assertBySolvers(await submit(node, problems[0], verdict), NAMES.slice(0, 3));
+  });
+}
+
+test("a default round: a guest submits after the third solve: the solvers decide", async (t) => {
+  const { nodes, contest, invite, problems, signersOf, submit } = await begin(t);
+  for (const node of nodes.slice(0, 3)) await submit(node, problems[0], "AC");
+  const guest = await guestAt(`http://${GUESTS}`, contest, newStorage());
+  await guest.register("Gus", parseInvite(invite).token);
+  assertBySolvers(await signersOf(guest.call, problems[0], "AC"), NAMES.slice(0, 3));
+});
