@@ -30,12 +30,6 @@ export function clusterSizesOf(point: Point): readonly number[] {
   return clusterSizes(members, Number(point["clusterSize"]));
 }
 
-/** The sizes of the groups that judge. A panel of solvers is drawn for each task, so no node is left over. */
-function judgingSizesOf(point: Point): readonly number[] {
-  const hasPanels = point["evaluators"] === "solvers" && designOf(point) === "dikast";
-  return hasPanels ? [Math.max(CLUSTER_SIZE_MIN, Number(point["clusterSize"]))] : clusterSizesOf(point);
-}
-
 /** The number of nodes in each role. The running total is rounded, so that shares of 100 % in all cover every node. */
 export function roleCountsOf(point: Point, roles: readonly string[]): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
@@ -81,7 +75,7 @@ export function effectiveOf(point: Point, key: string, roles: readonly string[])
   switch (key) {
     case "clusterSize":
       if (point["clustering"] !== "lot") return undefined;
-      return { values: judgingSizesOf(point), reason: clusterSizeReason(point, requested) };
+      return { values: clusterSizesOf(point), reason: clusterSizeReason(point, requested) };
     case "councilSize":
       return {
         values: [Math.min(nodes + Number(point["jurors"]), Math.max(COUNCIL_MIN, requested))],
@@ -89,7 +83,7 @@ export function effectiveOf(point: Point, key: string, roles: readonly string[])
       };
     case "redundancy":
       return {
-        values: judgingSizesOf(point).map((size) => Math.min(size, Math.max(Math.floor(size / 2) + 1, requested))),
+        values: clusterSizesOf(point).map((size) => Math.min(size, Math.max(Math.floor(size / 2) + 1, requested))),
         reason: "at least a majority is asked, and at most the whole cluster",
       };
     case "checks":

@@ -88,7 +88,7 @@ test("solvers' clusters: a submission that is frozen within its assignment's blo
   const receipt = log.receipt(GUS);
   const { submission: id } = receipt;
   const assignment = { type: "assignment", submission: id, attempt: 1, session: 0, cluster: PANEL, solverCluster: 0 };
-  log.commit(log.command({ type: "freeze" }), receipt, assignment);
+  log.commit({ type: "order", message: log.command({ type: "freeze" }) }, receipt, assignment);
   const { sealed, assignments } = log.ledger.submissions.get(id);
   assert.deepEqual([sealed, assignments[0].cluster, log.ledger.excluded.size], [true, TRUSTED, 0]);
 });
