@@ -121,7 +121,7 @@ export {
 } from "./view.ts";
 export type { PeerView, Phase, Status, SubmissionPhase, SubmissionView } from "./views.ts";
 export { holdRecoverySecret, plannedJudges } from "./secrecy/approval.ts";
-export { holdRootKeys, lockedBundlesOf, type LockedBundleView } from "./secrecy/keyring.ts";
+export { expectsWork, holdRootKeys, lockedBundlesOf, type LockedBundleView } from "./secrecy/keyring.ts";
 export { finalTestsOrder } from "./secrecy/automatic-orders.ts";
 export { programOf, protectDetail } from "./secrecy/judging.ts";
 export { plainDetailOf } from "./evaluation/evaluator.ts";

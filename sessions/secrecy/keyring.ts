@@ -10,6 +10,7 @@ import {
   testsKeyOf,
 } from "../../protocol/model/secrecy.ts";
 import { isDigestKeyedBySource, readerOf } from "../../protocol/ledger/secrecy/source-keys.ts";
+import { isSolver } from "../../protocol/ledger/secrecy/solvers.ts";
 import { type LockedTests, testRevisions, testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
@@ -88,6 +89,11 @@ export function channelFor(m: Machine, name: ChannelName): Uint8Array | undefine
   const reader = block === undefined || m.live === null ? submitter : readerOf(m.live.ledger, { ...name, block });
   const shared = key === undefined ? agreementOf(m).own(named.id) : agreementOf(m).of(key, reader);
   return channelKeyOf(shared, m.contest, problem, submitter);
+}
+
+/** A solver can be given work at any moment, and the organizer's machines may be off by then. */
+export function expectsWork({ live, self }: Machine, problem: string): boolean {
+  return live !== null && isSolver(live.ledger, self, problem);
 }
 
 export interface LockedBundleView {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { judgingDelayMs, mayJudgeAlone, mayJudgeSoon } from "../../sessions/index.ts";
+import { expectsWork, judgingDelayMs, mayJudgeAlone, mayJudgeSoon } from "../../sessions/index.ts";
 import { begin } from "../sim/forks/script.ts";
 
 test("outlook: at the level solvers: a contestant expects to judge once a problem that it solved lacks only one solver", () => {
@@ -9,6 +9,7 @@ test("outlook: at the level solvers: a contestant expects to judge once a proble
   s.submit(1);
   s.until(25);
   assert.deepEqual(outlook(), [true, false, false]);
+  assert.deepEqual([expectsWork(s.state(1), "p0"), expectsWork(s.state(7), "p0")], [true, false]);
   s.submit(6);
   s.until(30);
   assert.deepEqual(outlook(), [true, true, false]);

@@ -1,7 +1,7 @@
 /** Applies the manifest's and the organizers' decisions about problems to this node's library. */
 import { setTimeout } from "../../../system/clock/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
-import { earlyBundlesOf, lockedBundlesOf, type Notice, unloggedRevisionsOf } from "../../../sessions/index.ts";
+import { earlyBundlesOf, expectsWork, lockedBundlesOf, type Notice, unloggedRevisionsOf } from "../../../sessions/index.ts";
 import { fromHex, type Hash } from "../../../protocol/model/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { Store } from "../store/index.ts";
@@ -123,18 +123,18 @@ export class ContestProblems {
   /** Fetches the locked bundles, and opens those whose key this node has by now. */
   unlock(): void {
     const { library, machine } = this.#options;
-    for (const { bundle, content, key } of lockedBundlesOf(machine.participant)) {
+    for (const { problem, bundle, content, key } of lockedBundlesOf(machine.participant)) {
       library.expect([
-        { problem: lockedName(bundle), bundle, content, isLocked: true, canWait: () => this.#canTestsWait() },
+        { problem: lockedName(bundle), bundle, content, isLocked: true, canWait: () => this.#canTestsWait(problem) },
       ]);
       if (key !== undefined) library.release(lockedName(bundle), key);
     }
   }
 
   /** The organizer's machines need all tests. So does everyone after the end, to upsolve when the sage has gone. */
-  #canTestsWait(): boolean {
+  #canTestsWait(problem: string): boolean {
     const { machine } = this.#options;
-    if (machine.sage() !== null) return false;
+    if (machine.sage() !== null || expectsWork(machine.participant, problem)) return false;
     const { role, phase, secrecy } = machine.status();
     return role !== "sage" && secrecy?.judge !== "trusted" && phase !== "ended";
   }

@@ -30,9 +30,10 @@ async function begin(t, hasRoster = false) {
   }
   await until("all are registered", async () => (await laptop.call(contest, "status")).status.registered === 6);
   await laptop.open(contest);
-  await world.settled();
+  // No one solves a problem in a node's first seconds, in which it downloads no tests.
+  await world.pass(7000);
   const problems = (await laptop.call(contest, "problems")).problems.map(({ id }) => id);
-  const ids = await Promise.all(nodes.map(async (node) => (await node.call(contest, "status")).status.self));
+  const ids = await Promise.all(nodes.map(async (node) => (await node.call(contest, "status")).status.node));
   let serial = 0;
 
   /** Returns the contestants whose machines signed the verdict, which must be the expected one. */
