@@ -1,7 +1,13 @@
 /** Applies the manifest's and the organizers' decisions about problems to this node's library. */
 import { setTimeout } from "../../../system/clock/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
-import { earlyBundlesOf, expectsWork, lockedBundlesOf, type Notice, unloggedRevisionsOf } from "../../../sessions/index.ts";
+import {
+  earlyBundlesOf,
+  expectsWork,
+  lockedBundlesOf,
+  type Notice,
+  unloggedRevisionsOf,
+} from "../../../sessions/index.ts";
 import { fromHex, type Hash } from "../../../protocol/model/index.ts";
 import type { BundleFiles } from "../bundles/index.ts";
 import type { Store } from "../store/index.ts";
