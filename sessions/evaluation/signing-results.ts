@@ -1,7 +1,7 @@
 /**
- * What a judge does when a run has ended: it commits to the result as a statement, or abstains (protocol.md §6.5). A signed
- * wrong result is evidence of a lie, so the judge commits only once its own log confirms the task, which is one attempt
- * to judge a submission.
+ * What a judge does when a run has ended: it commits to the result as a statement, or abstains (protocol.md §6.5). A
+ * signed wrong result is evidence of a lie, so the judge commits only once its own log confirms the task, which is one
+ * attempt to judge a submission.
  *
  * A cluster's leader first gets a commitment, which is a hash of the result, so that no judge can copy another's. A
  * trusted judge of the organizer's decides alone.

@@ -63,6 +63,11 @@ const bodiesOf = ({ sent }, wanted) =>
     .flatMap((message) => [message, ...partsOf(message)])
     .flatMap(({ kind, body }) => (kind === wanted ? [decodeBody(kind, body)] : []));
 const leaderIn = (contest) => contest.world.hosts.find((host) => contest.stateOf(host).live.leading !== null);
+const withSource = (played) =>
+  bodiesOf(played, "ask").flatMap(({ assignments }) => assignments.filter(({ message }) => message));
+const votesOf = (liar, { verdicts }) =>
+  verdicts.filter(({ certificate }) => certificate.votes.some(({ evaluator }) => evaluator === liar.id));
+const followerIn = (contest) => contest.world.hosts.findLast((host) => host !== leaderIn(contest));
 
 /** Changes the bodies of one kind that an idle node sends. */
 function rewrite(contest, host, kind, change) {
@@ -110,8 +115,6 @@ test("batching: tasks that overtake their block: a judge keeps whole lists, but 
 });
 
 test("batching: the council is asked without sources, and a member that lacks one requests it", () => {
-  const withSource = (played) =>
-    bodiesOf(played, "ask").flatMap(({ assignments }) => assignments.filter(({ message }) => message));
   assert.equal(withSource(busy).length, 0);
 
   const forgetting = play(rush(1, 1), (contest) => {
@@ -125,10 +128,7 @@ test("batching: the council is asked without sources, and a member that lacks on
 });
 
 test("batching: a judge reveals results that it has not committed to: no certificate has its vote", () => {
-  const votesOf = (liar, { verdicts }) =>
-    verdicts.filter(({ certificate }) => certificate.votes.some(({ evaluator }) => evaluator === liar.id));
   const scenario = rush(5, 300, { timing: { evaluationSilentMs: 1000, standbyMs: 60_000 } });
-  const followerIn = (contest) => contest.world.hosts.findLast((host) => host !== leaderIn(contest));
   const honest = play(scenario);
   assert.notDeepEqual(votesOf(followerIn(honest.contest), honest), []);
 

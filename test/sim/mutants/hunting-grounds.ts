@@ -20,7 +20,7 @@ const ONE_SESSION = { sessionMs: 600_000 };
 const ONE_CLUSTER = { participants: 5, clusterSize: 5 };
 const SLOW_NETWORK = { latency: { type: "log-normal", medianMicros: 30_000, sigma: 0.8 } };
 
-/** A world whose first leader, by default the central one, has this role. The role must make no difference until it leads. */
+/** A world whose first leader, by default the central one, has this role. It must make no difference until then. */
 const ledBy =
   (role, rest, leads = (live) => live?.leading) =>
   (seed) => {
