@@ -3,31 +3,11 @@
  * tasks here, and `sending.ts` turns the lists into messages: an idle node at the end of the step, and a busy one at
  * the end of its cycle.
  */
-import type { Assignment, NodeId, Task, VerdictCertificate } from "../../protocol/model/index.ts";
-import type { Commitment, FrozenCommitment, JudgingRequest } from "../../protocol/model/messages/evaluation.ts";
+import type { NodeId } from "../../protocol/model/index.ts";
 import { isBusy, openCycle } from "../effects.ts";
-import type { OwnResult } from "../evaluation/state.ts";
 import type { Machine } from "../state.ts";
+import type { Items } from "./items.ts";
 import { addLoad } from "./load.ts";
-
-/** What each kind of list holds. */
-export interface Items {
-  readonly assign: Assignment;
-  readonly ask: JudgingRequest;
-  readonly "source-request": Task;
-  readonly commitment: Commitment;
-  readonly "reveal-request": FrozenCommitment;
-  readonly results: OwnResult;
-  readonly verdict: VerdictCertificate;
-  /** A trusted judge's results, which become verdicts with its signature alone. */
-  readonly "own-verdict": OwnResult;
-}
-
-export interface List<Kind extends keyof Items = keyof Items> {
-  readonly kind: Kind;
-  readonly to: NodeId;
-  readonly items: Items[Kind][];
-}
 
 export function addToBatch<Kind extends keyof Items>(m: Machine, to: NodeId, kind: Kind, item: Items[Kind]): void {
   const isHeld = mayWait(m, to, kind) && isBusy(m);

@@ -2,7 +2,7 @@
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { NodeId, SignedMessage } from "../../protocol/model/index.ts";
 import type { Timing } from "../timing.ts";
-import type { List } from "./lists.ts";
+import type { List } from "./items.ts";
 
 export const CYCLE_TIMER = "cycle";
 /** The load is roughly the number of items in this much time. */

@@ -12,7 +12,7 @@ import { send } from "../effects.ts";
 import { certificatesOf, revealOf } from "../evaluation/signing.ts";
 import { isLarge } from "../sending/classifying.ts";
 import type { Machine } from "../state.ts";
-import type { Items, List } from "./lists.ts";
+import type { Items, List } from "./items.ts";
 
 /** The most bytes that a task adds to its submission. */
 const TASK_BYTES = 512;
@@ -56,9 +56,12 @@ function sendList<Kind extends keyof Items>(m: Machine, { kind, to, items }: Lis
   SENDERS[kind](m, to, items);
 }
 
+function certificateBytesMax({ votes }: VerdictCertificate): number {
+  return RESULT_BYTES_MAX + votes.length * VOTE_BYTES;
+}
+
 function sendVerdicts(m: Machine, to: NodeId, items: readonly VerdictCertificate[]): void {
-  const bytesOf = ({ votes }: VerdictCertificate): number => RESULT_BYTES_MAX + votes.length * VOTE_BYTES;
-  for (const certificates of split(items, TASKS_PER_MESSAGE, bytesOf, VERDICTS_BYTES_MAX))
+  for (const certificates of split(items, TASKS_PER_MESSAGE, certificateBytesMax, VERDICTS_BYTES_MAX))
     send(m, to, "verdict", { certificates });
 }
 

@@ -1,0 +1,23 @@
+/** The lists that a node collects for its peers (`lists.ts`). */
+import type { Assignment, NodeId, Task, VerdictCertificate } from "../../protocol/model/index.ts";
+import type { Commitment, FrozenCommitment, JudgingRequest } from "../../protocol/model/messages/evaluation.ts";
+import type { OwnResult } from "../evaluation/state.ts";
+
+/** What each kind of list holds. */
+export interface Items {
+  readonly assign: Assignment;
+  readonly ask: JudgingRequest;
+  readonly "source-request": Task;
+  readonly commitment: Commitment;
+  readonly "reveal-request": FrozenCommitment;
+  readonly results: OwnResult;
+  readonly verdict: VerdictCertificate;
+  /** A trusted judge's results, which become verdicts with its signature alone. */
+  readonly "own-verdict": OwnResult;
+}
+
+export interface List<Kind extends keyof Items = keyof Items> {
+  readonly kind: Kind;
+  readonly to: NodeId;
+  readonly items: Items[Kind][];
+}
