@@ -30,7 +30,7 @@ const CASES = [
   ["upgrade-unnamed", "../../released/upgrades", "before the start"],
   ["old-rules-acknowledged", "../../released/upgrades", "keeps the old rules"],
   ["links-ignored", "../rules/order", "is overtaken"],
-  ["late-predecessor-moved", "../rules/order", "holds a predecessor back"],
+  ["late-predecessor-moved", "../../protocol/result/links", "16 s late"],
   ["gap-assigned", "../rules/order", "holds a predecessor back"],
   ["announced-after-verdict", "../rules/order", "announces its solution"],
   ["dropped-header-forgotten", "dropped-receipts", "the ruling counts"],
