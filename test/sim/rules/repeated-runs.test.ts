@@ -81,14 +81,15 @@ test("memory: public tests: the rival gets the same progress messages at the sam
   for (const [index, ms] of progress[1].entries()) assert.ok(Math.abs(progress[2][index] / ms - 1.05) < 0.1);
 });
 
+function countAfter(s, runs, options = {}) {
+  send(s, 1, "WA 50", options);
+  wait(s, 2);
+  return runs.length;
+}
+
 test("memory: another problem, file name or restart, or a sandbox that measures time: it runs again", () => {
   const s = begin({ ...ALONE, problems: 2 });
   const runs = runsAt(s);
-  const countAfter = (contest, list, options) => {
-    send(contest, 1, "WA 50", options);
-    wait(contest, 2);
-    return list.length;
-  };
   assert.deepEqual(
     [{}, {}, { problem: "p1" }, { filename: "b.cpp" }].map((each) => countAfter(s, runs, each)),
     [1, 1, 2, 3],
