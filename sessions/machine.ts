@@ -290,13 +290,13 @@ function onBatch(m: Machine, { parts }: Batch, signer: NodeId, from: NodeId): Va
     // No honest node sends a forgery, and each one costs a verification.
     if (validity.code === "forged") return validity;
     if (batchValidity?.outcome !== "accept") batchValidity = validity;
-    drainInternalQueue(m);
+    drainInternalQueue(m, false);
   }
   return batchValidity ?? ACCEPT;
 }
 
 /** Messages to this node itself and events between submodules belong to the same step. */
-function drainInternalQueue(m: Machine): void {
+function drainInternalQueue(m: Machine, isEndOfStep = true): void {
   for (;;) {
     const event = m.pending.length === 0 ? undefined : m.pending.shift();
     if (event !== undefined) {
@@ -308,7 +308,7 @@ function drainInternalQueue(m: Machine): void {
     }
 
     // Lists are sent last, so that the tasks of one step share a message.
-    if (m.local.length === 0) sendLists(m, m.batching.stepLists);
+    if (isEndOfStep && m.local.length === 0) sendLists(m, m.batching.stepLists);
     const message = m.local.length === 0 ? undefined : m.local.shift();
     if (message === undefined) return;
     receive(m, m.self, message);

@@ -1,5 +1,5 @@
 /** The lists that a node collects for its peers (`lists.ts`). */
-import type { Assignment, NodeId, Task, VerdictCertificate } from "../../protocol/model/index.ts";
+import type { Assignment, Hash, NodeId, Task, VerdictCertificate } from "../../protocol/model/index.ts";
 import type { Commitment, FrozenCommitment, JudgingRequest } from "../../protocol/model/messages/evaluation.ts";
 import type { OwnResult } from "../evaluation/state.ts";
 
@@ -14,6 +14,8 @@ export interface Items {
   readonly verdict: VerdictCertificate;
   /** A trusted judge's results, which become verdicts with its signature alone. */
   readonly "own-verdict": OwnResult;
+  /** Submissions whose sender has missed the leader or a receipt. One answer serves them all. */
+  readonly bearings: Hash;
 }
 
 export interface List<Kind extends keyof Items = keyof Items> {

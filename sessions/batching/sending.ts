@@ -43,6 +43,10 @@ const SENDERS: { readonly [Kind in keyof Items]: (m: Machine, to: NodeId, items:
     const certificates = split(items, LEAVES_MAX).flatMap((leaves) => certificatesOf(m, leaves));
     sendVerdicts(m, to, certificates);
   },
+  bearings(m, to) {
+    if (m.live !== null)
+      send(m, to, "bearings", { central: m.live.leader, cluster: null, head: m.live.chain.committed.head });
+  },
 };
 
 /** Empties `lists`. */

@@ -17,6 +17,7 @@ import {
   unreachable,
 } from "../../protocol/model/index.ts";
 import { submissionIn } from "../../protocol/result/reading.ts";
+import { addToBatch } from "../batching/lists.ts";
 import { forward, send, store } from "../effects.ts";
 import { keepBodies } from "../council/bodies.ts";
 import { watchPresented } from "../council/censorship.ts";
@@ -63,8 +64,7 @@ export function onSubmission(
     case "logged":
       keepIfMissing(m, live, id, message);
       // `bearings` names the leader and the end of the log, from which the submitter can fetch its receipt.
-      if (hasMissedReceipt(live, isEarlyCopy(m, live, id)))
-        send(m, sender ?? signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
+      if (hasMissedReceipt(live, isEarlyCopy(m, live, id))) addToBatch(m, sender ?? signer, "bearings", id);
       break;
     case "refused":
       refuse(m, sender ?? signer, id, intake.code, intake.retryMs);
@@ -135,7 +135,7 @@ function redirect(m: Machine, live: Live, id: Hash, from: NodeId, message: Signe
   const { signer } = message;
   const isFirstHand = from === signer;
   if (isFirstHand && live.leader !== null && live.leader.leader !== m.self) forward(m, live.leader.leader, message);
-  send(m, signer, "bearings", { central: live.leader, cluster: null, head: live.chain.committed.head });
+  addToBatch(m, live.ledger.maps.guests.has(signer) ? from : signer, "bearings", id);
   if (live.leader === null) refuse(m, signer, id, "not-leading", RETRY_OVERLOADED_MS);
 }
 

@@ -1,6 +1,7 @@
 /** What a rush adds to the log, and what the leader sends its council (protocol.md §5). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { decodeBody } from "../../protocol/model/index.ts";
 import { ContestWorld, idealKeys, plainScenario } from "../../sim/index.ts";
 
 const COUNT = 400;
@@ -25,10 +26,10 @@ function playRush() {
   contest.world.runWhile(() => settled < COUNT, 20_000_000);
 
   assert.equal(settled, COUNT);
-  return Object.groupBy(sent, ({ kind }) => kind);
+  return { contest, sent: Object.groupBy(sent, ({ kind }) => kind) };
 }
 
-const sent = playRush();
+const { contest, sent } = playRush();
 const bytesEach = (messages) => messages.reduce((sum, { body }) => sum + body.length, 0) / COUNT;
 
 test("log: a rush in clusters of five: each submission adds at most 700 bytes", () => {
@@ -41,4 +42,16 @@ test("log: a rush of short programs: the council gets no header twice, and has t
   assert.ok(bytes > 50 && bytes <= 250, `${bytes} bytes`);
   const council = new Set(sent.ack.map(({ signer }) => signer));
   assert.ok(!(sent["submission-request"] ?? []).some(({ signer }) => council.has(signer)));
+});
+
+test("log: a batch of submissions comes again: its sender is told once where the log is", () => {
+  const countIn = ({ body }) => decodeBody("batch", body).parts.filter(({ kind }) => kind === "submission").length;
+  const message = sent.batch.find((each) => countIn(each) >= 3);
+  const { world } = contest;
+  world.runWhile(() => true, 20_000_000);
+
+  const { machine, clock } = world.hosts[0];
+  const event = { type: "message-received", at: clock.read(world.now), from: message.signer, via: "direct", message };
+  const replies = machine.step(event).effects.filter((effect) => effect.message?.kind === "bearings");
+  assert.equal(replies.length, 1);
 });
