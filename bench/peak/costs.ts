@@ -12,7 +12,7 @@ import { drain, offer, watchProcessors } from "./measures.ts";
 const DRAIN_MS = 20_000;
 
 export interface Costs {
-  /** Of the hosts, the leader and the other members together. */
+  /** The processor time of the hosts, the leader and the other members together. */
   readonly nodesCpuMs: number;
   readonly busiestThreadMs: number;
   readonly leaderSentBytes: number;

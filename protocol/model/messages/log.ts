@@ -231,7 +231,7 @@ export type Committed = ShapeOf<typeof committed>;
 /** The maximum number of sources that are sent with one block. */
 export const APPEND_BODIES_MAX = 1024;
 
-/** A submission without what its receipt says. `receipt` is the place of that among all the receipts in the `append`. */
+/** A submission without what its receipt says. `receipt` is that entry's place among the `append`'s receipts. */
 const shortBody = struct({
   ...programFields,
   receipt: integer(0, Number.MAX_SAFE_INTEGER),

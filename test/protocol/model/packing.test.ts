@@ -1,7 +1,7 @@
 /** Packed blocks: one packing for each value, and a bound on what it expands to (protocol.md §5). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { toHex } from "../../../protocol/model/bytes.ts";
 import { encodePlain } from "../../../protocol/model/cbor.ts";
 import { block, BLOCK_SIZE_MAX, codec, hashOf, hashOfText, nodeIdOfPublicKey } from "../../../protocol/model/index.ts";
