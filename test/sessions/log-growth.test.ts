@@ -44,8 +44,9 @@ test("log: a rush of short programs: the council gets no header twice, and has t
   assert.ok(!(sent["submission-request"] ?? []).some(({ signer }) => council.has(signer)));
 });
 
+const countIn = ({ body }) => decodeBody("batch", body).parts.filter(({ kind }) => kind === "submission").length;
+
 test("log: a batch of submissions comes again: its sender is told once where the log is", () => {
-  const countIn = ({ body }) => decodeBody("batch", body).parts.filter(({ kind }) => kind === "submission").length;
   const message = sent.batch.find((each) => countIn(each) >= 3);
   const { world } = contest;
   world.runWhile(() => true, 20_000_000);

@@ -93,10 +93,11 @@ function sampleBlock() {
   return { index: 3, term: 1, previous: HASHES[1], at: AT + 20, entries };
 }
 
+const decode = (bytes) => codec.decode(block, bytes, BLOCK_SIZE_MAX);
+
 test("packing: a block: has one encoding with the flag and one without, and stored ones keep their hashes", () => {
   const contents = [sampleBlock(), { ...sampleBlock(), packed: true }];
   const [unpacked, packed] = contents.map((content) => codec.encode(block, content));
-  const decode = (bytes) => codec.decode(block, bytes, BLOCK_SIZE_MAX);
   assert.deepEqual([unpacked, packed].map(decode), contents);
   assert.deepEqual(unpacked, encodePlain(contents[0]));
   assert.equal(hashOf(packed), "abe8546768f730d65ef6b61ba6f4a0cf73f6b9991be7033ce92f0cbdb814dce7");

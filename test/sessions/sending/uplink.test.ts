@@ -172,9 +172,9 @@ test("uplink: a long member list: two peers get a copy, and a third only if no o
   for (const node of net.nodes.slice(1)) assertGot(node, [list]);
 });
 
-for (const [council, copies] of [
-  [["1", "2"], 0],
-  [["1"], 1],
+for (const { council, copies } of [
+  { council: ["1", "2"], copies: 0 },
+  { council: ["1"], copies: 1 },
 ])
   test(`uplink: a rush's block that ${council.length} peers have: its commit takes ${copies} more copies at once`, () => {
     const net = homes(4).greet();
