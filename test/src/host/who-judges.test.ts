@@ -10,7 +10,7 @@ import { contestFolder, guestAt, newStorage, programOf, until } from "./machine.
 const GUESTS = "127.0.0.1:8181";
 const NAMES = ["ada", "bo", "cy", "di", "ed", "flo"];
 
-/** Two problems for the fake sandbox replace the sample. With `hasRoster`, the nodes sign in with their teams' logins. */
+/** Two problems for the fake sandbox replace the sample. With `hasRoster`, the nodes sign in as teams. */
 async function begin(t, hasRoster = false) {
   const world = await openWorld(t);
   const [laptop, ...nodes] = ["laptop", ...NAMES].map((name) => world.machine(name));
@@ -23,8 +23,11 @@ async function begin(t, hasRoster = false) {
   const logins = NAMES.map((name) => `${name},${name},pear-${name}-7\n`);
   if (hasRoster) await writeFile(world.at("round/roster.csv"), `Name,Username,Password\n${logins.join("")}`);
   const { contest, invite } = await laptop.start(["sage", "--contest", world.at("round"), "--guests", GUESTS]);
+  const ids = [];
   for (const node of nodes) {
-    await node.start(["join", invite, ...(hasRoster ? [] : ["--name", node.name])]);
+    await node.start(["join", invite, ...(hasRoster ? ["--role", "observer"] : ["--name", node.name])]);
+    // After signing in, the status names the team.
+    ids.push((await node.call(contest, "status")).status.node);
     const login = hasRoster && (await node.command(["login", node.name], `pear-${node.name}-7\n`));
     if (login) assert.equal(login.code, 0, login.stderr);
   }
@@ -33,7 +36,6 @@ async function begin(t, hasRoster = false) {
   // No one solves a problem in a node's first seconds, in which it downloads no tests.
   await world.pass(7000);
   const problems = (await laptop.call(contest, "problems")).problems.map(({ id }) => id);
-  const ids = await Promise.all(nodes.map(async (node) => (await node.call(contest, "status")).status.node));
   let serial = 0;
 
   /** Returns the contestants whose machines signed the verdict, which must be the expected one. */
