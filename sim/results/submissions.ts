@@ -75,8 +75,8 @@ function* undeserved(
   each: LedgerSubmission,
 ): Generator<Finding> {
   const atMs = each.at - EPOCH_MS;
-  // The five seconds are those of the organizer's clock.
-  const toleranceMs = TOLERANCE_MS + history.contest.scenario.clockOffsetMsMax;
+  // A cheater's five seconds are those of the organizer's clock.
+  const toleranceMs = TOLERANCE_MS + (truth.isHonest ? 0 : history.contest.scenario.clockOffsetMsMax);
   const earliestMs = Math.min(truth.madeMs, ...grantedMs(history, truth)) - toleranceMs;
   if (atMs < earliestMs && (truth.isHonest || !mayBeBackdated({ history, schedule, shown }, truth, each)))
     yield { promise: "true-times", what: `${nameOf(truth)} counts from ${atMs} ms` };
@@ -91,11 +91,13 @@ function* undeserved(
  * No one can tell a council that backdates while it is silent from one that was really cut off, or a thief's receipt
  * from one that was given in good faith. So the organizer must be shown such a time.
  */
-function mayBeBackdated({ history, shown }: Evidence, truth: TrueSubmission, each: LedgerSubmission): boolean {
+function mayBeBackdated({ history, schedule, shown }: Evidence, truth: TrueSubmission, each: LedgerSubmission): boolean {
   const record = outagesOf(shown).find(({ isRejected, submissions }) => !isRejected && submissions.includes(each.id));
   if (record === undefined && !each.practice) return false;
   if (record?.lockedOut === true || (each.practice && history.contest.scenario.removal?.isStolen === true)) return true;
   const atMs = each.at - EPOCH_MS;
+  // The sages poll less often once no time can change a rank.
+  if (each.practice && schedule.isSurelyOver(truth.team, atMs, false)) return true;
   // Final results keep a time that was rejected after them.
   if (shown.administration.finalized === null && isSurelyRejected(history, atMs)) return false;
   // A council that was replaced is asked nothing more. Any other one has answered whenever it could.

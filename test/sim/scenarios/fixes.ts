@@ -208,7 +208,7 @@ export const FIXES = {
   },
   "locked-out-during-split": {
     situation: "the only machine that stamped a room's work is locked out during the split",
-    breaks: "21-results/outages",
+    breaks: "21-results/true-times",
     file: "protocol/result/times.ts",
     fixed: "lockedOutReceipt(context, fact)",
     undone: "undefined",
@@ -217,8 +217,8 @@ export const FIXES = {
     situation: "the sage is cut off between its roll call and overruling a stalling leader",
     breaks: "21-results/outages",
     file: "sessions/stamps/answers.ts",
-    fixed: "mayHaveContinued(m, live, each)",
-    undone: "false",
+    fixed: "isReplacementOf(ledger, each, word)",
+    undone: "!each.overrules && isReplacementOf(ledger, each, word)",
   },
   "twin-on-council": {
     situation: "a council member runs twice, so both sides of a split have a majority",
