@@ -88,7 +88,7 @@ export function checkForTakeover(m: Machine, live: Live, sages: readonly NodeId[
 
 /**
  * The council has not answered the roll call, and does not count as out of reach yet. If the link has just failed, it
- * would never learn that it was overruled, and its later receipts would lose their times.
+ * would never learn that it was overruled, and would continue to give receipts.
  */
 function mayHaveJustLostCouncil(m: Machine, live: Live, calledAt: number): boolean {
   return councilHeardAt(m, live) < calledAt && live.recovery.unreachableAt < m.now;

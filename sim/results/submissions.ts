@@ -91,7 +91,11 @@ function* undeserved(
  * No one can tell a council that backdates while it is silent from one that was really cut off, or a thief's receipt
  * from one that was given in good faith. So the organizer must be shown such a time.
  */
-function mayBeBackdated({ history, schedule, shown }: Evidence, truth: TrueSubmission, each: LedgerSubmission): boolean {
+function mayBeBackdated(
+  { history, schedule, shown }: Evidence,
+  truth: TrueSubmission,
+  each: LedgerSubmission,
+): boolean {
   const record = outagesOf(shown).find(({ isRejected, submissions }) => !isRejected && submissions.includes(each.id));
   if (record === undefined && !each.practice) return false;
   if (record?.lockedOut === true || (each.practice && history.contest.scenario.removal?.isStolen === true)) return true;

@@ -54,7 +54,9 @@ for (const broken of thinned(["NO_JUSTIFICATION", "NO_DROPPED"], 2)) {
   });
 }
 
-test("spin: results: work in time counts, a false time needs a silent council, and final results stay", { skip }, () => {
+test("spin: results: work in time counts, a false time needs a silent council, and final results stay", {
+  skip,
+}, () => {
   const report = check([], "results.pml");
   assert.match(report, /errors: 0/, report);
   assert.doesNotMatch(report, /Search not completed|max search depth too small/);

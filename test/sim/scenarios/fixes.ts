@@ -192,13 +192,6 @@ export const FIXES = {
     fixed: "abstained.values()",
     undone: "[]",
   },
-  "cut-off-before-roll-call": {
-    situation: "the sage is cut off a few seconds before it would overrule a stalling leader",
-    breaks: "21-results/outages",
-    file: "sessions/recovery/takeover.ts",
-    fixed: "mayHaveJustLostCouncil(m, live, rollCall.at)",
-    undone: "false",
-  },
   "newcomer-while-stalled": {
     situation: "a late joiner submits while no block can log her admission",
     breaks: "21-results/true-times",
@@ -216,16 +209,9 @@ export const FIXES = {
   "cut-off-while-overruled": {
     situation: "the sage is cut off between its roll call and overruling a stalling leader",
     breaks: "21-results/outages",
-    file: "sessions/stamps/answers.ts",
-    fixed: "isReplacementOf(ledger, each, word)",
-    undone: "!each.overrules && isReplacementOf(ledger, each, word)",
-  },
-  "twin-on-council": {
-    situation: "a council member runs twice, so both sides of a split have a majority",
-    breaks: "21-results/outages",
-    file: "sessions/stamps/answers.ts",
-    fixed: "Math.min(last.at, narrow.from)",
-    undone: "last.at",
+    file: "sessions/log/exchange.ts",
+    fixed: "!isThiefsBranch(m, branch)",
+    undone: "!live.ledger.history.recoveries.some((each) => each.overrules)",
   },
   "slow-sage-clock": {
     situation: "a sage's clock falls six seconds behind in small jumps",
