@@ -17,8 +17,8 @@ import {
 } from "../../sim/index.ts";
 
 /**
- * The organizer's machine stays in touch, or is off for the middle third. Or the colluders shut it out for that time, or
- * continue to work and only ignore its polls.
+ * The organizer's machine stays in touch, or is off for the middle third.
+ * Or the colluders shut it out for that time, or continue to work and only ignore its polls.
  */
 export const SITUATIONS = ["in-touch", "offline", "pretending", "silent"] as const;
 

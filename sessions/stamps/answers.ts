@@ -62,7 +62,7 @@ export function doubtNarrowAnswers({ now, stamping: { contact } }: Machine): voi
   const { narrow, answers } = contact;
   const last = answers.at(-1);
   if (narrow === null || last === undefined || now - narrow.until > FORK_FOUND_MS) return;
-  contact.answers = answers.with(-1, { ...last, at: Math.min(last.at, narrow.from) });
+  contact.answers = [...answers.slice(0, -1), { ...last, at: Math.min(last.at, narrow.from) }];
 }
 
 /** The answers that lacked nothing which is still on its way. Sightings do not survive a restart, but these do. */
@@ -76,7 +76,7 @@ export function lastSettledAnswerAt(m: Machine, { ledger }: Live): number {
   return Math.max(0, ...settledAnswers(m).map((answer) => timeOnLog(ledger, answer)));
 }
 
-/** An answer from another branch says nothing about this one. Nor does one from a council that this log has replaced. */
+/** An answer from another branch says nothing about this one. Nor does a replaced council's later one. */
 function timeOnLog(ledger: Ledger, { at, council, index }: Answer): number {
   const { councils } = ledger.history;
   const inOffice = councils.findLast((each) => each.index <= index) ?? councils[0];

@@ -78,7 +78,7 @@ export function isOvertakenByPause(m: Machine, live: Live, body: Submission, sub
   return refusal === undefined || refusal.code === "overloaded";
 }
 
-/** Whether only the log is behind: it is full, or a fork has dropped the team's start, which this node still carries. */
+/** Whether only the log is behind: it is full, or it lacks a start that this node carries from another branch. */
 export function waitsForLog(m: Machine, code: Refusal, submitter: NodeId): boolean {
   if (code !== "not-started") return code === "overloaded";
   return unloggedOf(m, "request", submitter).some(
