@@ -58,11 +58,11 @@ export function noteAnswer({ stamping: { contact } }: Machine, live: Live, poll:
  * A fork has shown up. A member that ran twice may have answered from one side while it made a majority on the other,
  * so the answers that depended on any one member prove nothing.
  */
-export function doubtNarrowAnswers({ now, stamping: { contact } }: Machine): void {
-  const { narrow, answers } = contact;
-  const last = answers.at(-1);
-  if (narrow === null || last === undefined || now - narrow.until > FORK_FOUND_MS) return;
-  contact.answers = [...answers.slice(0, -1), { ...last, at: Math.min(last.at, narrow.from) }];
+export function doubtNarrowAnswers({ now, stamping: { contact, sightings } }: Machine): void {
+  const { narrow } = contact;
+  if (narrow === null || now - narrow.until > FORK_FOUND_MS) return;
+  for (const holder of [contact, ...sightings.values()])
+    holder.answers = holder.answers.map((answer) => ({ ...answer, at: Math.min(answer.at, narrow.from) }));
 }
 
 /** The answers that lacked nothing which is still on its way. Sightings do not survive a restart, but these do. */

@@ -33,7 +33,7 @@ export interface Sighting {
   /** When the leader or a council member first named the fact. */
   reportedAt?: number;
   /** The answers that lacked the fact. */
-  readonly answers: readonly Answer[];
+  answers: readonly Answer[];
 }
 
 /** A majority of a council has told this machine of everything that it had. See `answers.ts`. */

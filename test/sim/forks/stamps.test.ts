@@ -116,21 +116,20 @@ test("stamps: a standby that is locked out shows a branch of its own: the laptop
 });
 
 test("stamps: a council member runs twice, and answers the sage from one side: the other side's receipt keeps its time", () => {
-  const first = begin(SMALL);
-  const leader = first.leader();
-  const s = begin({ ...SMALL, twin: first.far.find((node) => node !== leader) });
-  const [team] = first.near;
-  s.until(30);
-  s.cutUntil(60, [leader, team, s.world.hosts.length - 1]);
-  s.until(45);
+  const options = { ...SMALL, timing: { ...timing, recoveryMs: 60_000 } };
+  const [twin, member] = begin(options).far;
+  const s = begin({ ...options, twin });
+  const [team] = s.near;
+  s.cutUntil(70, [twin, member, team]);
+  s.until(50);
   const id = s.submit(team);
-  s.until(55);
+  s.until(65);
   assert.deepEqual(
     [s.ledger(team), s.ledger()].map(({ submissions }) => submissions.has(id)),
     [true, false],
   );
-  s.until(120);
-  assert.match(s.describe(id), /^AC at 4[56] s$/);
+  s.until(100);
+  assert.equal(s.describe(id), "AC at 50 s");
   assert.deepEqual(
     outagesOf(s.ledger()).flatMap(({ submissions }) => submissions),
     [id],
