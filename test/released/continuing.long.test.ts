@@ -2,9 +2,10 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
-import { test } from "node:test";
+import { describe, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { withApi } from "../../bin/support/api.ts";
+import { PROTOCOL } from "../../protocol/model/index.ts";
 import { withFixedPort } from "../../src/node/organizer/index.ts";
 import { lineOf, start } from "../support/command.ts";
 import { eventually } from "../support/eventually.ts";
@@ -32,7 +33,8 @@ const FILES = {
 async function begin(t) {
   const folder = await writeFolder(FILES);
   const [nodes, started, storage, submitted] = [new Map(), [], new Map(), new Map()];
-  const kill = async (...running) => await Promise.all(running.map((node) => node?.process.kill("SIGKILL") && node.ended));
+  const kill = async (...running) =>
+    await Promise.all(running.map((node) => node?.process.kill("SIGKILL") && node.ended));
   t.after(async () => {
     await kill(...started);
     await folder[Symbol.asyncDispose]();
@@ -55,7 +57,7 @@ async function begin(t) {
 
   /** Runs a command of the version that this machine has. */
   async function dikast(who, ...args) {
-    const all = [...args, "--data-dir", file(who)];
+    const all = args.toSpliced(args.includes("--") ? args.indexOf("--") : args.length, 0, "--data-dir", file(who));
     return programs.get(who) === MAIN ? await run(...all) : await start(all, {}, WAIT_MS, [], release).ended;
   }
 
@@ -76,7 +78,8 @@ async function begin(t) {
     invite,
     stop: async (...names) => await kill(...names.map((who) => nodes.get(who))),
     upgrade: async (...names) => await Promise.all(names.map((who) => restart(who, MAIN))),
-    warns: (who, text) => until(`${who} warns`, async () => text.test((await dikast(who, "status")).stdout.replaceAll(/\s+/g, " "))),
+    warns: (who, text) =>
+      until(`${who} warns`, async () => text.test((await dikast(who, "status")).stdout.replaceAll(/\s+/g, " "))),
     async submit(who, verdict) {
       await writeFile(file(`${who}.py`), sourceOf(verdict));
       const { stdout, stderr } = await dikast(who, "submit", file(`${who}.py`), "--problem", "A", "--json");
@@ -98,22 +101,35 @@ async function begin(t) {
         const request = { problem: "A", language: "python3", filename: "a.py", source: btoa(sourceOf(verdict)) };
         submitted.set((await guest.ask("submit", request, () => {})).submission, verdict);
       };
-      const leave = guest.listen(() => {}, () => {});
+      const leave = guest.listen(
+        () => {},
+        () => {},
+      );
       t.after(leave);
       return { guest, submit };
     },
     judged: () =>
       until("everything is judged", async () => {
         const { submissions } = await ask(file("sage"), { type: "submissions", of: null, countMax: 100 });
-        return [...submitted].every(([id, verdict]) => submissions.some((each) => each.id === id && each.verdict === verdict));
+        return [...submitted].every(([id, verdict]) =>
+          submissions.some((each) => each.submission === id && each.verdict === verdict),
+        );
       }),
     async finalize() {
       const { startsAt } = (await dikast("sage", "status", "--json")).lines[0].status;
-      await dikast("sage", "contest", "extend", "--", `-${Math.floor((startsAt + 3_600_000 - Date.now()) / 1000) - 18}s`);
+      await dikast(
+        "sage",
+        "contest",
+        "extend",
+        "--",
+        `-${Math.floor((startsAt + 3_600_000 - Date.now()) / 1000) - 18}s`,
+      );
       await until("it has ended", async () => (await ask(file("sage"), { type: "status" })).status.phase === "ended");
       await until("it is final", async () => {
-        const { code, stdout, stderr } = await dikast("sage", "contest", "finalize");
-        console.log(stdout, stderr);
+        const { code, stderr } = await dikast("sage", "contest", "finalize");
+        // The guest's page has not reported since the end, and gets no extra time for the upgrade.
+        for (const [, id] of stderr.matchAll(/dikast decide --\w+ (\w+)/g))
+          await dikast("sage", "decide", "--decline", id, "--yes");
         return code === 0;
       });
     },
@@ -121,7 +137,6 @@ async function begin(t) {
       await dikast("sage", "export", "--archive", file("contest.dikast-archive"));
       const { code, stdout, stderr } = await run("audit", file("contest.dikast-archive"));
       assert.equal(code, 0, stdout + stderr);
-      console.log(stdout);
       for (const node of started) assert.doesNotMatch(node.stdout(), /"type":"(excluded|quarantined|disputed)"/);
     },
   };
@@ -149,55 +164,72 @@ async function finish(contest) {
   await contest.audit();
 }
 
-const options = { skip: skipWithout(RELEASE) };
-const ALSO_SIMULATED = { skip: options.skip || repeats("test/released/upgrades.test.ts").skip };
+describe("continuing a contest of 0.11.0", { skip: skipWithout(RELEASE) }, () => {
+  test("the organizer upgrades first: she is told who must follow, and no work is lost", async (t) => {
+    const { contest, page } = await solvedUnderRelease(t);
+    await contest.stop("sage");
+    await Promise.all([page.submit("WA"), contest.submit("ada", "WA")]);
+    const [{ invite }] = await contest.upgrade("sage");
+    assert.ok(invite.includes(`/v${PROTOCOL}/`), invite);
+    await contest.warns("sage", /Ask these to upgrade: ada, bob, cleo and 1 more/);
 
-test("continuing: the organizer upgrades first: she is told who must follow, and no work is lost", options, async (t) => {
-  const { contest, page } = await solvedUnderRelease(t);
-  await contest.stop("sage");
-  await Promise.all([page.submit("WA"), contest.submit("ada", "WA")]);
-  const [{ invite }] = await contest.upgrade("sage");
-  assert.match(invite, /\/v8\//);
-  await contest.warns("sage", /Ask these to upgrade: ada, bob, cleo and 1 more/);
+    const args = ["join", contest.invite, "--name", "Eve", ...LOCAL, "--data-dir", contest.file("eve")];
+    assert.match((await start(args, {}, WAIT_MS, [], contest.release).ended).stdout, /runs a newer release.*upgrade/);
+    await contest.submit("cleo", "WA");
+    await contest.stop("bob", "cleo", "dan");
+    await contest.submit("ada", "WA");
+    await contest.upgrade(...TEAMS);
+    await finish(contest);
+    await contest.stop("dan");
+    const back = start(
+      ["join", contest.invite, ...LOCAL, "--data-dir", contest.file("dan")],
+      {},
+      WAIT_MS,
+      [],
+      contest.release,
+    );
+    assert.match((await back.ended).stdout, /needs a newer version of dikast/);
+    assert.doesNotMatch((await contest.dikast("sage", "status")).stdout, /upgrade: (ada|bob|cleo|dan)/);
+  });
 
-  const args = ["join", contest.invite, "--name", "Eve", ...LOCAL, "--data-dir", contest.file("eve")];
-  assert.match((await start(args, {}, WAIT_MS, [], contest.release).ended).stdout, /runs a newer release.*upgrade/);
-  await contest.submit("cleo", "WA");
-  await contest.stop("bob", "cleo", "dan");
-  await contest.submit("ada", "WA");
-  await contest.upgrade(...TEAMS);
-  await finish(contest);
-  assert.doesNotMatch((await contest.dikast("sage", "status")).stdout, /upgrade:|older release/);
-});
+  test(
+    "the contestants upgrade first: they are told, and no work is lost",
+    repeats("test/released/upgrades.test.ts"),
+    async (t) => {
+      const { contest, page } = await solvedUnderRelease(t);
+      await contest.upgrade(...TEAMS);
+      await contest.warns("ada", /Ask the organizer to upgrade/);
+      await Promise.all([page.submit("WA"), contest.submit("ada", "WA")]);
+      await contest.until("the sage has its own branch", async () =>
+        /Gus.*Gus/s.test((await contest.dikast("sage", "jury")).stdout),
+      );
+      await contest.stop("sage");
+      await page.submit("WA");
+      await contest.upgrade("sage");
+      await finish(contest);
+    },
+  );
 
-test("continuing: the contestants upgrade first: they are told, and no work is lost", ALSO_SIMULATED, async (t) => {
-  const { contest, page } = await solvedUnderRelease(t);
-  await contest.upgrade(...TEAMS);
-  await contest.warns("ada", /Ask the organizer to upgrade/);
-  await Promise.all([page.submit("WA"), contest.submit("ada", "WA")]);
-  await contest.until("the sage has its own branch", async () => /Gus.*Gus/s.test((await contest.dikast("sage", "jury")).stdout));
-  await contest.stop("sage");
-  await page.submit("WA");
-  await contest.upgrade("sage");
-  await finish(contest);
-});
+  test(
+    "it was finalized after an outage: the results stay, and nothing is open",
+    repeats("test/protocol/ledger/protocol-7-logs.test.ts"),
+    async (t) => {
+      const contest = await begin(t);
+      await contest.stop("sage");
+      await contest.submit("ada", "AC");
+      await contest.submit("bob", "AC");
+      await contest.restart("sage", contest.release);
+      await contest.judged();
+      await contest.finalize();
+      const rows = async () => (await contest.dikast("sage", "board", "--json")).lines[0].board.rows;
+      const before = await rows();
 
-test("continuing: it was finalized after an outage: the results stay, and nothing is open", ALSO_SIMULATED, async (t) => {
-  const contest = await begin(t);
-  await contest.stop("sage");
-  await contest.submit("ada", "AC");
-  await contest.submit("bob", "AC");
-  await contest.restart("sage", contest.release);
-  await contest.judged();
-  await contest.finalize();
-  const rows = async () => (await contest.dikast("sage", "board", "--json")).lines[0].board.rows;
-  const before = await rows();
-  console.log((await contest.dikast("sage", "decide")).stdout);
-
-  await contest.upgrade("sage", ...TEAMS);
-  await contest.submit("cleo", "AC");
-  await contest.judged();
-  assert.deepEqual(await rows(), before);
-  console.log((await contest.dikast("sage", "decide", "--json")).stdout);
-  await contest.audit();
+      await contest.upgrade("sage", ...TEAMS);
+      await contest.submit("cleo", "AC");
+      await contest.judged();
+      assert.deepEqual(await rows(), before);
+      assert.match((await contest.dikast("sage", "status")).stdout, /^open +nothing$/m);
+      await contest.audit();
+    },
+  );
 });
