@@ -32,7 +32,13 @@ import {
   sourceBytesOf,
   submissionIdOf,
 } from "../../../protocol/model/messages/evaluation.ts";
-import { manifest as manifestShape, protocolOf, scorePrecisionOf } from "../../../protocol/model/messages/manifest.ts";
+import {
+  inviteProtocolOf,
+  manifest as manifestShape,
+  PROTOCOL,
+  protocolOf,
+  scorePrecisionOf,
+} from "../../../protocol/model/messages/manifest.ts";
 import { distinctName, nameKey } from "../../../protocol/model/messages/registration.ts";
 import { parseRecoveryKey, standbyProofIn, standbyToken } from "../../../protocol/model/recovery-key.ts";
 import {
@@ -185,7 +191,9 @@ test("manifest: it opens only under its own hash, signed by its organizer, and w
   assert.deepEqual([opens(valid), opens(valid, HASH), invalid.filter((message) => opens(message))], [true, false, []]);
   const first = manifestWith({});
   delete first.protocol;
-  assert.deepEqual([valid, signManifest(SAGE, first), invalid[4]].map(protocolOf), [7, 1, 1]);
+  assert.deepEqual([valid, signManifest(SAGE, first), invalid[4]].map(protocolOf), [PROTOCOL, 1, 1]);
+  const invited = [6, 7].map((protocol) => inviteProtocolOf(signManifest(SAGE, manifestWith({ protocol }))));
+  assert.deepEqual(invited, [6, PROTOCOL]);
 });
 
 test("manifest: totals are rounded as the rules say, or else to two places or those of the finest problem", () => {
