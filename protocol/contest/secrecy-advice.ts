@@ -7,7 +7,7 @@ type Level = Manifest["evaluators"];
 /** That of a contest whose settings name none. */
 export const DEFAULT_CLUSTER_SIZE = 5;
 
-/** How many other contestants' nodes must have solved a problem to judge it, as in the ledger. Browsers do not count. */
+/** How many other contestants' nodes must have solved a problem to judge it. Browsers do not count. */
 export const SOLVERS_NEEDED = 3;
 
 /** A few sentences for the organizer. With `hasKnownTests`, contestants have had some of the tests before. */

@@ -2,7 +2,7 @@
  * Folds the log's entries about judging. An assignment gives a pending submission to a cluster, which is a group of
  * members that judge together. A verdict settles the submission, and a dead letter gives up on it.
  *
- * Each assignment of a submission is one attempt. A reserved cluster stands for a trusted judge or a cluster of solvers,
+ * Each assignment of a submission is one attempt. A reserved cluster stands for trusted judges or solvers,
  * who judge when the tests are secret. An invalid entry is void: every node skips it for the same reason.
  *
  * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.

@@ -168,8 +168,6 @@ export class LogModel {
       submission.rejudgedDigests.add(statement.digest);
     }
     const { session } = statement;
-    // The fold gives the trusted judges a task that its own block has taken away from the solvers.
-    const kindOf = (named: number): number => (named === PANEL ? TRUSTED : named);
     const cluster = kindOf(statement.cluster);
     const attempt = submission?.attempts[statement.attempt - 1] ?? [];
     const counts =
@@ -273,4 +271,9 @@ export interface CommittedBlock {
   readonly hash: string;
   readonly block: Block;
   readonly message: SignedMessage;
+}
+
+/** The fold gives the trusted judges a task that its own block has taken away from the solvers. */
+function kindOf(cluster: number): number {
+  return cluster === PANEL ? TRUSTED : cluster;
 }

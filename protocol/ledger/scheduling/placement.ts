@@ -75,8 +75,11 @@ export function placementOf(ledger: Ledger, task: Placed, at: number, declined: 
   if (map === undefined || division.clusters.length === 0 || isTooSmall(ledger, map.clusters[0] ?? []))
     return { cluster: undefined };
   const canJudge = (index: number): boolean => hasMajority(ledger, map, task, index);
-  const clusterIn = ({ cluster }: Assigned): number | undefined => (cluster < DISPUTE_PANEL ? cluster : undefined);
-  return placeAmong(ledger, { division, map, canJudge, clusterIn }, task, at, declined);
+  return placeAmong(ledger, { division, map, canJudge, clusterIn: sessionClusterIn }, task, at, declined);
+}
+
+function sessionClusterIn({ cluster }: Assigned): number | undefined {
+  return cluster < DISPUTE_PANEL ? cluster : undefined;
 }
 
 /** What no cluster of solvers can take goes to the trusted judges. */
