@@ -58,6 +58,7 @@ import {
   unpark,
 } from "./delivery.ts";
 import { type Failure, fail, validateNewSubmission } from "./preflight.ts";
+import { openHeader } from "../../protocol/model/messages/evaluation.ts";
 
 export { OUTBOX_TIMER };
 export const OUTBOX_KEY_PREFIX = STORED.outbox;
@@ -246,11 +247,23 @@ function endWait(item: OutboxItem): void {
 /** A submission has its receipt, so the next one may go. With a working leader, it needs no attestation yet. */
 export function releaseAfterReceipt(m: Machine, id: Hash): void {
   const item = m.outbox.get(id);
+  if (item !== undefined) resendOvertaken(m, item);
   if (item?.isAwaited !== true) return;
   const queue = queueOf(item);
   for (const next of m.outbox.of(item.message.signer).values())
     if (next.attempts === 0 && queueOf(next) === queue) next.since = m.now;
   deliverNext(m, id);
+}
+
+/** The leader works but lacks the predecessor, and judges nothing behind it. So that must not wait for its back-off. */
+function resendOvertaken(m: Machine, { message, submission: { header } }: OutboxItem): void {
+  const id = header && openHeader(header)?.previous;
+  const previous = id && m.outbox.get(id);
+  if (id === undefined || previous?.delivery.status !== "in-flight" || m.live?.ledger.submissions.has(id) !== false)
+    return;
+  forgetCopy(previous);
+  previous.retryAt = m.now;
+  deliver(m, message.signer);
 }
 
 /** Called when a submission may have got a proven time, which releases the one that is held back behind it. */
