@@ -54,9 +54,11 @@ export function takeFacts(m: Machine, live: Live, branch: LostBranch, lost: Fact
   if (book !== undefined) admitStrangers(m, live, branch, facts);
   const councils = recentCouncils(branch.ledger, branch.blocks.at(-1)?.at ?? m.now);
   if (book === undefined && branch.isOwn) believeCouncils(m, live, councils);
-  if (book !== undefined && branch.isBelieved && !isThiefsBranch(m, branch)) {
-    doubtNarrowAnswers(m);
-    believeCouncils(m, live, councils);
+  if (book !== undefined && !isThiefsBranch(m, branch)) {
+    if (branch.isBelieved) {
+      doubtNarrowAnswers(m);
+      believeCouncils(m, live, councils);
+    }
     stampFound(m, live, branch, facts);
   }
   for (const fact of facts) {
@@ -189,7 +191,7 @@ function isThiefsBranch({ joining: { seats } }: Machine, { index, ledger, isOwn 
 }
 
 /** The facts that an organizer's machine stamped over there come with their stamps. */
-function stampFound(m: Machine, live: Live, { ledger }: LostBranch, facts: readonly Fact[]): void {
+function stampFound(m: Machine, live: Live, { ledger, isBelieved }: LostBranch, facts: readonly Fact[]): void {
   const lost = ledger.facts;
   const authority = knownAuthority(m, lost.result, []);
   // Otherwise a removed machine's extension would still count for its own room.
@@ -205,7 +207,9 @@ function stampFound(m: Machine, live: Live, { ledger }: LostBranch, facts: reado
     const councilStamps = lost.result.councilStamps.get(fact.id) ?? [];
     const isOpen = !wasMisled && councilStamps.some((each) => each.isOpen);
     const { council = [] } = councilStamps.toSorted((a, b) => a.at - b.at)[0] ?? {};
-    vouchFor(m, live, fact, [{ at: found.at, council, isOpen, isDropped: true, ...adoptingCouncil(ledger, fact.id) }]);
+    // A branch that shows up too late is bound by the latest answers, whichever council it had.
+    const word = { at: found.at, council, isOpen, ...adoptingCouncil(ledger, fact.id), isDropped: isBelieved };
+    vouchFor(m, live, fact, [word]);
   }
 }
 

@@ -42,6 +42,8 @@ import { foldRival } from "../../sessions/log/review.ts";
 import { continueReplay } from "../../sessions/log/replay.ts";
 import { logKey } from "../../sessions/log/catch-up.ts";
 import { onConfirmationEvent } from "../../sessions/confirmation/duties.ts";
+import { IN_FLIGHT_MS } from "../../sessions/stamps/outages.ts";
+import { stampLate } from "../../sessions/stamps/stamping.ts";
 import { startWatchingContact } from "../../sessions/stamps/contact.ts";
 import { stamp } from "../protocol/ledger/support/rigging.ts";
 import { becomeRefused } from "../../sessions/submissions/delivery.ts";
@@ -222,7 +224,7 @@ test("forks: a machine has extended the contest in its own room: once it is remo
     const { id } = lost.at(70).submit(ANN);
     log.at(80);
     takeFacts(m, live, branchOf(lost), lost.ledger.facts);
-    assert.equal(m.stamping.unsigned.get(id).item.open === true, !isRemoved);
+    assert.equal(m.stamping.unsigned.get(id).open === true, !isRemoved);
   }
 });
 
@@ -343,5 +345,7 @@ test("restarting: the sage has stamped a submission whose receipt is from its ti
   for (const { id } of [before, during]) stamp(log.at(20), { fact: id, at: minute(20) });
   m.stamping.contact.inTouchAt = minute(5);
   startWatchingContact(m, live);
-  assert.deepEqual([...m.stamping.late], [during.id]);
+  stampLate(m, live, live.ledger.facts);
+  const timeOf = ({ id }) => m.stamping.unsigned.get(id).councilAt;
+  assert.deepEqual([before, during].map(timeOf), [minute(5) - IN_FLIGHT_MS, minute(10)]);
 });

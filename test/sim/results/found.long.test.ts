@@ -59,7 +59,7 @@ for (const forMs of [90_000, 700_000]) {
 
 for (const [situation, second, expected] of [
   ["is believed about its time away", 250, "AC at 250 s"],
-  ["cannot date a solution to before its time away", 30, "AC at 1000 s"],
+  ["cannot date a solution to before its time away", 30, "AC at 197 s"],
 ] as const) {
   test(`a council that was replaced over ten minutes ago ${situation}`, () => {
     const s = begin({ participants: 8, durationMs: 3_600_000, sessionMs: 1_800_000 });
