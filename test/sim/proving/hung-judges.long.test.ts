@@ -47,12 +47,12 @@ for (const participants of [3, 5]) {
   });
 }
 
-test("hung judge: a solver on a panel: its timed reports do not count as work", () => {
+test("hung judge: a solver: its timed reports do not count as work", () => {
   const s = begin({ participants: 10, evaluators: "solvers", sessionMs: 120_000 });
   for (let node = 1; node <= 9; node += 1) s.submit(node);
   s.until(140);
   const [probe] = assertJudgedInTime(s, [10]);
-  const hung = hang(s, s.contest.nodeOf.get(s.ledger().submissions.get(probe).assignments[0].jury[0]));
+  const hung = hang(s, s.contest.nodeOf.get(s.ledger().submissions.get(probe).verdict.voters[0]));
   assertJudgedInTime(s, [10]);
   assert.ok(hung.length > 0);
 });

@@ -28,11 +28,11 @@ for (const [name, options] of Object.entries(WORLDS)) {
         repeatMicros: 30e6,
       };
     const id = s.submit(1, "TLE");
-    // The trusted judge starts a few seconds after the solvers, who finish first.
+    // The trusted judge gets an overdue task too, and later leaders wait only for that attempt.
     const isPanel = options.evaluators === "solvers";
     s.until(SUBMITTED_AT + TEST_SECONDS + 30);
     const { verdict, assignments } = s.ledger().submissions.get(id);
-    assert.equal(verdict?.statement.attempt, 1);
+    assert.equal(verdict?.statement.attempt, isPanel ? 2 : 1);
     assert.equal(assignments[0].cluster === PANEL, isPanel);
     const isConfirmed = () => confirmationProgress(s.state(), s.state().live).waiting === 0;
     s.world.runWhile(() => !isConfirmed(), s.world.now + (TEST_SECONDS + 120) * 1e6, 30e6);
