@@ -30,11 +30,14 @@ const FILES = {
   "contest/sum/data/secret/1.ans": "42\n",
 };
 
+const kill = async (...running) =>
+  await Promise.all(running.map((node) => node?.process.kill("SIGKILL") && node.ended));
+const until = async (what, isSo) => await eventually(what, isSo, WAIT_MS);
+const sourceOf = (verdict) => `# @FAKE@ ${verdict === "AC" ? "sum" : "print 0"}\n# ${Math.random()}\n`;
+
 async function begin(t) {
   const folder = await writeFolder(FILES);
   const [nodes, started, storage, submitted] = [new Map(), [], new Map(), new Map()];
-  const kill = async (...running) =>
-    await Promise.all(running.map((node) => node?.process.kill("SIGKILL") && node.ended));
   t.after(async () => {
     await kill(...started);
     await folder[Symbol.asyncDispose]();
@@ -42,7 +45,6 @@ async function begin(t) {
   const file = (name) => path.join(folder.directory, name);
   const release = unpackRelease(RELEASE, file("release"));
   const guests = `127.0.0.1:${(await withFixedPort("/ip4/127.0.0.1/tcp/0")).split("/").at(-1)}`;
-  const until = async (what, isSo) => await eventually(what, isSo, WAIT_MS);
   const programs = new Map();
 
   async function launch(who, args, program) {
@@ -65,8 +67,6 @@ async function begin(t) {
   const restart = async (who, program) => await launch(who, who === "sage" ? ["sage"] : ["join", invite], program);
   await Promise.all(TEAMS.map((who) => launch(who, ["join", invite, "--name", who], release)));
   await Promise.all(TEAMS.map((who) => lineOf(nodes.get(who), "leader-elected", WAIT_MS)));
-
-  const sourceOf = (verdict) => `# @FAKE@ ${verdict === "AC" ? "sum" : "print 0"}\n# ${Math.random()}\n`;
 
   return {
     release,

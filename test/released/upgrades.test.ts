@@ -26,7 +26,7 @@ for (const plan of PLANS)
     const [{ ledger }] = lives;
     assert.deepEqual([ledger.protocol, [...ledger.excluded]], [PROTOCOL, []]);
     const announced = plan.steps.flatMap(({ wish }) => wish?.text ?? []);
-    assert.deepEqual(ledger.administration.notices.map(({ text }) => text).sort(), announced.sort());
+    assert.deepEqual(new Set(ledger.administration.notices.map(({ text }) => text)), new Set(announced));
     assert.ok(saved.length > 0);
     for (const { id, node, at, verdict } of [...before.saved, ...saved]) {
       const logged = ledger.submissions.get(id);

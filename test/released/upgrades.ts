@@ -1,6 +1,6 @@
 /**
- * Simulated contests whose machines are upgraded from 0.11.0 one by one. The two versions cannot talk, so each runs in a
- * world of its own: a machine crashes in the release's world, and starts with the same disk in today's.
+ * Simulated contests whose machines are upgraded from 0.11.0 one by one. The two versions cannot talk, so each runs in
+ * a world of its own: a machine crashes in the release's world, and starts with the same disk in today's.
  */
 import path from "node:path";
 import { pathToFileURL } from "node:url";

@@ -24,7 +24,7 @@ export interface Invite {
   readonly sages: readonly { readonly id: NodeId; readonly addresses: readonly string[] }[];
   readonly token: string | null;
   /**
-   * The protocol version that its sage ran (protocol.md), or 1 if absent. Older nodes report that they do not support it.
+   * The protocol version that its sage ran, or 1 if absent. Older nodes report that they do not support it.
    */
   readonly protocol?: number;
 }

@@ -33,7 +33,7 @@ const PROTOCOL = {
 };
 const RECEIPT = { shape: codec.boolean, bytesMax: 8 };
 const ATTEMPTS = 3;
-/** These say which contest this is, or how far it has come. Joining needs them, but whoever joins has the link. */
+/** These say which contest this is, or how far it has come. Joining needs them, but a newcomer has the link. */
 const KINDS_FOR_THE_LINK: ReadonlySet<string> = new Set(["manifest", "authorities", "contest-status", "hosting"]);
 
 export class ReaderGate {

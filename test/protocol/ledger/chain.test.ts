@@ -387,9 +387,10 @@ test("audit: a contestant may export the log only when the contest is over and n
   assert.deepEqual(refusals(60), [undefined, undefined]);
 });
 
+const upgrading = ({ term, block }, round, after) =>
+  block([{ ...term(round, after && { head: headOf(after) }), protocol: PROTOCOL }], { term: round, after });
+
 test("links: only a contest of protocol 7 moves to today's rules, once, and its ledger only when that is committed", () => {
-  const upgrading = ({ term, block }, round, after) =>
-    block([{ ...term(round, after && { head: headOf(after) }), protocol: PROTOCOL }], { term: round, after });
   for (const protocol of [6, PROTOCOL]) {
     const log = begun({ protocol });
     assert.equal(log.faultOf(upgrading(log, 2)), "unexpected-upgrade");
