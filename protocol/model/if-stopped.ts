@@ -11,6 +11,8 @@ export interface StopFacts {
   readonly hasCouncil: boolean;
   /** Whether those nodes, or another trusted judge, may read the tests. */
   readonly hasJudge: boolean;
+  /** Whether the solvers of some problem would judge it. */
+  readonly hasSolvers: boolean;
   /** `stranded` means that browsers take part, and can reach no other machine. `untested`, that none has tried. */
   readonly guests: "none" | "carried" | "partly-tested" | "untested" | "partly-stranded" | "stranded";
   /** How many nodes reach the contest only through this machine. */
@@ -18,7 +20,7 @@ export interface StopFacts {
 }
 
 export interface IfStopped {
-  readonly outcome: "taken-over" | "judged" | "recorded" | "halted" | "no-start" | "no-resuming" | "no-results";
+  readonly outcome: "taken-over" | "judged" | "partly-judged" | "recorded" | "halted" | "no-start" | "no-resuming" | "no-results";
   readonly standby?: string;
   /** The exceptions to the outcome, who would lose their only way in. */
   readonly cutOff?: "guests" | "some-guests" | "nodes" | "both";
@@ -33,7 +35,8 @@ export function ifStopped(facts: StopFacts): IfStopped {
   if (facts.stage === "paused") return { outcome: "no-resuming" };
   if (facts.stage === "ended") return { outcome: "no-results" };
   if (!facts.hasCouncil) return { outcome: "halted" };
-  return { outcome: facts.hasJudge ? "judged" : "recorded", ...cutOffBy(facts), ...untestedIn(facts) };
+  const withoutJudge = facts.hasSolvers ? "partly-judged" : "recorded";
+  return { outcome: facts.hasJudge ? "judged" : withoutJudge, ...cutOffBy(facts), ...untestedIn(facts) };
 }
 
 function cutOffBy({ guests, dependents }: StopFacts): Pick<IfStopped, "cutOff"> {
@@ -53,6 +56,8 @@ export const IF_STOPPED_TEXTS = {
   outcomes: {
     "taken-over": (standby: string): string => `${standby} would take over`,
     judged: (): string => "judging would continue on the other machines, and finalizing would wait for it",
+    "partly-judged": (): string =>
+      "nodes would keep judging each other on the problems that have three solvers, and other verdicts would wait for it",
     recorded: (): string => "submissions would keep their times, and their verdicts would wait for it",
     halted: (): string => "submissions would wait on the contestants' devices, with no time and no verdict",
     "no-start": (): string => "no one could join, and the contest could not start",

@@ -44,8 +44,13 @@ const REST_TEXTS: Readonly<Record<NonNullable<MajorityCounts["rest"]>, string>> 
 };
 
 /** False where no cluster has run anything or will, as in a class that works in browsers. */
-export function hasMajority({ confirmed, differing, rest }: MajorityCounts): boolean {
-  return confirmed + differing > 0 || rest === "running" || rest === "secret";
+export function hasMajority(counts: MajorityCounts): boolean {
+  return counts.confirmed + counts.differing > 0 || expectsReruns(counts);
+}
+
+/** Whether the counts will still change if the nodes stay online. */
+export function expectsReruns(counts: MajorityCounts | undefined): boolean {
+  return counts?.rest === "running" || counts?.rest === "secret";
 }
 
 export function majorityText({ verdicts, confirmed, differing, judges, rest }: MajorityCounts): string {

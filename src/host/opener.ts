@@ -265,12 +265,12 @@ export class Opener {
   }
 }
 
-/** A contest stays online for a day after its end, until it is final and no node is missing. */
+/** A contest stays online for a day after its end, until it is final, no node is missing and the reruns are done. */
 export function isStillOn({ directory, usedAt }: KnownContest, nowMs: number): boolean {
   const schedule = scheduleIn(directory);
   if (schedule === undefined || schedule.isEarlier === true || staysOffline(directory)) return false;
   if (schedule.startsAt === null) return nowMs - (usedAt ?? 0) < ABANDONED_MS;
-  const isFinal = schedule.isFinal && schedule.awaitsNodes !== true;
+  const isFinal = schedule.isFinal && schedule.awaitsNodes !== true && schedule.awaitsReruns !== true;
   return stageOf({ ...schedule, isFinal }, nowMs - DAY_MS) !== "finished";
 }
 

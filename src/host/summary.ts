@@ -4,9 +4,10 @@ import * as v from "valibot";
 import { currentTime, delay, setTimeout, timeoutSignal } from "../../system/clock/index.ts";
 import { logFailure } from "../../system/errors/index.ts";
 import { gradesRevision } from "../api/classes/index.ts";
-import type { NodeService } from "../api/service/index.ts";
+import { majorityFor, type NodeService } from "../api/service/index.ts";
 import { problemsSharedWithSolvers, reviewOf } from "../../sessions/index.ts";
 import { endOf, type PastSubmission, pastSubmissionOf, withOvertime } from "../../protocol/contest/index.ts";
+import { expectsReruns } from "../../protocol/model/majority-counts.ts";
 import { stateFile, type StateFile, writeIn } from "../../system/files/index.ts";
 import { isEarlierNode, type Schedule, SCHEDULE_FILE, scheduleIn } from "../node/config/index.ts";
 import type { RunningNode } from "../node/runtime/index.ts";
@@ -113,6 +114,7 @@ export class SummaryKeeper {
       isEarlier: isEarlierNode(node),
       ...(clockOffsetMs !== 0 && { clockOffsetMs }),
       ...(awaitsNodes && { awaitsNodes }),
+      ...(final && expectsReruns(majorityFor(node.state, true).majority) && { awaitsReruns: true }),
       ...(passesOnStandbys(node) && { passesOnStandbys: true }),
       ...(node.state.config.role === "sage" && { testsGivenOut: this.#testsGivenOut }),
     };

@@ -5,6 +5,7 @@
  */
 import path from "node:path";
 import { existsSync } from "node:fs";
+import { expectsReruns, majorityText } from "../../../protocol/model/majority-counts.ts";
 import type { ApiClient } from "../../../src/api/client/index.ts";
 import type { ArchiveSource, ExportProgress, OnExportProgress } from "../../../src/archive/index.ts";
 import { rootOf } from "../../../src/node/config/index.ts";
@@ -17,11 +18,13 @@ import {
   print,
   printable,
   printJson,
+  printNote,
   printVerbatimNote,
   Progress,
   styled,
 } from "../../support/output.ts";
 import { warnOfOpenItems } from "../../support/open-items.ts";
+import { warnUnknown } from "../../support/unknown.ts";
 import { noteAge } from "./age.ts";
 import type { ExportOptions } from "./options.ts";
 
@@ -148,8 +151,12 @@ async function exportFile(
 ): Promise<Exported> {
   return await byNodeOrStore<Exported>(
     options,
-    async (api, onProgress) =>
-      finalReply(checked(await api.request({ type: "export", ...target, withProgress: true }, undefined, onProgress))),
+    async (api, onProgress) => {
+      // Asked first, because the reruns may finish while the archive is written without them.
+      if (target.archive !== null) await noteReruns(api);
+      const request = { type: "export", ...target, withProgress: true } as const;
+      return finalReply(checked(await api.request(request, undefined, onProgress)));
+    },
     async (stored) => {
       const { exportArchive, exportSubmissions } = await import("../../../src/archive/index.ts");
       const missing: string[] = [];
@@ -167,6 +174,14 @@ async function exportFile(
       return { bytes, missing, erased };
     },
   );
+}
+
+/** The results are final before the contestants' nodes have rerun anything, so that is when most people export. */
+async function noteReruns(api: ApiClient): Promise<void> {
+  if (!(await api.call("status", {})).status.final) return;
+  const reply = await api.call("result-notes", {}).catch(warnUnknown("how many verdicts a majority has confirmed"));
+  if (reply?.majority !== undefined && expectsReruns(reply.majority))
+    printNote(`note: ${majorityText(reply.majority)}. Export again when \`dikast status\` shows that they are done.\n`);
 }
 
 /** Narrows the type of a request's last reply. Only the replies before it report progress. */

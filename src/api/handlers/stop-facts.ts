@@ -1,7 +1,10 @@
 /** Collects what decides how the contest would fare without this machine. */
 import { isOverForAll, isPaused, type Timeline } from "../../../protocol/contest/index.ts";
+import { hiddenFrom } from "../../../protocol/ledger/administration/orders.ts";
 import { COUNCIL_MIN } from "../../../protocol/ledger/clusters/attendance.ts";
 import { isTrustedJudge, keepsSecrets } from "../../../protocol/ledger/secrecy/judges.ts";
+import { SOLVERS_MIN } from "../../../protocol/ledger/secrecy/solvers.ts";
+import type { Ledger } from "../../../protocol/ledger/state.ts";
 import type { StopFacts } from "../../../protocol/model/if-stopped.ts";
 import type { StandbyView } from "../operations/standbys.ts";
 import type { ServiceNode } from "./node-info.ts";
@@ -21,7 +24,7 @@ export function stopFactsAt(node: ServiceNode, machines: readonly StandbyView[],
     guests,
     dependents: dependents.length,
   } as const;
-  if (live === null) return { ...facts, stage: "before", hasCouncil: false, hasJudge: false };
+  if (live === null) return { ...facts, stage: "before", hasCouncil: false, hasJudge: false, hasSolvers: false };
   const { ledger } = live;
   const members = others.filter(({ id }) => ledger.maps.members.has(id) && joining.seats?.wasSage(id) !== true);
   return {
@@ -30,7 +33,14 @@ export function stopFactsAt(node: ServiceNode, machines: readonly StandbyView[],
     // Below this number the organizer's machines are the council.
     hasCouncil: members.length - dependents.length >= COUNCIL_MIN,
     hasJudge: !keepsSecrets(ledger) || others.some(({ id }) => isTrustedJudge(ledger, id)),
+    hasSolvers: hiddenFrom(ledger, now) === null && hasSolversAmong(ledger, new Set(members.map(({ id }) => id))),
   };
+}
+
+function hasSolversAmong({ scheduler }: Ledger, connected: ReadonlySet<string>): boolean {
+  const isAble = (cluster: readonly string[]): boolean =>
+    cluster.filter((node) => connected.has(node)).length >= SOLVERS_MIN;
+  return [...scheduler.solvers.values()].some(({ map }) => map.clusters.some(isAble));
 }
 
 /** During the countdown, only the organizer's machines have the problems' keys. */

@@ -19,5 +19,6 @@ export { precautionsOf } from "../live/standbys.ts";
 export { Activity } from "../handlers/activity.ts";
 export { undeliveredAt } from "../handlers/undelivered.ts";
 export { type Offer, offerIn } from "../handlers/carriers.ts";
+export { majorityFor } from "../handlers/majority.ts";
 export { isForMembersOnly } from "../handlers/membership.ts";
 export type { Partners } from "./partners.ts";

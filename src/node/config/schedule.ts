@@ -9,6 +9,7 @@ const saved = v.object({
   endsAt: time,
   isFinal: v.boolean(),
   awaitsNodes: v.optional(v.boolean()),
+  awaitsReruns: v.optional(v.boolean()),
   addedAt: v.optional(v.number()),
   organizes: v.optional(v.boolean()),
   passesOnStandbys: v.optional(v.boolean()),
@@ -26,6 +27,8 @@ export interface Schedule {
   readonly isFinal: boolean;
   /** The results are final, but some nodes have not been heard since before the end, and may still bring work. */
   readonly awaitsNodes?: boolean | undefined;
+  /** The results are final, but the contestants' nodes have yet to rerun what the organizer's machines judged alone. */
+  readonly awaitsReruns?: boolean | undefined;
   /** When this machine created or joined the contest. Undefined if that was before 0.8.0. */
   readonly addedAt?: number | undefined;
   /** This machine may issue admin commands. A transfer can change that. */

@@ -82,9 +82,14 @@ for (const hasRoster of [false, true]) {
   });
 
   test(`a default round: the laptop is off from the third solve on: ${who} keep judging`, async (t) => {
-    const { world, laptop, nodes, problems, submit } = await begin(t, hasRoster);
-    for (const node of nodes.slice(0, 3)) await submit(node, problems[0], "AC");
-    await world.pass(500);
+    const { world, laptop, nodes, contest, problems, submit } = await begin(t, hasRoster);
+    const outlooks = [];
+    for (const node of nodes.slice(0, 3)) {
+      await submit(node, problems[0], "AC");
+      await world.pass(500);
+      outlooks.push((await laptop.call(contest, "standbys")).ifStopped.outcome);
+    }
+    assert.deepEqual(outlooks, ["recorded", "recorded", "partly-judged"]);
     await laptop.kill();
     for (const node of nodes.slice(3))
       for (const verdict of ["WA", "AC"]) assertBySolvers(await submit(node, problems[0], verdict), NAMES.slice(0, 3));
@@ -97,4 +102,30 @@ test("a default round: a guest submits after the third solve: the solvers decide
   const guest = await guestAt(`http://${GUESTS}`, contest, newStorage());
   await guest.register("Gus", parseInvite(invite).token);
   assertBySolvers(await signersOf(guest.call, problems[0], "AC"), NAMES.slice(0, 3));
+});
+
+test("reruns: `dikast web` starts between finalizing and unfreezing: it keeps the round online until they are done", async (t) => {
+  const { world, laptop, nodes, contest, problems, submit } = await begin(t);
+  await submit(nodes[0], problems[0], "AC");
+  await laptop.end(contest);
+  await world.pass(5000);
+  await laptop.ok("contest", "finalize");
+  const exported = async (name) => (await laptop.ok("export", "--archive", world.at(name))).stderr;
+  assert.match(await exported("early.dikast-archive"), /0 of 1 verdict confirmed by a majority.* Export again/);
+  await world.pass(2000);
+  for (const node of nodes) {
+    await node.kill();
+    await node.start(["web"], "page", { DIKAST_CLOSE_AFTER: "1" });
+  }
+  // The ceremony takes longer than an unused contest stays open.
+  await world.pass(90_000);
+  await laptop.ok("contest", "unfreeze");
+  const counts = async () => (await laptop.call(contest, "result-notes")).majority;
+  await until("a majority has run the verdict", async () => (await counts()).confirmed === 1);
+  assert.doesNotMatch(await exported("late.dikast-archive"), /Export again/);
+  await world.pass(150_000);
+  assert.deepEqual(
+    nodes.filter((node) => node.known(contest).isRunning),
+    [],
+  );
 });

@@ -13,6 +13,8 @@ export const standbys: Translation<typeof standbyTexts> = {
     outcomes: {
       "taken-over": (standby) => `${standby} tomaría el relevo`,
       judged: () => "las demás seguirían evaluando, y la finalización la esperaría",
+      "partly-judged": () =>
+        "los nodos seguirían evaluándose entre sí en los problemas que tres ya han resuelto, y los demás veredictos la esperarían",
       recorded: () => "los envíos conservarían su hora, y sus veredictos la esperarían",
       halted: () => "los envíos esperarían en los dispositivos de los concursantes, sin hora ni veredicto",
       "no-start": () => "nadie podría unirse, y el concurso no podría empezar",
