@@ -4,7 +4,8 @@ import path from "node:path";
 import { test } from "node:test";
 import { isUnexplained } from "../../protocol/contest/index.ts";
 import { compareResults } from "../../protocol/ledger/comparison/compare.ts";
-import { PROTOCOL } from "../../protocol/model/index.ts";
+import { majorityCounts } from "../../protocol/ledger/confirmation/majority.ts";
+import { PANEL, PROTOCOL } from "../../protocol/model/index.ts";
 import { onAppend } from "../../sessions/council/member.ts";
 import { EPOCH_MS } from "../../sim/index.ts";
 import { recordedIn } from "./simulated.ts";
@@ -48,6 +49,14 @@ for (const plan of PLANS)
     order({ type: "finalize" }, 10);
     assert.equal(ledger.facts.final.submissions.size, ledger.submissions.size);
     assert.deepEqual(compareResults(ledger).differences.filter(isUnexplained), []);
+
+    // The reruns must reproduce what 0.11.0 signed, with the keys of that release.
+    world.runWhile(() => majorityCounts(ledger).rest !== undefined, world.now + 100e6, 1e6);
+    const { verdicts, confirmed } = majorityCounts(ledger);
+    assert.equal(confirmed, verdicts);
+    // Its solvers judge at once.
+    if (plan.evaluators === "solvers" && plan.steps.some(({ at }) => at > 130))
+      assert.equal(ledger.submissions.get(saved.at(-1).id).verdict.statement.cluster, PANEL);
   });
 
 test("upgrade from 0.11.0: a leader that keeps the old rules gets no acknowledgement", async () => {

@@ -40,6 +40,7 @@ import { namesItsBlock } from "../forks.ts";
 import { decisionOn, openChallenge, type SignedChallenge, validateChallenge, validateHearing } from "./challenges.ts";
 import { problemOf } from "../secrecy/tests.ts";
 import { areComparable, hasAllowedProfile } from "../profiles.ts";
+import { hasMajorityReruns } from "../confirmation/majority.ts";
 import { isConfirmed, wasRerun } from "../confirmation/status.ts";
 import { convictByPanel, recordTestimony } from "./convictions.ts";
 import { taintedVerdicts } from "./reopening.ts";
@@ -243,6 +244,8 @@ export function validateDisputeVerdict(
   if (hasUntrustedSigner) return "foreign-evaluator";
   const check = { verifier, contest: ledger.basis.contest };
   const { members, quorum } = disputePanel;
+  // The number of signatures tells a trusted judge's verdict from a majority's, which is never rerun.
+  if (quorum === 1 && certificate.votes.length > 1 && hasMajorityReruns(ledger)) return "too-many-votes";
   return validateVerdict(check, certificate, members, hearing.submission.submitter, {
     quorum,
     electors: members.filter((member) => !ledger.attendance.barred.has(member)),

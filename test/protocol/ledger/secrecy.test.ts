@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mostUrgent, openWork } from "../../../protocol/ledger/administration/blockers.ts";
+import { majorityCounts } from "../../../protocol/ledger/confirmation/majority.ts";
 import { isConfirmed } from "../../../protocol/ledger/confirmation/status.ts";
 import { isOnTime } from "../../../protocol/ledger/grading.ts";
 import { failedFinalTests, pretested, problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
@@ -108,6 +109,23 @@ test("judges: one that has left can still deliver a verdict, but a removed one c
   );
   log.commit({ type: "judge-roll", left: [], back: [JUDGE.id] });
   assert.deepEqual(trustedJudges(log.ledger), idsOf([SAGE, JUDGE]));
+});
+
+test("judges: two of them sign a hearing's verdict: it is void, because it would pass for a majority's", () => {
+  const heardBy = (protocol, ...signers) => {
+    const log = secretLog({ protocol });
+    log.order(trust(JUDGE));
+    const submission = log.submit(ANN);
+    log.assign(submission);
+    log.settle(submission, "WA", {}, [SAGE.id]);
+    log.dispute(ANN, submission);
+    log.beginSession(1);
+    const [outcome] = outcomes(log.settle(submission, "AC", {}, idsOf(signers)));
+    return [outcome, majorityCounts(log.ledger)?.confirmed];
+  };
+  assert.deepEqual(heardBy(8, SAGE), ["heard", 0]);
+  assert.deepEqual(heardBy(8, SAGE, JUDGE), ["too-many-votes", 0]);
+  assert.deepEqual(heardBy(7, SAGE, JUDGE), ["heard", undefined]);
 });
 
 test("judges: each removal moves on to the next source key, until the last one", () => {
