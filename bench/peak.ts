@@ -2,9 +2,9 @@
  * The highest rate of submissions that a host, a leader and its council sustain as real processes, with the fake
  * sandbox. Guests submit through their real client. It needs Linux.
  *
- *     node bench/peak.ts [--nodes 5] [--standbys 0] [--guests 400] [--warm-up 30] [--seconds 15] [--steps 6]
+ *     node bench/peak.ts [--nodes 5] [--standbys 0] [--guests 600] [--warm-up 30] [--seconds 15] [--steps 6]
  *
- *     --costs RATE       measures what one submission costs at this rate instead, in half a minute; it needs `ss`
+ *     --costs RATE       measures what one submission costs at this rate instead, in a minute; it needs `ss`
  *     --against FOLDER   also measures another checkout, and prints the ratios
  *     --etcd PROGRAM     also measures five members of etcd, with writes of a submission's size
  *     --overload         offers this checkout three times its rate for 30 seconds, and waits for every verdict
@@ -12,7 +12,7 @@
  *     --quick            shortens the defaults, so that --against, --etcd and --overload together take five minutes
  *     --from RATE        begins the steps at this rate, instead of the one that the warm-up has reached
  *     --sustained RATE   takes this as the rate of this checkout, instead of measuring it
- *     --profile FOLDER   saves a processor profile of each node of this checkout, which slows it down a lot
+ *     --profile FOLDER   saves a processor profile of each node of this checkout and of the guests, which slows them down
  *     --minutes 20       stops after this time
  *
  * A rate is sustained unless a receipt takes more than two seconds, or the verdicts fall two seconds behind. Each line
@@ -23,6 +23,7 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import path from "node:path";
 import { parseArgs } from "node:util";
+import { profileFlags } from "./peak/contest.ts";
 import type { Costs } from "./peak/costs.ts";
 import { etcdWritesPerSecond } from "./peak/etcd.ts";
 import type { Climbed, Plan } from "./peak/run.ts";
@@ -34,9 +35,9 @@ const { values } = parseArgs({
   options: {
     nodes: { type: "string", default: "5" },
     standbys: { type: "string", default: "0" },
-    guests: { type: "string", default: isCosts ? "200" : "400" },
+    guests: { type: "string", default: "600" },
     costs: { type: "string" },
-    "warm-up": { type: "string", default: isCosts ? "8" : isQuick ? "18" : "30" },
+    "warm-up": { type: "string", default: isQuick ? "18" : "30" },
     seconds: { type: "string", default: isCosts ? "12" : isQuick ? "8" : "15" },
     steps: { type: "string", default: isQuick ? "3" : "6" },
     against: { type: "string" },
@@ -83,7 +84,9 @@ function planFor(checkout: string): Plan {
 async function measure(checkout: string): Promise<Partial<Climbed & Costs> | undefined> {
   const script = path.join(import.meta.dirname, "peak", "run.ts");
   const timeout = Math.max(1, Math.round(endAt - Date.now()));
-  const child = fork(script, [JSON.stringify(planFor(checkout))], { timeout });
+  const plan = planFor(checkout);
+  const execArgv = [...process.execArgv, ...profileFlags(plan)];
+  const child = fork(script, [JSON.stringify(plan)], { timeout, execArgv });
   const name = checkout === HERE ? "this" : checkout;
   let figures: Climbed | Costs | undefined;
   child.on("message", (line: object) => {

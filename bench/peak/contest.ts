@@ -61,6 +61,10 @@ async function load<T>({ checkout }: Setup, file: string): Promise<T> {
   return (await import(pathToFileURL(path.join(checkout, file)).href)) as T;
 }
 
+export function profileFlags({ profile }: Setup): readonly string[] {
+  return profile === undefined ? [] : ["--cpu-prof", "--cpu-prof-interval=2000", `--cpu-prof-dir=${profile}`];
+}
+
 /** The nodes and their files last until this process exits. */
 async function startNodes(setup: Setup) {
   const directory = mkdtempSync(path.join(tmpdir(), "dikast-peak-"));
@@ -70,11 +74,9 @@ async function startNodes(setup: Setup) {
     rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
   });
   const start = async (name: string, command: readonly string[]): Promise<Ready & { readonly pid: number }> => {
-    const profile =
-      setup.profile === undefined ? [] : ["--cpu-prof", "--cpu-prof-interval=2000", `--cpu-prof-dir=${setup.profile}`];
     const flags = ["--json", "--stop-with-input", "--web", "off", "--sandbox", "fake", "--slots", "16"];
     const places = ["--listen", "/ip4/127.0.0.1/tcp/0", "--data-dir", path.join(directory, name)];
-    const args = [...profile, path.join(setup.checkout, "bin/main.ts"), ...command, ...flags, ...places];
+    const args = [...profileFlags(setup), path.join(setup.checkout, "bin/main.ts"), ...command, ...flags, ...places];
     const env = { ...process.env, DIKAST_NEARBY: "off" };
     const child = spawn(process.execPath, args, { env, stdio: ["pipe", "pipe", "inherit"] });
     children.push(child);

@@ -2,12 +2,9 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { logKey } from "../../sessions/log/catch-up.ts";
-import { openStore } from "../../src/node/store/level-store.ts";
-import { MACHINE } from "../../src/node/store/progress.ts";
 import { median, round3 } from "../support/statistics.ts";
 import type { Contest } from "./contest.ts";
-import { drain, offer, watchProcessors } from "./measures.ts";
+import { drain, offer, warmUp, watchProcessors } from "./measures.ts";
 
 const DRAIN_MS = 20_000;
 
@@ -34,6 +31,10 @@ function sentBytesOf(pid: number | undefined): number {
 
 /** The size of these blocks in a stopped node's store, with the signatures that commit them. */
 async function logBytesIn(dataDirectory: string, from: number, to: number): Promise<number> {
+  // An import at the top would load the curve before `useLightBrowser` can replace it.
+  const { logKey } = await import("../../sessions/log/catch-up.ts");
+  const { openStore } = await import("../../src/node/store/level-store.ts");
+  const { MACHINE } = await import("../../src/node/store/progress.ts");
   const files = readdirSync(dataDirectory, { recursive: true, encoding: "utf8" });
   const database = path.dirname(files.find((file) => path.basename(file) === "CURRENT") ?? "");
   const store = await openStore(path.join(dataDirectory, database));
@@ -44,7 +45,7 @@ async function logBytesIn(dataDirectory: string, from: number, to: number): Prom
 
 /** Stops the contest, because a running node's store cannot be read. */
 export async function costs(contest: Contest, perSecond: number, warmUpSeconds: number, seconds: number) {
-  await offer(contest, perSecond, warmUpSeconds);
+  await warmUp(contest, warmUpSeconds);
   await drain(contest, DRAIN_MS);
 
   const roles = await contest.roles();
@@ -53,7 +54,7 @@ export async function costs(contest: Contest, perSecond: number, warmUpSeconds: 
   const firstBlock = await contest.blocks();
   const [threadsBefore, sentBefore] = [threadsMsOf(pids), sentBytesOf(leader[0])];
   const usedPer = await watchProcessors(contest);
-  const began = performance.now();
+  const [began, fromMicros] = [performance.now(), Number(process.hrtime.bigint() / 1000n)];
   const sent = await offer(contest, perSecond, seconds);
   await drain(contest, DRAIN_MS);
   const tookMs = Math.round(performance.now() - began);
@@ -83,6 +84,8 @@ export async function costs(contest: Contest, perSecond: number, warmUpSeconds: 
     busiestThreadMs: { host: busiestOf(host), leader: busiestOf(leader), members: busiestOf(members) },
     verdicts: count,
     unjudged: sent.length - count,
+    // On the clock of the profiles.
+    fromMicros,
     tookMs,
     perBlock: round3(count / (endBlock - firstBlock)),
     medianVerdictMs: Math.round(median(verdictMs)),

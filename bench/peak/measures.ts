@@ -12,7 +12,7 @@ const TICK_MS = 10;
 const BURST_MAX = 500;
 const IDLE_SAMPLES = 9;
 /** Enough unjudged submissions to keep every node busy. */
-const WARM_UP_BACKLOG = 150;
+const WARM_UP_BACKLOG = 300;
 const STALL_MS = 3000;
 const AFTER_STALL_SECONDS = 12;
 const WINDOW_SECONDS = 5;
