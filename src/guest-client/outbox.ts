@@ -2,7 +2,7 @@
  * Stores a guest's signed messages until the contest's log has them, and sends them to every host that the guest
  * enters. A guest is a contestant in a browser, and a host is a node that serves guests.
  *
- * - To present a message is to hand it to a host, sealed (encrypted) for that host. The host takes it to the log.
+ * - To present a message is to hand it to a host, in an encrypted call. The host takes it to the log.
  * - A receipt proves that a submission has arrived, and when. To give one back restores it in a log that has lost it.
  * - An unlogged message has a `view`, which is its row in the guest's list, only if it is a submission.
  * - A spare path is a WebRTC channel to another machine, and to spread is to send by all of them. A carrier is a
@@ -374,9 +374,8 @@ export class GuestOutbox {
     const { id, message, view } = unlogged;
     try {
       await this.#presentOnce(host, id, async () => {
-        const sealed = host.sealed(fromBase64(message));
         const deliver = async (): Promise<void> => {
-          if (!(await this.giveBack(host, id, sealed))) await host.ask("present", { sealed });
+          if (!(await this.giveBack(host, id, message))) await host.ask("present", { message });
         };
         await distrustingCarrier(host, deliver());
       });
@@ -435,12 +434,13 @@ export class GuestOutbox {
    * Gives the host this submission's receipt, or with a null `id` that of the registration. Returns false if the
    * browser has none, or the host does not take it. @throws NodeError
    */
-  async giveBack(host: HostConnection, id: Hash | null, sealed: string | null = null): Promise<boolean> {
+  async giveBack(host: HostConnection, id: Hash | null, message: string | null = null): Promise<boolean> {
     const { receipt, startedAt: at } = this.#store.copies.find(id) ?? {};
     if (receipt === undefined) return false;
     // Only the guest's own signature opens its window, also the second time.
     const start = at == null ? null : host.sealed(encodeMessage(startOf({ ...this.contextAt(host), at })));
-    return (await host.ask("give-back", { receipt, submission: sealed, start })).isTaken;
+    const submission = message === null ? null : host.sealed(fromBase64(message));
+    return (await host.ask("give-back", { receipt, submission, start })).isTaken;
   }
 
   /** Sends messages to another host if they are still unlogged after a while, and repeats that until none is left. */
@@ -504,7 +504,7 @@ export function timeOf({ view }: Unlogged): number {
 async function present(host: HostConnection, message: SignedMessage, onProgress?: OnProgress, stop?: AbortSignal) {
   return await distrustingCarrier(
     host,
-    host.ask("present", { sealed: host.sealed(encodeMessage(message)) }, onProgress, stop),
+    host.ask("present", { message: toBase64(encodeMessage(message)) }, onProgress, stop),
   );
 }
 

@@ -34,9 +34,9 @@ export function guestTransportSuite(name, open) {
 
   test(`${name}: a body of many frames arrives whole, and one above the limit is refused`, async () => {
     const { host } = await enter();
-    const sealed = host.sealed(new Uint8Array(150_000));
-    await assert.rejects(host.ask("present", { sealed }), /not a signed message/);
-    await assert.rejects(host.read("status", { sealed }), ({ code }) => code !== undefined);
+    const message = Buffer.alloc(150_000).toString("base64");
+    await assert.rejects(host.ask("present", { message }), /not a signed message/);
+    await assert.rejects(host.read("status", { message }), ({ code }) => code !== undefined);
   });
 
   test(`${name}: an aborted request is not an outage`, async () => {

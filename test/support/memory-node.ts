@@ -170,6 +170,7 @@ async function run(t, dataDirectory, given) {
     async (name, request = {}) =>
       await settle(guests.call(name, request, { signal: t.signal, session, address }));
   const seal = (message) => toBase64(sealPayload(node.id, encodeMessage(message), randomBytes));
+  const presented = (message) => ({ message: toBase64(encodeMessage(message)) });
 
   /** Opens a guest's session. */
   async function browserOf(signer, device = "desk", address = "127.0.0.1") {
@@ -196,13 +197,13 @@ async function run(t, dataDirectory, given) {
       call: ask,
       register: async (name, division) =>
         await ask("register", { sealed: seal(registrationOf(context(), name, node.organized.token, false, division)) }),
-      pressStart: async () => await ask("present", { sealed: seal(startOf(context())) }),
+      pressStart: async () => await ask("present", presented(startOf(context()))),
       askJury: async (text) =>
-        await ask("present", { sealed: seal(questionOf(context(), [node.id], { problem: null, text })) }),
+        await ask("present", presented(questionOf(context(), [node.id], { problem: null, text }))),
       /** Returns the submission's id. The fake sandbox follows the source's `@FAKE@` lines. */
       async submit(source) {
         const program = { problem: "sum", language: "cpp", filename: "a.cpp", source: btoa(source) };
-        return (await ask("present", { sealed: seal(submissionOf(context(), program).message) })).submission;
+        return (await ask("present", presented(submissionOf(context(), program).message))).submission;
       },
       /** Collects the page's events until the returned function is called. */
       listen() {

@@ -23,9 +23,9 @@ export function unseal(node: ServiceNode, sealed: Uint8Array): Uint8Array {
   return plain;
 }
 
-/** Decrypts a message and checks that it names the guest as its signer. @throws ApiError */
-export function signedBy(node: ServiceNode, guest: NodeId, sealed: Uint8Array): SignedMessage {
-  const message = decodeMessage(unseal(node, sealed));
+/** Decodes a message and checks that it names the guest as its signer. @throws ApiError */
+export function signedBy(guest: NodeId, encoded: Uint8Array): SignedMessage {
+  const message = decodeMessage(encoded);
   if (message === undefined) throw malformed("the payload is not a signed message");
   if (message.signer !== guest) throw new ApiError("DIKAST_NOT_YOURS", "another guest signed this message");
   return message;

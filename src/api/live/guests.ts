@@ -165,10 +165,10 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const isKnown = guestNameOf(node.state, caller) !== undefined || node.organizing.roster.recordOf(caller) !== null;
     if (!isKnown && isExam(node) && (await hasLoginsAt(node)))
       throw new ApiError("DIKAST_LOGIN_REFUSED", LOGINS_ONLY, { status: 403 });
-    return { type: "registered", name: await register(node, signedBy(node, caller, sealed), signal) };
+    return { type: "registered", name: await register(node, signedBy(caller, unseal(node, sealed)), signal) };
   },
-  present: async (context, { sealed }) => {
-    const message = signedBy(context.node, context.caller, sealed);
+  present: async (context, request) => {
+    const message = signedBy(context.caller, request.message);
     await admitVisitor(context.node, message, context.signal);
     return await askMachine<"submitted" | "started" | "asked" | "disputed" | "sent">(context, {
       type: "present",
@@ -219,7 +219,7 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     const receipt = decodeMessage(request.receipt);
     if (receipt === undefined) return { type: "taken-back", isTaken: false };
     const [submission, start] = [request.submission, request.start].map((sealed) =>
-      sealed === null ? undefined : signedBy(node, guest, sealed),
+      sealed === null ? undefined : signedBy(guest, unseal(node, sealed)),
     );
     return await askMachine<"taken-back">(context, { type: "return-receipt", guest, receipt, submission, start });
   },

@@ -182,7 +182,8 @@ export const GUEST_OPERATIONS = {
    * Presenting the same message twice, or at two hosts, is harmless.
    */
   present: {
-    request: sealedRequest,
+    // The call is encrypted for this host already, and a second key exchange would cost it more than the signature.
+    request: v.object({ message: base64 }),
     reply: typed<MachineReply<"submitted" | "started" | "asked" | "disputed" | "sent">>(),
     progress: typed<Sent>(),
     allow: ["guest"],

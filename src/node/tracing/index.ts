@@ -39,7 +39,7 @@ export class Tracing {
   /** Gets every notice, including those that the freeze hides. Verdicts are not recorded. */
   record(notice: { readonly type: string }): void {
     const { participant } = this.#options.machine;
-    const sentAt = (id: Hash): number | null => submissionOf(participant, id)?.sentAt ?? null;
+    const sentAt = (id: Hash): number | null => participant.outbox.get(id)?.submission.at ?? null;
     this.#book.record(notice as Notice, currentTime(), sentAt);
   }
 

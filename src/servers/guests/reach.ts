@@ -96,14 +96,15 @@ export class Arrival {
     const isRoomsProxy = hasNoProxy || (isIP(forwardedFor) !== 0 && scopeOf(forwardedFor) === "private");
     // No browser speaks HTTP/1.0, but nginx does by default.
     const showsProxy = hasProxyHeader(headers) || request.httpVersion === "1.0";
-    const isReverseProxy = showsProxy && (scopeOf(this.#peer) === "local" || !isRoomsProxy);
+    const peerScope = scopeOf(this.#peer);
+    const isReverseProxy = showsProxy && (peerScope === "local" || !isRoomsProxy);
     const isKnownProxy = byPeer.length > 0 || rememberedProxies.some((proxy) => mayHavePassed(proxy, request));
     this.#isProxied = isReverseProxy || byPage.length > 0 || isKnownProxy;
 
     // With IPv6, the machines in a room have public addresses of one network.
-    const isNeighbour = scopeOf(this.#peer) !== "public" || clientOf(this.#peer) === clientOf(this.#ownAddress);
+    const isNeighbour = peerScope !== "public" || clientOf(this.#peer) === clientOf(this.#ownAddress);
     this.isFromRoom = isNeighbour && !this.#isProxied && this.#through.length === 0 && !this.#asksForRouter();
-    const isOwnPeer = scopeOf(this.#peer) === "local" || this.#peer === this.#ownAddress;
+    const isOwnPeer = peerScope === "local" || this.#peer === this.#ownAddress;
     this.isFromOwnMachine = this.isFromRoom && isOwnPeer && !showsProxy;
   }
 

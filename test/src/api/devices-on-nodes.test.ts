@@ -67,7 +67,10 @@ test("one device: other ways in are closed, until a release, a reset or the end"
   );
   const elsewhere = await HostConnection.enter(rivals, () => key, null, "elsewhere");
   assert.equal(elsewhere.refusal.reason, "host");
-  await assert.rejects(elsewhere.ask("present", { sealed: elsewhere.sealed(encodeMessage(message)) }), REFUSED);
+  await assert.rejects(
+    elsewhere.ask("present", { message: Buffer.from(encodeMessage(message)).toString("base64") }),
+    REFUSED,
+  );
 
   await sage.ask("move-team", { team, device: null });
   await assert.rejects(submit(seat), REFUSED);

@@ -12,11 +12,11 @@ test("guest order: neither a retry nor a new submission overtakes one whose requ
   const contest = { id: "c".repeat(64), manifest: { problems: [{ id: "sum" }] } };
   const received = [];
   let losses = 3;
-  const ask = async (_operation, { sealed }) => {
+  const ask = async (_operation, { message }) => {
     if ((losses -= 1) >= 0) throw new NodeError(UNREACHABLE, "the request was lost");
-    received.push(submissionIdOf(decodeMessage(sealed)));
+    received.push(submissionIdOf(decodeMessage(Buffer.from(message, "base64"))));
   };
-  const host = { contest, offsetMs: 0, sealed: (plain) => plain, ask };
+  const host = { contest, offsetMs: 0, ask };
   // Without a storage, the client keeps everything in memory.
   const store = new GuestStore(null, contest.id);
   const hosts = { known: async () => host, ask: async (work) => await work(host), state: { peek: () => ({}) } };
@@ -38,7 +38,7 @@ test("guest resends: the contest changes: a failed submission is sent again, and
   const ask = async () => {
     if ((requests += 1) === 1) throw new NodeError(UNREACHABLE, "the request was lost");
   };
-  const host = { contest, offsetMs: 0, sealed: (plain) => plain, ask };
+  const host = { contest, offsetMs: 0, ask };
   const store = new GuestStore(null, contest.id);
   const outbox = new GuestOutbox(
     { known: async () => host, ask: async (work) => await work(host), state: { peek: () => ({}) } },
@@ -57,11 +57,11 @@ test("guest order: a header names this guest's last submission for the problem, 
   const contest = { id: "c".repeat(64), manifest: { protocol: 8, problems: [{ id: "sum" }, { id: "max" }] } };
   let named;
   let refusal;
-  const ask = async (_operation, { sealed }) => {
-    named = openHeader(decodeBody("submission", decodeMessage(sealed).body).header).previous;
+  const ask = async (_operation, { message }) => {
+    named = openHeader(decodeBody("submission", decodeMessage(Buffer.from(message, "base64")).body).header).previous;
     if (refusal !== undefined) throw new NodeError(refusal, "no");
   };
-  const host = { contest, offsetMs: 0, sealed: (plain) => plain, ask };
+  const host = { contest, offsetMs: 0, ask };
   const items = new Map();
   const storage = {
     getItem: (name) => items.get(name) ?? null,

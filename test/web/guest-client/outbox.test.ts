@@ -11,8 +11,8 @@ import { hallOf, KEY, newStore, refuse, SAGE } from "./hall.ts";
 const LIFE_CHANGED = { type: "changed", what: ["board", "life"] };
 const ID = hashOfText("an earlier message");
 
-function bodyOf(sealed) {
-  const { kind, body } = decodeMessage(sealed);
+function bodyOf(encoded) {
+  const { kind, body } = decodeMessage(encoded);
   return { kind, ...decodeBody(kind, body) };
 }
 
@@ -31,7 +31,7 @@ async function guestOf(t, ...others) {
     failWith: (code) => (hall.home.answer = () => (code === null ? { type: "taken" } : refuse(code))),
     submit: async (problem = "a", language = "python3") =>
       (await outbox.submit({ problem, language, filename: "a.py", source: "" })).submission,
-    sent: (to = hall.home) => to.asked.splice(0).map(([, { sealed }]) => bodyOf(sealed)),
+    sent: (to = hall.home) => to.asked.splice(0).map(([, { message }]) => bodyOf(Buffer.from(message, "base64"))),
     views: (field) => store.unlogged().map(({ view }) => view?.[field]),
     async requestsAfter(event) {
       hall.home.asked.length = 0;

@@ -11,7 +11,7 @@ function guestAt(t, refusal) {
   t.mock.timers.enable({ apis: ["setTimeout", "Date"], now: 1e12 });
   t.mock.method(Math, "random", () => 0.99);
   const contest = { id: "c".repeat(64), manifest: { problems: [{ id: "a" }, { id: "b" }] } };
-  const host = { contest, offsetMs: 0, sealed: (plain) => plain, refusal, requests: 0, taken: 0 };
+  const host = { contest, offsetMs: 0, refusal, requests: 0, taken: 0 };
   host.ask = async () => {
     host.requests += 1;
     if (host.refusal !== null) throw new NodeError(host.refusal, "not now");
