@@ -67,25 +67,30 @@ export function claimsMatter(ledger: Ledger, team: NodeId, claims: readonly Clai
   return changesScore(ledger, team, actions, now);
 }
 
-/** On the scoreboard or for a grade. It scores only that team, so it is cheap enough to decide what is listed. */
 export function changesScore(ledger: Ledger, team: NodeId, actions: readonly Action[], at: number): boolean {
-  const scoreAfter = (taken: readonly Action[]): string => {
-    const supposed = supposing(ledger, { actions: taken, at, only: team });
-    const { solved, penaltyMinutes, penaltySeconds, pointsMicros, measured } =
-      boardOf(supposed.standings, null).rows[0] ?? {};
-    const onTime = [...supposed.submissions.values()].filter((each) => !each.dismissed && isOnTime(supposed, each));
-    const [graded] = boardFrom(supposed, onTime.map(judged)).rows;
-    return [
-      solved,
-      penaltyMinutes,
-      penaltySeconds,
-      pointsMicros,
-      measured,
-      graded?.solved,
-      graded?.pointsMicros,
-    ].join();
-  };
-  return scoreAfter([]) !== scoreAfter(actions);
+  return scoreAfter(ledger, team, [], at) !== scoreAfter(ledger, team, actions, at);
+}
+
+/**
+ * All that decides a team's rank or grade, as a text to compare. It scores only that team, so it is cheap enough to
+ * decide what is listed.
+ */
+export function scoreAfter(ledger: Ledger, team: NodeId, actions: readonly Action[], at: number): string {
+  const supposed = supposing(ledger, { actions, at, only: team });
+  const { rules, sharedRanks, rows } = boardOf(supposed.standings, null);
+  const { solved, penaltyMinutes, penaltySeconds, pointsMicros, measured, cells = [] } = rows[0] ?? {};
+  const solvedAt = cells.flatMap((cell) => (cell.solved ? (cell.seconds ?? cell.minutes ?? 0) : []));
+  const tieBreak = rules === "icpc" && sharedRanks !== true ? Math.max(0, ...solvedAt) : 0;
+  const all = [...supposed.submissions.values()].filter(({ dismissed }) => !dismissed);
+  const onTime = all.filter((each) => isOnTime(supposed, each));
+  const [graded] = boardFrom(supposed, onTime.map(judged)).rows;
+  // Relative points compare the teams, so a team that is scored alone gets all of them for any valid answer.
+  const relative = all
+    .filter(({ practice, problem }) => !practice && problemOf(ledger, problem)?.optimization !== undefined)
+    .sort((a, b) => a.at - b.at)
+    .map(({ id }) => id);
+  const ranked = [solved, penaltyMinutes, penaltySeconds, pointsMicros, measured, tieBreak, ...relative];
+  return [...ranked, graded?.solved, graded?.pointsMicros].join();
 }
 
 /** Slow lines delay thousands of submissions, and most of them can be ruled out without scoring anything. */

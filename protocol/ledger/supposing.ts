@@ -3,8 +3,9 @@ import { isOverFor, newStandings, record, type ScoringRules, type Team, type Tim
 import { type Action, type Hash, type Instant, type NodeId, rule } from "../model/index.ts";
 import { actionInForce, applyDecision, copyOfDecided, type Decided } from "../result/decisions.ts";
 import type { Decision } from "../result/facts.ts";
+import { inDeviceOrder } from "../result/order.ts";
 import { compareTimed, type Outcome, outcomeOf, withWindows } from "../result/outcomes.ts";
-import type { Result } from "../result/result.ts";
+import { type Result, windowsUnder } from "../result/result.ts";
 import { believedTime } from "../result/times.ts";
 import { describedTeamsOf } from "./administration/teams.ts";
 import { rulingOf } from "./facts/finalizing.ts";
@@ -53,7 +54,9 @@ interface Setting {
 }
 
 export const settingUnder = rule((ledger: Ledger, decided: Decided, only: NodeId | undefined): Setting => {
-  const timeline = withWindows(decided.timeline, ledger.facts.result.windows);
+  const result = { ...ledger.facts.result, decided };
+  const starters = only === undefined ? [...result.windows.keys()] : result.windows.has(only) ? [only] : [];
+  const timeline = withWindows(decided.timeline, new Map(starters.map((team) => [team, windowsUnder(result, team)])));
   const teams = only === undefined ? describedTeamsOf(ledger) : [ledger.standings.teams.get(only) ?? []].flat();
   return { timeline, rules: rulesUnder(ledger.basis, decided, timeline), teams: rankedUnder(decided, teams) };
 });
@@ -67,7 +70,7 @@ function outcomesOf(result: Result, team: NodeId): ReadonlyMap<Hash, Outcome> {
   const known = result.byTeam.get(team) ?? [];
   const timed = known.map(({ fact, time }) => ({ fact, time: believedTime(result, fact) ?? time }));
   const outcomes: Outcome[] = [];
-  for (const each of timed.sort(compareTimed)) outcomes.push(outcomeOf(rules, each, outcomes));
+  for (const each of inDeviceOrder(timed).sort(compareTimed)) outcomes.push(outcomeOf(rules, each, outcomes));
   return new Map(outcomes.map((each) => [each.fact.id, each]));
 }
 

@@ -244,15 +244,21 @@ function deriveTeam(result: Result, team: NodeId, changed: Changed): void {
 function deriveWindows(result: Result, team: NodeId): boolean {
   const starts = result.starts.get(team);
   if (starts === undefined) return false;
-  const timed = starts.flatMap((fact) => {
-    const time = timeOf(result, fact);
-    return time === undefined ? [] : [{ fact, time }];
-  });
+  for (const fact of starts) timeOf(result, fact);
   const before = result.windows.get(team) ?? [];
-  const windows = windowsOf(result.decided, team, timed);
+  const windows = windowsUnder(result, team);
   if (windows.length === 0) result.windows.delete(team);
   else result.windows.set(team, windows);
   return windows.join() !== before.join();
+}
+
+/** When the team's windows open by the stamps and the decisions of this result. It changes nothing. */
+export function windowsUnder(result: Result, team: NodeId): readonly Instant[] {
+  const timed = (result.starts.get(team) ?? []).flatMap((fact) => {
+    const time = believedTime(result, fact);
+    return time === undefined ? [] : [{ fact, time }];
+  });
+  return windowsOf(result.decided, team, timed);
 }
 
 function deriveAll(result: Result, changed: Changed): void {

@@ -9,6 +9,7 @@ import type { Outcome } from "../../result/outcomes.ts";
 import { believedTime, COUNCIL_LEAD_MS, isVouched } from "../../result/times.ts";
 import type { Ledger } from "../state.ts";
 import { lateDecisions } from "./finalizing.ts";
+import { markedTimes } from "./marked-times.ts";
 import type { FactBook } from "./state.ts";
 
 export interface OutageRecord {
@@ -20,7 +21,7 @@ export interface OutageRecord {
   readonly isRejected: boolean;
   /** The record is not about an outage, but about the receipts of a machine that has lost its authority. */
   readonly lockedOut?: true;
-  /** The submissions that count at a time for which only a council, or that machine, vouches. */
+  /** The submissions whose outcomes rest on a time for which only a council, or that machine, vouches. */
   readonly submissions: readonly Hash[];
 }
 
@@ -28,7 +29,7 @@ interface Group extends Omit<OutageRecord, "until" | "submissions"> {
   until: number;
   /** When the last of its times was found. The council was out of sight until then. */
   foundAt: number;
-  readonly submissions: Hash[];
+  readonly submissions: Set<Hash>;
 }
 
 /**
@@ -36,24 +37,20 @@ interface Group extends Omit<OutageRecord, "until" | "submissions"> {
  * gives its group a name. In the order of their beginnings.
  */
 export function outagesOf(ledger: Ledger): readonly OutageRecord[] {
-  const { outcomes, marked, decided } = ledger.facts.result;
+  const { result } = ledger.facts;
   const groupOf = (record: Omit<OutageRecord, "submissions">): Group => ({
     ...record,
     foundAt: record.until,
-    submissions: [],
+    submissions: new Set(),
   });
   const groups = outageTimesOf(ledger).map(groupOf);
-  for (const { machine, from, until, lockedOut } of decided.rejections) {
+  for (const { machine, from, until, lockedOut } of result.decided.rejections) {
     const signed = groups.find((each) => each.machine === machine && each.from === from && !lockedOut);
     if (signed !== undefined) signed.until = until ?? signed.until;
     else if (until !== undefined)
       groups.push(groupOf({ machine, from, until, off: [], isRejected: true, ...(lockedOut && { lockedOut }) }));
   }
-  // The order of a device's submissions can give a marked time to an earlier one too.
-  const all = marked.size === 0 ? [] : [...outcomes.values()];
-  const resting = all.filter(({ status, time }) => status === "counts" && time.stamp !== undefined);
-  for (const { fact, time } of resting.sort((a, b) => a.time.at - b.time.at)) {
-    const { at, source, stamp } = time as Required<Outcome["time"]>;
+  for (const { at, until, source, stamp, submissions } of markedTimes(result)) {
     const lockedOut = source === "locked-out" || undefined;
     const open = groups.filter((each) => !each.isRejected && each.lockedOut === lockedOut);
     let group =
@@ -70,11 +67,13 @@ export function outagesOf(ledger: Ledger): readonly OutageRecord[] {
       });
       groups.push(group);
     }
-    group.until = Math.max(group.until, at);
+    group.until = Math.max(group.until, until);
     group.foundAt = Math.max(group.foundAt, stamp.at);
-    group.submissions.push(fact.id);
+    for (const id of submissions) group.submissions.add(id);
   }
-  return groups.map(({ foundAt: _foundAt, ...record }) => record).sort((a, b) => a.from - b.from);
+  return groups
+    .map(({ foundAt: _foundAt, submissions, ...record }) => ({ ...record, submissions: [...submissions] }))
+    .sort((a, b) => a.from - b.from);
 }
 
 /** The outages that the organizer's machines have signed. */

@@ -9,10 +9,12 @@ import {
 } from "../../../../sessions/index.ts";
 import { isOverForAll } from "../../../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../../../protocol/ledger/administration/orders.ts";
+import { decisiveOutages } from "../../../../protocol/ledger/facts/decisive-outages.ts";
 import { type ReasonToWait, reasonOf } from "../../../../protocol/model/doubts.ts";
 import { formatDuration } from "../../../../protocol/model/format.ts";
 import type { NodeId } from "../../../../protocol/model/index.ts";
 import { letterText } from "../../../../protocol/model/swapped-problems.ts";
+import { COUNCIL_LEAD_MS } from "../../../../protocol/result/times.ts";
 import { eitherAnswer, type Item, idOf, labelOf, leaving, namesOf, order, type Plan, type Step } from "./item.ts";
 import { changesScoreOf } from "./preview.ts";
 import { TIME_GIVEN_BACK } from "../../../../protocol/ledger/administration/announced.ts";
@@ -169,10 +171,13 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
   const reason = "";
   const teamsIn = ({ items }: ResultsReview["outages"][number]["submissions"]): readonly NodeId[] =>
     items.flatMap(({ submission }) => ledger.submissions.get(submission)?.submitter ?? []);
-  // The teams beyond the end of a list are not looked at, so any of them may have gained.
-  const cutShort = review.outages.filter(({ submissions }) => submissions.total > submissions.items.length);
-  const vouched = review.outages
-    .filter(({ isRejected }) => !isRejected)
+  const subjectOf = ({ id, submissions }: ResultsReview["outages"][number]): string => `${id}/${submissions.total}`;
+  const unanswered = review.outages.filter(
+    (each) => !each.isRejected && !lookup.isClosed(idOf({ kind: "vouched-times", subject: subjectOf(each) })),
+  );
+  const decisive = unanswered.length === 0 ? [] : decisiveOutages(ledger, situation.state.now);
+  const vouched = unanswered
+    .filter(({ machine, from }) => decisive.some((each) => each.machine === machine && each.from === from))
     .map(
       ({ id, machine, from, until, lockedOut, submissions }): Item => ({
         kind: "vouched-times",
@@ -196,7 +201,8 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
         },
       }),
     );
-  const clocks = review.disagreements.map(
+  const doubted = review.disagreements.filter((each) => !isMereDelay(situation, each));
+  const clocks = doubted.map(
     ({ id, machine, from, until, byMs, submissions }): Item => ({
       kind: "clocks",
       subject: `${id}/${submissions.total}`,
@@ -217,12 +223,20 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
       decline: leaving(say("keepClock")),
     }),
   );
-  const matters = ({ subject, teams = [], accept, decline }: Item): boolean => {
-    if (cutShort.some(({ id }) => subject.startsWith(id))) return true;
-    const steps = [...(accept?.steps ?? []), ...(decline?.steps ?? [])];
-    return [...new Set(teams)].some((team) => changesScoreOf(situation, team, steps));
-  };
-  return [...vouched, ...clocks].filter((item) => !lookup.isClosed(idOf(item)) && matters(item));
+  const matters = ({ teams = [], accept }: Item): boolean =>
+    [...new Set(teams)].some((team) => changesScoreOf(situation, team, accept?.steps ?? []));
+  return [...vouched, ...clocks.filter((item) => !lookup.isClosed(idOf(item)) && matters(item))];
+}
+
+/**
+ * After a split, one side's submissions are logged again, long after an organizer's machine stamped them. That says
+ * nothing against its clock unless a team has signed a later time too.
+ */
+function isMereDelay({ ledger }: Situation, { byMs, submissions }: ResultsReview["disagreements"][number]): boolean {
+  const { teamFacts } = ledger.facts.result;
+  const wasSignedLater = ({ submission, at }: (typeof submissions.items)[number]): boolean =>
+    (teamFacts.get(submission)?.signedAt ?? 0) > at + COUNCIL_LEAD_MS;
+  return byMs > 0 && !submissions.items.some(wasSignedLater);
 }
 
 function trusting(clock: "contest" | "own", label: Phrase): Plan {

@@ -99,6 +99,19 @@ test("outage: a time that only the council has seen changes a score: finalizing 
   assert.notEqual(exam.s.ledger().administration.finalized, null);
 });
 
+test("outage: the laptop loses its network, and stamps a guest's work meanwhile: no one is asked about its clock", async (t) => {
+  const exam = await openExam(t, { ...PUBLIC_ROUND, pupils: 1, participants: 5, durationMs: 400_000 });
+  const [ann] = exam.pupils;
+  exam.s.cutUntil(100, [0]);
+  exam.wait(5);
+  const [sentAt, id] = [exam.now(), ann.sign()];
+  ann.deliver();
+  exam.wait(110);
+  assert.ok(exam.s.ledger().submissions.get(id).at - sentAt < 5000);
+  assert.equal((await exam.call("time-records", {})).records.disagreements.length, 1);
+  assert.ok(!(await exam.kinds()).includes("clocks"));
+});
+
 test("lock-out: a team has only that machine's attestation: it counts and is listed, until one answer rejects it", async (t) => {
   const standby = { sages: 2, appointed: { 1: "standby" } };
   const exam = await openExam(t, { ...PUBLIC_ROUND, ...standby, pupils: 0, participants: 5, durationMs: 400_000 });

@@ -1,0 +1,131 @@
+/** A council that was out of touch knows when the organizer is asked, and tries to change a rank without that. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { decisiveOutages } from "../../../protocol/ledger/facts/decisive-outages.ts";
+import { supposing } from "../../../protocol/ledger/supposing.ts";
+import { submissionIdOf } from "../../../protocol/model/index.ts";
+import { signSubmission } from "../../../protocol/model/submission-header.ts";
+import { ANN, contest, MINUTE, minute, newLog, problemsWith, rulesWith, SAGE, sign, STANDBY } from "./support/log.ts";
+
+const SECOND = 1 / 60;
+
+function stamp(log, fact, fields = {}, signer = SAGE) {
+  log.carry(sign(signer, "stamp", { previous: null, at: log.now, items: [{ fact, at: log.now, ...fields }] }), "fact");
+}
+
+const vouch = (log, fact, minutes) => stamp(log, fact, { councilAt: minute(minutes), vouched: true });
+
+function seen(log, verdict, overrides = {}, inStatement = {}) {
+  const submission = log.judged(ANN, verdict, overrides, inStatement);
+  stamp(log, submission.id);
+  return submission;
+}
+
+function backdated(log, verdict, minutes, overrides = {}, inStatement = {}) {
+  const submission = log.judged(ANN, verdict, { at: minute(minutes), ...overrides }, inStatement);
+  vouch(log, submission.id, minutes);
+  return submission;
+}
+
+/** A program that is signed now, and logged by `send`. */
+function presigned(log, minutes, previous) {
+  const program = { problem: "a", language: "cpp", filename: "a.cpp", source: Uint8Array.of(1), companions: [] };
+  const author = { signer: ANN, contest, manifest: log.manifest };
+  const signed = signSubmission(author, { ...program, nonce: log.nonce(), at: minute(minutes) }, previous);
+  const id = submissionIdOf(signed.message);
+  const send = () => {
+    log.commit(log.receiptFor(signed));
+    return log.ledger.submissions.get(id);
+  };
+  return { id, send };
+}
+
+/** The number of submissions in each outage that the organizer is asked about. */
+const asked = (log) => decisiveOutages(log.ledger, log.now).map(({ submissions }) => submissions.length);
+
+test("marked times: they change no score: no one is asked", () => {
+  const log = newLog();
+  seen(log.at(10), "AC");
+  backdated(log.at(30), "WA", 20, { problem: "b" });
+  backdated(log.at(70), "AC", 65, { problem: "b" });
+  assert.deepEqual(asked(log), []);
+});
+
+test("marked times: one outage changes a score and another does not: only the first is asked about", () => {
+  const log = newLog();
+  backdated(log.at(15), "AC", 10);
+  backdated(log.at(30), "WA", 20, { problem: "b" });
+  assert.deepEqual(
+    decisiveOutages(log.ledger, log.now).map(({ from }) => from),
+    [minute(10)],
+  );
+});
+
+test("marked times: a council and a thief give the same time: the organizer is asked", () => {
+  const log = newLog();
+  log.addStandby();
+  log.at(5).removeStandby();
+  const { id } = backdated(log.at(50), "AC", 10);
+  stamp(log, id, { at: minute(10) }, STANDBY);
+  assert.deepEqual(asked(log), [1]);
+});
+
+test("marked times: a wrong attempt is dated so late that it is over the limit: the organizer is asked", () => {
+  const log = newLog(problemsWith({ submissionsMax: 1 }));
+  const wrong = log.at(12).judged(ANN, "WA");
+  stamp(log, wrong.id, { at: minute(10), open: true });
+  stamp(log, log.judged(ANN, "AC", { at: minute(11) }).id, { at: minute(11) });
+  assert.equal(log.row(ANN).solved, 1);
+  assert.deepEqual(asked(log), [1]);
+});
+
+test("marked times: a rival's window is dated back: the organizer is asked", () => {
+  const log = newLog({ windowMs: 30 * MINUTE });
+  const [{ fact }] = log.at(5).carry(sign(ANN, "start", { at: minute(20) }));
+  vouch(log.at(21), fact, 5);
+  seen(log.at(25), "AC");
+  assert.equal(log.row(ANN).penaltyMinutes, 20);
+  assert.deepEqual(asked(log), [1]);
+});
+
+test("marked times: a program that was held back takes the true time of its successor: the organizer is asked", () => {
+  const log = newLog();
+  const held = presigned(log.at(10), 10 - SECOND);
+  const decoy = presigned(log, 10, held.id).send();
+  stamp(log, decoy.id);
+  log.at(11).judge(decoy, "CE");
+  log.at(50).judge(held.send(), "AC");
+  vouch(log, held.id, 10 + 10 * SECOND);
+  assert.equal(log.row(ANN).penaltyMinutes, 10);
+  assert.deepEqual(asked(log), [1]);
+});
+
+test("marked times: they change only the time of the last solve: the organizer is asked", () => {
+  const log = newLog();
+  backdated(log.at(50), "AC", 30);
+  const wrong = log.judged(ANN, "WA", { at: minute(29) });
+  stamp(log.at(50.5), wrong.id, { councilAt: minute(29), vouched: true });
+  assert.equal(log.row(ANN).penaltyMinutes, 50);
+  assert.deepEqual(asked(log), [2]);
+});
+
+test("marked times: a better answer to an optimization problem comes after the end: the organizer is asked", () => {
+  const log = newLog({
+    ...rulesWith({ type: "ioi" }),
+    ...problemsWith({ optimization: "max", fullScoreMicros: null }),
+  });
+  const valued = (value) => ({ scoreMicros: value, testValues: [value] });
+  seen(log.at(10), "AC", {}, valued(1_000_000));
+  backdated(log.at(70), "AC", 59, {}, valued(9_000_000));
+  assert.deepEqual(asked(log), [1]);
+});
+
+test("supposing: a solution was overtaken by the next attempt: it keeps its place", () => {
+  const log = newLog();
+  const solution = presigned(log.at(10), 10 - SECOND);
+  const next = presigned(log, 10, solution.id).send();
+  stamp(log, next.id);
+  stamp(log.at(10 + 10 * SECOND), solution.send().id);
+  const { submissions } = supposing(log.ledger, { actions: [], at: log.now });
+  assert.ok(submissions.get(solution.id).at < submissions.get(next.id).at);
+});
