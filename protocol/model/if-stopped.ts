@@ -20,7 +20,15 @@ export interface StopFacts {
 }
 
 export interface IfStopped {
-  readonly outcome: "taken-over" | "judged" | "partly-judged" | "recorded" | "halted" | "no-start" | "no-resuming" | "no-results";
+  readonly outcome:
+    | "taken-over"
+    | "judged"
+    | "partly-judged"
+    | "recorded"
+    | "halted"
+    | "no-start"
+    | "no-resuming"
+    | "no-results";
   readonly standby?: string;
   /** The exceptions to the outcome, who would lose their only way in. */
   readonly cutOff?: "guests" | "some-guests" | "nodes" | "both";

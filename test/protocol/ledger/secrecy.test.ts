@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { mostUrgent, openWork } from "../../../protocol/ledger/administration/blockers.ts";
-import { majorityCounts } from "../../../protocol/ledger/confirmation/majority.ts";
+import { majorityCounts, rerunnersOf } from "../../../protocol/ledger/confirmation/majority.ts";
 import { isConfirmed } from "../../../protocol/ledger/confirmation/status.ts";
 import { isOnTime } from "../../../protocol/ledger/grading.ts";
 import { failedFinalTests, pretested, problemsWithPretests } from "../../../protocol/ledger/secrecy/final-tests.ts";
@@ -37,6 +37,7 @@ import {
   rulesWith,
   SAGE,
   secretLevel,
+  signerOf,
   STANDBY,
   STRANGER,
   withFinalTests,
@@ -111,21 +112,35 @@ test("judges: one that has left can still deliver a verdict, but a removed one c
   assert.deepEqual(trustedJudges(log.ledger), idsOf([SAGE, JUDGE]));
 });
 
+/** What becomes of a hearing's verdict with these signatures, and how many verdicts a majority has then confirmed. */
+function heardBy(protocol, ...signers) {
+  const log = secretLog({ protocol });
+  log.order(trust(JUDGE));
+  const submission = log.submit(ANN);
+  log.assign(submission);
+  log.settle(submission, "WA", {}, [SAGE.id]);
+  log.dispute(ANN, submission);
+  log.beginSession(1);
+  const [outcome] = outcomes(log.settle(submission, "AC", {}, idsOf(signers)));
+  return [outcome, majorityCounts(log.ledger)?.confirmed];
+}
+
 test("judges: two of them sign a hearing's verdict: it is void, because it would pass for a majority's", () => {
-  const heardBy = (protocol, ...signers) => {
-    const log = secretLog({ protocol });
-    log.order(trust(JUDGE));
-    const submission = log.submit(ANN);
-    log.assign(submission);
-    log.settle(submission, "WA", {}, [SAGE.id]);
-    log.dispute(ANN, submission);
-    log.beginSession(1);
-    const [outcome] = outcomes(log.settle(submission, "AC", {}, idsOf(signers)));
-    return [outcome, majorityCounts(log.ledger)?.confirmed];
-  };
   assert.deepEqual(heardBy(8, SAGE), ["heard", 0]);
   assert.deepEqual(heardBy(8, SAGE, JUDGE), ["too-many-votes", 0]);
   assert.deepEqual(heardBy(7, SAGE, JUDGE), ["heard", undefined]);
+});
+
+test("reruns: neither an excluded member nor one that holds a sage's seat has a vote", () => {
+  const log = secretLog();
+  const submission = log.submit(GUS);
+  const voters = () => rerunnersOf(log.ledger, submission).voters;
+  const [liar, ...others] = voters();
+  log.ledger.excluded.add(liar);
+  assert.deepEqual(voters(), others);
+  log.ledger.excluded.clear();
+  log.addStandby(signerOf(liar));
+  assert.deepEqual(voters(), others);
 });
 
 test("judges: each removal moves on to the next source key, until the last one", () => {

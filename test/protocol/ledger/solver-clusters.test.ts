@@ -83,6 +83,17 @@ test("solvers' clusters: an absent member gets no task, and two are too few", ()
   assert.deepEqual(juries, [idsOf(MEMBERS.slice(1, 4)).toSorted(), undefined]);
 });
 
+test("solvers' clusters: only a minority has the language: the author cannot choose these few as her judges", () => {
+  const log = withSolvers(7, { clusterSize: 5 });
+  const { members } = log.ledger.maps;
+  const sizes = MEMBERS.slice(0, 4).map(({ id }) => {
+    const member = members.get(id);
+    members.set(id, { ...member, capabilities: { ...member.capabilities, languages: [] } });
+    return lastOf(assigned(log)).jury?.length;
+  });
+  assert.deepEqual(sizes, [6, 5, 4, undefined]);
+});
+
 test("solvers' clusters: a submission that is frozen within its assignment's block goes to the trusted judges", () => {
   const log = withSolvers(3);
   const receipt = log.receipt(GUS);

@@ -109,7 +109,7 @@ test("extra time: one team submits after the end, and nothing is revealed or fin
 test("windows: after a restart, only a new Start opens a whole window, and earlier submissions keep their time", () => {
   const { network, signed } = homework();
   const { signer: team } = network.machines[1];
-  const restart = () => network.order({ type: "restart-window", node: team.id, reason: "" });
+  const restart = () => network.order({ type: "restart-window", node: team.id, reason: "a seizure" });
   const status = () => statusOf(network.machines[1].state);
   assert.equal(restart().code, "no-start");
   const { at: firstAt } = network.ask(1, { type: "start" }, 2000).at(-1);
@@ -118,6 +118,8 @@ test("windows: after a restart, only a new Start opens a whole window, and earli
   assert.equal(status().phase, "ended");
 
   assert.equal(restart().type, "ordered");
+  const { action } = network.machines[1].state.live.ledger.administration.orders.at(-1);
+  assert.deepEqual([action.type, action.reason, action.privateReason?.content.type], ["restart-window", "", "sealed"]);
   assert.equal(network.order({ type: "extra-time", node: team.id, extraMs: 0, reason: "" }).type, "ordered");
   assert.partialDeepStrictEqual(status(), { phase: "running", window: { startedAt: null, mayStart: true } });
   assert.throws(() => network.submit(1, "y"), /not-started/);
