@@ -572,11 +572,11 @@ test("confirmations: only a trusted judge's word about the verdict in force, on 
   const [submission, own] = [log.judged(GUS, "WA"), log.judged(ANN, "WA")];
   log.addStandby(ANN);
   const body = { head: log.head, verdicts: [{ submission: submission.id, attempt: 1, exact: true }] };
+  // A member's word is only a vote in the reruns.
+  const [member, guest, sage] = [BOB, GUS, SAGE].map((signer) => sign(signer, "confirmation", body));
   assert.deepEqual(
-    [sign(BOB, "confirmation", body), forged(sign(SAGE, "confirmation", body))].flatMap((message) =>
-      outcomes(log.carry(message)),
-    ),
-    ["not-entitled", "forged"],
+    [member, guest, forged(sage)].flatMap((message) => outcomes(log.carry(message))),
+    ["voted", "not-entitled", "forged"],
   );
   const amendment = { submitter: BOB.id, problem: "a", language: "cpp" };
   const ineffective = [
