@@ -6,7 +6,7 @@ import { actionInForce, compareDecisions } from "../../result/decisions.ts";
 import { type Decision, outageKey } from "../../result/facts.ts";
 import { type FinalSet, finalSetOf, missingFor } from "../../result/finalization.ts";
 import type { Outcome } from "../../result/outcomes.ts";
-import { believedTime, COUNCIL_LEAD_MS, isVouched } from "../../result/times.ts";
+import { believedTime, COUNCIL_LEAD_MS, covers, isVouched } from "../../result/times.ts";
 import type { Ledger } from "../state.ts";
 import { lateDecisions } from "./finalizing.ts";
 import { markedTimes } from "./marked-times.ts";
@@ -111,6 +111,19 @@ function countedTimes(facts: FactBook): readonly Pick<Outcome, "fact" | "time">[
   if (lateDecisions(facts).length === 0) return named;
   const asFinalized = { ...result, decided: final.decided };
   return named.map(({ fact, time }) => ({ fact, time: believedTime(asFinalized, fact) ?? time }));
+}
+
+/** Whether the organizer has rejected the times of a receipt for what a team signed at that moment. */
+export function isInRejectedPeriod({ facts }: Ledger, signedAt: number): boolean {
+  return facts.result.decided.rejections.some(
+    (rejection) => covers(rejection, signedAt + COUNCIL_LEAD_MS) || covers(rejection, signedAt),
+  );
+}
+
+/** Whether the submission counts from before its team says that it made it. */
+export function precedesOwnTime({ facts }: Ledger, id: Hash): boolean {
+  const outcome = facts.result.outcomes.get(id);
+  return outcome !== undefined && outcome.at < outcome.fact.signedAt - COUNCIL_LEAD_MS;
 }
 
 export interface DistantStamp {

@@ -10,11 +10,11 @@ import {
 import { isOverForAll } from "../../../../protocol/contest/index.ts";
 import { hiddenFrom } from "../../../../protocol/ledger/administration/orders.ts";
 import { decisiveOutages } from "../../../../protocol/ledger/facts/decisive-outages.ts";
+import { precedesOwnTime } from "../../../../protocol/ledger/facts/reports.ts";
 import { type ReasonToWait, reasonOf } from "../../../../protocol/model/doubts.ts";
 import { formatDuration } from "../../../../protocol/model/format.ts";
 import type { NodeId } from "../../../../protocol/model/index.ts";
 import { letterText } from "../../../../protocol/model/swapped-problems.ts";
-import { COUNCIL_LEAD_MS } from "../../../../protocol/result/times.ts";
 import { eitherAnswer, type Item, idOf, labelOf, leaving, namesOf, order, type Plan, type Step } from "./item.ts";
 import { changesScoreOf } from "./preview.ts";
 import { TIME_GIVEN_BACK } from "../../../../protocol/ledger/administration/announced.ts";
@@ -233,10 +233,7 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
  * nothing against its clock unless a team has signed a later time too.
  */
 function isMereDelay({ ledger }: Situation, { byMs, submissions }: ResultsReview["disagreements"][number]): boolean {
-  const { teamFacts } = ledger.facts.result;
-  const wasSignedLater = ({ submission, at }: (typeof submissions.items)[number]): boolean =>
-    (teamFacts.get(submission)?.signedAt ?? 0) > at + COUNCIL_LEAD_MS;
-  return byMs > 0 && !submissions.items.some(wasSignedLater);
+  return byMs > 0 && !submissions.items.some(({ submission }) => precedesOwnTime(ledger, submission));
 }
 
 function trusting(clock: "contest" | "own", label: Phrase): Plan {

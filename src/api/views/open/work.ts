@@ -17,7 +17,7 @@ import { resultsIn } from "../../../classroom/rules/results/index.ts";
 import { type Item, labelOf, leaving, namesOf, order, type Plan, reachOf, type Step } from "./item.ts";
 import { acceptanceOf, type Claim, claimsMatter } from "../../../../protocol/ledger/claims.ts";
 import { validateAdminCommand } from "../../../../protocol/ledger/administration/orders.ts";
-import { COUNCIL_LEAD_MS, covers } from "../../../../protocol/result/times.ts";
+import { isInRejectedPeriod } from "../../../../protocol/ledger/facts/reports.ts";
 import { say } from "../index.ts";
 import type { Situation } from "./situation.ts";
 
@@ -78,9 +78,7 @@ function claimItem(situation: Situation, claims: readonly Claim[]): Item {
   const canTell = !isReadOnly && validateAdminCommand(ledger, empty, state.now) === undefined;
   const during = ids.every((id) => claimOutages.has(id)) ? claimOutages.get(submission.id) : undefined;
   // Suggesting it would take back the organizer's decision on that outage, one team at a time.
-  const wasRejected = ledger.facts.result.decided.rejections.some(
-    (rejection) => covers(rejection, at + COUNCIL_LEAD_MS) || covers(rejection, at),
-  );
+  const wasRejected = isInRejectedPeriod(ledger, at);
   return {
     kind: "claimed-times",
     ...(during && { during }),
