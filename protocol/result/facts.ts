@@ -1,6 +1,6 @@
 /** The facts from which the result follows, decoded and with their signatures checked (docs/internals/results.md). */
 import type { Action, Hash, Instant, Manifest, NodeId } from "../model/index.ts";
-import type { Findings, Outage, StampItem } from "../model/messages/facts.ts";
+import type { Answerer, Findings, Outage, StampItem } from "../model/messages/facts.ts";
 
 export interface ResultBasis {
   readonly manifest: Manifest;
@@ -43,6 +43,7 @@ export interface StampFact extends ChainLink {
   readonly type: "stamp";
   readonly outage?: Outage | undefined;
   readonly inTouchAt?: number | undefined;
+  readonly answer?: Answerer | undefined;
   readonly items: readonly StampItem[];
   /** An attestation, which a machine hands to the submitter at once. It is not part of that machine's chain. */
   readonly isSingle?: true;

@@ -9,6 +9,7 @@ import { majorityOf } from "../../protocol/ledger/certificates/quorum.ts";
 import type { LoggedRecovery } from "../../protocol/ledger/forks.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { type Hash, hashOfText, type NodeId } from "../../protocol/model/index.ts";
+import type { Answerer } from "../../protocol/model/messages/facts.ts";
 import { hasAuthority } from "../../protocol/result/authority.ts";
 import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import type { Live, Machine } from "../state.ts";
@@ -71,16 +72,21 @@ export function settledAnswers({ stamping: { sightings, contact } }: Machine): r
   return oldest?.answers ?? contact.answers;
 }
 
-/** Zero if no council of this log has answered. */
-export function lastSettledAnswerAt(m: Machine, { ledger }: Live): number {
-  return Math.max(0, ...settledAnswers(m).map((answer) => timeOnLog(ledger, answer)));
+/** Undefined if no council of this log has answered. */
+export function lastSettledAnswer(m: Machine, { ledger }: Live): Answer | undefined {
+  const onLog = settledAnswers(m).map((answer) => ({ ...answer, at: timeOnLog(ledger, answer) }));
+  return onLog.sort((a, b) => a.at - b.at).findLast(({ at }) => at > 0);
+}
+
+export function lastSettledAnswerAt(m: Machine, live: Live): number {
+  return lastSettledAnswer(m, live)?.at ?? 0;
 }
 
 /** An answer from another branch says nothing about this one. Nor does a replaced council's later one. */
-function timeOnLog(ledger: Ledger, { at, council, index }: Answer): number {
+function timeOnLog(ledger: Ledger, { at, council, index }: Answerer & { readonly at: number }): number {
   const { councils } = ledger.history;
   const inOffice = councils.findLast((each) => each.index <= index) ?? councils[0];
-  if (inOffice !== undefined && idOf(inOffice.council) !== council) return 0;
+  if (inOffice !== undefined && !idOf(inOffice.council).startsWith(council)) return 0;
   return Math.min(at, ...replacementsIn(ledger).flatMap((each) => (each.index > index ? each.at : [])));
 }
 
@@ -125,10 +131,13 @@ export function lastAnswerLacking(m: Machine, live: Live, id: Hash, word: Counci
  * Suppose that the standby is off all morning, while the laptop is in touch. When it returns, the council must not get
  * the morning from it. A removed machine may have lied, so it is left out.
  */
-function othersAnswers(m: Machine, { facts }: Ledger): readonly number[] {
+function othersAnswers(m: Machine, ledger: Ledger): readonly number[] {
+  const { facts } = ledger;
   return [...facts.inTouch].flatMap(([by, { until, stamp }]) => {
     const isTrusted = m.joining.seats?.wasRemoved(by) !== true && hasAuthority(facts.result.authority, stamp);
-    return by !== m.self && isTrusted ? [until] : [];
+    if (by === m.self || !isTrusted) return [];
+    // A stamp of 0.11.0 does not name its council.
+    return stamp.answer === undefined ? until : timeOnLog(ledger, { ...stamp.answer, at: until });
   });
 }
 

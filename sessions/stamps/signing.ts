@@ -1,13 +1,19 @@
 /** An organizer's machine collects what it has seen, and signs it in batches. Judging never waits for that. */
 import type { Hash } from "../../protocol/model/index.ts";
-import { type Outage, STAMP_ITEMS_MAX, STAMP_KIND, type StampItem } from "../../protocol/model/messages/facts.ts";
+import {
+  COUNCIL_TAG_LENGTH,
+  type Outage,
+  STAMP_ITEMS_MAX,
+  STAMP_KIND,
+  type StampItem,
+} from "../../protocol/model/messages/facts.ts";
 import { lastFacts } from "../../protocol/result/authority.ts";
 import { stampIn } from "../../protocol/result/reading.ts";
 import { signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { sweepWithin } from "../submissions/rush.ts";
 import { keepFact, unloggedOf } from "../unlogged/set.ts";
-import { lastSettledAnswerAt } from "./answers.ts";
+import { lastSettledAnswer } from "./answers.ts";
 import { STAMP_TIMER } from "./state.ts";
 
 /** Each item has its own time, so waiting costs nothing, and a verdict does not queue behind its own stamp. */
@@ -33,10 +39,11 @@ export function signItems(m: Machine, live: Live): void {
 export function signStamp(m: Machine, live: Live, items: readonly StampItem[], outage?: Outage): void {
   const { stamping } = m;
   const previous = stamping.last === undefined ? lastOwnStamp(m, live) : stamping.last;
-  const inTouchAt = outage === undefined && stamping.unsigned.size === 0 ? lastSettledAnswerAt(m, live) : 0;
-  const said = { ...(outage && { outage }), ...(inTouchAt > 0 && { inTouchAt }) };
+  const last = outage === undefined && stamping.unsigned.size === 0 ? lastSettledAnswer(m, live) : undefined;
+  const answer = last && { council: last.council.slice(0, COUNCIL_TAG_LENGTH), index: last.index };
+  const said = { ...(outage && { outage }), ...(last && { inTouchAt: last.at, answer }) };
   stamping.last = keepFact(m, signed(m, STAMP_KIND, { previous, at: m.now, items, ...said }));
-  if (inTouchAt > 0) stamping.contact.saidInTouchAt = inTouchAt;
+  if (last !== undefined) stamping.contact.saidInTouchAt = last.at;
   noteUnlogged(m, items);
 }
 

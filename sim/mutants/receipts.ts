@@ -1,4 +1,4 @@
-/** Mutants of the order of a device's submissions, of dropped receipts, and of missing sources. */
+/** Mutants of the order of a device's submissions, of dropped and marked receipts, and of missing sources. */
 export const RECEIPT_MUTANTS: readonly (readonly [
   name: string,
   what: string,
@@ -61,5 +61,26 @@ export const RECEIPT_MUTANTS: readonly (readonly [
     "sessions/confirmation/withheld.ts",
     "(live.confirming.ownRefusals.get(id) ?? 0) >= REFUSALS_MAX",
     "true",
+  ],
+  [
+    "other-branch-answers",
+    "an answer that another sage got on a losing branch bounds this log's council",
+    "sessions/stamps/answers.ts",
+    "stamp.answer === undefined",
+    "true",
+  ],
+  [
+    "later-mark-uncovered",
+    "a rejection leaves a council's second time for the same submission in force",
+    "protocol/ledger/facts/marked-times.ts",
+    "Math.max(time.at, ...times)",
+    "time.at",
+  ],
+  [
+    "joint-marks-unasked",
+    "no one is asked about marked times that only matter together",
+    "protocol/ledger/facts/decisive-outages.ts",
+    " || decidesWithOthers(outage)",
+    "",
   ],
 ];

@@ -16,7 +16,8 @@ export const RECEIPTS_IN_OUTAGES: readonly Difference<Ledger["rulebook"]>[] = [
 ];
 
 function hasNewerFields(entry: LogEntry): boolean {
-  if (entry.type === "fact") return stampIn(entry.message)?.items.some(({ vouched }) => vouched === true) === true;
+  const stamp = entry.type === "fact" ? stampIn(entry.message) : undefined;
+  if (stamp !== undefined) return stamp.answer !== undefined || stamp.items.some(({ vouched }) => vouched === true);
   const action = entry.type === "order" ? decisionIn(entry.message)?.action : undefined;
   return action?.type === "reject-outage" && (action.until !== undefined || action.lockedOut !== undefined);
 }

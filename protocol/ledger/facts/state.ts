@@ -1,8 +1,9 @@
 /** The facts that the log of a protocol 7 contest has carried, and what follows from them. */
 import type { Hash, Instant, NodeId, TeamEntry } from "../../model/index.ts";
-import type { ChainLink, ResultBasis } from "../../result/facts.ts";
+import type { ResultBasis } from "../../result/facts.ts";
 import type { FinalSet } from "../../result/finalization.ts";
 import { copyOfResult, type Result, resultOf } from "../../result/result.ts";
+import type { StampHeader } from "../../result/times.ts";
 import type { LoggedAdminCommand } from "../administration/commands.ts";
 
 interface ShownEntry {
@@ -34,7 +35,7 @@ export interface FactBook {
   /** Answers that were logged before their question or submission, by its id. */
   readonly earlyAnswers: Map<Hash, readonly LoggedAdminCommand[]>;
   /** For each of the organizer's machines, until when it has followed this log and has named what it had missed. */
-  readonly inTouch: Map<NodeId, { readonly until: number; readonly stamp: ChainLink }>;
+  readonly inTouch: Map<NodeId, { readonly until: number; readonly stamp: StampHeader }>;
   /** Each team's entries as they came into force or lost it. Only the comparison of the results reads this. */
   readonly shownEntries: Map<NodeId, readonly ShownEntry[]>;
   /** For each team, the predecessors that the log lacked when its latest submissions named them. */

@@ -48,6 +48,11 @@ export const stampItem = struct({
 });
 export type StampItem = ShapeOf<typeof stampItem>;
 
+/** It only has to tell the councils of two branches apart, so the beginning of a council's hash is enough. */
+export const COUNCIL_TAG_LENGTH = 8;
+const answerer = struct({ council: text(COUNCIL_TAG_LENGTH), index: integer(-1, Number.MAX_SAFE_INTEGER) });
+export type Answerer = ShapeOf<typeof answerer>;
+
 /** `previous` is the signer's last stamp, so that a removal can accept all of them by naming one. */
 export const stamp = struct({
   previous: nullable(hash),
@@ -55,6 +60,8 @@ export const stamp = struct({
   outage: optional(outage),
   /** The council answered the signer's poll at this time, and the signer has stamped all that it had by then. */
   inTouchAt: optional(instant),
+  /** Since protocol 8: which council that was, and the signer's last block. The stamp may end up in another branch. */
+  answer: optional(answerer),
   items: list(stampItem, STAMP_ITEMS_MAX),
 });
 

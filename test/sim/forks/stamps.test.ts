@@ -135,3 +135,16 @@ test("stamps: a council member runs twice, and answers the sage from one side: t
     [id],
   );
 });
+
+test("stamps: the laptop and its standby take over, and stamp just before their branch loses: the hall keeps its times", () => {
+  const s = begin({ ...SMALL, sages: 2, appointed: { 1: "standby" } });
+  const near = s.near.find((node) => node > 1);
+  s.cutUntil(150, [0, 1, near]);
+  s.until(60);
+  const ids = s.far.map((node) => s.submit(node));
+  s.until(149);
+  s.submit(near);
+  s.until(180);
+  s.assertRepaired();
+  assert.deepEqual(new Set(ids.map((id) => s.describe(id))), new Set(["AC at 60 s"]));
+});

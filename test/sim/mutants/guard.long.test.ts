@@ -37,6 +37,9 @@ const CASES = [
   ["dropped-by-anyone", "dropped-receipts", "signs one itself"],
   ["sourceless-verdict-counts", "../rules/corrupt-council", "she cannot reach the sage"],
   ["victim-blamed", "../../sessions/confirmation", "after 16 requests"],
+  ["other-branch-answers", "stamps", "just before their branch loses"],
+  ["later-mark-uncovered", "../../src/api/open-items/marked-times", "41 s and 40 s"],
+  ["joint-marks-unasked", "../../protocol/ledger/decisive-outages", "and a thief"],
   ["held-back-escapes", "../rules/interruptions", "held back"],
 ];
 
