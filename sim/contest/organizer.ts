@@ -28,6 +28,7 @@ import {
   unloggedOf,
   withheldSubmissions,
 } from "../../sessions/index.ts";
+import { clockWarningOf } from "../../sessions/clock/doubt.ts";
 import { isPaused } from "../../protocol/contest/index.ts";
 import { hiddenFrom, unfinished } from "../../protocol/ledger/administration/orders.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
@@ -112,6 +113,8 @@ export class Organizer {
     const { scenario, world } = this.#simulation;
     if (scenario.finalTests === true) this.#watchFinalTests();
     if (scenario.ignoresWithheld !== true) this.#watchWithheld();
+    if (scenario.mishap?.type === "wrong-clock" && mayLackHelp(scenario))
+      world.at((scenario.safetyMs + REUNION_MS) * 1000, () => this.#startByOwnClock());
     if (scenario.agenda === undefined) return;
     world.at(ENROLL_MICROS, () => {
       const teams = this.#dueTeams();
@@ -371,6 +374,17 @@ export class Organizer {
       state.live?.ledger.administration.finalized != null || world.now >= (scenario.safetyMs + 6 * REUNION_MS) * 1000;
     if (!isStuck && (aheadMs > WATCH_ERROR_MS || aheadMs < -LOST_TIME_MS_MAX)) return;
     world.after(0, () => world.command(node, { type: "trust-clock", clock: "contest" } as ParticipantCommand));
+  }
+
+  /** The start is overdue, and a machine warns that it follows a clock that is behind. The organizer trusts its own. */
+  #startByOwnClock(): void {
+    const { scenario, world } = this.#simulation;
+    for (const { node, state, ledger } of nodesFrom(0, scenario.sages).flatMap((each) => this.#stationAt(each) ?? [])) {
+      const warning = clockWarningOf(state);
+      if (warning?.cause !== "outvoted" || state.now >= ledger.basis.startsAt) continue;
+      if (Math.abs(state.now + warning.aheadMs - contestTime(world.now)) <= WATCH_ERROR_MS)
+        world.command(node, { type: "trust-clock", clock: "own" } as ParticipantCommand);
+    }
   }
 
   /** Signs the scenario's removal of a machine when its time has come. A stolen machine then acts for its thief. */

@@ -97,7 +97,8 @@ function mayBeBackdated(
   each: LedgerSubmission,
 ): boolean {
   const record = outagesOf(shown).find(({ isRejected, submissions }) => !isRejected && submissions.includes(each.id));
-  if (record === undefined && !each.practice) return false;
+  // One that the jury has dismissed counts at no time, so there is nothing to keep or reject.
+  if (record === undefined && !each.practice && !each.dismissed) return false;
   if (record?.lockedOut === true || (each.practice && history.contest.scenario.removal?.isStolen === true)) return true;
   const atMs = each.at - EPOCH_MS;
   // The sages poll less often once no time can change a rank.
