@@ -62,7 +62,10 @@ export function workmatesOf(ledger: Ledger, node: NodeId, problem: string): read
 /** Judges that start together have no keys for each other, so a sage is always asked. Others help if it is offline. */
 export function trustedToAsk(m: Machine, ledger: Ledger, turn: number): readonly NodeId[] {
   const sage = inTurn(m, ledger.administration.seats.holders(), turn);
-  return turn === 0 ? sage : [...sage, ...inTurn(m, trustedJudges(ledger), turn)];
+  if (turn === 0) return sage;
+  // The sages are trusted judges too. If it is the same one's turn among those, the next one is asked.
+  const others = [turn, turn + 1].flatMap((each) => inTurn(m, trustedJudges(ledger), each));
+  return [...sage, ...others.filter((node) => !sage.includes(node)).slice(0, 1)];
 }
 
 /** One of these nodes, or none if this one is alone among them. */

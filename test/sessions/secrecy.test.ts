@@ -102,7 +102,7 @@ test("keys: a judge asks the sages in turn, and from the second time on another 
   const asked = SAGES.map(() => requestKeys(m, live) && sent().map(({ to }) => to));
   assert.deepEqual(new Set(asked.map(([sage]) => sage)), new Set(idsOf(SAGES)));
   assert.deepEqual(
-    asked.map(({ length }) => length),
+    asked.map((holders) => new Set(holders).size),
     [1, 2, 2, 2],
   );
 });

@@ -275,7 +275,7 @@ test("keys: a node asks a sage first, and then also other judges in turn", () =>
   log.order(trust(JUDGE));
   log.judged(ANN, "AC");
   const asked = () => requestKeys(m, live) && sent().map(({ to }) => to);
-  assert.deepEqual([asked(), asked(), asked()], [[SAGE], [SAGE, JUDGE], [SAGE]].map(idsOf));
+  assert.deepEqual([asked(), asked(), asked()], [[SAGE], [SAGE, JUDGE], [SAGE, JUDGE]].map(idsOf));
   assert.deepEqual(lockedProblems({ ...m, config: { ...m.config, capabilities: { slots: 0 } } }, live), []);
   holdRootKeys(m, [{ problem: "a", key: ROOT_KEY }]);
   assert.deepEqual([asked(), m.secrets.keyRequests], [false, 0]);
