@@ -16,6 +16,7 @@ import { notify } from "../effects.ts";
 import { assignUnassigned } from "../evaluation/dispatch.ts";
 import type { LoggedQuestion } from "../../protocol/ledger/administration/state.ts";
 import type { LedgerChange } from "../../protocol/ledger/state.ts";
+import { awaitBody } from "../council/state.ts";
 import type { Live, Machine } from "../state.ts";
 import { followEnd } from "../session.ts";
 import { notifyWatchers } from "../submissions/watches.ts";
@@ -176,7 +177,7 @@ export function afterBlock(m: Machine, live: Live, changes: readonly LedgerChang
   if (live.leading === null) return;
   for (const change of changes)
     if (change.type === "received" && change.submission.lacksSource === true)
-      live.leading.missingBodies.add(change.submission.id);
+      awaitBody(live.leading, change.submission.id);
   // If one block has an extension and a receipt, a submission that looked like practice may count.
   if (changes.some(needsAssigning)) assignUnassigned(m, live);
   pumpBackground(m, live);

@@ -156,6 +156,10 @@ export function withdrawRequest(leading: Leading, place: number, id: Hash): void
   forgetRequest(leading, id);
 }
 
+export function awaitBody(leading: Leading, id: Hash): void {
+  leading.missingBodies.add(id);
+}
+
 export function stopAwaitingBody(leading: Leading, id: Hash): void {
   leading.missingBodies.delete(id);
 }
