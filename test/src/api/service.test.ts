@@ -11,6 +11,7 @@ import type { Hash } from "../../../protocol/model/index.ts";
 import { eventually } from "../../support/eventually.ts";
 import { type TemporaryFolder, writeFolder } from "../../support/folders.ts";
 import { LiveNetwork } from "../../support/live-network.ts";
+import { withChangedCertificates } from "../../support/tampering.ts";
 import { openWorld } from "../../support/world/index.ts";
 
 const RIGHT = "# @FAKE@ sum\n";
@@ -198,8 +199,8 @@ describe("service", () => {
     });
     const service = new NodeService({ node: lying, dataDirectory: "", version: "1" });
     const { proof } = await service.ask("proof", { submission: id });
-    assert.notEqual(proof.certificate?.checked, true);
-    assert.ok(proof.attempts.every(({ leader }) => leader === null));
+    assert.equal(proof.certificate?.checked, false);
+    assert.deepEqual(new Set(proof.attempts.map(({ leader }) => leader)), new Set([null]));
   });
 
   test("try: samples with output and the right answer, custom input, a program that does not compile", async () => {
@@ -285,9 +286,10 @@ function bound(target: object, value: unknown): unknown {
 
 /** Flips a bit of each signature: the shape stays, nothing holds. */
 function withoutSignatures(value: Uint8Array): Uint8Array {
-  const changed = Uint8Array.from(value);
-  // CBOR: 0x58 0x40 begins 64 bytes.
-  for (let at = 0; at <= changed.length - 66; at += 1)
-    if (changed[at] === 0x58 && changed[at + 1] === 0x40) changed[at + 10] = (changed[at + 10] ?? 0) ^ 1;
-  return changed;
+  const spoil = (signed) => ({ ...signed, signature: signed.signature.with(8, signed.signature[8] ^ 1) });
+  return withChangedCertificates(
+    value,
+    (certificate) => ({ ...certificate, votes: certificate.votes.map(spoil) }),
+    spoil,
+  );
 }

@@ -4,10 +4,12 @@ import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
 import { ContestWorld, plainScenario, realKeys } from "../../../sim/index.ts";
 import { encodeCertificate } from "../../../protocol/ledger/certificates/member-list.ts";
+import { parseBlocks } from "../../../protocol/ledger/linked-block.ts";
 import { codec, committed, type Hash, openManifest, STORED } from "../../../protocol/model/index.ts";
 import { fastSigner, fastVerifier } from "../../../src/node/identity/index.ts";
 import { LogChecker, type ReadLog } from "../../../src/guest-client/log-checker.ts";
 import { CheckedVerdicts } from "../../../src/guest-client/verdicts.ts";
+import { withChangedCertificates } from "../../support/tampering.ts";
 
 function base64(bytes: Uint8Array): string {
   return Buffer.from(bytes).toString("base64");
@@ -77,6 +79,11 @@ test("one carrier sends an invalid log: the other still proves the receipt", asy
   assert.equal(await verdicts.hasReceipt(submission), true);
 });
 
+const hasVerdict = (group, id) =>
+  parseBlocks(codec.decode(committed, group, 1 << 24).blocks)
+    .flatMap(({ block }) => block.entries)
+    .some((entry) => entry.type === "verdict" && entry.certificate.statement.submission === id);
+
 test("a host whose log no longer continues what it sent before is read again from the start, every time", async () => {
   const [first, second, third] = contest.taken.map((each) => each.submission);
   let end = 0;
@@ -88,23 +95,26 @@ test("a host whose log no longer continues what it sent before is read again fro
   });
   const checker = new LogChecker(told, state.self, read);
   for (const id of [first, second, third] as Hash[]) {
-    end = groups.findLastIndex((group) => Buffer.from(group).includes(id)) + 1;
+    end = groups.findLastIndex((group) => hasVerdict(group, id)) + 1;
     assert.equal((await checker.check(id))?.fault, null);
   }
 });
 
 test("a log in which a vote was changed, or a block left out, is invalid", async () => {
-  const changed = groups.map((group) => {
-    const body = codec.decode(committed, group, 4_000_000) ?? assert.fail();
-    const blocks = body.blocks.map((message) => {
-      const text = Buffer.from(message.body).toString("latin1");
-      return text.includes(submission)
-        ? { ...message, body: Buffer.from(text.replace("AC", "WA"), "latin1") }
-        : message;
-    });
-    return codec.encode(committed, { ...body, blocks });
-  });
-  for (const log of [changed, groups.toSpliced(3, 1)]) {
+  const changedBy = (change) =>
+    groups.map((group) =>
+      withChangedCertificates(group, (each) => (each.statement.submission === submission ? change(each) : each)),
+    );
+  // Packing the blocks again changes nothing.
+  assert.deepEqual(changedBy((each) => each).map(base64), groups.map(base64));
+  const changed = [
+    changedBy((each) => ({ ...each, statement: { ...each.statement, verdict: "WA" } })),
+    changedBy((each) => ({
+      ...each,
+      votes: each.votes.with(0, { ...each.votes[0], signature: each.votes[1].signature }),
+    })),
+  ];
+  for (const log of [...changed, groups.toSpliced(3, 1)]) {
     const found = await new LogChecker(told, state.self, reader(log)).check(submission);
     assert.match(found?.fault ?? "valid", /the log is invalid/);
   }

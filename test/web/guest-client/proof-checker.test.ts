@@ -1,7 +1,7 @@
 /** A browser accepts a verdict only with its evaluators' signatures and a path to a sage's checkpoint. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { signResults } from "../../../sessions/evaluation/signing.ts";
+import { certificatesOf, commitTo } from "../../../sessions/evaluation/signing.ts";
 import { onCheckpoint } from "../../../sessions/guests/checkpoints.ts";
 import { inclusionOf, submissionOf } from "../../../sessions/index.ts";
 import { ContestWorld, plainScenario, realKeys } from "../../../sim/index.ts";
@@ -63,7 +63,8 @@ test("proofs: an honest host: three of five signed", () => {
 const withSignature = (index) => {
   const votes = certificate.votes.map(({ evaluator }) => {
     const judge = simulated.stateOf(world.hosts[simulated.nodeOf.get(evaluator)]);
-    const { signature } = signResults(judge, judge.live, [certificate.statement, other.statement])[index];
+    const results = [certificate, other].map((each) => commitTo(judge, judge.live, each.statement));
+    const [{ signature }] = certificatesOf(judge, results)[index].votes;
     assert.ok(signature.length > 64);
     return { evaluator, signature };
   });
