@@ -1,4 +1,4 @@
-/** Before protocol 7, the log decides when a submission counts (older-contests.md, "What an old log means"). */
+/** Before protocol 7, the log decides when a submission counts (older-contests.md, "Time"). */
 import { isOverFor, setRules, type Timeline } from "../../contest/index.ts";
 import { type Block, type EntryOf, type Instant, type NodeId, supports } from "../../model/index.ts";
 import { exceedsLimitAt, type RetimeError, validateTime } from "../attestation.ts";
