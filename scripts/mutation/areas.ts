@@ -59,6 +59,7 @@ export const AREAS: Readonly<Record<string, Area>> = {
       "A lost machine",
       "Clean stops",
       "Secret tests",
+      "Contestants judge",
       "Locking out",
     ],
     sources: ["sessions/**/*.ts", "sage/**/*.ts"],

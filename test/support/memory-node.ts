@@ -180,7 +180,7 @@ async function run(t, dataDirectory, given) {
         secret: signer.secret,
         login: signer.login,
         box: signer.box,
-        readingSecrets: [(signer.login ?? signer).secret],
+        readingSecrets: signer.readingSecrets ?? [signer.secret],
       },
       contest: node.contest,
       manifest: node.manifest(),
@@ -217,8 +217,8 @@ async function run(t, dataDirectory, given) {
   /** The keys that the team's current password unlocks. */
   function guestOf({ team }) {
     const { key, loginKey } = node.organizing.roster.recordOf(team.id).login;
-    const { secret, login, box } = knownKey(loginKey === null ? key : `${key}.${loginKey}`);
-    return { ...fastSigner(secret), secret, login, box };
+    const { secret, login, box, readingSecrets } = knownKey(loginKey === null ? key : `${key}.${loginKey}`);
+    return { ...fastSigner(secret), secret, login, box, readingSecrets };
   }
 
   return {

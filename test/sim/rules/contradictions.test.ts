@@ -1,6 +1,7 @@
 /** Nodes that sign contradicting certificates, and a ban by the organizer, while the contest runs (protocol.md §9). */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { disqualificationOf } from "../../../sessions/administration/reasons.ts";
 import { begin } from "../forks/script.ts";
 import { wait } from "./liars.ts";
 
@@ -45,7 +46,10 @@ test("a ban during the contest disqualifies the node in the log too, and is answ
   const replies = s.command(0, { type: "ban", node: s.id(2), reason: "x".repeat(300) });
   wait(s, 1);
   assert.deepEqual(replies, [{ type: "done" }]);
-  assert.deepEqual([...s.ledger(1).administration.disqualified], [[s.id(2), "x".repeat(200)]]);
+  assert.deepEqual([...s.ledger(1).administration.disqualified], [[s.id(2), ""]]);
+  // The reason is private.
+  const reasonAt = (node) => disqualificationOf(s.state(node), s.ledger(node), s.id(2));
+  assert.deepEqual([0, 2].map(reasonAt), ["x".repeat(200), "x".repeat(200)]);
   const [refusal] = s.command(1, { type: "ban", node: s.id(3), reason: "" });
   assert.deepEqual([refusal.code, s.ledger(1).administration.disqualified.size], ["not-a-sage", 1]);
   assert.match(refusal.reason, /^this command needs a sage's node/);

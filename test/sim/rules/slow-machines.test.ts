@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { submissionOf } from "../../../sessions/index.ts";
+import { sendLists } from "../../../sessions/batching/sending.ts";
 import { queueWaitMs, measureOpenWait, measureWait } from "../../../sessions/submissions/retries.ts";
 import { onSubmission } from "../../../sessions/submissions/intake.ts";
 import { begin } from "../forks/script.ts";
@@ -169,6 +170,7 @@ test("retries: a queue lasts, and a logged submission comes again: its sender is
   const replies = [0, 3000].map((laterMs) => {
     Object.assign(m, { effects: [], pending: [], now: m.now + laterMs });
     onSubmission(m, m.live, submission, message.signer, message.signer, message);
+    sendLists(m, m.batching.stepLists);
     return m.effects.map((effect) => effect.message.kind);
   });
   assert.deepEqual(replies, [[], ["bearings"]]);

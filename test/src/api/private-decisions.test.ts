@@ -2,6 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { boardOf, newStandings, record, unpacked } from "../../../protocol/contest/index.ts";
+import { toHex } from "../../../protocol/model/index.ts";
+import { Decrypter } from "../../../src/guest-client/decrypting.ts";
+import { knownKey } from "../../../src/guest-client/key.ts";
 import { guestNamed, memoryNode } from "../../support/memory-node.ts";
 
 test("pages: a team has extra time and sanctions: a classmate is sent only their effects", async (t) => {
@@ -31,7 +34,14 @@ test("pages: a team has extra time and sanctions: a classmate is sent only their
   const own = ["654321", "private-adjust", "private-override"];
   const atNode = async (name, request) => await service.call(name, request);
   assert.deepEqual(await sentBy(bob.call, "board-part"), []);
-  assert.deepEqual(await sentBy(ann.call, "board-part"), [...own, "private-extra"].sort());
+  assert.deepEqual(await sentBy(ann.call, "board-part"), own);
+  // The reason for extra time reaches her page encrypted, and only her key opens it.
+  const life = await ann.call("life", {});
+  const reasonFor = ({ secret }) => {
+    const { decisions } = new Decrypter({ key: () => knownKey(toHex(secret)) }).life(life).life;
+    return decisions.find(({ type }) => type === "extra-time").reason;
+  };
+  assert.deepEqual([Ann, Bob].map(reasonFor), ["private-extra-time", ""]);
   assert.deepEqual(await sentBy(atNode), [...own, "private-disqualify"].sort());
 
   const { packed } = await bob.call("standings", { packed: true });

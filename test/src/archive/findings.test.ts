@@ -204,6 +204,7 @@ test("audit: submissions for re-execution are drawn without repeats, and stored 
       files: [{ name: "main.py", file }],
       directory: path.join(directory, "problems", "sum@0"),
       sourceKey: undefined,
+      digestKey: undefined,
       measure: undefined,
       hasTestValues: false,
       addsSubtasks: false,

@@ -26,7 +26,9 @@ test("slots: a problem has a high memory limit: automatic ones are lowered to fi
   t.after(() => network.stopAll());
   const sage = network.node("sage");
   const workersFor = async (name) => {
-    await network.verdict("p1", await network.submit("p1", name, "python3", "# @FAKE@ print hello"));
+    // A source that was judged before would be answered from memory.
+    const source = `# @FAKE@ print hello\n# ${judge.mock.callCount()}`;
+    await network.verdict("p1", await network.submit("p1", name, "python3", source));
     return judge.mock.calls.at(-1).arguments[1].workersMax;
   };
   assert.equal(await workersFor("small"), 7);
