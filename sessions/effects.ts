@@ -10,6 +10,7 @@
 import {
   type BodyOf,
   encodeBody,
+  encodeBodyForSelf,
   type Instant,
   later,
   type MessageKind,
@@ -45,7 +46,9 @@ export function sendAll<Kind extends MessageKind>(
 ): void {
   const receivers = [...to];
   if (receivers.length === 0) return;
-  const encoded = encodeBody(kind, body);
+  // A leader often leads the cluster too. Its tasks and verdicts then keep the hashes that it has computed for them.
+  const isOwnList = (kind === "assign" || kind === "verdict") && receivers.includes(m.self);
+  const encoded = (isOwnList ? encodeBodyForSelf : encodeBody)(kind, body);
   if (mayBeBatched(kind)) addLoad(m);
   const message = isLeftToBatch(m, receivers, kind, encoded)
     ? { kind, signer: m.self, body: encoded, signature: COVERED }

@@ -43,7 +43,7 @@ import { memo } from "./memo.ts";
 import { pack, unpack } from "./packing.ts";
 import type { Shape, ShapeOf } from "./shape.ts";
 
-export { decode, decodeOnce, encode, type Shape, type ShapeOf, shareEncodings } from "./shape.ts";
+export { decode, decodeOnce, encode, encodeForSelf, type Shape, type ShapeOf, shareEncodings } from "./shape.ts";
 
 /** @param write looks at the parts of the value as it writes them */
 function shape<T>(

@@ -313,6 +313,7 @@ export {
   type BodyOf,
   decodeBody,
   encodeBody,
+  encodeBodyForSelf,
   isMessageKind,
   type MessageKind,
   MESSAGES,

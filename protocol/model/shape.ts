@@ -24,6 +24,13 @@ export function encode<T>(of: Shape<T>, value: T): Uint8Array {
   return encoded;
 }
 
+/** Like `encode`, for bytes that this process reads too. Decoding them returns `value`, which must not change. */
+export function encodeForSelf<T>(of: Shape<T>, value: T): Uint8Array {
+  const encoded = encodeBy(of.write, value);
+  Reading.note(encoded, of, value);
+  return encoded;
+}
+
 let shared = false;
 
 /**

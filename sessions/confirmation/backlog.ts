@@ -27,6 +27,8 @@ const ACTIVE_MS = 60_000;
 /** Planning sorts the whole backlog, so a plan is used for this long, and that of a large backlog for longer. */
 const PLAN_MS = 5000;
 const PLAN_MS_PER_VERDICT = 10;
+/** A rush's backlog is not due yet, and an idle machine would otherwise search all of it twice a second. */
+const SEARCH_MS_PER_VERDICT = 1;
 /** A member checks a verdict after this long, even if the organizer's machines are still on their way to it. */
 const DEFERRED_MS_MAX = 300_000;
 /** After this many failures a member gives up, and finalizing no longer waits for this machine. */
@@ -124,8 +126,9 @@ export function dueSubmissions(m: Machine, live: Live): readonly LedgerSubmissio
 export function renewPlan(m: Machine, live: Live): void {
   const { confirming } = live;
   const isOutOfWork = confirming.plan.length === 0 && m.config.capabilities.slots > 0;
-  const lastsMs = Math.max(PLAN_MS, PLAN_MS_PER_VERDICT * confirming.backlog.size);
-  if (!isOutOfWork && m.now - confirming.plannedAt < lastsMs) return;
+  const { size } = confirming.backlog;
+  const lastsMs = isOutOfWork ? SEARCH_MS_PER_VERDICT * size : Math.max(PLAN_MS, PLAN_MS_PER_VERDICT * size);
+  if (m.now - confirming.plannedAt < lastsMs) return;
   const available = dueSubmissions(m, live).filter((submission) => isAvailable(m, live, submission));
   const inOrder = confirming.isTrusted ? inOrderOfUrgency : inMembersOrder;
   const ordered = available.length > 0 ? inOrder(m, live, available) : available;

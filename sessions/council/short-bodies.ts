@@ -6,7 +6,7 @@ import type { ParsedBlock } from "../../protocol/ledger/linked-block.ts";
 import {
   type BodyOf,
   decodeBody,
-  encodeBody,
+  encodeBodyForSelf,
   type EntryOf,
   type SignedMessage,
   SUBMISSION_KIND,
@@ -55,7 +55,7 @@ export function completeBodies(
     const opened = header && openHeader(header);
     if (header === undefined || opened === undefined) return [];
     const { problem, language, at } = opened;
-    const body = encodeBody(SUBMISSION_KIND, { ...program, problem, language, at, header });
+    const body = encodeBodyForSelf(SUBMISSION_KIND, { ...program, problem, language, at, header });
     return { kind: SUBMISSION_KIND, signer: header.signer, body, signature };
   });
 }

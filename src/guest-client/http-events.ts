@@ -47,10 +47,10 @@ export async function readEvents(request: EventRequest, onEvent: OnEvent): Promi
   let winner: keyof typeof stops | undefined;
   const from = (way: keyof typeof stops, loser: AbortController): OnEvent => {
     return (event) => {
+      // Each `abort` builds an error with its stack, even if it has no effect.
+      if (winner === undefined) loser.abort();
       winner ??= way;
-      if (winner !== way) return;
-      loser.abort();
-      onEvent(event);
+      if (winner === way) onEvent(event);
     };
   };
   const streaming = readStream({ ...request, signal: stops.stream.signal }, from("stream", stops.poll));

@@ -8,7 +8,7 @@ export { clockAdvice, deniedPortAdvice, localNetworkAdvice } from "./advice.ts";
 export { commandLine, quoted } from "./command-line.ts";
 export { type Confinement, confinedNodeArguments, confinement, type Visible } from "./confinement.ts";
 export { inheritedDescriptors } from "./descriptors.ts";
-export { jsonable } from "./json.ts";
+export { jsonable, toJson } from "./json.ts";
 export { listenLocally, type LocalConnection } from "./listener.ts";
 export { isMemoryRunningOut, isMemoryShort, type MemoryReading, readMemory } from "./memory.ts";
 export { NativeCodeError } from "./native-code.ts";

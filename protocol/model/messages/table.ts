@@ -17,7 +17,7 @@
  *
  * The kinds' names are sent, so they keep their first spellings: `roster` is the member list, and `order` a command.
  */
-import { decode, encode, type Shape, type ShapeOf } from "../codec.ts";
+import { decode, encode, encodeForSelf, type Shape, type ShapeOf } from "../codec.ts";
 import { AUTHORITIES_BYTES_MAX, AUTHORITY_BYTES_MAX, authorities, authority } from "./authority.ts";
 import { batch, BATCH_BYTES_MAX } from "./batch.ts";
 import { confirmation, CONFIRMATION_BYTES_MAX } from "./confirmation.ts";
@@ -756,6 +756,11 @@ export function isMessageKind(kind: string): kind is MessageKind {
 
 export function encodeBody<Kind extends MessageKind>(kind: Kind, body: BodyOf<Kind>): Uint8Array {
   return encode(shapeOf(kind), body);
+}
+
+/** @see encodeForSelf */
+export function encodeBodyForSelf<Kind extends MessageKind>(kind: Kind, body: BodyOf<Kind>): Uint8Array {
+  return encodeForSelf(shapeOf(kind), body);
 }
 
 /** Undefined when the body is too long, or not of that kind. */

@@ -122,8 +122,8 @@ export async function createHost(options: HostOptions): Promise<Libp2pHost> {
         Dlazy: ANNOUNCED_TO,
         gossipFactor: 0,
         floodPublish: false,
-        // A smaller message costs no more than telling the mesh not to send it (IDONTWANT).
-        idontwantMinDataSize: 8 * 1024,
+        // Peers only offer what they pass on, and an offer costs less than telling the mesh not to send it (IDONTWANT).
+        idontwantMinDataSize: Number.POSITIVE_INFINITY,
         maxInboundDataLength: FRAME_BYTES_MAX,
         maxOutboundBufferSize: STREAM_WRITE_BUFFER_BYTES_MAX,
         maxInboundStreams: 8,

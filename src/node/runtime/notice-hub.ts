@@ -1,4 +1,6 @@
 /** Passes a node's notices to its log and its listeners, except for what the freeze hides. */
+import { monotonicTime } from "../../../system/clock/index.ts";
+import { RateLimiter } from "../../../system/platform/index.ts";
 import type { Logger } from "./logging.ts";
 import type { NodeNotice, NoticeListener } from "./options.ts";
 
@@ -11,6 +13,18 @@ const QUIET: ReadonlySet<string> = new Set([
   "suspected",
   "verdicts-confirmed",
 ]);
+
+/** Every submission has these. In a rush they would push everything else out of the log. */
+const PER_SUBMISSION: ReadonlySet<string> = new Set([
+  "submission-accepted",
+  "submission-retimed",
+  "assigned",
+  "evaluation-started",
+  "evaluation-finished",
+  "verdict-settled",
+]);
+/** Further ones are quiet. A class never reaches this. */
+const PER_SUBMISSION_LINES = { burst: 1000, perSecond: 20 };
 
 /**
  * People pass their log on when they ask for help, also during a contest, so it must not open the problems.
@@ -27,6 +41,7 @@ export class NoticeHub {
   readonly #listeners = new Set<NoticeListener>();
   readonly #unfiltered = new Set<NoticeListener>();
   readonly #logger: Logger;
+  readonly #lines = new RateLimiter(PER_SUBMISSION_LINES);
 
   constructor(logger: Logger) {
     this.#logger = logger;
@@ -52,7 +67,11 @@ export class NoticeHub {
   fromMachine(notice: NodeNotice, readable: NodeNotice | undefined): void {
     for (const listener of this.#unfiltered) listener(notice);
     if (readable === undefined) return;
-    this.#logger[QUIET.has(notice.type) ? "debug" : "info"](forLog(notice), notice.type);
+    this.#logger[this.#isQuiet(notice) ? "debug" : "info"](forLog(notice), notice.type);
     for (const listener of this.#listeners) listener(readable);
+  }
+
+  #isQuiet({ type }: NodeNotice): boolean {
+    return PER_SUBMISSION.has(type) ? this.#lines.take("", monotonicTime()) > 0 : QUIET.has(type);
   }
 }

@@ -1,7 +1,7 @@
 /** The one writer of streaming responses: server-sent events and JSON Lines. */
 import type { ServerResponse } from "node:http";
 import { setInterval } from "../../../system/clock/index.ts";
-import { jsonable } from "../../../system/platform/index.ts";
+import { toJson } from "../../../system/platform/index.ts";
 import { type Headers, pageHeaders } from "./headers.ts";
 import { sealOf } from "./responses.ts";
 
@@ -45,7 +45,7 @@ export function openStream(response: ServerResponse, options: StreamOptions): (t
 }
 
 export function jsonLine(value: unknown): string {
-  return `${JSON.stringify(value, jsonable)}\n`;
+  return `${toJson(value)}\n`;
 }
 
 const encoded = new WeakMap<object, string>();

@@ -23,3 +23,14 @@ for (const notice of [
     assert.ok(!lines[0].includes(key) && !lines[0].includes("Ada"));
   });
 }
+
+test("notices: in a rush, the log leaves out most submissions and nothing else, and listeners get all", () => {
+  const [lines, heard] = [[], []];
+  const hub = new NoticeHub(pino({}, { write: (line) => lines.push(JSON.parse(line).type) }));
+  hub.subscribe((each) => heard.push(each));
+  for (const notice of [...Array.from({ length: 20_000 }, () => ({ type: "assigned" })), { type: "excluded" }])
+    hub.fromMachine(notice, notice);
+  assert.equal(heard.length, 20_001);
+  assert.ok(lines.length > 1000 && lines.length < 10_000, `${lines.length} lines`);
+  assert.equal(lines.at(-1), "excluded");
+});
