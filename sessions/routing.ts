@@ -6,10 +6,12 @@ import {
   MESSAGES,
   type NodeId,
   type SignedMessage,
+  SUBMISSION_KIND,
   type Validity,
   type Verifier,
   verifyMessage,
 } from "../protocol/model/index.ts";
+import { verifySubmission } from "../protocol/model/submission-header.ts";
 import type { Machine } from "./state.ts";
 
 export type { Validity } from "../protocol/model/index.ts";
@@ -59,6 +61,7 @@ export function cachingVerifierOf(m: Machine): Verifier {
 /** The shape and size limit come from `protocol/model/messages/table.ts`. */
 export function route<Kind extends MessageKind>(kind: Kind, definition: RouteOf<BodyOf<Kind>>): Route {
   const { screen, handle, selfCertifying = false, isQuoted = false } = definition;
+  const verify = kind === SUBMISSION_KIND ? verifySubmission : verifyMessage;
   return {
     bytesMax: MESSAGES[kind].bytesMax,
     receive(m, from, message, isCovered = false) {
@@ -70,7 +73,7 @@ export function route<Kind extends MessageKind>(kind: Kind, definition: RouteOf<
       // This node has just signed the messages that it sends to itself.
       const isTrusted = selfCertifying || isCovered || (signer === m.self && from === m.self);
       const verifier = isQuoted ? cachingVerifierOf(m) : m.config.verifier;
-      if (!isTrusted && !verifyMessage(verifier, m.contest, message)) return reject("forged");
+      if (!isTrusted && !verify(verifier, m.contest, message)) return reject("forged");
       return handle(m, body, signer, from, message);
     },
   };

@@ -9,8 +9,8 @@ import {
   type SignedMessage,
   SUBMISSION_KIND,
   submissionIdOf,
-  verifyMessage,
 } from "../../protocol/model/index.ts";
+import { verifySubmission } from "../../protocol/model/submission-header.ts";
 import { send, setTimer, store } from "../effects.ts";
 import { noteCollected, noteUnanswered } from "../confirmation/withheld.ts";
 import { BODY_KEY_PREFIX } from "../council/bodies.ts";
@@ -83,7 +83,7 @@ export function collect(m: Machine, live: Live, messages: readonly SignedMessage
   for (const message of messages) {
     if (message.kind !== SUBMISSION_KIND) continue;
     const id = submissionIdOf(message);
-    if (!lacksSource(m, live, id) || !verifyMessage(m.config.verifier, m.contest, message)) continue;
+    if (!lacksSource(m, live, id) || !verifySubmission(live.rules.verifier, m.contest, message)) continue;
     if (!collects(m)) (live.storedSources ??= new Set()).add(id);
     live.uncollected.delete(id);
     store(m, { key: BODY_KEY_PREFIX + id, value: encodeMessage(message) });

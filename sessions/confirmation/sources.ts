@@ -11,8 +11,8 @@ import {
   SUBMISSION_BYTES_MAX,
   SUBMISSION_KIND,
   submissionIdOf,
-  verifyMessage,
 } from "../../protocol/model/index.ts";
+import { verifySubmission } from "../../protocol/model/submission-header.ts";
 import { sourcesOf } from "../administration/sources.ts";
 import { sendAll } from "../effects.ts";
 import { matchesReceipt } from "../evaluation/false-receipt.ts";
@@ -63,7 +63,7 @@ export function acceptSource(m: Machine, live: Live, message: SignedMessage): vo
   const logged = ledger.submissions.get(id);
   if (rerun?.status !== "fetching" || logged === undefined) return;
   // The hash does not cover the signature, so another node may still have a valid copy.
-  if (!verifyMessage(cachingVerifierOf(m), m.contest, message)) return;
+  if (!verifySubmission(cachingVerifierOf(m), m.contest, message)) return;
   const source = decodeBody(SUBMISSION_KIND, message.body);
   if (source !== undefined && matchesReceipt(m, logged, message.signer, source)) {
     confirming.reruns.set(id, { status: "ready", attempt: rerun.attempt, source });

@@ -8,6 +8,7 @@ import {
   decodeBody,
   encodeBodyForSelf,
   type EntryOf,
+  equalBytes,
   type SignedMessage,
   SUBMISSION_KIND,
   submissionIdOf,
@@ -37,8 +38,9 @@ export function shortenBodies(
     const body = message.body.length <= SHORTENED_BYTES_MAX ? decodeBody(SUBMISSION_KIND, message.body) : undefined;
     if (receipt === undefined || body?.header === undefined) bodies.push(message);
     else {
-      const { problem: _problem, language: _language, at: _at, header: _header, ...program } = body;
-      shortBodies.push({ ...program, receipt, signature: message.signature });
+      const { problem: _problem, language: _language, at: _at, header, ...program } = body;
+      const { signature } = message;
+      shortBodies.push({ ...program, receipt, ...(!equalBytes(signature, header.signature) && { signature }) });
     }
   }
   return { bodies, ...(shortBodies.length > 0 && { shortBodies }) };
@@ -56,6 +58,6 @@ export function completeBodies(
     if (header === undefined || opened === undefined) return [];
     const { problem, language, at } = opened;
     const body = encodeBodyForSelf(SUBMISSION_KIND, { ...program, problem, language, at, header });
-    return { kind: SUBMISSION_KIND, signer: header.signer, body, signature };
+    return { kind: SUBMISSION_KIND, signer: header.signer, body, signature: signature ?? header.signature };
   });
 }

@@ -11,8 +11,8 @@ import {
   type SignedMessage,
   submission,
   submissionIdOf,
-  verifyMessage,
 } from "../../protocol/model/index.ts";
+import { verifySubmission } from "../../protocol/model/submission-header.ts";
 import { Seats } from "../../protocol/model/messages/authority.ts";
 import { cachingVerifierOf } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
@@ -87,7 +87,7 @@ function isReceiptOf(m: Machine, receipt: EntryOf<"receipt">, message: SignedMes
   if (body?.problem !== receipt.problem || body.language !== receipt.language) return false;
   if (body.login?.key !== receipt.login || !countersignatureHolds(cachingVerifierOf(m), m.contest, submission, body))
     return false;
-  return (receipt.claimedAt ?? body.at) === body.at && verifyMessage(cachingVerifierOf(m), m.contest, message);
+  return (receipt.claimedAt ?? body.at) === body.at && verifySubmission(cachingVerifierOf(m), m.contest, message);
 }
 
 /**

@@ -29,8 +29,8 @@ import {
   SUBMISSION_KIND,
   submissionIdOf,
   type Task,
-  verifyMessage,
 } from "../../protocol/model/index.ts";
+import { verifySubmission } from "../../protocol/model/submission-header.ts";
 import type { JudgingRequest } from "../../protocol/model/messages/evaluation.ts";
 import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
 import { addToBatch } from "../batching/lists.ts";
@@ -73,7 +73,7 @@ export function openAssignment(m: Machine, body: Pick<Assignment, "submission" |
   if (message.kind !== SUBMISSION_KIND || submissionIdOf(message) !== body.submission) return "other-submission";
   const opened = codec.decode(submissionShape, message.body, SUBMISSION_BYTES_MAX);
   if (opened === undefined) return "malformed-submission";
-  return verifyMessage(cachingVerifierOf(m), m.contest, message) ? opened : "forged-submission";
+  return verifySubmission(cachingVerifierOf(m), m.contest, message) ? opened : "forged-submission";
 }
 
 /** A leader asks this node to judge. A repeated request gets the same result, and starts no second run. */

@@ -22,6 +22,7 @@ import {
   submissionIdOf,
   verifyMessage,
 } from "../../protocol/model/index.ts";
+import { verifySubmission } from "../../protocol/model/submission-header.ts";
 import { validateQuestion } from "../../protocol/ledger/administration/questions.ts";
 import { nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
 import { validateChallenge, openChallenge } from "../../protocol/ledger/disputes/challenges.ts";
@@ -76,7 +77,7 @@ export function presentForGuest(m: Machine, request: string, message: SignedMess
     message.kind === SUBMISSION_KIND && !hasRoomFor(m, message) && !isKnown(m, live, submissionIdOf(message));
   if (isOverloaded) return respond(failed("host-busy", "this host is busy with other submissions"), true);
   // This verifier caches its answers, which helps if this node also leads and gets the message again in a moment.
-  if (!verifyMessage(live.rules.verifier, m.contest, message))
+  if (!verifySubmission(live.rules.verifier, m.contest, message))
     return respond(failed("not-a-guest", "this message was not signed by the guest it names"), true);
 
   if (message.kind === SUBMISSION_KIND) return respond(submitForGuest(m, live, message), true);

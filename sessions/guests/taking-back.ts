@@ -8,8 +8,8 @@ import {
   STORED,
   SUBMISSION_KIND,
   submissionIdOf,
-  verifyMessage,
 } from "../../protocol/model/index.ts";
+import { verifySubmission } from "../../protocol/model/submission-header.ts";
 import { VOUCHER_BYTES_MAX, VOUCHER_KIND, type Voucher, voucherShape } from "../../protocol/model/messages/voucher.ts";
 import { START_KIND } from "../../protocol/model/messages/jury.ts";
 import { collect, lacksSource } from "../administration/collecting.ts";
@@ -69,7 +69,7 @@ function openVoucher(
   // A machine that is locked out can still sign vouchers, and must not charge a wrong answer to another team.
   if (body.submission !== null && body.submission.submitter !== guest) return undefined;
   if ((start === undefined ? null : decodeBody(START_KIND, start.body)?.at) !== body.startedAt) return undefined;
-  const isSigned = (message: SignedMessage): boolean => verifyMessage(m.config.verifier, m.contest, message);
+  const isSigned = (message: SignedMessage): boolean => verifySubmission(m.config.verifier, m.contest, message);
   const isOfGuest = (message: SignedMessage | undefined, kind: string): boolean =>
     message === undefined || (message.kind === kind && message.signer === guest && isSigned(message));
   return isSigned(receipt) && isOfGuest(submission, SUBMISSION_KIND) && isOfGuest(start, START_KIND) ? body : undefined;

@@ -193,7 +193,7 @@ export const MUTANTS: readonly Mutant[] = [
     "receipt-unchecked",
     "the council does not check that the submitter signed what a receipt names",
     "sessions/council/validate-block.ts",
-    "verifyMessage(cachingVerifierOf(m), m.contest, message)",
+    "verifySubmission(cachingVerifierOf(m), m.contest, message)",
     "true",
   ),
   singleEdit(

@@ -24,10 +24,10 @@ import {
   submissionIdOf,
   type Verifier,
   TRUSTED,
-  verifyMessage,
   sourceFilesOf,
   toHex,
 } from "../../protocol/model/index.ts";
+import { verifySubmission } from "../../protocol/model/submission-header.ts";
 import { letterText } from "../../protocol/model/swapped-problems.ts";
 import { problemDirectory } from "./bundle-audit.ts";
 import { claimedVerdicts, uncertifiedFigures } from "./final-results.ts";
@@ -114,7 +114,7 @@ export class SourceAudit {
     }
     this.#position += 1;
     this.#present += 1;
-    if (!verifyMessage(this.#context.verifier, this.#context.contest, message)) {
+    if (!verifySubmission(this.#context.verifier, this.#context.contest, message)) {
       throw new Fault("source", `the submitter's signature on submission ${id} is invalid`);
     }
 

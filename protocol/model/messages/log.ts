@@ -235,7 +235,8 @@ export const APPEND_BODIES_MAX = 1024;
 const shortBody = struct({
   ...programFields,
   receipt: integer(0, Number.MAX_SAFE_INTEGER),
-  signature: bytes(SIGNATURE_BYTES, SIGNATURE_BYTES),
+  /** Absent if it is the header's. */
+  signature: optional(bytes(SIGNATURE_BYTES, SIGNATURE_BYTES)),
 });
 export type ShortBody = ShapeOf<typeof shortBody>;
 
