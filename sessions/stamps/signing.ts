@@ -40,8 +40,11 @@ export function signStamp(m: Machine, live: Live, items: readonly StampItem[], o
   const { stamping } = m;
   const previous = stamping.last === undefined ? lastOwnStamp(m, live) : stamping.last;
   const last = outage === undefined && stamping.unsigned.size === 0 ? lastSettledAnswer(m, live) : undefined;
-  const answer = last && { council: last.council.slice(0, COUNCIL_TAG_LENGTH), index: last.index };
-  const said = { ...(outage && { outage }), ...(last && { inTouchAt: last.at, answer }) };
+  const inTouch = last && {
+    inTouchAt: last.at,
+    answer: { council: last.council.slice(0, COUNCIL_TAG_LENGTH), index: last.index },
+  };
+  const said = { ...(outage && { outage }), ...inTouch };
   stamping.last = keepFact(m, signed(m, STAMP_KIND, { previous, at: m.now, items, ...said }));
   if (last !== undefined) stamping.contact.saidInTouchAt = last.at;
   noteUnlogged(m, items);

@@ -9,6 +9,8 @@ import { ANN, contest, MINUTE, minute, newLog, problemsWith, rulesWith, SAGE, si
 
 const SECOND = 1 / 60;
 
+const valued = (value) => ({ scoreMicros: value, testValues: [value] });
+
 function stamp(log, fact, fields = {}, signer = SAGE) {
   log.carry(sign(signer, "stamp", { previous: null, at: log.now, items: [{ fact, at: log.now, ...fields }] }), "fact");
 }
@@ -114,7 +116,6 @@ test("marked times: a better answer to an optimization problem comes after the e
     ...rulesWith({ type: "ioi" }),
     ...problemsWith({ optimization: "max", fullScoreMicros: null }),
   });
-  const valued = (value) => ({ scoreMicros: value, testValues: [value] });
   seen(log.at(10), "AC", {}, valued(1_000_000));
   backdated(log.at(70), "AC", 59, {}, valued(9_000_000));
   assert.deepEqual(asked(log), [1]);

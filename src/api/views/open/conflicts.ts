@@ -164,6 +164,11 @@ function outdatedRankItems({ ledger, outdated }: Situation): readonly Item[] {
   ];
 }
 
+/** An outage is asked about again when it gets another submission. */
+function subjectOf({ id, submissions }: Pick<ResultsReview["outages"][number], "id" | "submissions">): string {
+  return `${id}/${submissions.total}`;
+}
+
 /** The times that no trusted machine has seen for itself, and those on which the clocks disagree. */
 export function timeItems(situation: Situation, review: ResultsReview | null): readonly Item[] {
   const { lookup, ledger } = situation;
@@ -171,7 +176,6 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
   const reason = "";
   const teamsIn = ({ items }: ResultsReview["outages"][number]["submissions"]): readonly NodeId[] =>
     items.flatMap(({ submission }) => ledger.submissions.get(submission)?.submitter ?? []);
-  const subjectOf = ({ id, submissions }: ResultsReview["outages"][number]): string => `${id}/${submissions.total}`;
   const unanswered = review.outages.filter(
     (each) => !each.isRejected && !lookup.isClosed(idOf({ kind: "vouched-times", subject: subjectOf(each) })),
   );
@@ -183,7 +187,7 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
         kind: "vouched-times",
         // A thief can sign such receipts at will, so they are neither part of an outage nor kept unseen.
         ...(lockedOut ? { suggested: "decline" } : { during: { from, until } }),
-        subject: `${id}/${submissions.total}`,
+        subject: subjectOf({ id, submissions }),
         teams: teamsIn(submissions),
         text: say(
           lockedOut ? "lockedOutTimes" : "vouched",

@@ -7,13 +7,14 @@ import { readingBatches } from "../../../../sim/contest/batches.ts";
 import { EPOCH_MS } from "../../../../sim/index.ts";
 import { openExam, PUBLIC_ROUND } from "./exam.ts";
 
+const withoutReports = (event) => (event.message?.kind === "sightings" ? undefined : event);
+
 async function withSilentCouncil(t) {
   const options = { pupils: 0, participants: 6, councilSize: 3, evaluators: "all", durationMs: 100_000 };
   const exam = await openExam(t, { ...PUBLIC_ROUND, ...options });
   const { s } = exam;
   const [team] = s.far;
-  const inbound = (event) => (event.message?.kind === "sightings" ? undefined : event);
-  s.world.hosts[0].interceptors = [readingBatches({ name: "silence", inbound })];
+  s.world.hosts[0].interceptors = [readingBatches({ name: "silence", inbound: withoutReports })];
   const send = (message) => s.world.hosts[s.leader()].receive(message.signer, "direct", message);
   const sign = (verdict, second, previous) => {
     const author = {
