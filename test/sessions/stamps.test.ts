@@ -5,6 +5,7 @@ import { peerOf } from "../../sessions/liveness/state.ts";
 import { codec, hashOfText, STORED } from "../../protocol/model/index.ts";
 import { STAMP_ITEMS_MAX } from "../../protocol/model/messages/facts.ts";
 import { stampIn } from "../../protocol/result/reading.ts";
+import { changeDepartures } from "../../protocol/result/result.ts";
 import { onContactTimer, ownOutages, restoreContact, startWatchingContact } from "../../sessions/stamps/contact.ts";
 import { doubtNarrowAnswers, lastAnswerLacking } from "../../sessions/stamps/answers.ts";
 import { keepSightings } from "../../sessions/stamps/sightings.ts";
@@ -48,6 +49,16 @@ function lackedAt({ m, live }, word = {}) {
   const at = lastAnswerLacking(m, live, FACT, { at: 0, council: live.chain.committed.councils[0], ...word });
   return at === 0 ? "never" : (at - STARTS_AT) / 1000;
 }
+
+test("answers: another sage's bounds the council too, unless that machine is locked out", () => {
+  const sage = watchingSage();
+  const { inTouch, result } = sage.live.ledger.facts;
+  const by = SAGES[1].id;
+  inTouch.set(by, { until: second(6), stamp: { type: "stamp", id: hashOfText("stamp"), by, at: second(7) } });
+  assert.equal(lackedAt(sage), 6);
+  changeDepartures(result, new Map([[by, { at: second(8), accepts: [] }]]));
+  assert.equal(lackedAt(sage), "never");
+});
 
 test("answers: one needs the reports of a majority, but not the leader's", () => {
   for (const [answering, expected] of [

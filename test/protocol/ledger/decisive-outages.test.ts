@@ -104,7 +104,7 @@ test("marked times: a program that was held back takes the true time of its succ
 
 test("marked times: they change only the time of the last solve: the organizer is asked", () => {
   const log = newLog();
-  backdated(log.at(50), "AC", 30);
+  backdated(log.at(50.25), "AC", 30);
   const wrong = log.judged(ANN, "WA", { at: minute(29) });
   stamp(log.at(50.5), wrong.id, { councilAt: minute(29), vouched: true });
   assert.equal(log.row(ANN).penaltyMinutes, 50);
