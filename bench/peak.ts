@@ -12,7 +12,7 @@
  *     --quick            shortens the defaults, so that --against, --etcd and --overload together take five minutes
  *     --from RATE        begins the steps at this rate, instead of the one that the warm-up has reached
  *     --sustained RATE   takes this as the rate of this checkout, instead of measuring it
- *     --profile FOLDER   saves a processor profile of each node of this checkout and of the guests, which slows them down
+ *     --profile FOLDER   saves processor profiles of this checkout's nodes and of the guests, which slows them down
  *     --minutes 20       stops after this time
  *
  * A rate is sustained unless a receipt takes more than two seconds, or the verdicts fall two seconds behind. Each line

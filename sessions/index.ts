@@ -26,7 +26,7 @@ export {
   validateReadAccess,
 } from "../protocol/ledger/audit.ts";
 export { hasJumped, setAheadMsOf, TIME_SOURCES_MAX } from "./clock/checking.ts";
-export { certainNow, startDoubtMs } from "./clock/doubt.ts";
+export { certainNow, clockWarningOf, startDoubtMs } from "./clock/doubt.ts";
 export { CLOCK_TIMER, type ClockWarning } from "./clock/state.ts";
 export { readClock } from "./clock/reading.ts";
 export type { CommandFailure, ParticipantCommand, ParticipantReply } from "./commands.ts";

@@ -27,8 +27,8 @@ import {
   statusOf,
   unloggedOf,
   withheldSubmissions,
+  clockWarningOf,
 } from "../../sessions/index.ts";
-import { clockWarningOf } from "../../sessions/clock/doubt.ts";
 import { isPaused } from "../../protocol/contest/index.ts";
 import { hiddenFrom, unfinished } from "../../protocol/ledger/administration/orders.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";

@@ -151,6 +151,8 @@ export async function readingNode(t, { contest, writes, at, audit }, name) {
   return await run(t, await roomOf(t, at).newDirectory(), given);
 }
 
+const presented = (message) => ({ message: toBase64(encodeMessage(message)) });
+
 async function run(t, dataDirectory, given) {
   const { until, settle, pass } = roomOf(t);
   const opened = roomOf(t).opened.use(new AsyncDisposableStack());
@@ -170,7 +172,6 @@ async function run(t, dataDirectory, given) {
     async (name, request = {}) =>
       await settle(guests.call(name, request, { signal: t.signal, session, address }));
   const seal = (message) => toBase64(sealPayload(node.id, encodeMessage(message), randomBytes));
-  const presented = (message) => ({ message: toBase64(encodeMessage(message)) });
 
   /** Opens a guest's session. */
   async function browserOf(signer, device = "desk", address = "127.0.0.1") {

@@ -284,9 +284,10 @@ function bound(target: object, value: unknown): unknown {
   return typeof value === "function" ? (value as (...given: unknown[]) => unknown).bind(target) : value;
 }
 
+const spoil = (signed) => ({ ...signed, signature: signed.signature.with(8, signed.signature[8] ^ 1) });
+
 /** Flips a bit of each signature: the shape stays, nothing holds. */
 function withoutSignatures(value: Uint8Array): Uint8Array {
-  const spoil = (signed) => ({ ...signed, signature: signed.signature.with(8, signed.signature[8] ^ 1) });
   return withChangedCertificates(
     value,
     (certificate) => ({ ...certificate, votes: certificate.votes.map(spoil) }),
