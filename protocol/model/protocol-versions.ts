@@ -138,6 +138,8 @@ export const CAPABILITIES = {
   batchedTasks: 8,
   /** A block stores what its entries have in common once. */
   compactBlocks: 8,
+  /** A held-up verdict waits for its check until a session has enough members for a panel. */
+  deferredChecks: 8,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

@@ -15,7 +15,7 @@ import { CLUSTER_SIZE_MIN } from "../clusters/cluster-map.ts";
 import { wasDiverted, wasHeldUp } from "../scheduling/placement.ts";
 import type { Ledger, LedgerChange } from "../state.ts";
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
-import { drawDisputePanel } from "./panel.ts";
+import { drawDisputePanel, mayHaveDisputePanel } from "./panel.ts";
 import { CHECKS_MAX, HEARINGS_OPEN_MAX, newHearing } from "./state.ts";
 import { keepsSecrets } from "../secrecy/judges.ts";
 import { isSignedByTrustedJudge } from "../secrecy/solvers.ts";
@@ -32,6 +32,16 @@ const DIVERTED_CHECKS_FACTOR = 5;
 
 /** Whether only a hearing can make the submitter a solver. Today its confirmation does. */
 export const needsHearingToJudge = rule((_ledger: Ledger, _submission: LedgerSubmission): boolean => false);
+
+/** Whether too few members are present to check the verdict, but enough may return. */
+export const awaitsPanel = rule(
+  (ledger: Ledger, submission: LedgerSubmission, session: number, beacon: Hash): boolean => {
+    const { verdict } = submission;
+    if (verdict === null || wasRerun(submission) || ledger.administration.finalized !== null) return false;
+    const hearing = newHearing(submission, verdict, verdict.at, session);
+    return drawDisputePanel(ledger, session, beacon, hearing) === undefined && mayHaveDisputePanel(ledger, hearing);
+  },
+);
 
 /** Opens a session's checks. Its beacon may have been known for `leadMs` before the session began. */
 export function drawChecks(
@@ -58,8 +68,8 @@ export function drawChecks(
     if (isStandIn && !hasPanelMembers) continue;
     const isHeldUp = !keepsSecrets(ledger) && wasHeldUp(ledger, submission);
     const isFull = changes.length >= CHECKS_MAX || disputes.open.size >= HEARINGS_OPEN_MAX;
-    // A held-up verdict must be checked, so it waits for a session with room.
-    if (isHeldUp && isFull) continue;
+    // A held-up verdict must be checked, so it waits for a session with room and with a panel.
+    if (isHeldUp && (isFull || awaitsPanel(ledger, submission, session, beacon))) continue;
 
     // This draw is the verdict's only one, whether or not it leads to a check.
     disputes.unchecked.delete(submission);

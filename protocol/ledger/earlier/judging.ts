@@ -9,6 +9,7 @@ import { unknownLeadMs } from "../disputes/fold.ts";
 import { panelCandidates, panelSize } from "../disputes/panel.ts";
 import { lastTrustedBlock, widenedElectorate } from "../disputes/quarantine.ts";
 import { taintedVerdicts } from "../disputes/reopening.ts";
+import { awaitsPanel } from "../disputes/spot-checks.ts";
 import { assignedMembers, deservesRetry } from "../fold.ts";
 import { namesItsBlock } from "../forks.ts";
 import { hasAllowedProfile } from "../profiles.ts";
@@ -27,6 +28,8 @@ import { chooseByHash, chooseCluster } from "./scheduler.ts";
 const UNKNOWN_LEAD_MS = 30_000;
 
 export const JUDGING: readonly Difference<Ledger["rulebook"]>[] = [
+  before("deferredChecks").never(awaitsPanel),
+
   // In protocol 6, a confirmation can amend a false receipt.
   before("facts").wrap(isEffective, (newer, ledger, signer, { amendment, ...checked }) => {
     if (amendment === undefined) return newer(ledger, signer, checked);

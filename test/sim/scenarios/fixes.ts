@@ -262,4 +262,11 @@ export const FIXES = {
     fixed: "history.replacements.some(({ index }) => index === next)",
     undone: "false",
   },
+  "held-up-without-panel": {
+    situation: "a held-up verdict is due for its check in a session that is then drawn again with more members",
+    breaks: "14-draws",
+    file: "protocol/ledger/disputes/spot-checks.ts",
+    fixed: "awaitsPanel(ledger, submission, session, beacon)",
+    undone: "false",
+  },
 };
