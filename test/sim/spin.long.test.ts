@@ -9,13 +9,15 @@ import { sized, thinned } from "../support/forms.ts";
 
 const isInstalled = spawnSync("spin", ["-V"]).status === 0 && spawnSync("gcc", ["--version"]).status === 0;
 const skip = isInstalled ? false : "Spin or gcc is not installed";
+/** A search that outgrows this fails as "not completed", and spares the machine. */
+const MEMORY_MB_MAX = 2048;
 
 function check(defines: readonly string[], model = "log.pml"): string {
   const cwd = mkdtempSync(path.join(tmpdir(), "dikast-spin-"));
   try {
     copyFileSync(new URL(`../../sim/spin/${model}`, import.meta.url), path.join(cwd, model));
     execFileSync("spin", [...defines.map((name) => `-D${name}`), "-a", model], { cwd });
-    execFileSync("gcc", ["-DSAFETY", "-w", "-o", "pan", "pan.c"], { cwd });
+    execFileSync("gcc", ["-DSAFETY", `-DMEMLIM=${MEMORY_MB_MAX}`, "-w", "-o", "pan", "pan.c"], { cwd });
     return spawnSync(path.join(cwd, "pan"), ["-w22"], { cwd, encoding: "utf8" }).stdout;
   } finally {
     rmSync(cwd, { recursive: true, force: true });
