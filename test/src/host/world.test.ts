@@ -1,7 +1,9 @@
 /** The harness of whole machines: what a test can do to them, and a round of its intended size. */
 import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
 import { stat, writeFile } from "node:fs/promises";
 import { test } from "node:test";
+import { promisify } from "node:util";
 import { REAL } from "../../support/world/clock.ts";
 import { openWorld } from "../../support/world/index.ts";
 import { command, contestFolder, guestAt, newStorage, programOf } from "./machine.ts";
@@ -43,6 +45,15 @@ test("world: a file's time is that of the world's clock", async (t) => {
   await world.outside(REAL.delay(20));
   await writeFile(world.at("file"), "text");
   assert.ok(Math.abs(Date.now() - (await stat(world.at("file"))).mtimeMs) < 60_000);
+});
+
+const NEEDS_SHELL = { skip: process.platform === "win32" && "needs a POSIX shell" };
+
+test("world: time stands still until a program's output has arrived, even after its exit", NEEDS_SHELL, async (t) => {
+  const world = await openWorld(t);
+  setTimeout(() => {}, 1000);
+  const { stdout } = await promisify(execFile)("sh", ["-c", "(sleep 0.2; echo late) &"]);
+  assert.deepEqual([stdout, world.clock.elapsedMs], ["late\n", 0]);
 });
 
 test("world: a step runs timers until its condition holds, and fails when none is left", async (t) => {

@@ -2,6 +2,7 @@
  * Knows whether Node is still doing something for the world in another thread or process. The world's time is paused
  * meanwhile, so a slow disk or a busy machine causes no timeout.
  */
+import { ChildProcess } from "node:child_process";
 import crypto from "node:crypto";
 import channels from "node:diagnostics_channel";
 import fs from "node:fs/promises";
@@ -36,6 +37,7 @@ export class Background {
     for (const name of Object.keys(SubtleCrypto.prototype)) patches.wrap(SubtleCrypto.prototype, name, counted);
     for (const name of CRYPTO_JOBS) patches.wrap(crypto, name, (call, ...args) => this.#countCallback(call, args));
     for (const create of [zlib.createGzip, zlib.createZstdCompress]) this.#countCompression(patches, create());
+    this.#countLastOutput(patches);
     this.#closeAtExit(patches);
   }
 
@@ -75,6 +77,15 @@ export class Background {
     patches.wrap(handle, "write", function (write, ...args) {
       jobs.add(this);
       return write(...args);
+    });
+  }
+
+  /** Node stops listing a child process when it exits, but `execFile` also waits for the end of its pipes. */
+  #countLastOutput(patches) {
+    const jobs = this.#jobs;
+    patches.wrap(ChildProcess.prototype, "spawn", function (spawn, ...args) {
+      this.once("exit", () => jobs.add(this)).once("close", () => jobs.delete(this));
+      return spawn(...args);
     });
   }
 
