@@ -77,7 +77,8 @@ export class Schedule {
     const latest = starts.map(({ doneMs }) => Math.min(doneMs, atMs));
     const startMs = this.#hasWindows && latest.length > 0 ? Math.max(...latest) : undefined;
     const clocks = mayBeCutOff ? this.#clocksAt(atMs + 2 * TOLERANCE_MS, new Set()) : this.clocks;
-    return clocks.every((clock) => clock.isOverFor(team, atMs, startMs));
+    // If the later of two starts prevails, a window from before it opens with the contest.
+    return clocks.every((clock) => clock.isOverFor(team, atMs, startMs && Math.max(startMs, clock.startsAt)));
   }
 
   /** Whether at most this much of the contest was left, whichever decisions a machine knew of. */

@@ -37,6 +37,10 @@ export class ContestClock {
       this.#durationMs = Math.max(this.#durationMs + action.byMs, Math.min(this.#durationMs, this.elapsedMs(at)));
   }
 
+  get startsAt(): number {
+    return this.#startsAt;
+  }
+
   /** The time that has run between `since` and `at`. */
   elapsedMs(at: number, since = this.#startsAt): number {
     // After a fork at the first block, a pause may have begun before the start that prevails.
