@@ -27,7 +27,9 @@ export function inDeviceOrder(submissions: Submitted[]): Submitted[] {
     let timed: Submitted = { fact, time: ownTime };
     for (const next of successors.get(fact.id) ?? []) {
       const isOvertaken = next.time.at < timed.time.at && ownTime.at - next.time.at <= OVERTAKING_MS_MAX;
-      if (isOvertaken && follows(next.fact, fact)) timed = { fact, time: next.time, ownTime };
+      // An earlier time must not take a submission off the scoreboard, as it would just before the team's window.
+      const wasOpen = next.time.wasOpen || ownTime.wasOpen;
+      if (isOvertaken && follows(next.fact, fact)) timed = { fact, time: { ...next.time, wasOpen }, ownTime };
     }
     if (fact.previous !== undefined) successors.set(fact.previous, [...(successors.get(fact.previous) ?? []), timed]);
     return timed;

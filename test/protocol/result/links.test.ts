@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { resultOf } from "../../../protocol/result/result.ts";
-import { basisWith, decision, endsAt, MINUTE, minute, SECOND, stamp, submission } from "./facts.ts";
+import { basisWith, decision, endsAt, MINUTE, minute, outcomesOf, SECOND, stamp, start, submission } from "./facts.ts";
 
 /** Ann's submissions in the order in which they count, each with its seconds after minute 10. */
 function timesOf(...facts) {
@@ -32,6 +32,14 @@ for (const [what, second, fields, expected] of [
 test("result, a predecessor: the 15 s of a chain do not add up", () => {
   const chain = [sent("a", 7, 20), sent("b", 8, 10, { previous: "a" }), sent("c", 9, 0, { previous: "b" })];
   assert.equal(timesOf(...chain), "b 0, c 0, a 20");
+});
+
+test("result, a predecessor: its successor is dated before the team's window: it still counts", () => {
+  const opening = [start("w", 10), stamp("w", 10)];
+  const first = [submission("a", 10), stamp("a", 10, { open: true })];
+  const second = [submission("b", 10.01, { previous: "a" }), stamp("b", 9.95)];
+  const outcomes = outcomesOf([...opening, ...first, ...second], basisWith({ windowMs: 30 * MINUTE }));
+  assert.deepEqual(outcomes, ["a counts 9.95", "b not-started 9.95"]);
 });
 
 test("result, a predecessor: it is lost, or the names form a cycle: nothing is held up", () => {
