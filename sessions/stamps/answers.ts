@@ -51,8 +51,14 @@ export function noteAnswer({ stamping: { contact } }: Machine, live: Live, poll:
     const from = narrow !== null && narrow.until === last?.at ? narrow.from : (last?.at ?? 0);
     contact.narrow = { from, until: poll.at };
   }
-  const earlier = last?.council === council ? contact.answers.slice(0, -1) : contact.answers;
+  // The lot can bring back a council that was replaced. Its first time in office keeps its own last answer.
+  const isSameOffice = last?.council === council && !isReplacedSince(live.ledger, last);
+  const earlier = isSameOffice ? contact.answers.slice(0, -1) : contact.answers;
   contact.answers = [...earlier, { at: poll.at, council, index: poll.index }].slice(-ANSWERS_MAX);
+}
+
+function isReplacedSince(ledger: Ledger, answer: Answer): boolean {
+  return replacementsIn(ledger).some(({ index }) => index > answer.index);
 }
 
 /**

@@ -269,4 +269,11 @@ export const FIXES = {
     fixed: "awaitsPanel(ledger, submission, session, beacon)",
     undone: "false",
   },
+  "replaced-council-returns": {
+    situation: "the lot brings back a council that was overruled, and it dates a solution to its first time in office",
+    breaks: "21-results/true-times",
+    file: "sessions/stamps/answers.ts",
+    fixed: "isReplacedSince(live.ledger, last)",
+    undone: "false",
+  },
 };
