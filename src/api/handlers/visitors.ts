@@ -7,8 +7,8 @@ import {
   type SignedMessage,
   signMessage,
   SUBMISSION_KIND,
-  verifyMessage,
 } from "../../../protocol/model/index.ts";
+import { verifySubmission } from "../../../protocol/model/submission-header.ts";
 import { register as registration } from "../../../protocol/model/messages/registration.ts";
 import { saveEdit } from "../../classroom/store/index.ts";
 import { fastSigner } from "../../node/identity/index.ts";
@@ -27,7 +27,7 @@ export async function admitVisitor(node: ServiceNode, message: SignedMessage, si
   const { access, classLink } = node.organizing;
   const id = message.signer;
   const visitor = guestNameOf(node.state, id) === undefined ? access.visitorOf(id) : undefined;
-  if (visitor === undefined || !verifyMessage(node.state.config.verifier, node.contest, message)) return;
+  if (visitor === undefined || !verifySubmission(node.state.config.verifier, node.contest, message)) return;
   if (classLink.club === undefined || message.kind !== SUBMISSION_KIND)
     throw new ApiError("DIKAST_NOT_A_GUEST", "you were not in this contest, so you can only read it");
   if (node.state.live?.ledger.administration.finalized == null)

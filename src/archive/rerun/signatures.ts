@@ -23,13 +23,13 @@ import {
   submission as submissionShape,
   submissionIdOf,
   type VerdictCertificate,
-  verifyMessage,
 } from "../../../protocol/model/index.ts";
 import { RESULT_BYTES_MAX } from "../../../protocol/model/messages/evaluation.ts";
 import { isConcealed, openFinding } from "../../../protocol/model/sealed-verdict.ts";
 import { channelBySourceKey } from "../../../protocol/model/grants.ts";
 import { openProgram, sharedSecret } from "../../../protocol/model/secrecy.ts";
 import { verifyResult } from "../../../protocol/model/signing.ts";
+import { verifySubmission } from "../../../protocol/model/submission-header.ts";
 
 /** What a page shows of a submission, with the records that should prove it. */
 export interface Evidence {
@@ -81,7 +81,7 @@ function isSourceSigned(
   const body = message && codec.decode(submissionShape, message.body, SUBMISSION_BYTES_MAX);
   if (message?.kind !== SUBMISSION_KIND || body?.problem !== problem || body.language !== language) return false;
   if (message.signer !== submitter || submissionIdOf(message) !== id) return false;
-  if (!verifyMessage(nobleVerifier, contest as ContestId, message)) return false;
+  if (!verifySubmission(nobleVerifier, contest as ContestId, message)) return false;
   const owner = { contest: contest as ContestId, problem, submitter };
   const channel = sourceKey && channelBySourceKey(sharedSecret, owner, sourceKey, body);
   const program = channel === undefined ? body : openProgram(channel, body, SUBMISSION_BYTES_MAX);

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   codec,
-  encodeBody,
   encodeMessage,
   hashOfText,
+  PROTOCOL,
   RESULT_KIND,
   signMessage,
   statement as statementShape,
@@ -14,6 +14,7 @@ import {
 import { languageProfilesOf } from "../../../protocol/model/judge-profile.ts";
 import { keyedDigest, sealStatement } from "../../../protocol/model/sealed-verdict.ts";
 import { channelKeyOf, publicIdOf, sealProgram, sharedSecret } from "../../../protocol/model/secrecy.ts";
+import { signSubmission } from "../../../protocol/model/submission-header.ts";
 import { reproduces, rerun } from "../../../src/archive/rerun/rerun.ts";
 import { checkSignatures, statementOf } from "../../../src/archive/rerun/signatures.ts";
 import { secretKeyFor } from "../../support/keys.ts";
@@ -31,12 +32,8 @@ const FIGURES = { verdict: "AC", scoreMicros: 5, groupScoresMicros: [], costMax:
 
 function evidenceOf(program = PROGRAM, seal = (statement) => statement) {
   const about = { problem: "sum", language: "python3" };
-  const message = signMessage(
-    ANN,
-    contest,
-    "submission",
-    encodeBody("submission", { ...about, ...program, nonce: NONCE, at: 1 }),
-  );
+  const submitter = { signer: ANN, contest, manifest: { protocol: PROTOCOL } };
+  const { message } = signSubmission(submitter, { ...about, ...program, nonce: NONCE, at: 1 });
   const id = submissionIdOf(message);
   const statement = codec.encode(
     statementShape,
