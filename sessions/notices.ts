@@ -234,6 +234,8 @@ export type Notice =
       readonly package: Hash | null;
       /** In hex. */
       readonly key: string;
+      /** Present if `sealedBundle` lacks the public tests. Its key is in hex too. */
+      readonly publicTests?: { readonly bundle: Hash; readonly content: Hash; readonly key: string };
     }
   | { readonly type: "question-answered"; readonly question: Hash; readonly toAll: boolean }
   /** An admin command took effect, and may have changed the end, the freeze, the ranked teams or verdicts. */

@@ -140,6 +140,8 @@ export const CAPABILITIES = {
   compactBlocks: 8,
   /** A held-up verdict waits for its check until a session has enough members for a panel. */
   deferredChecks: 8,
+  /** A corrected statement names the bundle that has the problem's public tests. */
+  keptTests: 8,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

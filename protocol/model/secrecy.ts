@@ -23,7 +23,13 @@ import {
   type Submission,
   TRIMMED_DETAIL_BYTES,
 } from "./messages/evaluation.ts";
-import { type Manifest, type ProblemEntry, type SourceKey, SPARE_SOURCE_KEYS } from "./messages/manifest.ts";
+import {
+  type Manifest,
+  type ProblemEntry,
+  type PublicBundle,
+  type SourceKey,
+  SPARE_SOURCE_KEYS,
+} from "./messages/manifest.ts";
 import type { SharedPoint } from "./sealed-box.ts";
 import { invariant } from "./errors.ts";
 import { withholdsStatements } from "./messages/manifest.ts";
@@ -68,6 +74,15 @@ export function revisedKeyOf(
 ): Uint8Array | undefined {
   if (!isEarly && !withholdsStatements(manifest)) return logged;
   return statementKey && deriveKey(statementKey, "revision", toHex(logged));
+}
+
+/** Opens the earlier bundle in which a corrected statement has left the public tests. */
+export function publicTestsKeyOf(
+  manifest: Partial<Manifest>,
+  { key, isEarly }: PublicBundle,
+  statementKey: Uint8Array | undefined,
+): Uint8Array | undefined {
+  return key === undefined ? statementKey : revisedKeyOf(manifest, fromHex(key), statementKey, isEarly);
 }
 
 /** Opens a locked bundle. Each content has its own key, so replaced tests get a new one. */

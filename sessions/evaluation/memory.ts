@@ -5,7 +5,7 @@
 import { hashOfJoined } from "../../protocol/model/hashing.ts";
 import type { EvaluationOutcome, EvaluationRequest, Hash, TaskId } from "../../protocol/model/index.ts";
 import type { JudgingTurn } from "../../protocol/model/judging-turn.ts";
-import { problemOf, testsAt } from "../../protocol/ledger/secrecy/tests.ts";
+import { testsIdAt } from "../../protocol/ledger/secrecy/tests.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 
 /** About 4,000 results of 30 tests each. The least recently used ones go first. */
@@ -66,20 +66,11 @@ export function newRunMemory(): RunMemory {
  * runs are not repeatable, or if the log does not have those tests yet.
  */
 export function keyOf(ledger: Ledger, request: EvaluationRequest): Hash | undefined {
-  const tests = ledger.basis.manifest.deterministic ? testsOf(ledger, request) : undefined;
+  const { problem, revision, language, files } = request;
+  const tests = ledger.basis.manifest.deterministic ? testsIdAt(ledger, problem, revision) : undefined;
   if (tests === undefined) return undefined;
-  const { problem, language, files } = request;
   const layout = files.map(({ filename, source }) => [filename, source.length]);
   return hashOfJoined(JSON.stringify([problem, tests, language, layout]), ...files.map(({ source }) => source));
-}
-
-/** A revision's number can mean other tests after a fork, so the hashes of its files name them too. */
-function testsOf(ledger: Ledger, { problem, revision }: EvaluationRequest): string | undefined {
-  const entry =
-    revision === 0 ? problemOf(ledger, problem) : ledger.administration.revisions.get(problem)?.[revision - 1];
-  if (entry === undefined) return undefined;
-  const locked = testsAt(ledger, problem, revision).secretTests?.content;
-  return locked ?? `${revision}/${entry.package}/${entry.sealedBundle}`;
 }
 
 export function recall(memory: RunMemory, key: Hash): Run | undefined {

@@ -100,8 +100,10 @@ export function earlyBundlesOf(m: Machine): readonly Hash[] {
   const revisions =
     m.lobby.facts.size === 0 ? [] : [...(lobbyLedger(m)?.administration.revisions.values() ?? [])].flat();
   const isSage = m.joining.seats?.isHolder(m.self) === true;
-  return revisions.flatMap(({ sealedBundle, secretTests, finalTests }) =>
-    [sealedBundle, ...(isSage ? [secretTests?.bundle, finalTests?.bundle] : [])].filter((bundle) => bundle != null),
+  return revisions.flatMap(({ sealedBundle, publicTests, secretTests, finalTests }) =>
+    [sealedBundle, publicTests?.bundle, ...(isSage ? [secretTests?.bundle, finalTests?.bundle] : [])].filter(
+      (bundle) => bundle != null,
+    ),
   );
 }
 

@@ -17,7 +17,7 @@ import { openSealed } from "../node/packing/index.ts";
 import type { WantedBundle } from "./collect.ts";
 import { Fault } from "./fault.ts";
 import type { ContestSecrets } from "./secrets.ts";
-import { revisedKeyOf } from "../../protocol/model/secrecy.ts";
+import { publicTestsKeyOf, revisedKeyOf } from "../../protocol/model/secrecy.ts";
 import { FILE_ERRORS, logRoutine } from "../../system/errors/index.ts";
 
 export interface BundleAuditOptions {
@@ -104,19 +104,20 @@ export class BundleAudit {
     else this.#options.remark(`the bundle of the ${language} pack is not the pack that the manifest names`);
   }
 
-  async #open({ problem, revision, file, locked, isStatementOnly }: OpenBundle): Promise<void> {
+  async #open({ problem, revision, file, locked, kept, isStatementOnly }: OpenBundle): Promise<void> {
     const replaced = this.#options.contents.revisions.get(problem)?.[revision - 1];
     const first = this.#options.keys.get(problem);
     const statementKey =
       replaced?.key == null ? first : revisedKeyOf(this.#options.manifest, replaced.key, first, replaced.isEarly);
-    const key = locked === undefined ? statementKey : this.#options.secrets.testsKey(problem, locked);
+    const publicKey = kept === undefined ? statementKey : publicTestsKeyOf(this.#options.manifest, kept, first);
+    const key = locked === undefined ? publicKey : this.#options.secrets.testsKey(problem, locked);
     if (key === undefined && locked !== undefined) return;
     if (key === undefined || key === null) {
       this.#options.remark(`the key of ${this.#nameOf(problem)} was not released: its bundle stays encrypted`);
       return;
     }
     const named = this.#options.manifest.problems.find(({ id }) => id === problem)?.package;
-    const content = locked?.content ?? (replaced === undefined ? named : replaced.package) ?? undefined;
+    const content = (locked ?? kept)?.content ?? (replaced === undefined ? named : replaced.package) ?? undefined;
     const judged = problemDirectory(this.#options.directory, problem, revision);
     const target = isStatementOnly === true ? `${judged}.statement` : judged;
     await mkdir(path.dirname(target), { recursive: true });

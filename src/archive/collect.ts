@@ -44,7 +44,8 @@ import type { BundleFiles } from "../node/bundles/index.ts";
 import { fastVerifier } from "../node/identity/index.ts";
 import { KEY_END, type Store } from "../node/store/index.ts";
 import { ArchiveError, type ArchiveRecord } from "./format.ts";
-import type { LockedBundle, PackEntry } from "../../protocol/model/messages/manifest.ts";
+import type { Revision } from "../../protocol/ledger/administration/state.ts";
+import type { LockedBundle, PackEntry, PublicBundle } from "../../protocol/model/messages/manifest.ts";
 import { keyIndexOf } from "../../protocol/model/secrecy.ts";
 import type { ProblemKeys } from "../node/packing/index.ts";
 import { groupsUpTo, isIntact, type KnownLog } from "./known-log.ts";
@@ -323,7 +324,9 @@ export interface WantedBundle {
   readonly sealed: boolean;
   /** Present if the bundle holds secret tests, which the statement key does not open. */
   readonly locked?: LockedBundle;
-  /** Whether a locked bundle holds this revision's tests instead. */
+  /** Present if it is an earlier bundle, whose public tests this revision has kept. */
+  readonly kept?: PublicBundle;
+  /** Whether another bundle holds this revision's tests instead. */
   readonly isStatementOnly?: boolean;
   /** Present if the bundle is a language pack. `problem` then is its name in messages. */
   readonly pack?: PackEntry;
@@ -362,13 +365,14 @@ export function bundlesIn(
 function sealedBundlesOf(
   problem: string,
   revision: number,
-  { sealedBundle, secretTests }: { readonly sealedBundle: Hash | null; readonly secretTests?: LockedBundle },
+  { sealedBundle, secretTests, publicTests }: Pick<Revision, "sealedBundle" | "secretTests" | "publicTests">,
 ): readonly WantedBundle[] {
   const about = { problem, revision, sealed: true };
-  const statementOnly = secretTests === undefined ? {} : { isStatementOnly: true };
+  const statementOnly = (secretTests ?? publicTests) === undefined ? {} : { isStatementOnly: true };
   return [
     ...(sealedBundle === null ? [] : [{ ...about, bundle: sealedBundle, ...statementOnly }]),
     ...(secretTests === undefined ? [] : [{ ...about, bundle: secretTests.bundle, locked: secretTests }]),
+    ...(publicTests === undefined ? [] : [{ ...about, bundle: publicTests.bundle, kept: publicTests }]),
   ];
 }
 

@@ -1,6 +1,6 @@
 /** The claimed times that finalizing leaves out, and the verdicts that differ from what the tests now say. */
 import { rule } from "../../model/index.ts";
-import { changesOnlyStatement } from "../../model/statement-only.ts";
+import { statementCorrections } from "./statement-corrections.ts";
 import { unattestedClaim } from "../attestation.ts";
 import { isPretested, judgedRevision, testsAt } from "../secrecy/tests.ts";
 import type { Ledger } from "../state.ts";
@@ -40,11 +40,7 @@ export function outdatedVerdicts(ledger: Ledger): readonly OutdatedVerdicts[] {
   const { administration, submissions } = ledger;
   const open = administration.finalized === null ? openRejudgings(ledger) : [];
   const rejudged = new Set(open.flatMap((each) => each.submissions.map(({ id }) => id)));
-  const harmless = new Set(
-    administration.orders.flatMap(({ action }) =>
-      action.type === "replace" && changesOnlyStatement(action) ? [action.sealedBundle] : [],
-    ),
-  );
+  const harmless = statementCorrections(ledger);
   return [...administration.revisions].flatMap(([problem, revisions]) => {
     const current = revisions.findLastIndex(({ sealedBundle }) => sealedBundle && !harmless.has(sealedBundle)) + 1;
     const haveFinalTestsRun = testsAt(ledger, problem).finalTests === undefined;

@@ -18,7 +18,7 @@ import {
 import type { LedgerSubmission, LedgerVerdict } from "../submission.ts";
 import type { Freeze } from "../../result/freeze.ts";
 import type { LoggedAdminCommand } from "./commands.ts";
-import type { LockedBundle } from "../../model/messages/manifest.ts";
+import type { LockedBundle, PublicBundle } from "../../model/messages/manifest.ts";
 import type { DeferredCommand, Merge } from "../earlier/merge/state.ts";
 import type { SandboxProfiles } from "../../model/judge-profile.ts";
 
@@ -97,6 +97,8 @@ export interface Revision {
   /** The encrypted tests that only judges get, and those that run after the end. */
   readonly secretTests?: LockedBundle;
   readonly finalTests?: LockedBundle;
+  /** Present if public tests are not in `sealedBundle`, but in an earlier one. */
+  readonly publicTests?: PublicBundle;
 }
 
 export interface Finalized {

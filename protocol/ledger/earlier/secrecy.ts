@@ -14,4 +14,8 @@ export const SECRECY: readonly Difference<Ledger["rulebook"]>[] = [
     isKnownAction,
     (newer, ledger, action) => !("privateReason" in action) && newer(ledger, action),
   ),
+  before("keptTests").wrap(
+    isKnownAction,
+    (newer, ledger, action) => !("publicTests" in action) && newer(ledger, action),
+  ),
 ];

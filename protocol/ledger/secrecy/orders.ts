@@ -94,6 +94,7 @@ export function validateAgainstSecrecy(ledger: Ledger, action: Action): AdminCom
   }
   if (action.type !== "replace") return undefined;
   if ((action.secretTests !== undefined) !== isSecret) return isSecret ? "open-tests" : "no-secrets";
+  if (isSecret && action.publicTests !== undefined) return "open-tests";
   const hasRootKey = problemOf(ledger, action.problem)?.rootKeyHash !== undefined;
   return action.finalTests === undefined || hasRootKey ? undefined : "no-secrets";
 }

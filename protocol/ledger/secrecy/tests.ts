@@ -39,6 +39,15 @@ export function testRevisions(ledger: Ledger, problem: string): readonly LockedT
   return [problemOf(ledger, problem) ?? {}, ...(ledger.administration.revisions.get(problem) ?? [])];
 }
 
+/** Equal for two revisions that judge with the same bundle. Undefined if the log does not have this revision. */
+export function testsIdAt(ledger: Ledger, problem: string, revision: number): string | undefined {
+  const entry =
+    revision === 0 ? problemOf(ledger, problem) : ledger.administration.revisions.get(problem)?.[revision - 1];
+  if (entry === undefined) return undefined;
+  const kept = "publicTests" in entry ? entry.publicTests?.bundle : undefined;
+  return entry.secretTests?.content ?? kept ?? String(entry.sealedBundle);
+}
+
 /** The revision behind the verdict in force, or undefined if there is no verdict. */
 export function judgedRevision({ assignments, verdict }: LedgerSubmission): number | undefined {
   return verdict === null ? undefined : assignments[verdict.statement.attempt - 1]?.revision;

@@ -15,6 +15,7 @@ import {
   hash,
   integer,
   list,
+  literal,
   nodeId,
   nullable,
   oneOf,
@@ -70,6 +71,18 @@ export type PenaltyRounding = (typeof PENALTY_ROUNDINGS)[number];
 /** An encrypted bundle that the statement key does not open, with the hashes of its content and of its key. */
 export const lockedBundle = struct({ bundle: hash, content: hash, keyHash: hash });
 export type LockedBundle = ShapeOf<typeof lockedBundle>;
+
+/**
+ * An earlier bundle of a problem, with tests that everyone can open. `key` (in hex) and `isEarly` are those of the
+ * command that brought it. The manifest's bundle has neither.
+ */
+export const publicBundle = struct({
+  bundle: hash,
+  content: hash,
+  key: optional(text(64, /^[\da-f]{64}$/)),
+  isEarly: optional(literal(true)),
+});
+export type PublicBundle = ShapeOf<typeof publicBundle>;
 
 /** The public half of a key for which sources are encrypted, and the hash of its secret half. */
 const sourceKey = struct({ id: nodeId, hash });

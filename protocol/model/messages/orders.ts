@@ -24,7 +24,7 @@ import type { Hash } from "../ids.ts";
 import { SUBMISSION_LANGUAGES } from "../language-table.ts";
 import type { SignedMessage } from "../signing.ts";
 import { VERDICTS } from "../verdict.ts";
-import { DURATION_MS_MAX, INSTANT_MAX, lockedBundle, SHORT_NAME } from "./manifest.ts";
+import { DURATION_MS_MAX, INSTANT_MAX, lockedBundle, publicBundle, SHORT_NAME } from "./manifest.ts";
 import { secrecyActions } from "./secrecy.ts";
 import { countersignature } from "./countersignature.ts";
 import { teamsAction } from "./teams.ts";
@@ -132,6 +132,8 @@ export const action = union(
     /** As in the manifest. `key` does not open these. */
     secretTests: optional(lockedBundle),
     finalTests: optional(lockedBundle),
+    /** Since protocol 8: the unchanged tests. `sealedBundle` then has only the statement and what runs the samples. */
+    publicTests: optional(publicBundle),
     reason,
   }),
   /** Removes a team from the scoreboard and the queue. With `out` false, reinstates it. */

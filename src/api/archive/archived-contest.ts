@@ -62,7 +62,7 @@ export async function openArchivedContest(
   return { ...audited, problems, statements, counted: counted.map((each) => judged(each)) };
 }
 
-/** What contestants read in a revision. It has a folder of its own if the tests are secret. */
+/** What contestants read in a revision. It has a folder of its own if the tests are secret or were kept. */
 async function statementIn(revision: string): Promise<OpenProblem | undefined> {
   return (await problemIn(`${revision}.statement`)) ?? (await problemIn(revision));
 }

@@ -9,7 +9,7 @@ import type { Ledger } from "../../../protocol/ledger/state.ts";
 import type { LedgerSubmission } from "../../../protocol/ledger/submission.ts";
 import type { Hash, Selection } from "../../../protocol/model/index.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
-import { changesOnlyStatement } from "../../../protocol/model/statement-only.ts";
+import { statementCorrections } from "../../../protocol/ledger/administration/statement-corrections.ts";
 import { ApiError } from "../client/errors.ts";
 import { changesNothing, idOf, replacedSubject } from "../views/open/index.ts";
 import { sendToLog, startedContest } from "./machine.ts";
@@ -38,7 +38,8 @@ function openCorrections(ledger: Ledger): readonly Rejudging[] {
 export async function rejudgeCorrected(node: ServiceNode, problem: string): Promise<void> {
   const actions = node.state.live?.ledger.administration.orders.map(({ action }) => action) ?? [];
   const last = actions.filter((action) => action.type === "replace").findLast((action) => action.problem === problem);
-  if (last === undefined || last.isEarly === true || changesOnlyStatement(last)) return;
+  if (last === undefined || last.isEarly === true) return;
+  if (statementCorrections(ledgerOf(node)).has(last.sealedBundle)) return;
   await startRejudging(node, problem, last.reason).catch(logFailure("start the rejudging of a corrected problem"));
 }
 

@@ -4,7 +4,7 @@ import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { SavedGrades } from "../../classroom/store/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import type { ServiceNode } from "./node-info.ts";
-import { changesOnlyStatement } from "../../../protocol/model/statement-only.ts";
+import { statementCorrections } from "../../../protocol/ledger/administration/statement-corrections.ts";
 import { lastOutageEnd } from "./outages.ts";
 import type { OwnGrade } from "../views/index.ts";
 
@@ -29,8 +29,9 @@ export function marksAt(node: ServiceNode): Marks {
 export function outdatedMarksAt({ organizing: { desk }, state: { live } }: ServiceNode): readonly string[] {
   if (live === null) return [];
   const changedAt = new Map<string, number>();
+  const harmless = statementCorrections(live.ledger);
   for (const { action, at } of live.ledger.administration.orders)
-    if (action.type === "replace" && !changesOnlyStatement(action)) changedAt.set(action.problem, at);
+    if (action.type === "replace" && !harmless.has(action.sealedBundle)) changedAt.set(action.problem, at);
   const marks = desk.section("mark");
   return marks
     .all()

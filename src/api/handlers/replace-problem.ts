@@ -30,7 +30,7 @@ export interface ReplacedProblem {
   readonly mistakes: readonly { readonly isError: boolean; readonly text: string }[];
   /** What the gate did to the time limits. */
   readonly limitChanges: readonly string[];
-  /** False if the reason says that only the statement has changed, and that is true. */
+  /** False if only the statement has changed. */
   readonly changesVerdicts: boolean;
 }
 
@@ -46,6 +46,7 @@ export async function replaceProblem(
     remember,
     findings,
     judging,
+    hasSameTests,
   } = await replacementOf(
     request.folder,
     problemId(node, request.problem),
@@ -63,7 +64,8 @@ export async function replaceProblem(
     .filter((finding) => !isAdvice(finding))
     .map((finding) => ({ isError: finding.severity === "error", text: formatFinding(finding) }));
   const limitChanges = findings.flatMap(({ rule, message }) => (rule === "time-limit-changed" ? message : []));
-  return { type: "done", judging, mistakes, limitChanges, changesVerdicts: !changesOnlyStatement(command) };
+  const changesVerdicts = !hasSameTests && !changesOnlyStatement(command);
+  return { type: "done", judging, mistakes, limitChanges, changesVerdicts };
 }
 
 async function gate(

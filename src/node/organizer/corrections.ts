@@ -41,11 +41,6 @@ export function partsOf({ index }: Pick<BundlePlan, "index">, { limits, root, ti
   };
 }
 
-/** False if `before` is unknown. */
-export function differsOnlyInStatement(before: ProblemParts | undefined, after: ProblemParts): boolean {
-  return before !== undefined && before.statement !== after.statement && judgesAlike(before, after);
-}
-
 export function judgesAlike(before: ProblemParts, after: ProblemParts): boolean {
   const keys = ["timeMs", "memoryMiB", "tests", "checker"] as const;
   return keys.every((key) => before[key] === after[key]) && changedFactors(before, after).length === 0;

@@ -24,21 +24,27 @@ import {
 } from "../../../problems/packages/index.ts";
 import { BundleFiles } from "../bundles/index.ts";
 import { findStoredTests, packContestProblem } from "../packing/index.ts";
-import { correctionText, differsOnlyInStatement, judgesAlike, partsOf, type ProblemParts } from "./corrections.ts";
+import { correctionText, judgesAlike, partsOf, type ProblemParts } from "./corrections.ts";
 import { requireDockerProblem } from "./docker-problems.ts";
 import { OrganizerError } from "./errors.ts";
-import type { LockedBundle } from "../../../protocol/model/messages/manifest.ts";
+import type { LockedBundle, PublicBundle } from "../../../protocol/model/messages/manifest.ts";
 import { withKeptGraders } from "./kept-graders.ts";
 import { readSealedProblem } from "./sealed-problem.ts";
 import { loadOrganized, type OrganizedContest } from "./organizer.ts";
-import { revisedKeyOf, statementKeyOf } from "../../../protocol/model/secrecy.ts";
+import {
+  isSecretLevel,
+  publicTestsKeyOf,
+  revisedKeyOf,
+  statementKeyOf,
+  testsKeyOf,
+} from "../../../protocol/model/secrecy.ts";
 import type { Manifest, ProblemEntry } from "../../../protocol/model/messages/manifest.ts";
 import type { Problem } from "../../../protocol/model/problem.ts";
 import { type BundlePlan, planPackageBundle } from "../../../problems/packages/bundle/index.ts";
 import { openTitle } from "../../../protocol/model/hidden-titles.ts";
 import { changesOnlyStatement } from "../../../protocol/model/statement-only.ts";
 import { rootOf } from "../config/index.ts";
-import { checkSameKind, packageFor, REPLACED_FILE } from "./swapping.ts";
+import { type AppliedPackage, checkSameKind, packageFor, REPLACED_FILE } from "./swapping.ts";
 import {
   checkContest,
   type CheckedContest,
@@ -57,7 +63,7 @@ export interface Replacement {
   readonly newTitle: string | undefined;
   /** What contestants are told. Undefined before the start, when they have not seen the problem. */
   readonly announcement: string | undefined;
-  /** True if the statement has changed, and the tests, the checker and the limits have not. */
+  /** True if the tests, the checker and the limits have not changed. */
   readonly hasSameTests: boolean;
   /** Records the replacement, so that the next one is compared with it. Call it once the command is accepted. */
   readonly remember: () => Promise<void>;
@@ -71,6 +77,7 @@ export interface Replacement {
     readonly isEarly?: true;
     readonly secretTests?: LockedBundle;
     readonly finalTests?: LockedBundle;
+    readonly publicTests?: PublicBundle;
     readonly reason: string;
   };
 }
@@ -149,12 +156,8 @@ export async function replacementOf(
   const withGraders = withKeptGraders(problem, original);
 
   // The statement's key follows the running contest's rules of secrecy, even if the folder now has others.
-  const statementKey = revisedKeyOf(
-    running ?? {},
-    fromHex(key),
-    rootKey && statementKeyOf(rootKey, keyedEntry),
-    isEarly,
-  );
+  const firstKey = rootKey && statementKeyOf(rootKey, keyedEntry);
+  const statementKey = revisedKeyOf(running ?? {}, fromHex(key), firstKey, isEarly);
   if (statementKey === undefined)
     throw new OrganizerError("DIKAST_NO_CONTEST", "this machine lacks the problem's key; use the organizer's machine");
 
@@ -167,12 +170,23 @@ export async function replacementOf(
     ...(newTitle !== undefined && { newTitle }),
   };
   const lastReplacement = dataDirectory === undefined ? undefined : REPLACED_FILE.read(dataDirectory)?.[incoming.id];
-  const bundles = [...(lastReplacement?.tests ?? []), ...lockedBundlesIn(signedEntry ?? {})];
+  const locked = {
+    bundles: [...(lastReplacement?.tests ?? []), ...lockedBundlesIn(signedEntry ?? {})],
+    keyOf: ({ content }: LockedBundle) => secretsKey && testsKeyOf(secretsKey, content),
+    files,
+  };
+  const signedTests = signedEntry && publicBundleOf(signedEntry);
+  const open = {
+    bundles: [lastReplacement?.publicTests, signedTests].filter((each) => each !== undefined),
+    keyOf: (tests: PublicBundle) => publicTestsKeyOf(running ?? {}, tests, firstKey),
+    files,
+  };
   const options = {
     evaluators: running?.evaluators,
     statementKey,
     hiddenTitle: signedEntry?.sealedTitle && name,
-    findTests: secretsKey && ((plan: BundlePlan) => findStoredTests(plan, { bundles, rootKey: secretsKey, files })),
+    findTests: secretsKey && ((plan: BundlePlan) => findStoredTests(plan, locked)),
+    findPublicTests: (plan: BundlePlan) => findStoredTests(plan, open),
   };
   const packed = await packContestProblem(
     { ...withGraders, package: { ...withGraders.package, problem: renamedProblem } },
@@ -180,7 +194,7 @@ export async function replacementOf(
     files,
     options,
   );
-  const { id, sealedBundle, package: packageHash, secretTests, finalTests } = packed;
+  const { id, sealedBundle, package: packageHash, secretTests, finalTests, publicTests } = packed;
   if (signedEntry !== undefined) checkSameKind(signedEntry, packed, isSwap || newTitle !== undefined);
   if (sealedBundle === null) throw new OrganizerError("DIKAST_FAILURE", "the package could not be sealed");
 
@@ -210,14 +224,33 @@ export async function replacementOf(
     ...(isEarly && { isEarly }),
     ...(secretTests && { secretTests }),
     ...(finalTests && { finalTests }),
+    ...(publicTests && { publicTests }),
   } as const;
+
+  const isSecret = isSecretLevel(running ?? {});
+  const ownTests = isSecret ? undefined : publicBundleOf(packed);
+  const stored = {
+    tests: lockedBundlesIn(packed),
+    publicTests: publicTests ?? (ownTests && { ...ownTests, key, ...(isEarly && { isEarly }) }),
+  };
+  const storedBefore = lastReplacement ?? {
+    tests: lockedBundlesIn(signedEntry ?? {}),
+    publicTests: isSecret ? undefined : signedTests,
+  };
 
   const remember = async (): Promise<void> => {
     if (dataDirectory === undefined) return;
-    const tests = lockedBundlesIn(packed);
     await REPLACED_FILE.write(dataDirectory, {
       ...REPLACED_FILE.read(dataDirectory),
-      [id]: { name, fingerprint, shortName, directory: incoming.package.directory, at: currentTime(), parts, tests },
+      [id]: {
+        name,
+        fingerprint,
+        shortName,
+        directory: incoming.package.directory,
+        at: currentTime(),
+        parts,
+        ...stored,
+      },
     });
   };
   return {
@@ -226,10 +259,18 @@ export async function replacementOf(
     judging: judgingOf(problem.package),
     newTitle,
     announcement,
-    hasSameTests: differsOnlyInStatement(earlierParts, parts),
+    hasSameTests: bundleNames(stored) === bundleNames(storedBefore),
     remember,
     wish: command,
   };
+}
+
+function publicBundleOf({ sealedBundle: bundle, package: content }: ProblemEntry): PublicBundle | undefined {
+  return bundle === null || content === null ? undefined : { bundle, content };
+}
+
+function bundleNames({ tests = [], publicTests }: Pick<AppliedPackage, "tests" | "publicTests">): string {
+  return [publicTests, ...tests].map((each) => each?.bundle).join();
 }
 
 function lockedBundlesIn({

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import type { Contest, ContestProblem } from "../../../problems/packages/index.ts";
 import { type Hash, parseHash } from "../../../protocol/model/index.ts";
-import type { ProblemEntry } from "../../../protocol/model/messages/manifest.ts";
+import { type ProblemEntry, type PublicBundle, publicBundle } from "../../../protocol/model/messages/manifest.ts";
 import { withSignedIds } from "../../../protocol/model/swapped-problems.ts";
 import { stateFile } from "../../../system/files/index.ts";
 import { problemParts } from "./corrections.ts";
@@ -21,6 +21,8 @@ const applied = v.object({
   parts: v.optional(problemParts),
   /** Its locked bundles, which the next correction keeps if it leaves the tests alone. */
   tests: v.optional(v.array(v.object({ bundle: savedHash, content: savedHash, keyHash: savedHash }))),
+  /** Likewise, the bundle with its public tests. */
+  publicTests: v.optional(v.custom<PublicBundle>((value) => publicBundle.accepts(value))),
 });
 export type AppliedPackage = v.InferOutput<typeof applied>;
 /** By short name. A restarted sage compares its folder with these, and not with what it signed. */

@@ -7,10 +7,10 @@
  */
 import type { Manifest, Problem, ProblemEntry } from "../../../protocol/model/index.ts";
 import { LANGUAGES } from "../../../protocol/model/language.ts";
-import { BALLOON_COLOUR } from "../../../protocol/model/messages/manifest.ts";
-import { NO_WORST_SCORE, PackageError } from "../../../problems/packages/bundle/index.ts";
+import { BALLOON_COLOUR, type PublicBundle } from "../../../protocol/model/messages/manifest.ts";
+import { type BundlePlan, NO_WORST_SCORE, PackageError } from "../../../problems/packages/bundle/index.ts";
 import type { ContestProblem } from "../../../problems/packages/index.ts";
-import { type BundleSink, packLocked, type PackOptions, packProblem } from "./packing.ts";
+import { type BundleSink, packLocked, type PackOptions, packProblem, planOf } from "./packing.ts";
 import { hashOf } from "../../../protocol/model/hashing.ts";
 import {
   isSecretLevel,
@@ -18,7 +18,7 @@ import {
   SEALING_OVERHEAD_BYTES,
   statementKeyOf,
 } from "../../../protocol/model/secrecy.ts";
-import { partsOf, type ProblemPart } from "./secret-parts.ts";
+import { partsOf, type ProblemPart, withoutHiddenTests } from "./secret-parts.ts";
 import { SOURCE_BYTES_MAX, SUBMITTED_BYTES_MAX } from "../../../protocol/model/messages/evaluation.ts";
 import { answerGroupSizes } from "../../../protocol/model/answers.ts";
 import { neutralTitle, sealTitle } from "../../../protocol/model/hidden-titles.ts";
@@ -44,6 +44,8 @@ export interface ContestPackOptions extends Pick<PackOptions, "signal" | "onProg
   readonly hiddenTitle?: string | undefined;
   /** For replaced tests: a new key for the bundle that everyone opens. */
   readonly statementKey?: Uint8Array;
+  /** For a replacement: finds an earlier bundle with the same public tests, which are then not packed. */
+  readonly findPublicTests?: (plan: BundlePlan) => Promise<PublicBundle | undefined>;
 }
 
 /** Equal packages, settings and keys give equal entries. `key` is the problem's root key. @throws as `packProblem`. */
@@ -51,8 +53,8 @@ export async function packContestProblem(
   problem: ContestProblem,
   key: Uint8Array,
   sink: BundleSink,
-  { evaluators, statementKey, hidesTitle = false, hiddenTitle, ...options }: ContestPackOptions = {},
-): Promise<ProblemEntry> {
+  { evaluators, statementKey, hidesTitle = false, hiddenTitle, findPublicTests, ...options }: ContestPackOptions = {},
+): Promise<ProblemEntry & { readonly publicTests?: PublicBundle }> {
   const { id, label, package: problemPackage, finalTests = [] } = problem;
   const { limits, languages, optimization, outputOnly } = problemPackage.problem;
   await checkFunctionTests(problem);
@@ -81,10 +83,10 @@ export async function packContestProblem(
 
   // Nodes of 0.9.0 cannot open the manifest's title, but they show a bundle's.
   const newTitle = hidesTitle ? title : hiddenTitle;
-  const sharedOptions = await packOptionsFor({
-    ...shared,
-    problem: { ...shared.problem, ...(newTitle !== undefined && { newTitle }) },
-  });
+  const titled = { ...shared, problem: { ...shared.problem, ...(newTitle !== undefined && { newTitle }) } };
+  const wholeOptions = await packOptionsFor(titled);
+  const publicTests = isSecret ? undefined : await findPublicTests?.(await planOf(wholeOptions));
+  const sharedOptions = publicTests === undefined ? wholeOptions : await packOptionsFor(withoutHiddenTests(titled));
   const packed = await packProblem({ ...sharedOptions, key: statementKey ?? statementKeyOf(key, secrets) }, sink);
 
   return {
@@ -110,6 +112,7 @@ export async function packContestProblem(
       sourceBytesMax: SUBMITTED_BYTES_MAX - overhead,
     }),
     ...secrets,
+    ...(publicTests && { publicTests }),
   };
 }
 

@@ -1,5 +1,5 @@
 /**
- * A corrected statement keeps the problem's locked bundles, so that no machine packs, stores or downloads the tests
+ * A corrected statement keeps the bundles with the problem's tests, so that no machine packs, stores or downloads the tests
  * again. Such a bundle still has the old statement, so an archive takes the new one with `copyStatement`.
  */
 import { cp, readFile, rm } from "node:fs/promises";
@@ -13,8 +13,6 @@ import {
   readBundleFile,
 } from "../../../problems/packages/bundle/index.ts";
 import { type Hash, type Problem, toHex } from "../../../protocol/model/index.ts";
-import type { LockedBundle } from "../../../protocol/model/messages/manifest.ts";
-import { testsKeyOf } from "../../../protocol/model/secrecy.ts";
 import { logFailure } from "../../../system/errors/index.ts";
 import { PROBLEM_FILE } from "./contest-problem.ts";
 import { opening } from "./sealed-stream.ts";
@@ -22,17 +20,17 @@ import { opening } from "./sealed-stream.ts";
 /** The statements and what is handed out with them. */
 export const STATEMENT_FILE = /^(?:(?:problem_)?statement\/|attachments\/|problem\.(?:pdf|html|txt|md|tex)$)/;
 
-export interface StoredTests {
-  readonly bundles: readonly LockedBundle[];
-  readonly rootKey: Uint8Array;
+export interface StoredTests<Bundle> {
+  readonly bundles: readonly Bundle[];
+  readonly keyOf: (bundle: Bundle) => Uint8Array | undefined;
   readonly files: { chunks(id: Hash): AsyncIterable<Uint8Array>; verify(id: Hash): Promise<boolean> };
 }
 
 /** An intact bundle that differs from the plan only in its statement. Files are compared by their contents' hashes. */
-export async function findStoredTests(
+export async function findStoredTests<Bundle extends { readonly bundle: Hash }>(
   plan: BundlePlan,
-  { bundles, rootKey, files }: StoredTests,
-): Promise<LockedBundle | undefined> {
+  { bundles, keyOf, files }: StoredTests<Bundle>,
+): Promise<Bundle | undefined> {
   const problem = parseProblem(await buffer(plan.open(PROBLEM_FILE)));
   const isStatement = await statementFilter(problem);
   // The description is compared after parsing, because the order of its fields depends on how it was made.
@@ -40,18 +38,20 @@ export async function findStoredTests(
     entries
       .filter((entry) => entry.path !== PROBLEM_FILE && !isStatement(entry.path))
       .map((entry) => `${toHex(entry.sha256)} ${entry.path}`);
-  const fits = async ({ bundle, content }: LockedBundle): Promise<boolean> => {
-    const plain = decompressBundle(opening(testsKeyOf(rootKey, content))(files.chunks(bundle)));
+  const fits = async (stored: Bundle): Promise<boolean> => {
+    const key = keyOf(stored);
+    if (key === undefined) return false;
+    const plain = decompressBundle(opening(key)(files.chunks(stored.bundle)));
     const { index, bytes } = await readBundleFile(plain, PROBLEM_FILE);
     if (!isDeepStrictEqual([parseProblem(bytes), judged(index)], [problem, judged(plan.index)])) return false;
-    return await files.verify(bundle);
+    return await files.verify(stored.bundle);
   };
   // A bundle that cannot be read is packed again: replacing a problem is also the way to repair it.
-  for (const locked of bundles) if (await fits(locked).catch(logFailure("read the stored tests", false))) return locked;
+  for (const stored of bundles) if (await fits(stored).catch(logFailure("read the stored tests", false))) return stored;
   return undefined;
 }
 
-/** Gives an unpacked locked bundle the statement of the unpacked bundle that contestants read. */
+/** Gives an unpacked bundle of tests the statement of the unpacked bundle that contestants read. */
 export async function copyStatement(statement: string, tests: string): Promise<void> {
   const { scanPackage } = await import("../../../problems/packages/audiences/index.ts");
   const isStatement = await statementFilter(parseProblem(await readFile(path.join(tests, PROBLEM_FILE))));

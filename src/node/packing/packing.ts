@@ -70,7 +70,7 @@ export interface PackedProblem {
  */
 export async function packProblem(options: PackOptions, sink: BundleSink): Promise<PackedProblem> {
   const { id, name, key } = options;
-  const plan = await planPackageBundle(options.directory, options.extra, options.needed, options.keeps);
+  const plan = await planOf(options);
   const { sealedBundle, sealedBytes } = await sealBundle(plan, key, sink, options);
   const { contentHash } = plan;
   const part = { version: 1 as const, id, name, sealedBundle, sealedBytes, contentHash };
@@ -80,12 +80,16 @@ export async function packProblem(options: PackOptions, sink: BundleSink): Promi
 
 /** Packs tests under a key of their own. `options.key` is the problem's root key. @throws as `packProblem`. */
 export async function packLocked(options: PackOptions, sink: BundleSink): Promise<LockedBundle> {
-  const plan = await planPackageBundle(options.directory, options.extra, options.needed, options.keeps);
+  const plan = await planOf(options);
   const stored = await options.findTests?.(plan);
   if (stored !== undefined) return stored;
   const key = testsKeyOf(options.key, plan.contentHash);
   const { sealedBundle } = await sealBundle(plan, key, sink, options);
   return { bundle: sealedBundle, content: plan.contentHash, keyHash: hashOf(key) };
+}
+
+export async function planOf({ directory, extra, needed, keeps }: PackOptions): Promise<BundlePlan> {
+  return await planPackageBundle(directory, extra, needed, keeps);
 }
 
 export interface SealedBundle {

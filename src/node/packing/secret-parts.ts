@@ -56,6 +56,11 @@ export function pretestsOf(problem: Problem, finalTests: readonly string[]): Pro
   return { problem: pretests, audience: "judges" };
 }
 
+/** What contestants read and run themselves, if another bundle has the public tests. */
+export function withoutHiddenTests({ problem, audience }: ProblemPart): ProblemPart {
+  return { problem: { ...problem, root: withoutRequirements(pruned(problem.root, ["secret"])) }, audience };
+}
+
 /** A problem with points usually ignores its samples. Here they decide the verdict, and give no points. */
 function samplesOf(problem: Problem): Problem {
   const scoring = { ...PASS_FAIL_SCORING, acceptScoreMicros: 0 };

@@ -178,10 +178,20 @@ export class ContestProblems {
   }
 
   /** Judging with it waits until its bundle is here. */
-  replace({ problem, revision, sealedBundle, package: content, key, isEarly }: ReplacedNotice): void {
+  replace({ problem, revision, sealedBundle, package: content, key, isEarly, publicTests }: ReplacedNotice): void {
     const { library, machine } = this.#options;
     const isSuperseded = isEarly === true && unloggedRevisionsOf(machine.participant).has(problem);
-    const entry = { problem: revisionName(problem, revision), bundle: sealedBundle, content };
+    const judged = revisionName(problem, revision);
+    // Kept tests are usually open already, and then only get one more name.
+    if (publicTests !== undefined) {
+      const tests = { problem: judged, bundle: publicTests.bundle, content: publicTests.content };
+      library.revise(tests, fromHex(publicTests.key), undefined);
+    }
+    const entry = {
+      problem: publicTests === undefined ? judged : `${judged}.statement`,
+      bundle: sealedBundle,
+      content,
+    };
     library.revise(entry, fromHex(key), isSuperseded ? undefined : problem);
   }
 

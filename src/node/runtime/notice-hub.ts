@@ -34,7 +34,7 @@ function forLog(notice: NodeNotice): object {
   if ("displayName" in notice) return { ...notice, displayName: undefined };
   if ("code" in notice && notice.code === "name-taken") return { ...notice, reason: undefined };
   if (notice.type !== "keys-released" && notice.type !== "problem-replaced") return notice;
-  return { ...notice, key: undefined, keys: undefined };
+  return { ...notice, key: undefined, keys: undefined, publicTests: undefined };
 }
 
 export class NoticeHub {

@@ -59,9 +59,9 @@ export class ProblemAccess {
     return { ...read, id: view.id, name: this.#library.newTitleOf(view.id) ?? read.name };
   }
 
-  /** Counts the latest tests. `secretTests` names their bundle if they are secret. @throws if they are not here */
-  async testCount(problem: string, secretTests: Hash | undefined): Promise<number> {
-    const name = secretTests === undefined ? this.#library.latest(problem) : lockedName(secretTests);
+  /** @throws if the tests are not here */
+  async testCount({ problem, revision, bundle }: TestsWanted): Promise<number> {
+    const name = bundle === undefined ? revisionName(problem, revision) : lockedName(bundle);
     const inUse = await this.#library.use(name, timeoutSignal(COUNT_MS_MAX));
     inUse.release();
     return testsOf(inUse.problem.root).length;

@@ -6,7 +6,7 @@ import { isCollected, logOf, plannedContestOf, testsOf } from "../../../sessions
 import type { NodeService } from "../../api/service/index.ts";
 import type { Appearance } from "../../../protocol/contest/index.ts";
 import { mayOrder } from "../../../protocol/ledger/administration/authority.ts";
-import { testsAt } from "../../../protocol/ledger/secrecy/tests.ts";
+import { currentRevision, testsAt } from "../../../protocol/ledger/secrecy/tests.ts";
 import type { Ledger } from "../../../protocol/ledger/state.ts";
 import { type Hash, type ProblemLimits, type ListedMember, type SourceFile } from "../../../protocol/model/index.ts";
 import { lowestTimeLimitMs } from "../../../protocol/model/problem.ts";
@@ -189,8 +189,9 @@ export class NodeBackend implements ToolsBackend {
     if (this.#asked.has(problem)) return;
     this.#asked.add(problem);
     const ledger = this.#node.state.live?.ledger;
+    const revision = ledger === undefined ? 0 : currentRevision(ledger, problem);
     this.#node
-      .testCount(problem, ledger && testsAt(ledger, problem).secretTests?.bundle)
+      .testCount({ problem, revision, bundle: ledger && testsAt(ledger, problem).secretTests?.bundle })
       .then(
         (count) => void this.#testCounts.set(problem, count),
         logRoutine([FILE_ERRORS, "TimeoutError"], "count a problem's tests"),

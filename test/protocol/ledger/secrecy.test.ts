@@ -304,6 +304,18 @@ test("keys: replaced tests must be as secret as the contest, and only a secret c
   assert.deepEqual(refusals(secretLevel()), ["open-tests", undefined, "open-tests", undefined]);
 });
 
+test("keys: a replacement keeps public tests only in a contest that has them, and not before protocol 8", () => {
+  const { bundle, content } = lockedBundle("old");
+  const publicTests = { bundle, content };
+  const refusal = (overrides, action) =>
+    newLog(overrides)
+      .at(1)
+      .refusal({ ...action, publicTests });
+  assert.equal(refusal({}, replacement()), undefined);
+  assert.equal(refusal(secretLevel(), newSecretTests), "open-tests");
+  assert.notEqual(refusal({ protocol: 7 }, replacement()), undefined);
+});
+
 test("final tests: they start after the end with the right key, rejudge what passed, and rule out more time", () => {
   const log = newLog(withFinalTests()).at(1);
   const { ledger } = log;

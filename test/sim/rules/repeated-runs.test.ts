@@ -1,6 +1,8 @@
 /** No machine runs the same source on the same tests twice, and no submitter can tell. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { outdatedVerdicts } from "../../../protocol/ledger/administration/caveats.ts";
+import { hashOfText } from "../../../protocol/model/index.ts";
 import { MEMORY_BYTES_MAX, newRunMemory, recall, remember } from "../../../sessions/evaluation/memory.ts";
 import { EPOCH_MS } from "../../../sim/index.ts";
 import { begin } from "../forks/script.ts";
@@ -101,6 +103,23 @@ test("memory: another problem, file name or restart, or a sandbox that measures 
   const measured = begin({ ...ALONE, manifest: { deterministic: false } });
   const measuredRuns = runsAt(measured);
   assert.deepEqual([countAfter(measured, measuredRuns), countAfter(measured, measuredRuns)], [1, 2]);
+});
+
+test("memory: public tests: a corrected statement keeps it and outdates no verdict, unlike new tests", () => {
+  const s = begin({ participants: 3, clusterSize: 3, reruns: "none" });
+  const runs = runsAt(s, 3);
+  const afterReplacing = (name, more = {}) => {
+    const sealedBundle = hashOfText(name);
+    s.order({ type: "replace", problem: "p0", sealedBundle, package: null, key: "0".repeat(64), reason: "", ...more });
+    wait(s, 2);
+    return [countAfter(s, runs), outdatedVerdicts(s.ledger())[0]?.count ?? 0];
+  };
+  const publicTests = { bundle: hashOfText("first"), content: hashOfText(""), key: "0".repeat(64) };
+  assert.deepEqual(afterReplacing("first"), [1, 0]);
+  assert.deepEqual(afterReplacing("typo", { publicTests }), [1, 0]);
+  assert.deepEqual(afterReplacing("second"), [2, 2]);
+  // A standby has replaced the tests, and the main machine then corrects the statement in its older folder.
+  assert.deepEqual(afterReplacing("other typo", { publicTests }), [2, 3]);
 });
 
 test("memory: the final tests run it again, once for both teams", () => {

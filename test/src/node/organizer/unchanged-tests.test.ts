@@ -1,5 +1,6 @@
 /** Tests that have not changed are neither packed nor read again, and those that have are always noticed. */
 import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
 import fs, { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import path from "node:path";
@@ -16,6 +17,8 @@ import { openWorld } from "../../../support/world/index.ts";
 import { command } from "../../host/machine.ts";
 
 const STATEMENT = "sum/problem_statement/problem.en.md";
+/** A bundle with a test of this much noise is larger than any other. */
+const NOISE_BYTES = 20_000;
 const SECOND_TEST = { "sum/data/secret/2.in": "5 6\n", "sum/data/secret/2.ans": "11\n" };
 const SUM = {
   "sum/problem.yaml": "name: Sum\nlimits:\n  time_limit: 1\n",
@@ -89,8 +92,52 @@ test("replacing a problem: its locked bundles stay if only the statement has cha
   assert.deepEqual(await packedAfter(write(STATEMENT, "Add them.\n")), ["final"]);
 });
 
+for (const evaluators of ["all", "organizers"])
+  test(`a corrected statement, with evaluators: ${evaluators}: no test is packed, and nothing is rejudged`, async (t) => {
+    const host = await memoryNode(t, `name: Round\nduration: 10m\nevaluators: ${evaluators}\n`, SUM);
+    const folder = path.join(host.dataDirectory, "source");
+    const [{ id }] = host.node.manifest().problems;
+    const administration = () => host.node.state.live.ledger.administration;
+    const isPacked = async (file, text) => {
+      writeFileSync(path.join(folder, file), text);
+      const stored = new Set(globSync("*.bundle", { cwd: path.join(host.dataDirectory, "bundles") }));
+      await host.call("exchange-tests", { problem: "A", folder, reason: "a typo" });
+      const added = globSync("*.bundle", { cwd: path.join(host.dataDirectory, "bundles") }).filter(
+        (name) => !stored.has(name),
+      );
+      return added.some((name) => fs.statSync(path.join(host.dataDirectory, "bundles", name)).size > NOISE_BYTES);
+    };
+    const noise = Array.from(randomBytes(10 * NOISE_BYTES), (byte) => " \t"[byte % 2]).join("");
+
+    // Before the start, the logged key of a replacement opens nothing on its own.
+    assert.equal(await isPacked("sum/data/secret/1.in", `20${noise}22\n`), true);
+    assert.equal(await isPacked(STATEMENT, "Add numbers.\n"), false);
+    const ada = guestNamed("Ada");
+    await host.start({ Ada: ada });
+    await host.until("the log has a replacement", () => administration().revisions.has(id), 50);
+    const browser = await host.browserOf(ada);
+    const judge = async () => {
+      const submission = await browser.submit("// @FAKE@ sum\n");
+      await host.judged(submission);
+      const { verdict, testsDone } = host.node.state.live.ledger.submissions.get(submission).verdict.statement;
+      return [verdict, testsDone];
+    };
+    assert.deepEqual(await judge(), ["AC", 3]);
+
+    assert.equal(await isPacked(STATEMENT, "Add two numbers.\n"), false);
+    assert.equal(administration().rejudgings.size, 0);
+    const { files } = await host.settle(host.node.statement("A"));
+    assert.match(files.map(({ bytes }) => new TextDecoder().decode(bytes)).join(""), /Add two numbers/);
+    assert.deepEqual(await judge(), ["AC", 3]);
+
+    assert.equal(await isPacked("sum/data/secret/2.ans", "12\n"), true);
+    assert.equal(await isPacked(STATEMENT, "Add both numbers.\n"), false);
+    assert.deepEqual([await judge(), administration().rejudgings.size], [["WA", 3], 1]);
+  });
+
 for (const [level, settings] of [
   ["secret tests", "evaluators: organizers\n"],
+  ["public tests", "evaluators: all\n"],
   ["public tests and final ones", "evaluators: all\nfinal_tests: [secret/2]\n"],
 ])
   test(`a corrected statement, with ${level}: the archive has it beside the tests that were kept`, async (t) => {

@@ -151,7 +151,7 @@ function accessOf({ kind = "wasm", allowsChecks = true } = {}) {
 
 test("problem access: tests are lent by their revision or their bundle, and given back even after an error", async () => {
   const { access, events, sandbox } = accessOf();
-  assert.deepEqual([await access.testCount("p"), await access.testCount("p", "b")], [2, 2]);
+  for (const tests of [{ problem: "p", revision: 2 }, { bundle: "b" }]) assert.equal(await access.testCount(tests), 2);
   assert.deepEqual(
     await access.withTests({ problem: "p", revision: 1 }, undefined, (given, { directory }) => [given, directory]),
     [sandbox, "folder"],
@@ -162,7 +162,7 @@ test("problem access: tests are lent by their revision or their bundle, and give
   );
   assert.deepEqual(
     events,
-    ["p@latest", "#b", "p@1", "#c"].flatMap((name) => [name, "released"]),
+    ["p@2", "#b", "p@1", "#c"].flatMap((name) => [name, "released"]),
   );
 });
 

@@ -8,7 +8,7 @@ const key = "5e".repeat(32);
 
 for (const notice of [
   { type: "keys-released", keys: [{ problem: "sum", key }] },
-  { type: "problem-replaced", problem: "sum", revision: 1, key },
+  { type: "problem-replaced", problem: "sum", revision: 1, key, publicTests: { key } },
   { type: "admitted", node: "id", displayName: "Ada", registered: 1 },
   { type: "latecomer", node: "id", displayName: "Ada" },
   { type: "rejected", node: "id", code: "name-taken", reason: "the name Ada is taken" },
