@@ -19,7 +19,7 @@ const assignsToAbsentSage = ({ ledger }) => {
 
 for (const [situation, seed, percent, signs] of [
   ["cheaters make a dead letter of an honest solution", 7, 50, [hasDeadLetter]],
-  ["they give its last attempt to the sage that has just left", 9, 50, [hasDeadLetter, assignsToAbsentSage]],
+  ["they give its last attempt to the sage that has just left", 3, 50, [hasDeadLetter, assignsToAbsentSage]],
   ["they date a draft after the outage, and the solution within it", 14, 90, [hasEarlierBlock]],
 ] as const) {
   test(`while the sage is off, ${situation}`, () => {

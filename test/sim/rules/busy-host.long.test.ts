@@ -80,7 +80,13 @@ test("busy host: it is stopped cleanly during a burst: everything is logged firs
 test("busy host: quick verdicts: the window follows them, and so does what the host accepts", () => {
   const s = contestAt(0);
   s.burst(QUICK_MS);
-  s.until(22.5);
+  // From second 23 on, places become free without a verdict too.
+  let widest = 0;
+  for (let tenths = 201; tenths < 230; tenths += 1) {
+    s.until(tenths / 10);
+    widest = Math.max(widest, s.state(0).outbox.window.underWay.size);
+  }
+  assert.ok(widest > 1.5 * WINDOW_MIN, `the window grew to ${widest}`);
   assert.equal(s.ledger().receipts, BURST);
   s.until(24);
   const replies = Array.from({ length: 4 * BURST }, () => s.present(QUICK_MS).replies);
