@@ -255,6 +255,7 @@ export const FIXES = {
     fixed: "noteDroppedAdmission(m, live, message)",
     undone: "undefined",
   },
+  // The split outlasts `FORK_FOUND_MS`. After a shorter one, the answers of a bare majority are taken back anyway.
   "block-adopted-by-members": {
     situation: "the members commit the last block of a leader whose council was with the sages",
     breaks: "21-results/outages",
