@@ -313,7 +313,8 @@ test("keys: a replacement keeps public tests only in a contest that has them, an
       .refusal({ ...action, publicTests });
   assert.equal(refusal({}, replacement()), undefined);
   assert.equal(refusal(secretLevel(), newSecretTests), "open-tests");
-  assert.notEqual(refusal({ protocol: 7 }, replacement()), undefined);
+  const older = newLog({ protocol: 7 }).at(1);
+  assert.throws(() => older.order({ ...replacement(), publicTests }), /not-entitled/);
 });
 
 test("final tests: they start after the end with the right key, rejudge what passed, and rule out more time", () => {
