@@ -1,44 +1,69 @@
 /**
  * "No machine runs the same source on the same tests twice", and the answer "comes no sooner than a run's would"
- * (protocol.md §7). It watches the sources that a scenario sends more than once, in worlds without disputes.
+ * (protocol.md §7). It watches the worlds in which a source is sent more than once.
  */
-import { hashOf } from "../../protocol/model/index.ts";
+import { DISPUTE_PANEL, hashOf, type TaskId } from "../../protocol/model/index.ts";
+import { submissionIn } from "../../sessions/evaluation/task.ts";
+import type { Notice } from "../../sessions/index.ts";
+import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
 const NAME = "repeated-runs";
-/** A modelled run takes at least this share of its cost. */
-const COST_SHARE_MIN = 0.8;
+/** A lucky run on the fastest modelled machine takes this share of its cost. */
+const COST_SHARE_MIN = 0.8 / 1.25;
 
-export const repeatedRuns: CheckerMaker = ({ contest: { scenario, plannedOf, world } }) => {
+export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
+  const { scenario, plannedOf, world } = contest;
   if (scenario.workload.every(({ copyOf }) => copyOf === undefined)) return { name: NAME, kinds: [] };
-  const runs = new Set<string>();
+  /** The task that is running each source on each machine, or null once it has a result. */
+  const runs = new Map<string, TaskId | null>();
   const startedAt = new Map<string, number>();
+
+  const end = (host: Host, task: TaskId, hasResult: boolean): void => {
+    for (const [run, running] of runs) {
+      if (running !== task || !run.startsWith(`${host.index},`)) continue;
+      if (hasResult) runs.set(run, null);
+      else runs.delete(run);
+    }
+  };
+
+  /** A dispute or a rejudging doubts the earlier runs. */
+  const isDoubted = (host: Host, task: TaskId): boolean => {
+    const submission = contest.stateOf(host)?.live?.ledger.submissions.get(submissionIn(task));
+    if (submission === undefined) return true;
+    return submission.rejudging !== null || submission.assignments.some(({ cluster }) => cluster === DISPUTE_PANEL);
+  };
+
+  const checkDuration = (host: Host, notice: Notice): void => {
+    if (notice.type !== "evaluation-started" && notice.type !== "evaluation-finished") return;
+    if (scenario.evaluatorRoles[host.index] !== undefined) return;
+    const task = [host.index, notice.submission, notice.attempt].join();
+    if (notice.type === "evaluation-started") return void startedAt.set(task, world.now);
+    const tookMs = (world.now - (startedAt.get(task) ?? 0)) / 1000;
+    if (notice.verdict !== "abstained" && tookMs < COST_SHARE_MIN * (plannedOf.get(notice.submission)?.costMs ?? 0))
+      throw new Violation(NAME, `node ${host.index} has answered after ${tookMs} ms, sooner than a run`);
+  };
+
   return {
     name: NAME,
     kinds: [],
     survivesForks: true,
-    stepped(host, _event, effects) {
+    stepped(host, event, effects) {
+      if (!isHonest(host.index)) return;
+      if (event.type === "evaluation-finished" && event.outcome.type !== "paused")
+        end(host, event.task, event.outcome.type === "judged");
       for (const effect of effects) {
-        if (effect.type !== "evaluate" || effect.request.turn?.checkpoint !== undefined) continue;
-        const { problem, revision, files } = effect.request;
-        const run = [
-          host.index,
-          host.incarnation,
-          problem,
-          revision,
-          ...files.map(({ source }) => hashOf(source)),
-        ].join();
-        if (runs.has(run)) throw new Violation(NAME, `node ${host.index} runs a source of ${problem} again`);
-        runs.add(run);
+        // The notice itself may wait for the disk.
+        if (effect.type === "notify") checkDuration(host, effect.notice as Notice);
+        if (effect.type === "cancel-evaluation") end(host, effect.task, false);
+        if (effect.type !== "evaluate") continue;
+        const { task, problem, revision, files } = effect.request;
+        const sources = files.map(({ source }) => hashOf(source));
+        const run = [host.index, host.incarnation, problem, revision, ...sources].join();
+        if (runs.has(run) && runs.get(run) !== task && !isDoubted(host, task))
+          throw new Violation(NAME, `node ${host.index} runs a source of ${problem} again`);
+        runs.set(run, task);
       }
-    },
-    noticed(host, notice) {
-      if (notice.type !== "evaluation-started" && notice.type !== "evaluation-finished") return;
-      const task = [host.index, notice.submission, notice.attempt].join();
-      if (notice.type === "evaluation-started") return void startedAt.set(task, world.now);
-      const tookMs = (world.now - (startedAt.get(task) ?? 0)) / 1000;
-      if (notice.verdict !== "abstained" && tookMs < COST_SHARE_MIN * (plannedOf.get(notice.submission)?.costMs ?? 0))
-        throw new Violation(NAME, `node ${host.index} has answered after ${tookMs} ms, sooner than a run`);
     },
   };
 };

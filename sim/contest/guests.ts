@@ -181,6 +181,8 @@ class Browser {
   readonly #copies = new Map<Hash, SignedMessage>();
   /** Submissions for whose verdict it has not asked for a proof yet. */
   readonly #unproven = new Set<Hash>();
+  /** The submission that the next one for each problem names. */
+  readonly #lastSigned = new Map<number, { readonly submission: Hash; readonly at: number }>();
   /** The position of its current host in `#hosts`. */
   #hostIndex: number;
   /** The nodes to which it has a channel. */
@@ -317,9 +319,13 @@ class Browser {
     }
 
     const serial = GUEST_KEYS_FROM + this.#guest * 1000 + index;
-    const program = { ...planned, signer: this.#signer, login: this.#login, at: context.at, serial };
+    const problem = "problem" in planned ? planned.problem : 0;
+    const last = this.#lastSigned.get(problem);
+    const at = Math.max(context.at, (last?.at ?? 0) + 1);
+    const program = { ...planned, signer: this.#signer, login: this.#login, at, serial, previous: last?.submission };
     const message = signProgram(this.#simulation, context.ledger, program);
     const submission = submissionIdOf(message);
+    if (scenario.guests?.[this.#guest]?.namesPrevious === true) this.#lastSigned.set(problem, { submission, at });
     const defaults = { atMs: world.now / 1000, node: scenario.sages, problem: 0 };
     plannedOf.set(submission, "node" in planned ? planned : { ...planned, ...defaults });
 

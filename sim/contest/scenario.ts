@@ -78,6 +78,8 @@ export interface PlannedGuest {
   readonly enrolled?: boolean;
   /** How many browsers share its key and take turns; absent: one. */
   readonly devices?: number;
+  /** Each submission names its browser's previous one for the problem. A page of 0.11.0 does not do that. */
+  readonly namesPrevious?: boolean;
 }
 
 /** A node that joins as an observer, and on which a team of the roster signs in. */

@@ -1,6 +1,6 @@
 /** Signs a submission outside of a node, as a browser or a cheater's own program does. */
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import type { ContestId, SignedMessage, Signer, Verdict } from "../../protocol/model/index.ts";
+import type { ContestId, Hash, SignedMessage, Signer, Verdict } from "../../protocol/model/index.ts";
 import { sealSource } from "../../protocol/model/grants.ts";
 import { sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import { signSubmission } from "../../protocol/model/submission-header.ts";
@@ -19,12 +19,13 @@ interface Program {
   readonly costMs: number;
   /** The problem's index. */
   readonly problem?: number;
+  readonly previous?: Hash | undefined;
 }
 
 export function signProgram(
   { scenario, contest }: { readonly scenario: Scenario; readonly contest: ContestId },
   { secrecy, basis: { manifest } }: Ledger,
-  { signer, login, at, serial, verdict, costMs, problem: index = 0 }: Program,
+  { signer, login, at, serial, verdict, costMs, problem: index = 0, previous }: Program,
 ): SignedMessage {
   const problem = problemId(index);
   const nonce = new Uint8Array(16);
@@ -45,5 +46,5 @@ export function signProgram(
     nonce,
     at,
   };
-  return signSubmission({ signer, login, contest, manifest }, plain).message;
+  return signSubmission({ signer, login, contest, manifest }, plain, previous).message;
 }

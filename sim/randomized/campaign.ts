@@ -14,10 +14,12 @@ import { Randomness } from "../engine/random.ts";
 import { drawCartelScenario } from "./generate-cartel.ts";
 import { drawClosedLaptopScenario } from "./generate-closed-laptop.ts";
 import { withDrawnCorrections } from "./generate-corrections.ts";
+import { withDrawnHabits } from "./generate-habits.ts";
 import { withDrawnLimits } from "./generate-limits.ts";
 import { drawLoneLaptopScenario, drawMishapScenario, drawTwoMishapsScenario } from "./generate-mishap.ts";
 import { drawOrganizedScenario, withLiar } from "./generate-organized.ts";
 import { drawScenario } from "./generate.ts";
+import { drawSolversScenario } from "./generate-solvers.ts";
 import { drawStopsScenario } from "./generate-stops.ts";
 import { withDrawnOfficialRules, withDrawnScoring } from "./generate-scoring.ts";
 import { drawOrdinaryScenario } from "./generate-ordinary.ts";
@@ -41,6 +43,7 @@ import { drawUpgradeScenario } from "./generate-upgrade.ts";
  * - removal: the organizer removes a standby, or replaces the recovery key.
  * - lone-laptop: the organizer's only machine fails.
  * - cartel: cheaters hold the leader and the council, and misdate, invent, withhold and censor.
+ * - solvers: rounds with secret tests, which solvers judge and the clusters rerun after the end.
  * - hardest: one of the kinds in `HARDEST_WORLDS`.
  * - adverse: any world but an ordinary one.
  * - mixed: every third seed is ordinary, and the others are adverse.
@@ -60,6 +63,7 @@ const GENERATORS = {
   removal: drawRemovalScenario,
   "lone-laptop": drawLoneLaptopScenario,
   cartel: drawCartelScenario,
+  solvers: drawSolversScenario,
   "closed-laptop": drawClosedLaptopScenario,
 };
 
@@ -76,6 +80,8 @@ const SPECIAL_WORLDS = [
   "cartel",
   "cartel",
 ] as const;
+/** The share of adverse worlds that are rounds of solvers. */
+const SOLVERS_SHARE = 0.1;
 const HARDEST_WORLDS = ["organized", "two-mishaps", "long-outage", "removal", "lone-laptop", "cartel"] as const;
 /** The share of the organized contests that take rare paths, such as a dropped branch in many parts. */
 const RARE_PATHS_SHARE = 0.15;
@@ -97,16 +103,18 @@ const ONE_MACHINE_SHARE = 0.25;
 const ORGANIZED_SHARE = 0.5;
 
 export function campaignScenario(seed: number, worlds: WorldKind): Scenario {
-  const scenario = steadyScenario(seed, worlds);
+  const isMix = worlds === "adverse" || (worlds === "mixed" && !isOrdinary(seed));
+  const hasSolvers = isMix && new Randomness(seed).stream(-1, "draw/solvers").chance(SOLVERS_SHARE);
+  const scenario = withDrawnHabits(steadyScenario(seed, hasSolvers ? "solvers" : worlds));
   return { ...scenario, timing: { quietMs: DEFAULT_TIMING.quietMs, ...scenario.timing } };
 }
 
-/** The same world with heartbeats that never slow down, for tests whose seeds were chosen that way. */
+/** The world without habits, and with heartbeats that never slow down, for tests whose seeds were chosen that way. */
 export function steadyScenario(seed: number, worlds: WorldKind): Scenario {
   const drawn = drawWorld(seed, worlds);
 
-  // Only ordinary worlds model each node's link, and they keep the default rules.
-  if (drawn.lines !== undefined) return drawn;
+  // Only ordinary worlds model each node's link. They keep the default rules, and so do the rounds of solvers.
+  if (drawn.lines !== undefined || worlds === "solvers") return drawn;
   const world = withHardships(drawn);
   const scenario = withDrawnOfficialRules(withDrawnScoring(withDrawnReruns(world)));
   const isByLot = assignsByLoad(scenario) && new Randomness(seed).stream(-1, "draw/scheduling").chance(LOT_SHARE);
@@ -126,8 +134,12 @@ function withHardships(scenario: Scenario): Scenario {
   return withDrawnCorrections(withDrawnLimits(mayMeetLiar ? withLiar(scenario) : scenario));
 }
 
+function isOrdinary(seed: number): boolean {
+  return seed % 3 === 0;
+}
+
 function drawWorld(seed: number, worlds: WorldKind): Scenario {
-  if (worlds === "mixed") return drawWorld(seed, seed % 3 === 0 ? "ordinary" : "adverse");
+  if (worlds === "mixed") return drawWorld(seed, isOrdinary(seed) ? "ordinary" : "adverse");
   if (worlds === "adverse") return withDrawnTurns(drawAdverseWorld(seed));
   if (worlds === "hardest")
     return drawWorld(seed, new Randomness(seed).stream(-1, "draw/hardest").pick(HARDEST_WORLDS));

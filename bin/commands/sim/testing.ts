@@ -32,7 +32,7 @@ const DEFAULT_WORLDS: WorldKind = "mixed";
 function worldsOption(): Option {
   return new Option(
     "--worlds <kind>",
-    "ordinary: slow home lines and no liars; closed-laptop: the same with guests and an outage; faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; stops; upgrade; removal; lone-laptop; cartel: cheaters hold the council; hardest; adverse: all but ordinary; mixed: all",
+    "ordinary: slow home lines and no liars; closed-laptop: the same with guests and an outage; faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; stops; upgrade; removal; lone-laptop; cartel: cheaters hold the council; solvers: secret tests and reruns; hardest; adverse: all but ordinary; mixed: all",
   )
     .choices([
       "mixed",
@@ -50,6 +50,7 @@ function worldsOption(): Option {
       "removal",
       "lone-laptop",
       "cartel",
+      "solvers",
       "hardest",
       "adverse",
     ] satisfies WorldKind[])
