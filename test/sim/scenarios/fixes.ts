@@ -199,56 +199,56 @@ export const FIXES = {
     fixed: "mayAttest(m, live)",
     undone: "false",
   },
-  "locked-out-during-split": {
+  "seed-71100237": {
     situation: "the only machine that stamped a room's work is locked out during the split",
     breaks: "21-results/true-times",
     file: "protocol/result/times.ts",
     fixed: "lockedOutReceipt(context, fact)",
     undone: "undefined",
   },
-  "cut-off-while-overruled": {
+  "seed-71200353": {
     situation: "the sage is cut off between its roll call and overruling a stalling leader",
     breaks: "21-results/outages",
     file: "sessions/log/exchange.ts",
     fixed: "!isThiefsBranch(m, branch)",
     undone: "!live.ledger.history.recoveries.some((each) => each.overrules)",
   },
-  "slow-sage-clock": {
+  "seed-93601488": {
     situation: "a sage's clock falls six seconds behind in small jumps",
     breaks: "21-results/true-times",
     file: "protocol/result/times.ts",
     fixed: "againstSlowClock(context, fact)",
     undone: "undefined",
   },
-  "end-from-other-start": {
+  "seed-93502487": {
     situation: "both sides of a split start the contest, and the later one ends it",
     breaks: "21-results/decisions",
     file: "protocol/result/decisions.ts",
     fixed: "durationMs + laterMs",
     undone: "durationMs",
   },
-  "other-list-only-attests": {
+  "seed-93140180": {
     situation: "both sides of a split start the contest, and a machine is destroyed",
     breaks: "21-results/outages",
     file: "sessions/log/dropped.ts",
     fixed: "holdsUnloggedProof(m, left.old)",
     undone: "false",
   },
-  "disqualified-hides-source": {
+  "seed-93601535": {
     situation: "a disqualified cheater hides its source",
     breaks: "21-results/verdicts",
     file: "sessions/confirmation/rulings.ts",
     fixed: "mayBeMissed(ledger, submission)",
     undone: "false",
   },
-  "source-hidden-after-fork": {
+  "seed-41700638": {
     situation: "a cheater hides the source of a ruled submission on a dropped branch",
     breaks: "7-liveness",
     file: "sessions/log/exchange.ts",
     fixed: "keepHeaders(m, live, branch)",
     undone: "undefined",
   },
-  "guest-dropped-while-stalled": {
+  "seed-93501929": {
     situation: "a fork drops a guest's admission and start, and the winning council strikes",
     breaks: "21-results/true-times",
     file: "sessions/log/exchange.ts",
