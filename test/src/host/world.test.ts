@@ -49,7 +49,7 @@ test("world: a file's time is that of the world's clock", async (t) => {
 
 const NEEDS_SHELL = { skip: process.platform === "win32" && "needs a POSIX shell" };
 
-test("world: time stands still until a program's output has arrived, even after its exit", NEEDS_SHELL, async (t) => {
+test("world: time is paused until a program's output has arrived, even after its exit", NEEDS_SHELL, async (t) => {
   const world = await openWorld(t);
   setTimeout(() => {}, 1000);
   const { stdout } = await promisify(execFile)("sh", ["-c", "(sleep 0.2; echo late) &"]);
