@@ -49,10 +49,8 @@ export function refusalOf(s: Sage, request: Register, node: NodeId): Refused | u
     const fault = validateToken(s, request.token, registration.tokenHash);
     if (fault !== undefined) return fault;
   }
-  if (needsConfirmedAddress(registration)) {
-    const nextStep = isGuest ? "" : ", then join with --role observer and run `dikast login`";
-    return refuse("not-allowed", `this contest needs a confirmed email address; register on its page${nextStep}`);
-  }
+  if (needsConfirmedAddress(registration))
+    return refuse("not-allowed", "this contest needs a confirmed email address; register on its page");
   if (registration.policy === "allow-list" && !registration.allowed.includes(node)) {
     return refuse("not-allowed", `this node is not on this contest's allow list; give the organizer its id: ${node}`);
   }

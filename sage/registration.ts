@@ -30,6 +30,7 @@ import {
   type SignedMessage,
   STORED,
 } from "../protocol/model/index.ts";
+import { needsConfirmedAddress } from "../protocol/model/account.ts";
 import { mayContinue } from "../protocol/model/judge-profile.ts";
 import { isValidTeamProof, type TeamProof } from "../protocol/model/messages/mandates.ts";
 import type { Missing } from "../protocol/model/messages/contest-request.ts";
@@ -52,7 +53,7 @@ import {
 } from "./state.ts";
 import { statementKeyOf } from "../protocol/model/secrecy.ts";
 import { withholdsStatements } from "../protocol/model/messages/manifest.ts";
-import { refusalOf, refuse, removedReason } from "./refusals.ts";
+import { refusalOf, refuse, type Refused, removedReason } from "./refusals.ts";
 import { reservationRefusal } from "./reserved-names.ts";
 
 export { LOGIN_DROPPED, nameConflict, newcomerRefusal, refusalOf, refuse, type Refused } from "./refusals.ts";
@@ -94,7 +95,7 @@ export function onRegister(s: Sage, original: Register, node: NodeId): void {
 
   const refusal = refusalOf(s, request, node) ?? reservationRefusal(s, request.displayName, node);
   if (refusal !== undefined) {
-    send(s, node, "rejected", { node, ...refusal });
+    send(s, node, "rejected", { node, ...refusal, ...(mayHaveLogin(s, request, refusal) && { maySignIn: true }) });
     s.effects.push({ type: "notify", notice: { type: "rejected", node, ...refusal } });
     return;
   }
@@ -109,6 +110,18 @@ export function onRegister(s: Sage, original: Register, node: NodeId): void {
     region,
     ...(unofficial && { unofficial }),
   });
+}
+
+/** Whether the owner of a refused node may be a team of the roster, which needs no registration of its own. */
+function mayHaveLogin(s: Sage, { role, displayName }: Register, { code }: Refused): boolean {
+  if (role !== "participant") return false;
+  const hasLogin = (node: NodeId | undefined): boolean => {
+    const admitted = node && s.admitted.get(node);
+    return admitted !== undefined && isEnrolled(admitted.admission);
+  };
+  if (code === "name-taken") return lookAlikeKeys(displayName).some((key) => hasLogin(s.names.get(key)));
+  if (code !== "closed" && code !== "not-allowed" && code !== "wrong-token") return false;
+  return needsConfirmedAddress(s.manifest.registration) || s.guests.values().some(hasLogin);
 }
 
 /**
@@ -141,14 +154,17 @@ function registerForTeam(s: Sage, { capabilities, region }: Register, proof: Tea
 
   const enrolled = s.admitted.get(team)?.admission;
   if (enrolled === undefined || !isEnrolled(enrolled) || s.removed.has(team) || s.removed.has(node)) return;
+  const { role, team: formerTeam, at: admittedAt = 0 } = previous?.admission ?? {};
+  // The new admission replaces a node's own, even if the member list will name another of the team's nodes.
+  const givesUpRow = role === "participant" && formerTeam === undefined;
   // A reset before the start gives the team a new key, and its node signs in again.
-  const isFree =
-    previous === undefined || (previous.admission.team !== undefined && s.removed.has(previous.admission.team));
-  if (!isFree || s.teamNodes.has(team) || s.seats.wasSage(node)) return;
+  const isFree = previous === undefined || (formerTeam !== undefined && s.removed.has(formerTeam));
+  if (!(givesUpRow || (isFree && !s.teamNodes.has(team))) || s.seats.wasSage(node)) return;
   if (s.closed || s.admitted.size >= MEMBERS_MAX || s.space.isFull) return;
   if (!isValidTeamProof(s.config.verifier, s.contest, node, proof)) return;
 
-  admit(s, { node, at: s.now, displayName: enrolled.displayName, role: "participant", capabilities, region, team });
+  const at = Math.max(s.now, admittedAt + 1);
+  admit(s, { node, at, displayName: enrolled.displayName, role: "participant", capabilities, region, team });
 }
 
 function isUnchanged(previous: Admission, request: Register): boolean {
@@ -194,7 +210,7 @@ export function enroll(s: Sage, teams: readonly { readonly id: NodeId; readonly 
   const messages: SignedMessage[] = [];
   for (const { id: node, displayName } of teams) {
     const previous = s.admitted.get(node)?.admission;
-    if (s.removed.has(node) || previous?.displayName === displayName) continue;
+    if (s.removed.has(node) || previous?.displayName === displayName || previous?.team !== undefined) continue;
     const guest = { role: "guest", capabilities: NO_CAPABILITIES, region: ENROLLED } as const;
     const { role, capabilities, region } = previous === undefined || previous.role === "guest" ? guest : previous;
     // The later admission wins, so a new name needs a later date.

@@ -134,11 +134,13 @@ export function onLedgerChange(m: Machine, live: Live, change: LedgerChange, ind
       reportPresence(m, live);
       break;
     case "absent":
+      if (change.hadRow === true) notify(m, { type: "board-changed", index });
       if (change.nodes.includes(m.self)) reportPresence(m, live);
       onDeparturesLogged(m, live, change.nodes);
       if (collects(m) && live.ledger.secrecy.judges.size > 0) notify(m, { type: "judges-changed" });
       break;
     case "present":
+      if (change.hadRow === true) notify(m, { type: "board-changed", index });
       // A node that takes its team's mandate may read the statements if the team has started.
       if (change.node === m.self) requestStatements(m, live);
       break;

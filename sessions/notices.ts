@@ -26,7 +26,14 @@ export type Notice =
   | { readonly type: "contest-known"; readonly name: string }
   /** The sage `by` has admitted this node under `name`. `registered` is the number of registrations so far. */
   | { readonly type: "registered"; readonly by: NodeId; readonly name: string; readonly registered: number }
-  | { readonly type: "registration-rejected"; readonly by: NodeId; readonly code: string; readonly reason: string }
+  | {
+      readonly type: "registration-rejected";
+      readonly by: NodeId;
+      readonly code: string;
+      readonly reason: string;
+      /** The node keeps running, so that its owner can sign in. */
+      readonly maySignIn?: true;
+    }
   /** The request for a new name was refused. This node keeps the name `stays`. */
   | { readonly type: "name-refused"; readonly name: string; readonly stays: string; readonly reason: string }
   /** A sage's seat has a new holder. `from` equals `to` if this node has seen only a reclaim. */

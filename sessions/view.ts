@@ -34,6 +34,7 @@ import { displayNameOf } from "../protocol/ledger/clusters/history.ts";
 import { sessionStart } from "../protocol/ledger/clusters/session-clock.ts";
 import { isQuarantined } from "../protocol/ledger/disputes/quarantine.ts";
 import { sagesOf } from "./joining/joining.ts";
+import { currentRole } from "./joining/mandate.ts";
 import { readsAsOrganizer, seesOnlyOwnResults, visibleSubmissions } from "./administration/reading.ts";
 import { hiddenFrom } from "../protocol/ledger/administration/orders.ts";
 import type { Ledger } from "../protocol/ledger/state.ts";
@@ -66,7 +67,7 @@ export function statusOf(m: Machine): Status {
   const withdrawn = live?.ledger.standings.rules.withdrawn;
   return {
     node: m.self,
-    role: m.config.role,
+    role: currentRole(m),
     phase: phaseOf(m),
     contest: m.contest,
     name: m.manifest?.name ?? null,
@@ -151,7 +152,7 @@ export function isElecting(live: Live | null): boolean {
 
 function phaseOf(m: Machine): Phase {
   const { live } = m;
-  const awaitsAdmission = m.admission === null && m.config.role !== "observer" && m.config.role !== "sage";
+  const awaitsAdmission = m.admission === null && currentRole(m) !== "observer" && m.config.role !== "sage";
   if (live === null) return awaitsAdmission ? "joining" : "waiting";
   if (m.now < live.basis.startsAt) return "waiting";
   return isOver(timelineUntilEnd(m, live), m.now) ? "ended" : "running";

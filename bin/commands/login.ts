@@ -27,12 +27,12 @@ export function registerLogin(program: Command): void {
     .addHelpText(
       "after",
       `
-The command asks for the password, or reads it from standard input. Join as an observer first, so that this machine
-does not get a row of its own on the scoreboard. The node then judges and votes for your team. If the team signs in on
-several nodes, one of them does that at a time.
+The command asks for the password, or reads it from standard input. The node then judges and votes for your team, and
+gives up its own row on the scoreboard unless it has already submitted. If the team signs in on several nodes, one of
+them judges at a time.
 
 Example:
-  dikast join dikast://… --role observer
+  dikast join dikast://…
   dikast login team001
 `,
     )

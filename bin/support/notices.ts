@@ -101,7 +101,9 @@ export function noticeLine(
     case "rejected":
       return styled("red", `${name(notice.node)} rejected: ${printable(notice.reason)}`);
     case "registration-rejected":
-      return styled("red", `the organizer's node rejected your registration: ${printable(notice.reason)}`);
+      return notice.maySignIn === true
+        ? `${hinted("if you have a login, run `dikast login USERNAME` in another terminal")}\nwithout one, you cannot take part: ${printable(notice.reason)}`
+        : styled("red", `the organizer's node rejected your registration: ${printable(notice.reason)}`);
     case "name-refused":
       return styled("yellow", `your name remains ${printable(notice.stays)}: ${printable(notice.reason)}`);
     case "registration-closed":

@@ -231,8 +231,9 @@ export type LedgerChange =
   | { readonly type: "admitted"; readonly member: ListedGuest }
   /** The sages appointed this council, because a majority of the previous one was lost. */
   | { readonly type: "recovered"; readonly council: readonly NodeId[] }
-  | { readonly type: "absent"; readonly nodes: readonly NodeId[] }
-  | { readonly type: "present"; readonly node: NodeId }
+  | { readonly type: "absent"; readonly nodes: readonly NodeId[]; readonly hadRow?: true }
+  /** With `hadRow`, here and above, the node has given up its own row for a team. */
+  | { readonly type: "present"; readonly node: NodeId; readonly hadRow?: true }
   /** The submission counts at this earlier time. */
   | { readonly type: "retimed"; readonly submission: LedgerSubmission; readonly at: Instant }
   /** A dead letter that may have been caused by load is in the queue again. */

@@ -142,6 +142,8 @@ export const CAPABILITIES = {
   deferredChecks: 8,
   /** A corrected statement names the bundle that has the problem's public tests. */
   keptTests: 8,
+  /** A node that registered under its own name, and has not submitted, can become a team's node. */
+  lateSignIn: 8,
 } as const;
 
 export type Capability = keyof typeof CAPABILITIES;

@@ -20,6 +20,8 @@ export const STORED = {
   signedAdmission: "session/signed-admission",
   /** The owner's own withdrawal. */
   withdrawal: "session/removal",
+  /** Present once the owner has signed in as a team. */
+  signedIn: "session/signed-in",
   /** Committed groups of blocks, by the first one's number. */
   log: "session/log/",
   /** Blocks that are stored and not committed. */

@@ -44,7 +44,7 @@ import { takesPart } from "../../protocol/ledger/clusters/history.ts";
 import { backOff, forward, emit, notify, randomWait, send, setTimer, signed, store } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
 import { admissionToRenew, mayComeLate, showAdmission } from "./late-joiner.ts";
-import { claimMandate, teamProofOf } from "./mandate.ts";
+import { claimMandate, currentRole, teamProofOf } from "./mandate.ts";
 import { newLive } from "./new-contest.ts";
 import { onReclaimed, scheduleAdmissionResend, renewMemberList, showAgain } from "./reclaim.ts";
 import { wantsOtherName } from "./renaming.ts";
@@ -157,11 +157,9 @@ export function isRegistered(m: Machine): boolean {
 
 /** Observers and sages follow the contest without registering, and so does a node that has withdrawn. */
 function skipsRegistration(m: Machine): boolean {
-  const { config, joining, admission: admitted } = m;
+  const role = currentRole(m);
   // A node that was admitted for a team must not register under its own name after it has signed out.
-  return (
-    config.role === "observer" || config.role === "sage" || joining.withdrawal !== null || admitted?.team !== undefined
-  );
+  return role === "observer" || role === "sage" || m.joining.withdrawal !== null || m.admission?.team !== undefined;
 }
 
 /** Leaves before the contest begins; false when this node is not registered or the member list is signed. */
@@ -320,6 +318,9 @@ export function restoreJoining(m: Machine, key: string, value: Uint8Array): void
     case WITHDRAWAL_KEY:
       m.joining.withdrawal = decodeMessage(value, REGISTER_BYTES_MAX) ?? null;
       return;
+    case STORED.signedIn:
+      m.joining.hasSignedIn = true;
+      return;
     case AUTHORITIES_KEY:
       learnAuthorities(m, codec.decode(authorities, value, AUTHORITIES_BYTES_MAX)?.messages ?? []);
       scheduleAdmissionResend(m);
@@ -351,6 +352,10 @@ export const signedKeys = codec.struct({
 
 /** The owner has signed in as a team, or out. */
 export function setTeam(m: Machine, proof: TeamProof | null, agreement?: Machine["joining"]["teamAgreement"]): void {
+  if (proof !== null && m.joining.hasSignedIn !== true) {
+    m.joining.hasSignedIn = true;
+    store(m, { key: STORED.signedIn, value: Uint8Array.of(1) });
+  }
   m.joining.teamProof = proof;
   m.joining.teamAgreement = agreement;
   m.joining.attempt = 0;

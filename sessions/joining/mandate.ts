@@ -8,6 +8,7 @@ import {
   type MandateClaim,
   type MandateClaimError,
   mandateOf,
+  mayGiveUpRow,
   validateMandateClaim,
 } from "../../protocol/ledger/clusters/mandates.ts";
 import type { Hash, LogEntry, NodeId, SignedMessage } from "../../protocol/model/index.ts";
@@ -29,16 +30,33 @@ const TRIES_ALONE = 2;
 export type MandateStatus = "holder" | "pending" | Exclude<MandateClaimError, "stale" | "unknown-team">;
 
 /** The proof that this node registers and claims with, or null if it does neither. */
-export function teamProofOf({ joining, manifest, admission }: Machine): TeamProof | null {
-  if (manifest === null) return null;
-  return admission === null || admission.team !== undefined ? (joining.teamProof ?? null) : null;
+export function teamProofOf(m: Machine): TeamProof | null {
+  return m.manifest === null || keepsOwnRole(m) ? null : (m.joining.teamProof ?? null);
+}
+
+/** A participant whose owner signs in as a team, or is expected to, continues like an observer. */
+export function currentRole(m: Machine): Machine["config"]["role"] {
+  const { hasSignedIn, awaitsLogin } = m.joining;
+  const isForTeam = m.config.role === "participant" && (hasSignedIn ?? awaitsLogin) === true && !keepsOwnRole(m);
+  return isForTeam ? "observer" : m.config.role;
+}
+
+/** Whether this node is registered under its own name, and is not about to give that up for a team. */
+function keepsOwnRole({ admission, joining, live, outbox, self }: Machine): boolean {
+  const own = live?.ledger.maps.members.get(self) ?? admission;
+  if (own === null || own.team !== undefined) return false;
+  if (own.role !== "participant" || outbox.of(self).size > 0) return true;
+  // A late admission that the log has not taken yet may never come.
+  if (live !== null && !live.ledger.maps.members.has(self)) return joining.hasSignedIn !== true;
+  if ((joining.teamProof?.team ?? self) === self) return true;
+  return live !== null && !mayGiveUpRow(live.ledger, self);
 }
 
 /** Null unless the owner has signed in. */
 export function mandateStatus(m: Machine): MandateStatus | null {
   const { teamProof: proof = null } = m.joining;
   if (proof === null) return null;
-  if (m.admission !== null && m.admission.team !== proof.team) return "other-role";
+  if (keepsOwnRole(m) || (m.admission?.team ?? proof.team) !== proof.team) return "other-role";
   if (m.live === null) return "pending";
   const { holder, serial } = mandateOf(m.live.ledger, proof.team);
   if (holder === m.self) return m.live.ledger.excluded.has(holder) ? "excluded" : "holder";

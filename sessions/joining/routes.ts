@@ -127,7 +127,9 @@ export const JOINING_ROUTES = {
       if (onNameRejected(m, body.code, body.reason)) return ACCEPT;
       if (body.code === "banned") forgetAdmission(m);
       m.joining.rejectedBy.add(signer);
-      notify(m, { type: "registration-rejected", by: signer, code: body.code, reason: body.reason });
+      const { code, reason, maySignIn } = body;
+      if (maySignIn === true) m.joining.awaitsLogin = true;
+      notify(m, { type: "registration-rejected", by: signer, code, reason, ...(maySignIn && { maySignIn }) });
       return ACCEPT;
     },
   }),

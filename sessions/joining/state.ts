@@ -16,6 +16,10 @@ export interface Joining {
   admission: SignedMessage | null;
   /** True if the owner chose a new name and the sages refused it. */
   isNameRefused?: boolean;
+  /** A sage has refused this node a row of its own, in a contest that has logins. */
+  awaitsLogin?: true;
+  /** The owner has signed in as a team here. It is stored, or the node would register before its login is restored. */
+  hasSignedIn?: true;
   /** Set while the owner is signed in as a team. The driver sets it again after a restart. */
   teamProof?: TeamProof | null;
   /** Diffie-Hellman with the key of that team's login. */

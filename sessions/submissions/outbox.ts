@@ -57,6 +57,7 @@ import {
   refusalOf,
   unpark,
 } from "./delivery.ts";
+import { currentRole } from "../joining/mandate.ts";
 import { type Failure, fail, validateNewSubmission } from "./preflight.ts";
 import { openHeader } from "../../protocol/model/messages/evaluation.ts";
 
@@ -67,7 +68,7 @@ export type SubmitCommand = Extract<ParticipantCommand, { readonly type: "submit
 
 /** Signs, stores and sends a submission. A command with the fingerprint of an earlier one returns that submission. */
 export function submit(m: Machine, command: SubmitCommand): Hash | Failure {
-  if (m.config.role !== "participant") return fail("not-a-participant", "only participants submit");
+  if (currentRole(m) !== "participant") return fail("not-a-participant", "only participants submit");
   const { fingerprint } = command;
   const earlier = fingerprint && m.outbox.fingerprints.get(fingerprint);
   if (earlier) return earlier.submission;

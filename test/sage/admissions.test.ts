@@ -291,7 +291,7 @@ test("teams: the first node that signs in for a team is admitted under its name,
 
 for (const [situation, prepare, node = bea] of [
   ["the team was removed", (sage) => ban(sage, ada)],
-  ["the node competes itself", (sage) => sage.register(bea)],
+  ["the node is a juror", (sage) => sage.register(bea, { role: "juror" })],
   ["the node was banned elsewhere", (sage) => gossip(sage, B, removalOf(sage, B, bea))],
   ["the node is a sage", () => {}, B],
   ["the registration is closed", (sage) => sage.open()],
@@ -302,6 +302,36 @@ for (const [situation, prepare, node = bea] of [
     prepare(sage);
     assert.deepEqual(signIn(sage, node, ada), []);
   });
+
+test("teams: nodes that have registered themselves sign in: they give up their rows, and one is listed", () => {
+  const sage = new LoneSage();
+  enroll(sage, ada);
+  for (const node of [bea, cyd]) {
+    sage.register(node);
+    assert.deepEqual(signIn(sage, node, ada), [
+      `store sage/admission/${named(node.id)}`,
+      `welcome → ${named(node.id)}`,
+    ]);
+    sage.now += 1;
+  }
+  // A club still has the name under which the node came.
+  enroll(sage, bea, "bea");
+  sage.open();
+  assert.deepEqual(
+    sage.state.roster.members.map(({ id, team }) => [id, team]),
+    [[bea.id, ada.id]],
+  );
+});
+
+test("teams: a refused node is told to wait for a login only if it may have one", () => {
+  const sage = new LoneSage();
+  const maySignIn = (request) => (sage.register(dan, request), sage.sent("rejected").maySignIn);
+  sage.register(bea);
+  enroll(sage, ada);
+  assert.deepEqual([{ displayName: "team" }, { displayName: "bea" }].map(maySignIn), [true, undefined]);
+  sage.open();
+  assert.deepEqual([{}, { role: "juror" }].map(maySignIn), [true, undefined]);
+});
 
 test("teams: a sign-in needs a team of the roster, and a proof that was made for this node", () => {
   const sage = new LoneSage();

@@ -151,7 +151,7 @@ test("refusals: a name is taken for everyone but its holder, and a look-alike na
 test("teams: a node that competes itself stays out, even after the team's earlier key was removed", () => {
   const sage = sageWith();
   for (const team of [ada, dan]) enroll(sage, team);
-  sage.register(bea);
+  sage.register(bea, { role: "juror" });
   assert.equal(answerTo(sage, cyd, forTeam(sage, cyd, dan)), "admitted");
   assert.equal(answerTo(sage, cyd, forTeam(sage, cyd, ada)), "no answer");
   ban(sage, dan);

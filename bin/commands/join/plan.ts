@@ -210,10 +210,12 @@ interface Rejection {
   readonly type: "registration-rejected";
   readonly code: string;
   readonly reason: string;
+  readonly maySignIn?: true;
 }
 
 function isFinalRejection(notice: { readonly type: string }): notice is Rejection {
-  return notice.type === "registration-rejected" && FINAL.has((notice as Rejection).code);
+  const { type, code, maySignIn } = notice as Rejection;
+  return (type as string) === "registration-rejected" && FINAL.has(code) && maySignIn !== true;
 }
 
 /** The last error printed for each problem. */

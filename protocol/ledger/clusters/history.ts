@@ -172,6 +172,14 @@ export function admitMember(history: MapHistory, member: ListedMember, at: numbe
   history.latecomers = [...history.latecomers, member];
 }
 
+/** A member that competed becomes a team's node, and keeps its place in the draws. */
+export function joinTeam(history: MapHistory, id: NodeId, team: NodeId, displayName: string): void {
+  const before = history.members.get(id) as ListedMember;
+  const member = { ...before, displayName, team };
+  noteName(history, before, member);
+  history.members = new Map([...history.members, [id, member]]);
+}
+
 /** Who takes part in a session's draw, beside the member list. */
 interface Participation {
   readonly absent: readonly NodeId[];

@@ -17,9 +17,11 @@ import {
   verifyMessage,
 } from "../../model/index.ts";
 import { isValidTeamProof, MANDATE_MOVES_MAX, MANDATE_KIND } from "../../model/messages/mandates.ts";
+import { currentStart, setTeams } from "../../contest/index.ts";
 import { wasTrustedJudge } from "../secrecy/judges.ts";
 import type { Ledger, LedgerChange, Mandate } from "../state.ts";
-import { admitMember, teamOf } from "./history.ts";
+import { submissionsBy } from "../submission-index.ts";
+import { admitMember, competes, joinTeam, teamOf } from "./history.ts";
 
 /** Each node stays a member for the whole contest, so one login cannot add them without limit. */
 export const NODES_PER_LOGIN_MAX = 8;
@@ -81,7 +83,22 @@ export function openMandateClaim({ kind, body }: SignedMessage): MandateClaim | 
   return kind === MANDATE_KIND ? decodeBody(MANDATE_KIND, body) : undefined;
 }
 
-/** Why the node cannot take the mandate now. Signatures are not checked here. */
+/**
+ * Whether a node that registered under its own name can still become a team's. Its row then leaves the scoreboard, so
+ * it must have nothing to lose or to hide.
+ */
+export const mayGiveUpRow = rule((ledger: Ledger, node: NodeId): boolean => {
+  const { maps, administration, excluded, quarantine } = ledger;
+  if (!competes(maps.members.get(node)) || administration.finalized !== null) return false;
+  if (administration.disqualified.has(node) || excluded.has(node) || quarantine.suspended.has(node)) return false;
+  return submissionsBy(ledger, node).length === 0 && currentStart(administration.timeline, node) === undefined;
+});
+
+function isTaken(ledger: Ledger, { holder }: Mandate, node: NodeId): boolean {
+  return holder !== null && (holder === node || missingSince(ledger, holder) === undefined);
+}
+
+/** Why the node cannot take the mandate, or give up its own row, now. Signatures are not checked here. */
 export function validateMandateClaim(
   ledger: Ledger,
   node: NodeId,
@@ -93,15 +110,15 @@ export function validateMandateClaim(
   if (entry.login !== login?.key) return "login-reset";
   const mandate = mandateOf(ledger, team);
   const isKnown = mandate.nodes.includes(node);
-  if (!isKnown && (maps.members.has(node) || maps.guests.has(node) || wasTrustedJudge(ledger, node)))
-    return "other-role";
+  const givesUpRow = mayGiveUpRow(ledger, node);
+  const isOtherMember = maps.members.has(node) && !givesUpRow;
+  if (!isKnown && (isOtherMember || maps.guests.has(node) || wasTrustedJudge(ledger, node))) return "other-role";
   // Otherwise a team could leave a penalty behind with its old node.
   const isPenalized = mandate.nodes.some(
     (each) => excluded.has(each) || (each !== node && quarantine.suspended.has(each)),
   );
   if (isPenalized || administration.disqualified.has(team)) return "excluded";
-  if (mandate.holder !== null && (mandate.holder === node || missingSince(ledger, mandate.holder) === undefined))
-    return "taken";
+  if (isTaken(ledger, mandate, node) && !givesUpRow) return "taken";
   if (serial !== mandate.serial) return "stale";
   const hasRoom =
     mandate.nodes.length - mandate.formerNodes < NODES_PER_LOGIN_MAX &&
@@ -115,7 +132,7 @@ export function applyMandateClaim(
   index: number,
   verifier: Verifier,
 ): LedgerChange {
-  const { maps, attendance, basis } = ledger;
+  const { maps, attendance, basis, standings } = ledger;
   const { signer: id } = message;
   const claim = openMandateClaim(message);
   const fault = claim === undefined ? "malformed" : validateMandateClaim(ledger, id, claim);
@@ -131,13 +148,27 @@ export function applyMandateClaim(
   const mandate = mandateOf(ledger, team);
   const isKnown = mandate.nodes.includes(id);
   const nodes = isKnown ? mandate.nodes : [...mandate.nodes, id];
+  const displayName = maps.guests.get(team)?.displayName ?? "";
+  const hadRow = competes(maps.members.get(id));
+  if (hadRow) {
+    joinTeam(maps, id, team, displayName);
+    setTeams(
+      standings,
+      [...standings.teams.values()].filter((row) => row.id !== id),
+    );
+  }
+  if (isTaken(ledger, mandate, id)) {
+    attendance.mandates.set(team, { ...mandate, nodes });
+    attendance.absent.set(id, index);
+    return { type: "absent", nodes: [id], hadRow: true };
+  }
   attendance.mandates.set(team, { ...mandate, holder: id, serial: mandate.serial + 1, nodes, silentSince: undefined });
   if (mandate.holder !== null && mandate.silentSince !== undefined) attendance.absent.set(mandate.holder, index);
   if (attendance.absent.delete(id)) attendance.returned.set(id, index);
   endDeparture(ledger, id, index);
-  const displayName = maps.guests.get(team)?.displayName ?? "";
-  if (!isKnown) admitMember(maps, { id, displayName, role: "participant", capabilities, region, team }, ledger.blockAt);
-  return { type: "present", node: id };
+  if (!maps.members.has(id))
+    admitMember(maps, { id, displayName, role: "participant", capabilities, region, team }, ledger.blockAt);
+  return { type: "present", node: id, ...(hadRow && { hadRow }) };
 }
 
 /** After a reset, the node that signed in with the old login must not keep the mandate from the team. */

@@ -6,7 +6,7 @@ import { isKeptBySages } from "../clusters/attendance.ts";
 import { mayDepart } from "../clusters/departures.ts";
 import { electorsAfter, recordElectors } from "../clusters/electors.ts";
 import { mapOf } from "../clusters/history.ts";
-import { mayBeMarkedSilent } from "../clusters/mandates.ts";
+import { mayBeMarkedSilent, mayGiveUpRow } from "../clusters/mandates.ts";
 import { afterEntries, applyCarried, foldEntry, openBlock, scheduledTime, validateAccusation } from "../fold.ts";
 import { checkedLink, justifies } from "../linked-block.ts";
 import { firstCouncil, isByRemovedSages, isValidCouncil, logRulesOf } from "../log-rules.ts";
@@ -42,6 +42,7 @@ export const LOG: readonly Difference<Ledger["rulebook"]>[] = [
   before("departures").never(mayDepart),
   before("removals").never(isByRemovedSages),
   before("silentMandates").never(mayBeMarkedSilent),
+  before("lateSignIn").never(mayGiveUpRow),
   before("memberRecovery").replace(electorsAfter, () => undefined),
   before("memberRecovery").skip(recordElectors),
   before("forkRepair").wrap(validateAccusation, (newer, ledger, evidence) => {

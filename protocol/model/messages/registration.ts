@@ -129,7 +129,13 @@ export const REJECTIONS = [
 export type Rejection = (typeof REJECTIONS)[number];
 
 /** sage → node. */
-export const rejected = struct({ node: nodeId, code: oneOf(REJECTIONS), reason: text(300) });
+export const rejected = struct({
+  node: nodeId,
+  code: oneOf(REJECTIONS),
+  reason: text(300),
+  /** The contest has logins, so the node waits for its owner to sign in. */
+  maySignIn: optional(literal(true)),
+});
 
 export const PEERS_IN_WELCOME_MAX = 32;
 export const peerAddresses = struct({

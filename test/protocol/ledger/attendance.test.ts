@@ -415,9 +415,31 @@ function withTeam(size = 6, overrides = {}) {
   return { log, take: (node, options) => outcomes(log.carry(claim(log, node, options)))[0] };
 }
 
+test("mandates: nodes that have registered themselves sign in: they give up their rows, and one has the mandate", () => {
+  const { log, take } = withTeam();
+  const { ledger } = log;
+  assert.deepEqual([take(ANN), take(BOB), take(BOB)], ["present", "absent", "taken"]);
+  assert.deepEqual([log.row(ANN), log.row(BOB), nodeOf(ledger, GUS.id)], [undefined, undefined, ANN.id]);
+  assert.deepEqual([participantIn(ledger.maps, BOB.id), ledger.attendance.absent.has(BOB.id)], [undefined, true]);
+  assert.deepEqual(ledger.maps.latecomers, []);
+});
+
+for (const [situation, prepare, overrides] of [
+  ["has submitted", (log) => log.submit(ANN)],
+  ["is disqualified", (log) => log.order({ type: "disqualify", node: ANN.id, reason: "" })],
+  ["is excluded", (log) => log.ledger.excluded.add(ANN.id)],
+  ["is in a log of protocol 7", () => {}, { protocol: 7 }],
+])
+  test(`mandates: a node that ${situation} keeps its own row`, () => {
+    const { log, take } = withTeam(6, overrides);
+    prepare(log);
+    assert.equal(take(ANN), "other-role");
+  });
+
 test("mandates: a node takes its team's with the team's proof, and becomes a member that does not compete itself", () => {
   const { log, take } = withTeam();
   const { ledger } = log;
+  log.submit(ANN);
   assert.deepEqual(
     [
       take(FIRST, { team: GWEN }),

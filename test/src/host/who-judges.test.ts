@@ -11,7 +11,7 @@ const GUESTS = "127.0.0.1:8181";
 const NAMES = ["ada", "bo", "cy", "di", "ed", "flo"];
 
 /** Two problems for the fake sandbox replace the sample. With `hasRoster`, the nodes sign in as teams. */
-async function begin(t, hasRoster = false) {
+async function begin(t, hasRoster = false, signsIn = hasRoster) {
   const world = await openWorld(t);
   const [laptop, ...nodes] = ["laptop", ...NAMES].map((name) => world.machine(name));
   assert.equal((await run("contest", "new", world.at("round"))).code, 0);
@@ -25,10 +25,10 @@ async function begin(t, hasRoster = false) {
   const { contest, invite } = await laptop.start(["sage", "--contest", world.at("round"), "--guests", GUESTS]);
   const ids = [];
   for (const node of nodes) {
-    await node.start(["join", invite, ...(hasRoster ? ["--role", "observer"] : ["--name", node.name])]);
+    await node.start(["join", invite, ...(hasRoster ? [] : ["--name", node.name])]);
     // After signing in, the status names the team.
     ids.push((await node.call(contest, "status")).status.node);
-    const login = hasRoster && (await node.command(["login", node.name], `pear-${node.name}-7\n`));
+    const login = signsIn && (await node.command(["login", node.name], `pear-${node.name}-7\n`));
     if (login) assert.equal(login.code, 0, login.stderr);
   }
   await until("all are registered", async () => (await laptop.call(contest, "status")).status.registered === 6);
@@ -128,4 +128,30 @@ test("reruns: `dikast web` starts between finalizing and unfreezing: it keeps th
     nodes.filter((node) => node.known(contest).isRunning),
     [],
   );
+});
+
+test("a roster: teams join plainly and sign in after the start: their nodes become solvers, and leave no rows", async (t) => {
+  const { world, laptop, nodes, contest, invite, problems, submit } = await begin(t, true, false);
+  const signIn = async (node, name = node.name) => {
+    const { code, stdout, stderr } = await node.command(["login", name], `pear-${name}-7\n`);
+    assert.equal(code, 0, stderr);
+    return stdout;
+  };
+  for (const node of nodes) assert.match(await signIn(node), /this node (will )?judges? and votes? for your team/);
+  // One of Ada's other laptops registers itself, and the other is refused her team's name.
+  const [second, third] = ["second", "third"].map((name) => world.machine(name));
+  await second.start(["join", invite]);
+  await third.start(["join", invite, "--name", "ada"]);
+  await world.pass(5000);
+  for (const node of [second, third]) await signIn(node, "ada");
+  await world.pass(5000);
+  await third.kill();
+  await third.start(["join", invite, "--name", "Ada's third"]);
+  await world.pass(10_000);
+  const { board } = await laptop.call(contest, "board");
+  assert.deepEqual(board.rows.map(({ displayName }) => displayName).sort(), NAMES);
+  for (const node of [third, nodes[1], nodes[2]]) await submit(node, problems[0], "AC");
+  await world.pass(500);
+  await laptop.kill();
+  assertBySolvers(await submit(nodes[3], problems[0], "AC"), NAMES.slice(0, 3));
 });
