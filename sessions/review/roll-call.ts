@@ -5,6 +5,7 @@
 import { endOf, ownTimeline, withOvertime } from "../../protocol/contest/index.ts";
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { teamOf } from "../../protocol/ledger/clusters/history.ts";
+import { mandateOf } from "../../protocol/ledger/clusters/mandates.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { codec, LIVING_MAX, type NodeId, STORED } from "../../protocol/model/index.ts";
 import { INSTANT_MAX } from "../../protocol/model/messages/manifest.ts";
@@ -78,9 +79,16 @@ export function unheardMembers(m: Machine, live: Live): readonly NodeId[] {
     const ownEnd = endOf(ownTimeline(ledger.administration.timeline, teamOf(ledger.maps, node))) ?? endsAt;
     const returnedAt = ledger.history.times[ledger.attendance.returned.get(node) ?? -1] ?? 0;
     if (Math.max(lastHeardAt(m, node) ?? 0, returnedAt) >= Math.min(ownEnd, endsAt)) return false;
+    if (hasOldLogin(ledger, node)) return false;
     // A node that stops cleanly first waits for its receipts.
     return !ledger.attendance.departed.has(node) && node !== m.self;
   });
+}
+
+/** The log takes no work of a login that was reset, and the team has continued on another node. */
+function hasOldLogin(ledger: Ledger, node: NodeId): boolean {
+  const { holder, nodes, formerNodes } = mandateOf(ledger, teamOf(ledger.maps, node));
+  return holder !== null && holder !== node && nodes.slice(0, formerNodes).includes(node);
 }
 
 /** A contest that is too large to greet relies on the absences in its log. */

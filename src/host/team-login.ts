@@ -47,6 +47,11 @@ export async function teamIn(dataDirectory: string, contest: string): Promise<No
   return keyIn(FILE.read(dataDirectory)?.storage[nameIn(contest, "key")] ?? "")?.signer.id;
 }
 
+/** The user was told that these submissions are saved, so they outlast a login. */
+function isUndelivered(name: string): boolean {
+  return name.includes("unlogged");
+}
+
 class StoredLogin implements TeamLogin {
   team: TeamClient | null = null;
   readonly #node: ServiceNode;
@@ -82,7 +87,9 @@ class StoredLogin implements TeamLogin {
   }
 
   async signIn(username: string, password: string): Promise<string> {
-    const saved: Saved = { address: await this.#findHost(), name: "", storage: this.#undelivered() };
+    // As a new device, this node would leave the organizer waiting for the old one after the end.
+    const storage = this.#stored((name) => isUndelivered(name) || name.endsWith("/guest-device"));
+    const saved: Saved = { address: await this.#findHost(), name: "", storage };
     const guest = await this.#open(saved);
     saved.name = await guest.signIn(username, password);
     await this.#use(saved, guest);
@@ -92,7 +99,7 @@ class StoredLogin implements TeamLogin {
 
   signOut(): void {
     clearInterval(this.#returnTimer);
-    const storage = this.#undelivered();
+    const storage = this.#stored(isUndelivered);
     FILE.remove(this.#dataDirectory);
     if (Object.keys(storage).length > 0) FILE.writeSync(this.#dataDirectory, { address: null, name: "", storage });
     [this.#saved, this.team] = [undefined, null];
@@ -105,10 +112,9 @@ class StoredLogin implements TeamLogin {
     return () => this.#listeners.delete(listener);
   }
 
-  /** The user was told that these submissions are saved, so they outlast a login. */
-  #undelivered(): Saved["storage"] {
+  #stored(isWanted: (name: string) => boolean): Saved["storage"] {
     const stored = Object.entries(FILE.read(this.#dataDirectory)?.storage ?? {});
-    return Object.fromEntries(stored.filter(([name]) => name.includes("unlogged")));
+    return Object.fromEntries(stored.filter(([name]) => isWanted(name)));
   }
 
   /** An organizer's machine is preferred. Null if no machine serves guests. */

@@ -73,12 +73,20 @@ function fitting(visits: readonly Visit[]): readonly Visit[] {
   return JSON.stringify(visits).length > VALUE_CHARACTERS_MAX ? fitting(visits.slice(1)) : visits;
 }
 
-/** Records a browser when it first connects, and again when its time has begun. It never rejects. */
+/** When the log took the team's present login. Zero for its first one. */
+export function lastResetOf({ state: { live } }: ServiceNode, team: NodeId): number {
+  const login = live?.ledger.administration.teams.get(team)?.login;
+  if (live === null || login === undefined) return 0;
+  const shown = live.ledger.facts.shownEntries.get(team)?.find(({ entry }) => entry?.login === login);
+  return live.ledger.history.times[shown?.block ?? -1] ?? 0;
+}
+
+/** Records a browser when it first connects, when its time has begun, and after a reset. It never rejects. */
 export async function noteVisit(node: ServiceNode, team: NodeId, device: string): Promise<void> {
   const visit = visitsOf(node, team).find((each) => each.device === device);
   const { live, now } = node.state;
   const startsAt = live?.basis.startsAt ?? Number.POSITIVE_INFINITY;
-  const isFirst = visit === undefined || (visit.at < startsAt && startsAt <= now);
+  const isFirst = visit === undefined || [startsAt, lastResetOf(node, team)].some((at) => visit.at < at && at <= now);
   const hasNewTime = visit?.missedTime === true && !isTimeOver(node, team);
   if (isFirst || hasNewTime) await recordGuest(node, team, device);
 }

@@ -8,7 +8,7 @@ import type { NodeId } from "../../../protocol/model/index.ts";
 import type { Visit } from "../../classroom/rules/outages/index.ts";
 import type { ServiceNode } from "./node-info.ts";
 import { lastOutageEnd, outagesAt } from "./outages.ts";
-import { amendVisit, visitsOf, wasJustWritten } from "./presence.ts";
+import { amendVisit, lastResetOf, visitsOf, wasJustWritten } from "./presence.ts";
 import type { LastContact } from "../views/index.ts";
 
 interface Report {
@@ -70,6 +70,13 @@ export async function noteReport(node: ServiceNode, team: NodeId, device: string
   }
 }
 
+/** No host takes what an old login has signed, so its devices are not awaited once the team has used the new one. */
+function currentVisitsOf(node: ServiceNode, team: NodeId): readonly Visit[] {
+  const [visits, resetAt] = [visitsOf(node, team), lastResetOf(node, team)];
+  const since = visits.filter(({ at }) => at >= resetAt);
+  return since.length > 0 ? since : visits;
+}
+
 /** Only those whose time is over. A guest who has only used contestants' hosts is never listed. */
 export function silentGuests(node: ServiceNode): ReadonlyMap<NodeId, LastContact> {
   const { live, now } = node.stateNow();
@@ -85,7 +92,7 @@ export function silentGuests(node: ServiceNode): ReadonlyMap<NodeId, LastContact
     const endsAt = ownEndOf(ledger, team);
     if (endsAt > now || ledger.administration.disqualified.has(team)) continue;
     // A pupil whose laptop lost the network may finish on another one, and leave a submission on the first.
-    const visits = visitsOf(node, team).filter((visit) => mayHoldWork(visit, endsAt));
+    const visits = currentVisitsOf(node, team).filter((visit) => mayHoldWork(visit, endsAt));
     const reports = visits.flatMap((visit) => contactOf(node, team, visit) ?? []).sort((a, b) => b.heardAt - a.heardAt);
     if (visits.length > 0) silent.set(team, reports.find(({ hadEdits }) => hadEdits) ?? reports[0] ?? {});
   }

@@ -155,3 +155,23 @@ test("a roster: teams join plainly and sign in after the start: their nodes beco
   await laptop.kill();
   assertBySolvers(await submit(nodes[3], problems[0], "AC"), NAMES.slice(0, 3));
 });
+
+for (const where of ["the same node", "another node"])
+  test(`a reset: the team signs in again on ${where}: after the end no one is unheard`, async (t) => {
+    const { world, laptop, nodes, contest, invite, problems, submit } = await begin(t, true);
+    await submit(nodes[0], problems[0], "WA");
+    const { id } = (await laptop.call(contest, "roster")).teams.find(({ name }) => name === "ada");
+    const { password } = (await laptop.call(contest, "roster-reset", { team: id })).team;
+    const node = where === "the same node" ? nodes[0] : world.machine("new");
+    if (node !== nodes[0]) {
+      await nodes[0].kill();
+      await node.start(["join", invite]);
+    }
+    await world.pass(5000);
+    assert.equal((await node.command(["login", "ada"], `${password}\n`)).code, 0);
+    await submit(node, problems[0], "WA");
+    await world.pass(5000);
+    await laptop.end(contest);
+    await world.pass(30_000);
+    assert.deepEqual((await laptop.call(contest, "results-review")).review.unheard.items, []);
+  });
