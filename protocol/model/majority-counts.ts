@@ -8,8 +8,11 @@ export interface MajorityCounts {
   readonly verdicts: number;
   /** Those that a cluster's majority has given, or has rerun with the same result. */
   readonly confirmed: number;
-  /** Those that it has rerun with another result, and the first of them. */
+  /** Those that it has rerun with another result. */
   readonly differing: number;
+  /** Those on which its members disagree, so that neither side has a majority. */
+  readonly split: number;
+  /** The first of those that differ or are split. */
   readonly differences: readonly RerunDifference[];
   /** Whose machines form the clusters. */
   readonly judges: "contestants" | "jurors";
@@ -28,10 +31,12 @@ export interface RerunDifference {
   readonly team: NodeId;
   readonly displayName: string;
   readonly problem: string;
-  /** What the organizer's machine signed, and what the majority found. They are equal if only other figures differ. */
+  /** What the organizer's machine signed, and what `by` found. They are equal if only other figures differ. */
   readonly judged: RerunResult;
   readonly found: RerunResult;
   readonly by: readonly NodeId[];
+  /** How many members found what was judged. It is 0 unless the vote is split. */
+  readonly agreeing: number;
   /** False if they measure time, or have another version of the sandbox. Honest machines can differ then. */
   readonly isExact: boolean;
 }
@@ -45,7 +50,7 @@ const REST_TEXTS: Readonly<Record<NonNullable<MajorityCounts["rest"]>, string>> 
 
 /** False where no cluster has run anything or will, as in a class that works in browsers. */
 export function hasMajority(counts: MajorityCounts): boolean {
-  return counts.confirmed + counts.differing > 0 || expectsReruns(counts);
+  return counts.confirmed + counts.differing + counts.split > 0 || expectsReruns(counts);
 }
 
 /** Whether the counts will still change if the nodes stay online. */
@@ -53,10 +58,11 @@ export function expectsReruns(counts: MajorityCounts | undefined): boolean {
   return counts?.rest === "running" || counts?.rest === "secret";
 }
 
-export function majorityText({ verdicts, confirmed, differing, judges, rest }: MajorityCounts): string {
+export function majorityText({ verdicts, confirmed, differing, split, judges, rest }: MajorityCounts): string {
   return [
     `${confirmed} of ${counted(verdicts, "verdict")} confirmed by a majority of ${judges}`,
     ...(differing === 0 ? [] : [`${differing} ${differing === 1 ? "differs" : "differ"}`]),
+    ...(split === 0 ? [] : [counted(split, "split vote")]),
     ...(rest === undefined ? [] : [REST_TEXTS[rest]]),
   ].join("; ");
 }
@@ -70,13 +76,15 @@ export function resultsOf({ judged, found }: RerunDifference): readonly [judged:
 }
 
 /** One line for each difference. The names are as the teams chose them. */
-export function differenceTexts({ differences, differing }: MajorityCounts): readonly string[] {
+export function differenceTexts({ differences, differing, split }: MajorityCounts): readonly string[] {
   const lines = differences.map((difference) => {
-    const { submission, displayName, problem, isExact } = difference;
+    const { submission, displayName, problem, by, agreeing, isExact } = difference;
     const [judged, found] = resultsOf(difference);
     const other = judged === found ? "other test results" : found;
     const doubt = isExact ? "" : " on sandboxes that can differ";
-    return `${submission.slice(0, 8)} (${displayName}, ${problem}): judged ${judged}, but the majority found ${other}${doubt}`;
+    const who = agreeing === 0 ? "the majority" : `${by.length} of ${by.length + agreeing} reruns`;
+    return `${submission.slice(0, 8)} (${displayName}, ${problem}): judged ${judged}, but ${who} found ${other}${doubt}`;
   });
-  return differing > lines.length ? [...lines, `and ${differing - lines.length} more`] : lines;
+  const more = differing + split - lines.length;
+  return more > 0 ? [...lines, `and ${more} more`] : lines;
 }

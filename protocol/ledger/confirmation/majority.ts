@@ -110,6 +110,16 @@ function majorityIn(votes: readonly RerunVote[], { voters, quorum }: Rerunners):
   return [agreeing, differing].find(({ length }) => length >= quorum);
 }
 
+/** Whether the votes disagree, and the members who are present but have not voted could give neither side a majority. */
+function isSplit(ledger: Ledger, votes: readonly RerunVote[], rerunners: Rerunners | undefined): boolean {
+  const sides = Map.groupBy(votes, ({ found }) => found === undefined);
+  if (sides.size < 2) return false;
+  if (rerunners === undefined) return true;
+  const { voters, quorum } = rerunners;
+  const open = voters.filter((node) => !ledger.attendance.absent.has(node) && !votes.some((vote) => vote.node === node));
+  return sides.values().every((side) => side.filter(({ node }) => voters.includes(node)).length + open.length < quorum);
+}
+
 /**
  * What every node, the results and the audit say about the contestants' check. Undefined for a log that has no reruns.
  * @param isShown leaves out the differences that the reader may not see, such as frozen ones
@@ -119,21 +129,26 @@ export function majorityCounts(
   isShown: (submission: LedgerSubmission) => boolean = () => true,
 ): MajorityCounts | undefined {
   if (!hasMajorityReruns(ledger)) return undefined;
-  const counts = { verdicts: 0, confirmed: 0, differing: 0 };
+  const counts = { verdicts: 0, confirmed: 0, differing: 0, split: 0 };
   const differences: RerunDifference[] = [];
   let isRerunning = false;
   for (const submission of ledger.submissions.values()) {
     if (!isOnScoreboard(ledger, submission)) continue;
     counts.verdicts += 1;
-    const reruns = rerunsOf(submission);
-    if (!isSignedAlone(submission)) counts.confirmed += 1;
-    else if (reruns?.isDecided !== true) isRerunning ||= rerunnersOf(ledger, submission) !== undefined;
-    else if (reruns.votes[0]?.found === undefined) counts.confirmed += 1;
-    else if (isShown(submission) && (counts.differing += 1) <= DIFFERENCES_LISTED_MAX)
-      differences.push(differenceOf(ledger, submission, reruns.votes));
+    const { votes = [], isDecided = false } = rerunsOf(submission) ?? {};
+    if (!isSignedAlone(submission) || (isDecided && votes[0]?.found === undefined)) {
+      counts.confirmed += 1;
+      continue;
+    }
+    const rerunners = isDecided ? undefined : rerunnersOf(ledger, submission);
+    if (!isDecided && !isSplit(ledger, votes, rerunners)) isRerunning ||= rerunners !== undefined;
+    else if (isShown(submission)) {
+      counts[isDecided ? "differing" : "split"] += 1;
+      if (differences.length < DIFFERENCES_LISTED_MAX) differences.push(differenceOf(ledger, submission, votes));
+    }
   }
   const judges = ledger.basis.manifest.evaluators.startsWith("jurors") ? "jurors" : "contestants";
-  const isComplete = counts.confirmed + counts.differing === counts.verdicts;
+  const isComplete = counts.confirmed + counts.differing + counts.split === counts.verdicts;
   return { ...counts, differences, judges, ...(!isComplete && { rest: restOf(ledger, isRerunning) }) };
 }
 
@@ -143,7 +158,8 @@ function restOf(ledger: Ledger, isRerunning: boolean): NonNullable<MajorityCount
   return keepsSecrets(ledger) ? "secret" : "running";
 }
 
-function differenceOf(ledger: Ledger, submission: LedgerSubmission, votes: readonly RerunVote[]): RerunDifference {
+function differenceOf(ledger: Ledger, submission: LedgerSubmission, all: readonly RerunVote[]): RerunDifference {
+  const votes = all.filter(({ found }) => found !== undefined);
   const { id, submitter, problem } = submission;
   const { attempt, verdict, scoreMicros } = (submission.verdict as LedgerVerdict).statement;
   // The most common result is named, so that one liar among them cannot choose it.
@@ -158,6 +174,7 @@ function differenceOf(ledger: Ledger, submission: LedgerSubmission, votes: reado
     judged: { verdict, scoreMicros },
     found: most?.[0]?.found as RerunDifference["found"],
     by: votes.map(({ node }) => node),
+    agreeing: all.length - votes.length,
     isExact: votes.some(({ exact }) => exact),
   };
 }

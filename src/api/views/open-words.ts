@@ -102,6 +102,8 @@ export const OPEN_WORDS = {
     `${counted(count, "verdict")} of contestants' machines cannot be confirmed, and may be false: ${names}`,
   rerunDiffers: (name: string, problem: string, judged: string, found: string) =>
     `a majority of contestants reran the submission of ${name} for problem ${problem} and found ${judged === found ? "other test results" : found}, where your machine found ${judged}`,
+  rerunSplit: (name: string, problem: string, judged: string, found: string) =>
+    `the contestants' reruns of the submission of ${name} for problem ${problem} have no majority: some found ${judged}, like your machine, and some ${judged === found ? "other test results" : found}`,
   rerunBeforeFinalizing: "No one is accused. Rejudge the submission to see which result is right.",
   rerunAfterFinalizing:
     "No one is accused, and the final results stay. To see which result is right, audit the archive with --reexecute all on another machine.",

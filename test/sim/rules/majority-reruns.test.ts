@@ -89,11 +89,27 @@ test("reruns: a liar among those who are asked first: the spare member makes the
   for (const _ of range(1, 5)) submitted(s, 1, "WA");
   lie(s, [2]);
   publish(s);
-  wait(s, 60);
+  wait(s, 10);
+  assert.deepEqual([countsAt(s).split, countsAt(s).rest], [0, "running"]);
+  wait(s, 50);
   assert.deepEqual(
     [textAt(s), s.ledger(1).excluded.size],
     ["5 of 5 verdicts confirmed by a majority of contestants", 0],
   );
+});
+
+test("reruns: a split vote: every node names it, and no longer says that reruns are under way", () => {
+  const s = begin(ROUND);
+  const id = submitted(s, 1, "WA");
+  lie(s, [2, 3]);
+  publish(s);
+  wait(s, 60);
+  for (const node of [0, ...ALL]) {
+    assert.equal(textAt(s, node), "0 of 1 verdict confirmed by a majority of contestants; 1 split vote");
+    assert.deepEqual(differenceTexts(countsAt(s, node)), [
+      `${id.slice(0, 8)} (node 1, p0): judged WA, but 2 of 5 reruns found AC`,
+    ]);
+  }
 });
 
 test("reruns: the keys are withheld: no node runs anything, and the count says why", () => {

@@ -30,6 +30,7 @@ export const board: Translation<typeof boardTexts> = {
     contestants: (confirmed: number, verdicts: number) => `多数选手已确认 ${verdicts} 个评测结果中的 ${confirmed} 个。`,
     jurors: (confirmed: number, verdicts: number) => `多数裁判已确认 ${verdicts} 个评测结果中的 ${confirmed} 个。`,
     rest: "其余的会在测试数据公开后重新运行。",
+    split: (count: number) => `重新运行的结果不一致且未形成多数的评测：${count} 个。这不会改变成绩，也不指控任何人。`,
     differing: (count: number) => `多数机器的结果与主办方机器不同的评测：${count} 个。这不会改变成绩，也不指控任何人。`,
   },
   leftOpen: (what: string) => `确定最终结果时，以下事项尚未解决：${what}。`,

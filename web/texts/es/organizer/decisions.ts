@@ -98,6 +98,8 @@ const items: OpenWords = {
     `no hay forma de confirmar ${counted(count, "veredicto")} de las máquinas de los equipos: ${names}`,
   rerunDiffers: (name, problem, judged, found) =>
     `una mayoría de concursantes repitió el envío de ${name} para el problema ${problem} y obtuvo ${judged === found ? "otros resultados en los casos" : found}, donde tu máquina obtuvo ${judged}`,
+  rerunSplit: (name, problem, judged, found) =>
+    `las repeticiones del envío de ${name} para el problema ${problem} no tienen mayoría: unas obtuvieron ${judged}, como tu máquina, y otras ${judged === found ? "otros resultados en los casos" : found}`,
   rerunBeforeFinalizing: "No se acusa a nadie. Vuelve a juzgar el envío para ver qué resultado es correcto.",
   rerunAfterFinalizing:
     "No se acusa a nadie, y los resultados definitivos se mantienen. Para ver cuál es correcto, audita el archivo con --reexecute all en otra máquina.",
