@@ -1,10 +1,10 @@
 /**
  * A guest's draft, as browsers and the organizer's host store it. It is encrypted for its author
- * and signed, so any browser can deliver it, and no one else can replace it. No one else can read it either, unless
- * it has a `sharedKey`. It never enters the log.
+ * and signed, so any browser can deliver it, and no one else can replace it. Only the organizers can read it too, if
+ * it has a `sharedKey` or a `loginSecret`. It never enters the log.
  */
 import { fromBase64 } from "./base64.ts";
-import { bytes, decode, integer, list, optional, type ShapeOf, struct, text } from "./codec.ts";
+import { bytes, decode, integer, list, literal, nodeId, optional, type ShapeOf, struct, text } from "./codec.ts";
 import { countersignature } from "./messages/countersignature.ts";
 import { decodeMessage, MESSAGE_BYTES_MAX, type SignedMessage } from "./signing.ts";
 import { unlessMalformed } from "./decoding.ts";
@@ -32,8 +32,15 @@ export const guestDraft = struct({
   box: bytes(MESSAGE_BYTES_MAX),
   /** Only in a draft that the contest collects: the key of `box`, encrypted for the organizers' machines. */
   sharedKey: optional(bytes(SHARED_KEY_BYTES_MAX)),
+  /** After a reset: a {@link loginSecret}, encrypted for the organizers' machines, which pass it to a later login. */
+  loginSecret: optional(bytes(SHARED_KEY_BYTES_MAX)),
   login: countersignature,
 });
+/**
+ * What the keys of a reset login's drafts are derived from. It names the team, or Mallory could have a rival's secret
+ * passed to her by copying it into a draft of her own.
+ */
+export const loginSecret = struct({ type: literal("drafts"), team: nodeId, secret: bytes(32, 32) });
 export type GuestDraft = ShapeOf<typeof guestDraft>;
 export type Edits = GuestDraft["edits"];
 

@@ -1,5 +1,6 @@
 /** Saves a guest's drafts at one of the organizer's machines, whichever host the page uses. */
 import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";
+import { fromBase64 } from "../../protocol/model/base64.ts";
 import type { NodeId } from "../../protocol/model/ids.ts";
 import { Drafts } from "./drafts.ts";
 import type { HostConnection } from "./host.ts";
@@ -15,6 +16,7 @@ export class DraftSaver {
   readonly #store: GuestStore;
   /** The machines that may read collected drafts. */
   #collectors: readonly NodeId[] = [];
+  readonly #resets = { organizers: [] as readonly NodeId[], earlierSecrets: [] as readonly Uint8Array[] };
   /** Whether the drafts that waited for this connection have been sent, with no failed save or fetch since. */
   #hasSentDrafts = false;
   /** The session in which drafts are saved, for each session with a host. */
@@ -27,6 +29,7 @@ export class DraftSaver {
 
   onConnection(connection: HostConnection): void {
     this.#collectors = connection.contest.manifest.registration.collectDrafts === true ? connection.readers() : [];
+    this.#resets.organizers = connection.readers(true);
     this.#hasSentDrafts = false;
   }
 
@@ -41,11 +44,13 @@ export class DraftSaver {
   }
 
   drafts(): Drafts {
-    return new Drafts(this.#store.memory, this.#store.contest ?? "", this.#store.key(), () => this.#collectors);
+    return new Drafts(this.#store.memory, this.#store.contest ?? "", this.#store.key(), () => this.#collectors, this.#resets);
   }
 
   async fetchDrafts(): Promise<readonly string[]> {
-    return await this.#atDraftHost(async (host) => (await host.ask("own-drafts", {})).drafts);
+    const { drafts, earlierSecrets = [] } = await this.#atDraftHost(async (host) => await host.ask("own-drafts", {}));
+    this.#resets.earlierSecrets = earlierSecrets.flatMap((each) => this.#store.key().box.open(fromBase64(each)) ?? []);
+    return drafts;
   }
 
   async sendDrafts(drafts: Drafts): Promise<boolean> {

@@ -5,6 +5,7 @@
 import { currentTime } from "../../system/clock/index.ts";
 import { toBase64 } from "../../protocol/model/base64.ts";
 import { toHex } from "../../protocol/model/bytes.ts";
+import { encode } from "../../protocol/model/codec.ts";
 import {
   collectedName,
   type Edits,
@@ -12,6 +13,7 @@ import {
   GUEST_DRAFT_KIND,
   guestDraft,
   includesEdits,
+  loginSecret,
   parseDraft,
 } from "../../protocol/model/guest-draft.ts";
 import type { ContestId, NodeId } from "../../protocol/model/ids.ts";
@@ -49,9 +51,21 @@ export interface DraftChange {
   readonly isConflict: boolean;
 }
 
+/** What lets drafts outlast the next reset of a login that has been reset before. */
+export interface Resets {
+  /** The machines that keep this login's secret. */
+  readonly organizers: readonly NodeId[];
+  /** The secrets that they have passed on from the team's earlier logins. */
+  readonly earlierSecrets: readonly Uint8Array[];
+}
+
 export function recordIn(memory: GuestMemory, place: string): DraftRecord | undefined {
   const record = memory.parsed(place) as DraftRecord | null;
   return typeof record?.signed === "string" ? record : undefined;
+}
+
+function newWriter(): string {
+  return toHex(secretBytes(6));
 }
 
 export class Drafts {
@@ -61,6 +75,9 @@ export class Drafts {
   readonly #contest: ContestId;
   readonly #key: GuestKey;
   readonly #collectors: () => readonly NodeId[];
+  readonly #resets: Resets;
+  /** The first one encrypts. After a reset it follows from the login key, which the old login lacks. */
+  readonly #secrets: readonly [Uint8Array, ...Uint8Array[]];
   /** Encrypting a key takes a phone tens of milliseconds, and a draft is stored several times a second. */
   readonly #sharedKeys = new Map<string, Uint8Array>();
 
@@ -68,8 +85,10 @@ export class Drafts {
    * The key is fixed, so a tab that is still open after someone else has signed in cannot write into their drafts.
    * `collectors` gives the machines that may read collected drafts. There are none unless the manifest says so.
    */
-  constructor(memory: GuestMemory, contest: string, key: GuestKey, collectors: () => readonly NodeId[] = () => []) {
+  constructor(memory: GuestMemory, contest: string, key: GuestKey, collectors: () => readonly NodeId[] = () => [], resets: Resets = { organizers: [], earlierSecrets: [] }) {
     this.#collectors = collectors;
+    this.#resets = resets;
+    this.#secrets = key.login === undefined ? [key.secret] : [deriveKey(key.readingSecrets[0], "drafts", contest), key.secret];
     this.prefix = `${DRAFTS}${contest}/${key.signer.id}/`;
     this.#memory = memory;
     this.#contest = contest as ContestId;
@@ -123,7 +142,8 @@ export class Drafts {
    */
   merge(signed: readonly string[], isInUse: (name: string) => boolean = () => false): readonly DraftChange[] {
     const all = signed.flatMap((each) => this.#open(each) ?? []);
-    return [...new Set([...this.names(), ...all.map(({ name }) => name)])].flatMap((name) => {
+    const recovered = this.#recover();
+    const changes = [...new Set([...this.names(), ...all.map(({ name }) => name)])].flatMap((name) => {
       const [own, held] = [this.#own(name), all.filter((each) => each.name === name)];
       const unseen = held.filter(({ edits }) => own === undefined || !includesEdits(own.edits, edits));
       const isHeld = own !== undefined && held.some(({ edits }) => includesEdits(edits, own.edits));
@@ -147,25 +167,46 @@ export class Drafts {
       const wasTypedHere = isContinued && own.edits.at(-1)?.writer === this.#writerOf(name) && own.text !== latest.text;
       return { name, others: wasTypedHere ? [...others, own.text] : others, isConflict };
     });
+    return [...changes, ...recovered.filter(({ name }) => !changes.some((change) => change.name === name))];
+  }
+
+  /** Encrypts again what an earlier login has left in this browser. */
+  #recover(): readonly DraftChange[] {
+    const { earlierSecrets } = this.#resets;
+    return (earlierSecrets.length === 0 ? [] : this.names()).flatMap((name) => {
+      const record = recordIn(this.#memory, this.prefix + name);
+      const version = record && this.#open(record.signed, earlierSecrets);
+      if (record === undefined || version === undefined) return [];
+      this.#store(version, record.state);
+      return { name, others: [], isConflict: false };
+    });
   }
 
   #own(name: string): Version | undefined {
-    return this.#open(recordIn(this.#memory, this.prefix + name)?.signed ?? "");
+    return this.#open(recordIn(this.#memory, this.prefix + name)?.signed ?? "", this.#secrets);
   }
 
-  #open(signed: string): Version | undefined {
+  #open(
+    signed: string,
+    secrets: readonly Uint8Array[] = [...this.#secrets, ...this.#resets.earlierSecrets],
+  ): Version | undefined {
     const body = parseDraft(signed)?.body;
-    const plain = body && decryptDeterministic(this.#keyFor(body.name), body.box);
-    return body && plain && { ...body, text: new TextDecoder().decode(plain) };
+    if (body === undefined) return undefined;
+    for (const secret of secrets) {
+      const plain = decryptDeterministic(this.#keyFor(body.name, secret), body.box);
+      if (plain !== undefined) return { ...body, text: new TextDecoder().decode(plain) };
+    }
+    return undefined;
   }
 
   /** A record that was dropped starts again with a new writer, whose edits cannot be mistaken for the earlier ones. */
   #writerOf(name: string): string {
-    return recordIn(this.#memory, this.prefix + name)?.writer ?? toHex(secretBytes(6));
+    return recordIn(this.#memory, this.prefix + name)?.writer ?? newWriter();
   }
 
   #writeOver(earlier: readonly Version[], next: Omit<Version, "edits">): void {
-    const writer = this.#writerOf(next.name);
+    // An earlier login's record may be unreadable so far, and its edits must not hide these.
+    const writer = earlier.length === 0 ? newWriter() : this.#writerOf(next.name);
     const seen = earlier.map(({ edits }) => edits);
     this.#store({ ...next, edits: editsAfter(seen, writer) }, "waiting", writer);
   }
@@ -173,7 +214,8 @@ export class Drafts {
   #store({ name, text, edits, at }: Version, state: DraftRecord["state"], writer = this.#writerOf(name)): void {
     const box = encryptDeterministic(this.#keyFor(name), new TextEncoder().encode(text));
     const sharedKey = this.#sharedKeyFor(name);
-    const draft = { name, edits, at, box, ...(sharedKey && { sharedKey }) };
+    const secret = this.#sharedSecret();
+    const draft = { name, edits, at, box, ...(sharedKey && { sharedKey }), ...(secret && { loginSecret: secret }) };
     const body = countersigned({ key: this.#key, contest: this.#contest }, guestDraft, draft);
     const signed = toBase64(encodeMessage(signMessage(this.#key.signer, this.#contest, GUEST_DRAFT_KIND, body)));
     this.#memory.write(this.prefix + name, JSON.stringify({ writer, signed, at, state } satisfies DraftRecord));
@@ -182,14 +224,24 @@ export class Drafts {
   #sharedKeyFor(name: string): Uint8Array | undefined {
     const collectors = name.startsWith(collectedName(this.#contest, "")) ? this.#collectors() : [];
     if (collectors.length === 0) return undefined;
-    const id = `${name} ${collectors.join()}`;
-    const sharedKey = this.#sharedKeys.get(id) ?? this.#key.box.seal(collectors, this.#keyFor(name));
+    return this.#sealed(name, collectors, this.#keyFor(name));
+  }
+
+  #sharedSecret(): Uint8Array | undefined {
+    const [{ organizers }, { login, signer }] = [this.#resets, this.#key];
+    if (login === undefined || organizers.length === 0) return undefined;
+    return this.#sealed("", organizers, encode(loginSecret, { type: "drafts", team: signer.id, secret: this.#secrets[0] }));
+  }
+
+  #sealed(name: string, readers: readonly NodeId[], plain: Uint8Array): Uint8Array {
+    const id = `${name} ${readers.join()}`;
+    const sharedKey = this.#sharedKeys.get(id) ?? this.#key.box.seal(readers, plain);
     this.#sharedKeys.set(id, sharedKey);
     return sharedKey;
   }
 
-  #keyFor(name: string): Uint8Array {
-    return deriveKey(this.#key.secret, "draft", JSON.stringify([this.#contest, name]));
+  #keyFor(name: string, secret = this.#secrets[0]): Uint8Array {
+    return deriveKey(secret, "draft", JSON.stringify([this.#contest, name]));
   }
 }
 

@@ -5,10 +5,11 @@ import Mutex from "p-mutex";
 import * as v from "valibot";
 import { ifMissing, stateFile, statOf, writeIn } from "../../../system/files/index.ts";
 import { isCurrentLogin, LOGIN_RESET } from "../../../protocol/ledger/administration/teams.ts";
-import { guestDraft, includesEdits, parseDraft } from "../../../protocol/model/guest-draft.ts";
-import { countersignatureHolds, type NodeId, verifyMessage } from "../../../protocol/model/index.ts";
+import { guestDraft, includesEdits, loginSecret, parseDraft } from "../../../protocol/model/guest-draft.ts";
+import { toBase64 } from "../../../protocol/model/base64.ts";
+import { codec, countersignatureHolds, type NodeId, verifyMessage } from "../../../protocol/model/index.ts";
 import { ApiError, malformed } from "../client/errors.ts";
-import { ERASED, isReplacedLogin } from "./logins.ts";
+import { ERASED, isReplacedLogin, latestLoginOf } from "./logins.ts";
 import { readerNameOf } from "./membership.ts";
 import type { ServiceNode } from "./node-info.ts";
 
@@ -48,6 +49,20 @@ let waiting = 0;
 /** A name appears more than once if its versions are in conflict. */
 export function draftsOf(directory: string, guest: NodeId): readonly string[] {
   return storedDraftsOf(directory, guest).map(({ signed }) => signed);
+}
+
+/** The secrets of the drafts that were written between two resets, each encrypted for the team's current login. */
+export function earlierSecretsOf(node: ServiceNode, team: NodeId, drafts: readonly string[]): readonly string[] {
+  const [current, { letterBox }] = [latestLoginOf(node, team), node.state.config];
+  if (current === undefined || letterBox === undefined) return [];
+  const byLogin = new Map<NodeId, Uint8Array>();
+  for (const { login, loginSecret: box } of drafts.map((each) => parsed(each).body)) {
+    if (login === undefined || box === undefined || login.key === current || byLogin.has(login.key)) continue;
+    const plain = letterBox.open(box);
+    const shared = plain && codec.decode(loginSecret, plain, plain.length);
+    if (shared?.team === team) byLogin.set(login.key, shared.secret);
+  }
+  return Array.from(byLogin.values(), (secret) => toBase64(letterBox.seal([current], secret)));
 }
 
 export function storedDraftsOf(directory: string, guest: NodeId): readonly StoredDraft[] {

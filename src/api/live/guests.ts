@@ -23,7 +23,7 @@ import { needsConfirmedAddress } from "../../../protocol/model/account.ts";
 import { START_KIND } from "../../../protocol/model/messages/jury.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { carrierCountOf, offeredCarriers, passOffer } from "../handlers/carriers.ts";
-import { authorOf, draftsOf, saveDrafts } from "../handlers/guest-drafts.ts";
+import { authorOf, draftsOf, earlierSecretsOf, saveDrafts } from "../handlers/guest-drafts.ts";
 import {
   closedReason,
   inheritedRegistration,
@@ -196,7 +196,11 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
     };
   },
   "sealed-grades": async (context) => sealedFor(context, await ownGrades(context, context.caller)),
-  "own-drafts": ({ dataDirectory, caller }) => ({ type: "own-drafts", drafts: draftsOf(dataDirectory, caller) }),
+  "own-drafts": ({ node, dataDirectory, caller }) => {
+    const drafts = draftsOf(dataDirectory, caller);
+    const earlierSecrets = earlierSecretsOf(node, caller, drafts);
+    return { type: "own-drafts", drafts, ...(earlierSecrets.length > 0 && { earlierSecrets }) };
+  },
   "save-drafts": async ({ node, dataDirectory, admit }, { drafts }) => {
     if (!node.organizing.isOrganizer) throw new ApiError("DIKAST_NO_SAGE", "only the organizer's host keeps drafts");
     const author = authorOf(node, drafts);

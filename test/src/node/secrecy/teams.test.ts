@@ -6,6 +6,8 @@ import { knownKey, openGuest } from "../../../../src/guest-client/index.ts";
 import { openedFiles, openedView } from "../../../../src/guest-client/secrets.ts";
 import { seenBy, submissionOf } from "../../../../sessions/index.ts";
 import { openWorld } from "../../../support/world/index.ts";
+import { earlierSecretsOf } from "../../../../src/api/handlers/guest-drafts.ts";
+import { newStorage } from "../../host/machine.ts";
 import { RIGHT, startContest } from "./contest.ts";
 import { snoop } from "./snoop.ts";
 
@@ -50,6 +52,55 @@ async function assertReads(guest, { submission, question, word }) {
     ["AC", 1, `${word}?`, `${word}!`, `${RIGHT}# ${word}\n`],
   );
 }
+
+test("reset: the old login opens no later draft, and the third login still opens all", async (t) => {
+  await openWorld(t);
+  const contest = await startContest(t, "evaluators: organizers\nduration: 1h\n", 1);
+  const { until, ledger, api } = contest;
+  const address = (await contest.guestAt("sage")).hostUrl;
+  await api("sage").ask("import-roster", { files: [{ name: "list.csv", bytes: btoa("Name\nAda\n") }] });
+  let login = (await api("sage").ask("roster", {})).teams.find(({ name }) => name === "Ada");
+  await contest.open();
+  const signIn = async (storage = newStorage()) => {
+    const guest = await openGuest({ address, storage, checks: false });
+    await guest.signIn(login.username, login.password);
+    return { guest, drafts: guest.drafts(), storage };
+  };
+  const type = async ({ guest, drafts }, name) => {
+    drafts.write(name, `${name} text`);
+    assert.ok(await guest.sendDrafts(drafts));
+  };
+  const reset = async () => {
+    const before = ledger("sage").administration.teams.get(login.id).login;
+    login = (await api("sage").ask("roster-reset", { team: login.id })).team;
+    await until("the reset is logged", () => ledger("sage").administration.teams.get(login.id).login !== before);
+  };
+  const NAMES = ["first", "second", "third", "unsent"];
+
+  const first = await signIn();
+  await type(first, "first");
+  await reset();
+  const second = await signIn();
+  await type(second, "second");
+  second.drafts.write("unsent", "unsent text");
+  await reset();
+  const third = await signIn(second.storage);
+  await type(third, "third");
+  const held = await third.guest.fetchDrafts();
+  const openedBy = ({ drafts }) => NAMES.filter((name) => drafts.readHeld(held, name).length > 0);
+  assert.deepEqual([first, second].map(openedBy), [["first"], ["first", "second"]]);
+  third.drafts.merge(held);
+  assert.deepEqual(
+    NAMES.map((name) => third.drafts.read(name)),
+    NAMES.map((name) => `${name} text`),
+  );
+
+  // A rival copies Ada's draft with its secret, and has her own login reset.
+  const rival = (await api("sage").ask("roster-add", { name: "Mallory" })).team;
+  await api("sage").ask("roster-reset", { team: rival.id });
+  const countFor = ({ id }) => earlierSecretsOf(contest.network.node("sage"), id, held).length;
+  assert.deepEqual([login, rival].map(countFor), [1, 0]);
+});
 
 test("reset: the old login decrypts nothing that follows, and the new one reads what came before", async (t) => {
   await openWorld(t);
