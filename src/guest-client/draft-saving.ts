@@ -44,7 +44,13 @@ export class DraftSaver {
   }
 
   drafts(): Drafts {
-    return new Drafts(this.#store.memory, this.#store.contest ?? "", this.#store.key(), () => this.#collectors, this.#resets);
+    return new Drafts(
+      this.#store.memory,
+      this.#store.contest ?? "",
+      this.#store.key(),
+      () => this.#collectors,
+      this.#resets,
+    );
   }
 
   async fetchDrafts(): Promise<readonly string[]> {

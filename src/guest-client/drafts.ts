@@ -85,10 +85,17 @@ export class Drafts {
    * The key is fixed, so a tab that is still open after someone else has signed in cannot write into their drafts.
    * `collectors` gives the machines that may read collected drafts. There are none unless the manifest says so.
    */
-  constructor(memory: GuestMemory, contest: string, key: GuestKey, collectors: () => readonly NodeId[] = () => [], resets: Resets = { organizers: [], earlierSecrets: [] }) {
+  constructor(
+    memory: GuestMemory,
+    contest: string,
+    key: GuestKey,
+    collectors: () => readonly NodeId[] = () => [],
+    resets: Resets = { organizers: [], earlierSecrets: [] },
+  ) {
     this.#collectors = collectors;
     this.#resets = resets;
-    this.#secrets = key.login === undefined ? [key.secret] : [deriveKey(key.readingSecrets[0], "drafts", contest), key.secret];
+    this.#secrets =
+      key.login === undefined ? [key.secret] : [deriveKey(key.readingSecrets[0], "drafts", contest), key.secret];
     this.prefix = `${DRAFTS}${contest}/${key.signer.id}/`;
     this.#memory = memory;
     this.#contest = contest as ContestId;
@@ -230,7 +237,11 @@ export class Drafts {
   #sharedSecret(): Uint8Array | undefined {
     const [{ organizers }, { login, signer }] = [this.#resets, this.#key];
     if (login === undefined || organizers.length === 0) return undefined;
-    return this.#sealed("", organizers, encode(loginSecret, { type: "drafts", team: signer.id, secret: this.#secrets[0] }));
+    return this.#sealed(
+      "",
+      organizers,
+      encode(loginSecret, { type: "drafts", team: signer.id, secret: this.#secrets[0] }),
+    );
   }
 
   #sealed(name: string, readers: readonly NodeId[], plain: Uint8Array): Uint8Array {

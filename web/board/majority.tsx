@@ -1,5 +1,10 @@
 /** How many verdicts a majority of contestants has confirmed, and those for which it found another result. */
-import { hasMajority, type MajorityCounts, type RerunDifference, resultsOf } from "../../protocol/model/majority-counts.ts";
+import {
+  hasMajority,
+  type MajorityCounts,
+  type RerunDifference,
+  resultsOf,
+} from "../../protocol/model/majority-counts.ts";
 import { labelOf } from "../state/contest.ts";
 import { boardTexts } from "../texts/en/board.ts";
 

@@ -116,7 +116,9 @@ function isSplit(ledger: Ledger, votes: readonly RerunVote[], rerunners: Rerunne
   if (sides.size < 2) return false;
   if (rerunners === undefined) return true;
   const { voters, quorum } = rerunners;
-  const open = voters.filter((node) => !ledger.attendance.absent.has(node) && !votes.some((vote) => vote.node === node));
+  const open = voters.filter(
+    (node) => !ledger.attendance.absent.has(node) && !votes.some((vote) => vote.node === node),
+  );
   return sides.values().every((side) => side.filter(({ node }) => voters.includes(node)).length + open.length < quorum);
 }
 

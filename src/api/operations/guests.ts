@@ -204,7 +204,10 @@ export const GUEST_OPERATIONS = {
   /** The caller's points with marks and late work, by contest, as sealed JSON. */
   "sealed-grades": { reply: typed<{ type: "sealed"; sealed: string }>(), allow: ["guest"] },
   /** The caller's drafts, as they were saved (`protocol/model/guest-draft.ts`). */
-  "own-drafts": { reply: typed<{ type: "own-drafts"; drafts: readonly string[]; earlierSecrets?: readonly string[] }>(), allow: ["guest"] },
+  "own-drafts": {
+    reply: typed<{ type: "own-drafts"; drafts: readonly string[]; earlierSecrets?: readonly string[] }>(),
+    allow: ["guest"],
+  },
   /** Stores one guest's signed drafts at an organizer's host. The caller need not be their author. */
   "save-drafts": {
     request: v.object({

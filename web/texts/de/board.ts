@@ -35,7 +35,8 @@ export const board: Translation<typeof boardTexts> = {
     jurors: (confirmed: number, verdicts: number) =>
       `Eine Mehrheit der Juroren hat ${confirmed} von ${verdicts} Urteilen bestätigt.`,
     rest: "Ihre Rechner prüfen die übrigen nach, sobald die Tests öffentlich sind.",
-    split: (count: number) => `Urteile, bei denen die Wiederholungen keine Mehrheit ergaben: ${count}. Das ändert kein Ergebnis und beschuldigt niemanden.`,
+    split: (count: number) =>
+      `Urteile, bei denen die Wiederholungen keine Mehrheit ergaben: ${count}. Das ändert kein Ergebnis und beschuldigt niemanden.`,
     differing: (count: number) =>
       `Urteile, bei denen die Mehrheit ein anderes Ergebnis hatte als der Rechner der Veranstalter: ${count}. Das ändert kein Ergebnis und beschuldigt niemanden.`,
   },

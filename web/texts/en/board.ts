@@ -35,7 +35,8 @@ export const boardTexts = translated("board", {
     jurors: (confirmed: number, verdicts: number) =>
       `A majority of the jurors has confirmed ${confirmed} of ${counted(verdicts, "verdict")}.`,
     rest: "Their machines rerun the rest once the tests are public.",
-    split: (count: number) => `Verdicts on which the reruns are split, with no majority: ${count}. This changes no result, and accuses no one.`,
+    split: (count: number) =>
+      `Verdicts on which the reruns are split, with no majority: ${count}. This changes no result, and accuses no one.`,
     differing: (count: number) =>
       `Verdicts for which the majority got another result than the organizer's machine: ${count}. This changes no result, and accuses no one.`,
   },

@@ -34,7 +34,8 @@ export const board: Translation<typeof boardTexts> = {
     jurors: (confirmed: number, verdicts: number) =>
       `Una mayoría de los jueces ha confirmado ${confirmed} de ${verdicts} veredictos.`,
     rest: "Sus máquinas repiten el resto cuando los casos de prueba son públicos.",
-    split: (count: number) => `Veredictos cuyas repeticiones no alcanzaron una mayoría: ${count}. Esto no cambia ningún resultado ni acusa a nadie.`,
+    split: (count: number) =>
+      `Veredictos cuyas repeticiones no alcanzaron una mayoría: ${count}. Esto no cambia ningún resultado ni acusa a nadie.`,
     differing: (count: number) =>
       `Veredictos en los que la mayoría obtuvo otro resultado que la máquina de la organización: ${count}. Esto no cambia ningún resultado ni acusa a nadie.`,
   },

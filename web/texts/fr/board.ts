@@ -36,7 +36,8 @@ export const board: Translation<typeof boardTexts> = {
     jurors: (confirmed: number, verdicts: number) =>
       `Une majorité des jurés a confirmé ${confirmed} verdicts sur ${verdicts}.`,
     rest: "Leurs machines vérifient les autres dès que les tests sont publics.",
-    split: (count: number) => `Verdicts dont les réexécutions n’ont pas donné de majorité : ${count}. Cela ne change aucun résultat et n’accuse personne.`,
+    split: (count: number) =>
+      `Verdicts dont les réexécutions n’ont pas donné de majorité : ${count}. Cela ne change aucun résultat et n’accuse personne.`,
     differing: (count: number) =>
       `Verdicts pour lesquels la majorité a obtenu un autre résultat que la machine des organisateurs : ${count}. Cela ne change aucun résultat et n’accuse personne.`,
   },

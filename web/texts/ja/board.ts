@@ -32,7 +32,8 @@ export const board: Translation<typeof boardTexts> = {
     jurors: (confirmed: number, verdicts: number) =>
       `${verdicts} 件の判定のうち ${confirmed} 件を審判の過半数が確認しました。`,
     rest: "残りはテストの公開後に再実行されます。",
-    split: (count: number) => `再実行の結果が割れ、過半数に達しなかった判定：${count} 件。結果は変わらず、誰かの不正を示すものでもありません。`,
+    split: (count: number) =>
+      `再実行の結果が割れ、過半数に達しなかった判定：${count} 件。結果は変わらず、誰かの不正を示すものでもありません。`,
     differing: (count: number) =>
       `過半数の結果が主催者のマシンと異なった判定：${count} 件。結果は変わらず、誰かの不正を示すものでもありません。`,
   },

@@ -35,7 +35,8 @@ export const board: Translation<typeof boardTexts> = {
     jurors: (confirmed: number, verdicts: number) =>
       `Uma maioria dos jurados confirmou ${confirmed} de ${verdicts} veredictos.`,
     rest: "As máquinas deles repetem os demais assim que os testes forem públicos.",
-    split: (count: number) => `Veredictos cujas reexecuções não formaram maioria: ${count}. Isso não muda nenhum resultado nem acusa ninguém.`,
+    split: (count: number) =>
+      `Veredictos cujas reexecuções não formaram maioria: ${count}. Isso não muda nenhum resultado nem acusa ninguém.`,
     differing: (count: number) =>
       `Veredictos em que a maioria obteve um resultado diferente do da máquina da organização: ${count}. Isso não muda nenhum resultado nem acusa ninguém.`,
   },
