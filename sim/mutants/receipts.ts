@@ -83,4 +83,18 @@ export const RECEIPT_MUTANTS: readonly (readonly [
     " || decidesWithOthers(outage)",
     "",
   ],
+  [
+    "header-signs-any-source",
+    "a header's signature is accepted for a source that it does not describe",
+    "protocol/model/submission-header.ts",
+    "submissionIdOf(message) === idOfHeader(header) && ",
+    "",
+  ],
+  [
+    "header-signs-login",
+    "a header's signature is accepted for a countersignature, which it does not cover",
+    "protocol/model/submission-header.ts",
+    "login === undefined ? header : undefined",
+    "header",
+  ],
 ];

@@ -39,4 +39,11 @@ export const SOLVER_MUTANTS: readonly (readonly [string, string, string, string,
     "of confirmedIn(ledger, changes, block))",
     "of [])",
   ],
+  [
+    "submissions-signed-away",
+    "a node that has submitted gives up its row for a team",
+    "protocol/ledger/clusters/mandates.ts",
+    "submissionsBy(ledger, node).length === 0 && ",
+    "",
+  ],
 ];

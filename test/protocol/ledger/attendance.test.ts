@@ -426,7 +426,7 @@ test("mandates: nodes that have registered themselves sign in: they give up thei
 
 for (const [situation, prepare, overrides] of [
   ["has submitted", (log) => log.submit(ANN)],
-  ["is disqualified", (log) => log.order({ type: "disqualify", node: ANN.id, reason: "" })],
+  ["is disqualified", (log) => log.order({ type: "disqualify", node: ANN.id, out: true, reason: "" })],
   ["is excluded", (log) => log.ledger.excluded.add(ANN.id)],
   ["is in a log of protocol 7", () => {}, { protocol: 7 }],
 ])

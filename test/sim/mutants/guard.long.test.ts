@@ -40,6 +40,11 @@ const CASES = [
   ["other-branch-answers", "stamps", "just before their branch loses"],
   ["later-mark-uncovered", "../../src/api/open-items/marked-times", "41 s and 40 s"],
   ["joint-marks-unasked", "../../protocol/ledger/decisive-outages", "and a thief"],
+  ["judges-as-majority", "../../protocol/ledger/secrecy", "two of them sign"],
+  ["split-unnamed", "../rules/majority-reruns", "a split vote"],
+  ["header-signs-any-source", "../../protocol/model/submission-header", "covers nothing else"],
+  ["header-signs-login", "../../protocol/model/submission-header", "is countersigned"],
+  ["submissions-signed-away", "../../protocol/ledger/attendance", "has submitted keeps"],
   ["held-back-escapes", "../rules/interruptions", "held back"],
 ];
 

@@ -156,6 +156,7 @@ const copies = () => ({
 
 const FAMILIES = {
   "one-vote-decides": published(),
+  "submitter-votes": published(),
   "publication-unnoticed": published(),
   "runs-forgotten": copies,
   "replay-at-once": copies,
