@@ -121,7 +121,7 @@ function mayHaveLogin(s: Sage, { role, displayName }: Register, { code }: Refuse
   };
   if (code === "name-taken") return lookAlikeKeys(displayName).some((key) => hasLogin(s.names.get(key)));
   if (code !== "closed" && code !== "not-allowed" && code !== "wrong-token") return false;
-  return needsConfirmedAddress(s.manifest.registration) || s.guests.values().some(hasLogin);
+  return needsConfirmedAddress(s.manifest.registration) || [...s.guests].some(hasLogin);
 }
 
 /**

@@ -119,7 +119,9 @@ function isSplit(ledger: Ledger, votes: readonly RerunVote[], rerunners: Rerunne
   const open = voters.filter(
     (node) => !ledger.attendance.absent.has(node) && !votes.some((vote) => vote.node === node),
   );
-  return sides.values().every((side) => side.filter(({ node }) => voters.includes(node)).length + open.length < quorum);
+  return [...sides.values()].every(
+    (side) => side.filter(({ node }) => voters.includes(node)).length + open.length < quorum,
+  );
 }
 
 /**

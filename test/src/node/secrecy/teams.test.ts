@@ -85,17 +85,17 @@ test("reset: the old login opens no later draft, and the third login still opens
   second.drafts.write("unsent", "unsent text");
   await reset();
   const third = await signIn(second.storage);
+  third.drafts.merge(await third.guest.fetchDrafts());
   await type(third, "third");
   const held = await third.guest.fetchDrafts();
   const openedBy = ({ drafts }) => NAMES.filter((name) => drafts.readHeld(held, name).length > 0);
   assert.deepEqual([first, second].map(openedBy), [["first"], ["first", "second"]]);
-  third.drafts.merge(held);
   assert.deepEqual(
     NAMES.map((name) => third.drafts.read(name)),
     NAMES.map((name) => `${name} text`),
   );
 
-  // A rival copies Ada's draft with its secret, and has her own login reset.
+  // A rival could put Ada's encrypted secret into a draft of her own.
   const rival = (await api("sage").ask("roster-add", { name: "Mallory" })).team;
   await api("sage").ask("roster-reset", { team: rival.id });
   const countFor = ({ id }) => earlierSecretsOf(contest.network.node("sage"), id, held).length;
