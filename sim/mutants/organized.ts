@@ -32,8 +32,8 @@ export const ORGANIZED_MUTANTS: readonly (readonly [
     "seat-for-every-node",
     "a team's second node takes the mandate while the first is present",
     MANDATES,
-    "(mandate.holder === node || missingSince(ledger, mandate.holder) === undefined)",
-    "(isKnown && !ledger.attendance.absent.has(node))",
+    "(holder === node || missingSince(ledger, holder) === undefined)",
+    "(ledger.maps.members.has(node) && !ledger.attendance.absent.has(node))",
   ],
   [
     "lock-out-ends-removal",

@@ -11,16 +11,16 @@ const GUESTS = "127.0.0.1:8181";
 const NAMES = ["ada", "bo", "cy", "di", "ed", "flo"];
 
 /** Two problems for the fake sandbox replace the sample. With `hasRoster`, the nodes sign in as teams. */
-async function begin(t, hasRoster = false, signsIn = hasRoster) {
+async function begin(t, hasRoster = false, { signsIn = hasRoster, names = NAMES } = {}) {
   const world = await openWorld(t);
-  const [laptop, ...nodes] = ["laptop", ...NAMES].map((name) => world.machine(name));
+  const [laptop, ...nodes] = ["laptop", ...names].map((name) => world.machine(name));
   assert.equal((await run("contest", "new", world.at("round"))).code, 0);
   const sum = `${await contestFolder(world.at("other"), "Other")}/sum`;
   for (const name of ["first", "second"]) await cp(sum, world.at(`round/${name}`), { recursive: true });
   await rm(world.at("round/sum"), { recursive: true });
   const yaml = await readFile(world.at("round/contest.yaml"), "utf8");
   await writeFile(world.at("round/contest.yaml"), yaml.replace(/^problems:\n( .*\n)+/m, "problems: [first, second]\n"));
-  const logins = NAMES.map((name) => `${name},${name},pear-${name}-7\n`);
+  const logins = names.map((name) => `${name},${name},pear-${name}-7\n`);
   if (hasRoster) await writeFile(world.at("round/roster.csv"), `Name,Username,Password\n${logins.join("")}`);
   const { contest, invite } = await laptop.start(["sage", "--contest", world.at("round"), "--guests", GUESTS]);
   const ids = [];
@@ -31,7 +31,10 @@ async function begin(t, hasRoster = false, signsIn = hasRoster) {
     const login = signsIn && (await node.command(["login", node.name], `pear-${node.name}-7\n`));
     if (login) assert.equal(login.code, 0, login.stderr);
   }
-  await until("all are registered", async () => (await laptop.call(contest, "status")).status.registered === 6);
+  await until(
+    "all are registered",
+    async () => (await laptop.call(contest, "status")).status.registered === names.length,
+  );
   await laptop.open(contest);
   // No one solves a problem in a node's first seconds, in which it downloads no tests.
   await world.pass(7000);
@@ -47,7 +50,7 @@ async function begin(t, hasRoster = false, signsIn = hasRoster) {
       return reply.submission.verdict !== null && reply.submission;
     });
     assert.equal(view.verdict, verdict);
-    return NAMES.filter((_, index) => view.voters.includes(ids[index]));
+    return names.filter((_, index) => view.voters.includes(ids[index]));
   }
   const submit = async (node, problem, verdict) =>
     await signersOf(async (...request) => await node.call(contest, ...request), problem, verdict);
@@ -131,7 +134,8 @@ test("reruns: `dikast web` starts between finalizing and unfreezing: it keeps th
 });
 
 test("a roster: teams join plainly and sign in after the start: their nodes become solvers, and leave no rows", async (t) => {
-  const { world, laptop, nodes, contest, invite, problems, submit } = await begin(t, true, false);
+  const names = NAMES.slice(0, 4);
+  const { world, laptop, nodes, contest, invite, problems, submit } = await begin(t, true, { signsIn: false, names });
   const signIn = async (node, name = node.name) => {
     const { code, stdout, stderr } = await node.command(["login", name], `pear-${name}-7\n`);
     assert.equal(code, 0, stderr);
@@ -149,7 +153,7 @@ test("a roster: teams join plainly and sign in after the start: their nodes beco
   await third.start(["join", invite, "--name", "Ada's third"]);
   await world.pass(10_000);
   const { board } = await laptop.call(contest, "board");
-  assert.deepEqual(board.rows.map(({ displayName }) => displayName).sort(), NAMES);
+  assert.deepEqual(board.rows.map(({ displayName }) => displayName).sort(), names);
   for (const node of [third, nodes[1], nodes[2]]) await submit(node, problems[0], "AC");
   await world.pass(500);
   await laptop.kill();
@@ -158,7 +162,7 @@ test("a roster: teams join plainly and sign in after the start: their nodes beco
 
 for (const where of ["the same node", "another node"])
   test(`a reset: the team signs in again on ${where}: after the end no one is unheard`, async (t) => {
-    const { world, laptop, nodes, contest, invite, problems, submit } = await begin(t, true);
+    const { world, laptop, nodes, contest, invite, problems, submit } = await begin(t, true, { names: ["ada", "bo"] });
     await submit(nodes[0], problems[0], "WA");
     const { id } = (await laptop.call(contest, "roster")).teams.find(({ name }) => name === "ada");
     const { password } = (await laptop.call(contest, "roster-reset", { team: id })).team;
