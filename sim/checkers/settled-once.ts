@@ -1,6 +1,7 @@
 /**
  * Invariant 3: "The first certificate in the log settles the submission" (protocol.md §6.7). Every node reports that
  * verdict, and reports it once. A submission with a receipt is eventually settled, or becomes a dead letter.
+ * One that is logged from its header "keeps its time and its rulings" (§5), so a ruling settles it.
  */
 import type { Hash } from "../../protocol/model/index.ts";
 import { openedStatement } from "../contest/secrets.ts";
@@ -13,6 +14,7 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model, history })
   const verdicts = new Map<Hash, string>();
   const deadLetters = new Set<Hash>();
   const loggedDeadLetters = new Set<Hash>();
+  const fromHeaders = new Set<Hash>();
   /** The submissions whose verdict was reported in one incarnation of a node. */
   const byIncarnation = new Map<string, Set<Hash>>();
 
@@ -29,7 +31,10 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model, history })
     name: NAME,
     kinds: [],
     committed({ block }) {
-      for (const entry of block.entries) if (entry.type === "dead-letter") loggedDeadLetters.add(entry.submission);
+      for (const entry of block.entries) {
+        if (entry.type === "dead-letter") loggedDeadLetters.add(entry.submission);
+        if (entry.type === "receipt" && entry.dropped !== undefined) fromHeaders.add(entry.submission);
+      }
     },
     noticed(host, notice, restarts = host.incarnation) {
       if (!isHonest(host.index)) return;
@@ -44,9 +49,11 @@ export const settledOnce: CheckerMaker = ({ contest, isHonest, model, history })
     },
     settled() {
       const dismissed = new Set(history.signed("dismiss").map(({ command }) => command.submission));
+      const ruledOn = new Set(history.signed("override").map(({ command }) => command.submission));
       for (const submission of model.submissions.values()) {
         const { id, first, settled } = submission;
-        if (received.has(id) && settled === "no" && !dismissed.has(id))
+        const needsVerdict = !dismissed.has(id) && !(fromHeaders.has(id) && ruledOn.has(id));
+        if (received.has(id) && settled === "no" && needsVerdict)
           throw new Violation(NAME, "a submission with a receipt was never settled");
         if (deadLetters.has(id) && !loggedDeadLetters.has(id) && !dismissed.has(id))
           throw new Violation(NAME, "a dead letter was reported that is not in the log");
