@@ -1,12 +1,22 @@
 /**
- * The central leader announces committed blocks (protocol.md §5). In a large network it batches them briefly, because
- * every node must check and forward each message and one proof covers a whole batch. A node that waits for a block gets
- * it at once.
+ * The central leader announces committed blocks (protocol.md §5). In a rush or a large network it batches them briefly,
+ * because every node must check, store and forward each message, and one proof covers a whole batch. A node that waits
+ * for a block gets it at once.
  */
-import { type Committed, type LogEntry, type NodeId, type SignedMessage, TRUSTED } from "../../protocol/model/index.ts";
+import {
+  type Committed,
+  DISPUTE_PANEL,
+  type LogEntry,
+  type NodeId,
+  type SignedMessage,
+} from "../../protocol/model/index.ts";
 import type { LinkedBlock } from "../../protocol/ledger/linked-block.ts";
-import { clearTimer, forward, publish, setTimer, signed } from "../effects.ts";
+import { clearTimer, forward, hostsToTell, publish, setTimer, signed } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
+import { BLOCK_COPIES_MAX } from "../peering/limits.ts";
+import { isLogBusy } from "../submissions/rush.ts";
+import type { PendingAnnouncements } from "./state.ts";
+import { trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
 import { signersOf } from "../../protocol/ledger/secrecy/route.ts";
 
 export const ANNOUNCE_TIMER = "leading/announce";
@@ -16,7 +26,19 @@ const BYTES_MAX = 512 * 1024;
 /** Larger batches are not sent directly, or the leader of a busy contest would send each block many times. */
 const AHEAD_BYTES_MAX = 8 * 1024;
 
-/** How long blocks are batched. Contests of a hundred nodes do not batch at all. */
+/** In a rush the next block comes within 200 ms, so one ends the batch before its timer does. */
+const RUSH_BATCH_MS = 750;
+/** Any other entry, such as a pause or an answer, may be news to anyone. */
+const RUSH_ENTRIES: ReadonlySet<LogEntry["type"]> = new Set([
+  "receipt",
+  "assignment",
+  "verdict",
+  "confirmation",
+  "fact",
+  "attested",
+]);
+
+/** How long blocks are batched because of the contest's size. That is not at all for a hundred nodes. */
 export function announceMs({ timing }: Machine, { ledger }: Live): number {
   const wanted = Math.min(ANNOUNCE_MS_MAX, (ledger.maps.members.size * timing.announcePerThousandMs) / 1000);
   return wanted > ANNOUNCE_MS_MIN ? wanted : 0;
@@ -24,6 +46,15 @@ export function announceMs({ timing }: Machine, { ledger }: Live): number {
 
 const ANNOUNCE_MS_MIN = 100;
 const ANNOUNCE_MS_MAX = 1000;
+
+/** How long a block may be on its way to this node without being lost. */
+export function expectedDelayMs(m: Machine, live: Live): number {
+  const mayBeBystander = isLogBusy(m, live) && live.ledger.maps.members.size > 2 * live.ledger.council.length;
+  if (!mayBeBystander) return announceMs(m, live);
+  const { running, queue } = live.evaluator;
+  const isWaiting = m.outbox.size + running.size + queue.size > 0 || closeFollowers(live).includes(m.self);
+  return isWaiting ? announceMs(m, live) : ANNOUNCE_MS_MAX;
+}
 
 export function announce(
   m: Machine,
@@ -34,24 +65,78 @@ export function announce(
 ): void {
   const { leading } = live;
   // The proof for a block that changes the council involves two councils, so it cannot cover other blocks.
-  const isAlone = committed.some(({ view }) => view.councils.length > 1);
-  const waitMs = announceMs(m, live);
-  if (leading === null || isAlone || waitMs === 0) {
+  if (leading === null || committed.some(({ view }) => view.councils.length > 1)) {
     announcePending(m, live);
     publish(m, commitMessage);
     return;
   }
-  const { pendingAnnouncements } = leading;
+  const pending = leading.pendingAnnouncements;
   // A message holds only consecutive blocks.
-  if (pendingAnnouncements.end + 1 !== committed[0]?.block.index) announcePending(m, live);
-  pendingAnnouncements.end = committed.at(-1)?.block.index ?? 0;
-  if (pendingAnnouncements.blocks.length === 0) setTimer(m, ANNOUNCE_TIMER, waitMs);
-  pendingAnnouncements.blocks.push(...body.blocks);
-  pendingAnnouncements.acks = body.acks;
-  pendingAnnouncements.bytes += commitMessage.body.length;
-  if (pendingAnnouncements.blocks.length >= BLOCKS_MAX || pendingAnnouncements.bytes >= BYTES_MAX)
-    announcePending(m, live);
-  else if (pendingAnnouncements.bytes <= AHEAD_BYTES_MAX) announceAhead(m, live, committed);
+  if (pending.end + 1 !== committed[0]?.block.index) announcePending(m, live);
+  const waiting = fewWaitingInRush(m, live, committed, pending.told);
+  const waitMs = waiting === undefined ? announceMs(m, live) : ANNOUNCE_MS_MAX;
+  if (pending.blocks.length === 0) {
+    if (waitMs === 0) return publish(m, commitMessage);
+    pending.since = m.now;
+    setTimer(m, ANNOUNCE_TIMER, waitMs);
+  }
+  pending.end = committed.at(-1)?.block.index ?? 0;
+  pending.blocks.push(...body.blocks);
+  pending.acks = body.acks;
+  pending.bytes += commitMessage.body.length;
+
+  // A node passes gossip on only if it is news. So a batch that the council has had should go out with a new block.
+  const isDue = pending.told.size > 0 && (waiting === undefined || m.now - pending.since >= RUSH_BATCH_MS);
+  const isFull = pending.blocks.length >= BLOCKS_MAX || pending.bytes >= BYTES_MAX;
+  if (waitMs === 0 || isDue || isFull) announcePending(m, live);
+  else if (waiting !== undefined) tellWaiting(m, pending, waiting, commitMessage);
+  else if (pending.bytes <= AHEAD_BYTES_MAX) announceAhead(m, live, committed);
+}
+
+/**
+ * The nodes that get these blocks at once, while all others follow in bulk. Undefined if that does not pay: outside a
+ * rush, or if so many wait that the leader would upload more copies than gossip does.
+ */
+function fewWaitingInRush(
+  m: Machine,
+  live: Live,
+  committed: readonly LinkedBlock[],
+  told: ReadonlySet<NodeId>,
+): ReadonlySet<NodeId> | undefined {
+  const { council, maps } = live.ledger;
+  if (!isLogBusy(m, live) || maps.members.size <= 2 * council.length) return undefined;
+  const entries = committed.flatMap(({ block }) => block.entries);
+  if (!entries.every(({ type }) => RUSH_ENTRIES.has(type))) return undefined;
+  const named = [...new Set(entries.flatMap((entry) => whoWaits(live, entry)))];
+  const nodes = named.flatMap((each) => (maps.guests.has(each) ? hostsToTell(m, each, "committed") : each));
+  const waiting = new Set([...told, ...closeFollowers(live), ...nodes]);
+  waiting.delete(m.self);
+  // The council has the blocks already, and needs only their proof.
+  const copies = [...waiting].filter((node) => !council.includes(node)).length;
+  return copies <= BLOCK_COPIES_MAX && 2 * waiting.size <= maps.members.size ? waiting : undefined;
+}
+
+/** The nodes that order, and those that may be asked about any submission. */
+function closeFollowers({ ledger }: Live): readonly NodeId[] {
+  return [...ledger.council, ...trustedJudges(ledger)];
+}
+
+/** A node that has waited for one block of a batch gets the later ones too, which say how its work has ended. */
+function tellWaiting(
+  m: Machine,
+  { blocks, acks, told }: PendingAnnouncements,
+  waiting: ReadonlySet<NodeId>,
+  commitMessage: SignedMessage,
+): void {
+  let whole: SignedMessage | undefined;
+  for (const node of waiting) {
+    forward(
+      m,
+      node,
+      told.has(node) ? commitMessage : (whole ??= signed(m, "committed", { blocks: [...blocks], acks })),
+    );
+    told.add(node);
+  }
 }
 
 /** Sends the whole batch, so that the receiver has no gap. */
@@ -70,7 +155,7 @@ function announceAhead(m: Machine, live: Live, committed: readonly LinkedBlock[]
  */
 function whoWaits({ ledger, sessions }: Live, entry: LogEntry): readonly NodeId[] {
   if (entry.type === "receipt") return [entry.submitter];
-  if (entry.type === "assignment" && entry.cluster === TRUSTED) {
+  if (entry.type === "assignment" && entry.cluster >= DISPUTE_PANEL) {
     const assigned = ledger.submissions.get(entry.submission)?.assignments[entry.attempt - 1];
     return assigned === undefined ? [] : signersOf(ledger, assigned);
   }
@@ -90,4 +175,5 @@ export function announcePending(m: Machine, { leading }: Live): void {
     signed(m, "committed", { blocks: pendingAnnouncements.blocks.splice(0), acks: pendingAnnouncements.acks }),
   );
   pendingAnnouncements.bytes = 0;
+  pendingAnnouncements.told.clear();
 }

@@ -90,7 +90,7 @@ export function startLeading(m: Machine, live: Live, certificate: LeaderCertific
     overall: overallBucket(m.now),
     mapProposed: -1,
     beaten: 0,
-    pendingAnnouncements: { blocks: [], acks: [], bytes: 0, end: 0 },
+    pendingAnnouncements: { blocks: [], acks: [], bytes: 0, end: 0, since: 0, told: new Set() },
     leadersQueued: new Map(),
     evidenceQueued: new Set(),
     upkeep: { lookedAt: m.now, invitedAt: 0 as Instant },

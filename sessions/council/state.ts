@@ -90,13 +90,17 @@ export interface Leading {
   readonly bodiesAsked: Map<Hash, { readonly at: Instant; readonly attempt: number }>;
 }
 
-/** Committed blocks that only the council holds so far, with the proof of the last one. */
+/** Committed blocks that have not been published yet, with the proof of the last one. */
 export interface PendingAnnouncements {
   readonly blocks: SignedMessage[];
   acks: Committed["acks"];
   bytes: number;
   /** The index of the last one. */
   end: number;
+  /** When the first one was committed. */
+  since: number;
+  /** In a rush: the nodes that have been sent all of them. */
+  readonly told: Set<NodeId>;
 }
 
 export interface Spreading {

@@ -30,7 +30,7 @@ import {
 } from "../../protocol/model/index.ts";
 import { forward, notify, send, setTimer } from "../effects.ts";
 import { receiptsIn, sendBodies } from "../council/bodies.ts";
-import { announceMs } from "../council/announcing.ts";
+import { expectedDelayMs } from "../council/announcing.ts";
 import type { Live, Machine, RecentLog } from "../state.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import { arrivingAt, slackMs, UNLIMITED_LINE } from "../line.ts";
@@ -89,7 +89,7 @@ export function awaitBlocks(m: Machine, live: Live, index: number): void {
   catchUp.awaited = catchUp.target;
   catchUp.startedFrom = headIndex;
   // A batch takes about as long to reach a crowd as the leader took to gather it.
-  setTimer(m, CATCH_UP_TIMER, periodMs(m) + (isCrowd(live) ? 2 : 1) * announceMs(m, live));
+  setTimer(m, CATCH_UP_TIMER, periodMs(m) + (isCrowd(live) ? 2 : 1) * expectedDelayMs(m, live));
 }
 
 /** Blocks up to `index` are committed and this node needs them now, so it asks the peer that reported them. */

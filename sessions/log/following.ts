@@ -201,7 +201,9 @@ function followOn(
   from: NodeId,
   message: SignedMessage | null,
 ): void {
-  groups.push({ blocks, encoded: message?.body ?? encodingOf(body) });
+  // A batch repeats the blocks that this node was sent ahead of it, and those are stored already.
+  const fresh = blocks.length < body.blocks.length ? { ...body, blocks: body.blocks.slice(-blocks.length) } : undefined;
+  groups.push({ blocks, encoded: fresh === undefined ? (message?.body ?? encodingOf(body)) : encodingOf(fresh) });
   const { early } = live.catchUp;
   const nextIndex = live.chain.committed.head.index + 1;
   const waiting = early.size === 0 ? undefined : early.get(nextIndex);

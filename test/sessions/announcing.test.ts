@@ -8,7 +8,7 @@ import { loneNode, MEMBERS } from "./support/lone-node.ts";
 function leaderOfManyNodes() {
   const { m, live, take } = loneNode(MEMBERS[0]);
   m.timing = { ...m.timing, announcePerThousandMs: 100_000 };
-  live.leading = { pendingAnnouncements: { blocks: [], acks: [], bytes: 0, end: 0 } };
+  live.leading = { pendingAnnouncements: { blocks: [], acks: [], bytes: 0, end: 0, told: new Set() } };
   const message = signMessage(MEMBERS[0], m.contest, "block", Uint8Array.of(1));
   const body = { blocks: [message], acks: [{ member: m.self, signature: message.signature }] };
   /** Returns the sizes of the batches that go out when this block is committed. */
