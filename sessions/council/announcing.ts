@@ -28,7 +28,7 @@ const AHEAD_BYTES_MAX = 8 * 1024;
 
 /** In a rush the next block comes within 200 ms, so one ends the batch before its timer does. */
 const RUSH_BATCH_MS = 750;
-/** Any other entry, such as a pause or an answer, may be news to anyone. */
+/** Any other entry, such as a pause or an answer, may concern anyone. */
 const RUSH_ENTRIES: ReadonlySet<LogEntry["type"]> = new Set([
   "receipt",
   "assignment",
@@ -85,7 +85,7 @@ export function announce(
   pending.acks = body.acks;
   pending.bytes += commitMessage.body.length;
 
-  // A node passes gossip on only if it is news. So a batch that the council has had should go out with a new block.
+  // A node passes gossip on only if it is new to it, so the batch should go out with a block that no one has had.
   const isDue = pending.told.size > 0 && (waiting === undefined || m.now - pending.since >= RUSH_BATCH_MS);
   const isFull = pending.blocks.length >= BLOCKS_MAX || pending.bytes >= BYTES_MAX;
   if (waitMs === 0 || isDue || isFull) announcePending(m, live);

@@ -10,6 +10,7 @@ import type { LedgerSubmission } from "../../../protocol/ledger/submission.ts";
 import type { Hash, Selection } from "../../../protocol/model/index.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { statementCorrections } from "../../../protocol/ledger/administration/statement-corrections.ts";
+import { changesOnlyStatement } from "../../../protocol/model/statement-only.ts";
 import { ApiError } from "../client/errors.ts";
 import { changesNothing, idOf, replacedSubject } from "../views/open/index.ts";
 import { sendToLog, startedContest } from "./machine.ts";
@@ -38,9 +39,10 @@ function openCorrections(ledger: Ledger): readonly Rejudging[] {
 export async function rejudgeCorrected(node: ServiceNode, problem: string): Promise<void> {
   const actions = node.state.live?.ledger.administration.orders.map(({ action }) => action) ?? [];
   const last = actions.filter((action) => action.type === "replace").findLast((action) => action.problem === problem);
-  if (last === undefined || last.isEarly === true) return;
-  if (statementCorrections(ledgerOf(node)).has(last.sealedBundle)) return;
-  await startRejudging(node, problem, last.reason).catch(logFailure("start the rejudging of a corrected problem"));
+  if (last === undefined || last.isEarly === true || changesOnlyStatement(last)) return;
+  if (!statementCorrections(ledgerOf(node)).has(last.sealedBundle))
+    await startRejudging(node, problem, last.reason).catch(logFailure("start the rejudging of a corrected problem"));
+  await retryJudgingErrors(node, problem).catch(logFailure("retry the Judging errors of a corrected problem"));
 }
 
 async function startRejudging(node: ServiceNode, problem: string, reason: string): Promise<void> {
@@ -49,7 +51,13 @@ async function startRejudging(node: ServiceNode, problem: string, reason: string
   await waitForOldTests(node, selection);
   if (outdatedVerdicts(ledgerOf(node)).some((each) => each.problem === problem && each.type === "replaced-tests"))
     applyIfHarmless(node, await sendToLog(node, orderOf({ type: "rejudge", selection, reason })));
-  // A Judging error has no old verdict to compare with, so its new one counts at once.
+}
+
+/**
+ * A Judging error has no old verdict to compare with, so its new one counts at once. The same tests can end it too,
+ * because replacing a problem repairs a damaged bundle.
+ */
+async function retryJudgingErrors(node: ServiceNode, problem: string): Promise<void> {
   const failed = [...ledgerOf(node).administration.deadLetters.values()].filter((each) => each.problem === problem);
   for (const submission of failed.length > REPLAYS_MAX ? [null] : failed.map(({ id }) => id))
     await sendToLog(node, orderOf({ type: "replay", submission }));

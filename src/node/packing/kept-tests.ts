@@ -1,5 +1,5 @@
 /**
- * A corrected statement keeps the bundles with the problem's tests, so that no machine packs, stores or downloads the tests
+ * A corrected statement keeps the bundles with the tests, so that no machine packs, stores or downloads them
  * again. Such a bundle still has the old statement, so an archive takes the new one with `copyStatement`.
  */
 import { cp, readFile, rm } from "node:fs/promises";
