@@ -62,6 +62,18 @@ function withoutAssertion(condition: string, mutant: Mutant): Mutant {
 export const MUTANTS: readonly Mutant[] = [
   ...CONFIRMATION_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...RERUN_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  {
+    name: "submitter-votes",
+    what: "a submitter's node reruns its own verdict, and the log counts that vote",
+    edits: [
+      { file: "protocol/ledger/confirmation/majority.ts", find: "teamOf(maps, node) === submitter || ", replace: "" },
+      {
+        file: "sessions/confirmation/backlog.ts",
+        find: "teamOf(live.ledger.maps, m.self) !== submitter",
+        replace: "true",
+      },
+    ],
+  },
   ...UPGRADE_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...RESULT_MUTANTS.map((mutant) => singleEdit(...mutant)),
   singleEdit(

@@ -17,13 +17,6 @@ export const RERUN_MUTANTS: readonly (readonly [string, string, string, string, 
     "1",
   ],
   [
-    "submitter-votes",
-    "a submitter's own node has a vote in the rerun",
-    "protocol/ledger/confirmation/majority.ts",
-    "teamOf(maps, node) === submitter || ",
-    "",
-  ],
-  [
     "judges-as-majority",
     "two trusted judges' signatures pass for a majority of contestants",
     "protocol/ledger/disputes/fold.ts",

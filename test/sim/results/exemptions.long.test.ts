@@ -7,7 +7,11 @@ import { ALL_CASES, failureIn } from "./exemptions.ts";
 
 const HUNT = path.join(import.meta.dirname, "exemptions.ts");
 
-const HUNTED = thinned([...new Set(Object.values(ALL_CASES).map(([mutant]) => String(mutant)))], Infinity);
+/** No other test hunts the mutants of the rules about a council's word. */
+const ALWAYS = ["answers-ignored", "vouched-unmarked", "locked-out-unmarked"];
+const HUNTED = thinned([...new Set(Object.values(ALL_CASES).map(([mutant]) => String(mutant)))], Infinity, (mutant) =>
+  ALWAYS.includes(mutant),
+);
 
 for (const name of thinned(Object.keys(ALL_CASES), 4).filter((each) => !HUNTED.includes(ALL_CASES[each][0])))
   test(`checkers: the first world for ${name} passes`, () => assert.equal(failureIn(name, 1), undefined));
