@@ -110,7 +110,7 @@ function majorityIn(votes: readonly RerunVote[], { voters, quorum }: Rerunners):
   return [agreeing, differing].find(({ length }) => length >= quorum);
 }
 
-/** Whether the votes disagree, and the members who are present but have not voted could give neither side a majority. */
+/** Whether the votes disagree, and the present members who have not voted could give neither side a majority. */
 function isSplit(ledger: Ledger, votes: readonly RerunVote[], rerunners: Rerunners | undefined): boolean {
   const sides = Map.groupBy(votes, ({ found }) => found === undefined);
   if (sides.size < 2) return false;

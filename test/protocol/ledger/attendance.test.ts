@@ -429,7 +429,7 @@ for (const [situation, prepare, overrides] of [
   ["is disqualified", (log) => log.order({ type: "disqualify", node: ANN.id, out: true, reason: "" })],
   ["is excluded", (log) => log.ledger.excluded.add(ANN.id)],
   ["is in a log of protocol 7", () => {}, { protocol: 7 }],
-])
+] as const)
   test(`mandates: a node that ${situation} keeps its own row`, () => {
     const { log, take } = withTeam(6, overrides);
     prepare(log);

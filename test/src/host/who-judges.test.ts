@@ -133,14 +133,15 @@ test("reruns: `dikast web` starts between finalizing and unfreezing: it keeps th
   );
 });
 
+async function signIn(node, name = node.name) {
+  const { code, stdout, stderr } = await node.command(["login", name], `pear-${name}-7\n`);
+  assert.equal(code, 0, stderr);
+  return stdout;
+}
+
 test("a roster: teams join plainly and sign in after the start: their nodes become solvers, and leave no rows", async (t) => {
   const names = NAMES.slice(0, 4);
   const { world, laptop, nodes, contest, invite, problems, submit } = await begin(t, true, { signsIn: false, names });
-  const signIn = async (node, name = node.name) => {
-    const { code, stdout, stderr } = await node.command(["login", name], `pear-${name}-7\n`);
-    assert.equal(code, 0, stderr);
-    return stdout;
-  };
   for (const node of nodes) assert.match(await signIn(node), /this node (will )?judges? and votes? for your team/);
   // One of Ada's other laptops registers itself, and the other is refused her team's name.
   const [second, third] = ["second", "third"].map((name) => world.machine(name));

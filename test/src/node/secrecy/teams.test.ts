@@ -53,6 +53,11 @@ async function assertReads(guest, { submission, question, word }) {
   );
 }
 
+async function type({ guest, drafts }, name) {
+  drafts.write(name, `${name} text`);
+  assert.ok(await guest.sendDrafts(drafts));
+}
+
 test("reset: the old login opens no later draft, and the third login still opens all", async (t) => {
   await openWorld(t);
   const contest = await startContest(t, "evaluators: organizers\nduration: 1h\n", 1);
@@ -65,10 +70,6 @@ test("reset: the old login opens no later draft, and the third login still opens
     const guest = await openGuest({ address, storage, checks: false });
     await guest.signIn(login.username, login.password);
     return { guest, drafts: guest.drafts(), storage };
-  };
-  const type = async ({ guest, drafts }, name) => {
-    drafts.write(name, `${name} text`);
-    assert.ok(await guest.sendDrafts(drafts));
   };
   const reset = async () => {
     const before = ledger("sage").administration.teams.get(login.id).login;
