@@ -51,6 +51,7 @@ import { recordContact, onLeaderConnection } from "./liveness/heartbeats.ts";
 import { onRecordsRead } from "./reads.ts";
 import type { Machine, ParticipantEffect, ParticipantEvent } from "./state.ts";
 import { newRunMemory } from "./evaluation/memory.ts";
+import { noteSleep } from "./evaluation/running.ts";
 import { onSandboxEvent } from "./sandbox-events.ts";
 import { restoring } from "./restore.ts";
 import { ROUTES } from "./routes.ts";
@@ -162,6 +163,7 @@ export function handleEvent(state: ParticipantState, event: ParticipantEvent): S
   const m = state;
   m.effects = [];
   const setAheadMs = setAheadMsOf(event);
+  noteSleep(m, event.at);
   if (setAheadMs > 0 || hasJumped(m, event.at)) onJump(m, event.at, setAheadMs);
   readClock(m, event.at);
 

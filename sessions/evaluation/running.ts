@@ -27,6 +27,8 @@ const LOOK_MS_MIN = 10;
 const LOOK_MS_MAX = 250;
 /** A run with more reports keeps every second one. */
 const STEPS_MAX = 4096;
+/** Even a quiet machine has a timer more often than this. */
+const ASLEEP_MS = 10_000;
 
 export type SandboxEvent = Extract<Event, { readonly type: "evaluation-progressed" | "evaluation-finished" }>;
 
@@ -136,6 +138,16 @@ function pauseOf({ run, turn }: Replay): { readonly ms: number; readonly outcome
   const isInterrupted = testMs > quickTestMs;
   const outcome = { type: "paused", checkpoint: undefined, isInterrupted } as const;
   return { ms: fromMs + (isInterrupted ? quickTestMs : ms), outcome };
+}
+
+/**
+ * Call this before the clock is read. A run that a closed lid has interrupted would make each replay last as long as
+ * the sleep, so it is no longer recorded, and its replays start over.
+ */
+export function noteSleep({ clock, live }: Machine, at: number): void {
+  if (live === null || at - clock.localMs < ASLEEP_MS) return;
+  for (const holder of [...live.evaluator.running.values(), ...live.evaluator.idle.values()])
+    if (holder.playing?.type === "recording") holder.playing = undefined;
 }
 
 /** The clock has stepped, which is no time that anything has run. */

@@ -11,6 +11,8 @@ import { type CheckerMaker, Violation } from "./checker.ts";
 const NAME = "repeated-runs";
 /** A lucky run on the fastest modelled machine takes this share of its cost. */
 const COST_SHARE_MIN = 0.8 / 1.25;
+/** Longer than a quiet machine's heartbeat. */
+const ASLEEP_MS = 8000;
 
 export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
   const { scenario, plannedOf, world } = contest;
@@ -18,6 +20,7 @@ export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
   /** The task that is running each source on each machine, or null once it has a result. */
   const runs = new Map<string, TaskId | null>();
   const startedAt = new Map<string, number>();
+  const steppedAt = new Map<Host, number>();
 
   const end = (host: Host, task: TaskId, hasResult: boolean): void => {
     for (const [run, running] of runs) {
@@ -46,10 +49,13 @@ export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
 
   return {
     name: NAME,
-    kinds: [],
     survivesForks: true,
     stepped(host, event, effects) {
       if (!isHonest(host.index)) return;
+      // "A run during which the machine slept is not kept."
+      if (event.at - (steppedAt.get(host) ?? event.at) > ASLEEP_MS)
+        for (const task of runs.values()) if (task !== null) end(host, task, false);
+      steppedAt.set(host, event.at);
       if (event.type === "evaluation-finished" && event.outcome.type !== "paused")
         end(host, event.task, event.outcome.type === "judged");
       for (const effect of effects) {
@@ -57,10 +63,10 @@ export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
         if (effect.type === "notify") checkDuration(host, effect.notice as Notice);
         if (effect.type === "cancel-evaluation") end(host, effect.task, false);
         if (effect.type !== "evaluate") continue;
-        const { task, problem, revision, files } = effect.request;
+        const { task, problem, revision, files, selfTest } = effect.request;
         const sources = files.map(({ source }) => hashOf(source));
         const run = [host.index, host.incarnation, problem, revision, ...sources].join();
-        if (runs.has(run) && runs.get(run) !== task && !isDoubted(host, task))
+        if (runs.has(run) && runs.get(run) !== task && selfTest !== true && !isDoubted(host, task))
           throw new Violation(NAME, `node ${host.index} runs a source of ${problem} again`);
         runs.set(run, task);
       }

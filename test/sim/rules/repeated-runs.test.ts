@@ -52,6 +52,23 @@ for (const [when, afterS] of [
       assert.ok(ratio > 0.99 && ratio < 1.15, `${ratio} times as long`);
     });
 
+for (const [when, isSentFirst] of [
+  ["before", true],
+  ["after", false],
+])
+  test(`memory: the laptop sleeps during a run: an equal source from ${when} the sleep does not wait as long`, () => {
+    const s = begin({ ...ALONE, machines: { 0: { slots: 2, speed: 1 } } });
+    send(s, 1, "WA 1000");
+    const early = isSentFirst ? send(s, 2, "WA 1000") : undefined;
+    wait(s, 0.2);
+    s.world.pause(0);
+    wait(s, 50);
+    s.world.resume(0);
+    const id = early ?? (wait(s, 5), send(s, 2, "WA 1000"));
+    wait(s, 2);
+    assert.equal(verdictOf(s, id, 0), "WA");
+  });
+
 test("memory: replays take no slot, so another program does not wait for them", () => {
   const s = begin(ALONE);
   send(s, 1, "WA 900");
