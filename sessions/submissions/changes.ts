@@ -7,9 +7,11 @@ export function retimeOutbox({ outbox, details, now }: Machine): void {
   for (const item of outbox.values()) {
     item.since = now;
     item.retryAt = now;
+    item.showAgainAt = now;
     forgetCopy(item);
     forgetRequest(item, now);
   }
+  outbox.mergingSince = null;
   outbox.sage.answeredAt = Number.NEGATIVE_INFINITY;
   for (const detail of details.values()) detail.shortage = null;
 }

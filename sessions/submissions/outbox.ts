@@ -175,6 +175,7 @@ export function deliver(m: Machine, submitter?: NodeId): void {
     advanceWindow(m, live);
   }
 
+  outbox.mergingSince = isBeingMerged(m, live) ? (outbox.mergingSince ?? m.now) : null;
   let soonest = Number.POSITIVE_INFINITY;
   for (const author of isPartial ? [submitter] : outbox.submitters()) {
     // A submission waits for its author's earlier ones, so that the log keeps their order.
@@ -187,13 +188,25 @@ export function deliver(m: Machine, submitter?: NodeId): void {
       // the sage that signed it may be replaced.
       if (maySend) unpark(item);
       // A submission from the losing branch of a fork enters the log with the merge of that branch.
-      if (isBeingMerged(m, live)) item.retryAt = later(m.now, m.timing.retryMinMs);
+      if (outbox.mergingSince !== null) awaitMerge(m, live, id, item, m.now - outbox.mergingSince);
       if (item.retryAt <= m.now && item.attestation.status !== "parked") retry(m, live, id, item, maySend);
 
       soonest = Math.min(soonest, sweepMs > 0 ? sweepMs : item.retryAt - m.now);
     }
   }
   sweepWithin(m, outbox, OUTBOX_TIMER, Math.max(1, soonest));
+}
+
+/**
+ * The leader and the council must not get a submission before the log has the branch's freeze, but its time cannot wait
+ * for a log that has stalled. The sages have been shown the branch by then, and so they hold it back too.
+ */
+function awaitMerge(m: Machine, live: Live, id: Hash, item: OutboxItem, waitedMs: number): void {
+  item.retryAt = later(m.now, m.timing.retryMinMs);
+  const isDue = waitedMs >= ATTEST_AFTER_MS && m.now >= item.showAgainAt;
+  if (!isDue || live.ledger.submissions.has(id) || isStampPromised(m, live, id)) return;
+  item.showAgainAt = later(m.now, m.timing.deadMs);
+  for (const sage of stampers(m, live)) forward(m, sage, item.message);
 }
 
 /**

@@ -15,6 +15,8 @@ export interface OutboxItem extends Progress {
   /** The next attempt, which may ask for an attestation before the leader's next copy is due. */
   retryAt: Instant;
   attempts: number;
+  /** When the sages may get another copy, while it waits for a merge. */
+  showAgainAt: Instant;
   /** Whether its header has been sent ahead. See `uploads.ts`. */
   isAnnounced: boolean;
   /** Whether a later submission has been held back for it. See `ordering.ts`. */
@@ -31,6 +33,7 @@ export function outboxItem(message: SignedMessage, submission: Submission, now: 
     since: now,
     retryAt: now,
     attempts: 0,
+    showAgainAt: now,
     isAnnounced: false,
     isAwaited: false,
   };
@@ -50,6 +53,8 @@ export interface SendWindow {
 export class Outbox extends Backlog<OutboxItem> {
   /** When a sage last attested one of these, and whether a request has gone unanswered since. */
   sage = { answeredAt: Number.NEGATIVE_INFINITY, isSilent: false };
+  /** Since when everything has been held back for the freeze of a dropped branch. */
+  mergingSince: Instant | null = null;
   /** The longest wait in each of the last two blocks with receipts, and the time of the later block. */
   receiptWaits = { earlierMs: 0, lastMs: 0, at: 0 };
   /** How long this node's submissions, and those that it has attested, had waited for receipts at the last sweep. */
