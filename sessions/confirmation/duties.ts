@@ -150,9 +150,15 @@ function affectedBy({ administration, submissions }: Ledger, change: LedgerChang
   if (type === "settled" || type === "heard" || type === "contradicted") return [change.submission];
   if (type === "disputed") return [change.hearing.submission];
   if (type === "merged") return [...submissions.values()];
+  // A removal takes back the rejudgings that the machine has ordered, and no command names them.
+  if (type === "rederived") return inCancelledRejudgings(administration);
   if (type !== "ordered") return [];
   const { action } = change.order;
   return "rejudging" in action ? (administration.rejudgings.get(action.rejudging)?.submissions ?? []) : [];
+}
+
+function inCancelledRejudgings({ rejudgings }: Ledger["administration"]): readonly LedgerSubmission[] {
+  return [...rejudgings.values()].flatMap(({ status, submissions }) => (status === "cancelled" ? submissions : []));
 }
 
 /** A rejudging that was approved on the other side of a fork takes effect with its last verdict, without a command. */

@@ -16,7 +16,7 @@ import type { Live, Machine } from "../state.ts";
 import { activeMachines, awaitedAmong, canRerun, dueSubmissions, FAILURES_MAX, isTryingToFinalize } from "./backlog.ts";
 import { isReportUnanswered } from "./reporting.ts";
 import { NO_SOURCE } from "./sources.ts";
-import { isRuledOn } from "../../protocol/ledger/administration/settling.ts";
+import { isRuledOnByNow } from "../../protocol/ledger/administration/settling.ts";
 import { hasConfirmations } from "../../protocol/ledger/views.ts";
 import { type Failed, failed, faulty } from "../administration/faults.ts";
 import { completeBacklog } from "./duties.ts";
@@ -59,7 +59,7 @@ export function confirmationProgress(m: Machine, live: Live): ConfirmationProgre
     if (reason === undefined) {
       waiting.push(submission);
       workMs += confirming.runMs ?? costOf(ledger, submission);
-    } else if (stuck.length < STUCK_LISTED_MAX && !isRuledOn(ledger, submission))
+    } else if (stuck.length < STUCK_LISTED_MAX && !isRuledOnByNow(ledger, submission))
       stuck.push({ submission: submission.id, reason });
   }
   const missed = confirming.isTrusted ? leftOnOldTests(live) : [];
@@ -150,7 +150,7 @@ export function leftOnOldTests({ ledger }: Live): readonly LedgerSubmission[] {
   if (ledger.administration.finalized !== null || !hasConfirmations(ledger)) return [];
   const { withdrawn = [] } = ledger.standings.rules;
   return missedByRejudgings(ledger).filter(
-    (each) => !each.practice && !withdrawn.includes(each.problem) && !isRuledOn(ledger, each),
+    (each) => !each.practice && !withdrawn.includes(each.problem) && !isRuledOnByNow(ledger, each),
   );
 }
 
@@ -188,7 +188,7 @@ function confirmedSoFar({ ledger }: Live): Confirmed {
 function isSuspicious(m: Machine, live: Live, submission: LedgerSubmission, { latest, languages }: Confirmed): boolean {
   const { ledger, confirming } = live;
   const waiting = confirming.backlog.get(submission.id);
-  if (waiting === undefined || !mayCount(submission) || isConfirmed(submission) || isRuledOn(ledger, submission))
+  if (waiting === undefined || !mayCount(submission) || isConfirmed(submission) || isRuledOnByNow(ledger, submission))
     return false;
   const obstacle = obstacleKind(obstacleTo(m, live, submission));
   if (obstacle === "false-receipt") return true;

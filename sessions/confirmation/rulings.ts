@@ -8,7 +8,7 @@
  */
 import { mayOrder } from "../../protocol/ledger/administration/authority.ts";
 import { validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
-import { isForWithheldSource, isRuledOn } from "../../protocol/ledger/administration/settling.ts";
+import { isForWithheldSource, isRuledOnByNow } from "../../protocol/ledger/administration/settling.ts";
 import { isConfirmed } from "../../protocol/ledger/confirmation/status.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { type Hash, ORDER_KIND } from "../../protocol/model/index.ts";
@@ -25,7 +25,7 @@ export function withheldSubmissions(live: Live): readonly LedgerSubmission[] {
   const { ledger, confirming } = live;
   return [...confirming.refusals.keys()]
     .flatMap((id) => (isWithheld(live, id) && ledger.submissions.get(id)) || [])
-    .filter((each) => !each.dismissed && !isRuledOn(ledger, each) && !isConfirmed(each));
+    .filter((each) => !each.dismissed && !isRuledOnByNow(ledger, each) && !isConfirmed(each));
 }
 
 /**

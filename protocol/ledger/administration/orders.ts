@@ -39,6 +39,7 @@ import { validateClockCorrection } from "./clock-corrections.ts";
 import { validateFinalize } from "./finalization.ts";
 import { answerable } from "./comments.ts";
 import { isFreezeScheduled, latestTimeline } from "./latest.ts";
+import { mayMatterAgain } from "../confirmation/status.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, revive, startRejudging } from "./rejudging.ts";
 import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX } from "./state.ts";
 import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } from "../secrecy/orders.ts";
@@ -114,9 +115,17 @@ export const staysPossible = rule((ledger: Ledger, action: Action): boolean => {
   // These correct the facts, and take effect with the next finalization.
   if (CORRECTIONS.has(action.type)) return true;
   // A ruling on a submission is possible only if the submission arrived too late for the finalization.
-  if (action.type === "override" || action.type === "dismiss") return ledger.facts.late.has(action.submission);
+  if (action.type === "dismiss") return ledger.facts.late.has(action.submission);
+  if (action.type === "override")
+    return ledger.facts.late.has(action.submission) || holdsUpFinalizing(ledger, action.submission);
   return SETTLING.has(action.type) && hasLateFacts(ledger);
 });
+
+/** The next finalization may rest on a verdict that the last one could ignore, and whose source is withheld. */
+function holdsUpFinalizing(ledger: Ledger, id: Hash): boolean {
+  const submission = ledger.submissions.get(id);
+  return submission !== undefined && mayMatterAgain(ledger, submission);
+}
 
 /** The actions that correct when a fact happened, or whether it counts. */
 const CORRECTIONS = new Set<Action["type"]>(["accept-time", "correct-clock", "discard", "reject-outage"]);

@@ -31,6 +31,13 @@ export const isRuledOn = rule(({ administration }: Ledger, submission: LedgerSub
   return isOverridden || administration.disqualified.has(submission.submitter);
 });
 
+/** The final results show a later ruling only after the next finalization. */
+export function isRuledOnByNow(ledger: Ledger, submission: LedgerSubmission): boolean {
+  const action = ledger.facts.result.decided.inForce.get(`override/${submission.id}`)?.action;
+  const ruling = action?.type === "override" ? action.ruling : undefined;
+  return isRuledOn(ledger, submission) || (ruling?.type === "open" && ruling.verdict !== null);
+}
+
 export function closeDisputes({ disputes }: Ledger, at: Instant): void {
   for (const { submission, before, by, reason, dissents, at: openedAt } of disputes.open.values()) {
     const hearing = { submission: submission.id, by, reason, dissenters: [...dissents.keys()], openedAt, before };
@@ -44,7 +51,9 @@ export function closeDisputes({ disputes }: Ledger, at: Instant): void {
 /** A rejudging need not wait for a team that hides its source, once that submission is ruled on. */
 export const mayApply = rule((ledger: Ledger, { status, submissions, results }: Rejudging): boolean => {
   if (status !== "judging") return status === "judged";
-  return submissions.every((each) => results.has(each.id) || (each.phase === "accepted" && isRuledOn(ledger, each)));
+  // A leader that had the source may have assigned it, and its successor cannot do that again.
+  const isStuck = ({ phase, lacksSource }: LedgerSubmission): boolean => phase === "accepted" || lacksSource === true;
+  return submissions.every((each) => results.has(each.id) || (isStuck(each) && isRuledOn(ledger, each)));
 });
 
 /** The reason of a ruling that is given without having seen the program, and removed if that arrives. */

@@ -49,7 +49,7 @@ export function isReviewable(ledger: Ledger, submission: LedgerSubmission): bool
  * the figures that were finalized. It has none for a verdict that was encrypted, so such a verdict is confirmed only if
  * a correction cannot change the finalized scoreboard.
  */
-function mayMatterAgain(ledger: Ledger, submission: LedgerSubmission): boolean {
+export function mayMatterAgain(ledger: Ledger, submission: LedgerSubmission): boolean {
   const { id, finalFigures, verdict, rejudging } = submission;
   if (verdict === null || rejudging !== null || isConfirmed(submission)) return false;
   if (ledger.facts.final?.submissions.has(id) !== true || isErased(ledger, submission)) return false;

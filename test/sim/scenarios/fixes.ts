@@ -277,4 +277,32 @@ export const FIXES = {
     fixed: "isReplacedSince(live.ledger, last)",
     undone: "false",
   },
+  "thiefs-rejudging": {
+    situation: "a removal cancels the rejudging that a thief has ordered",
+    breaks: "21-results/verdicts",
+    file: "sessions/confirmation/duties.ts",
+    fixed: "inCancelledRejudgings(administration)",
+    undone: "[]",
+  },
+  "hidden-source-finalized-again": {
+    situation: "a second finalization waits for a hidden source that the first could ignore",
+    breaks: "7-liveness",
+    file: "protocol/ledger/administration/orders.ts",
+    fixed: "holdsUpFinalizing(ledger, action.submission)",
+    undone: "false",
+  },
+  "hidden-source-assigned": {
+    situation: "a rejudging has assigned a submission whose source the next leader lacks",
+    breaks: "7-liveness",
+    file: "protocol/ledger/administration/settling.ts",
+    fixed: "lacksSource === true",
+    undone: "false",
+  },
+  "merge-while-stalled": {
+    situation: "a guest submits while a dropped branch's extension waits for a stalled log",
+    breaks: "21-results/true-times",
+    file: "sessions/submissions/outbox.ts",
+    fixed: "waitedMs >= ATTEST_AFTER_MS",
+    undone: "false",
+  },
 };
