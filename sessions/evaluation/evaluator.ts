@@ -95,7 +95,8 @@ export function onAsked(m: Machine, live: Live, body: JudgingRequest, signer: No
     sendResult(m, live, done, signer);
     return ACCEPT;
   }
-  const existing = live.evaluator.running.get(id) ?? live.evaluator.queue.get(id);
+  const { running, queue, unsigned } = live.evaluator;
+  const existing = running.get(id) ?? queue.get(id) ?? unsigned.get(id)?.job;
   if (existing !== undefined) {
     existing.leader = signer;
     return ACCEPT;
@@ -127,7 +128,7 @@ export function onAsked(m: Machine, live: Live, body: JudgingRequest, signer: No
     progressAt: m.now,
   };
   const queueMax = message.body.length <= SMALL_BYTES_MAX ? PENDING_MAX : QUEUE_MAX;
-  if (live.evaluator.queue.size + m.secrets.held.size >= queueMax) {
+  if (queue.size + m.secrets.held.size >= queueMax) {
     abstain(m, job, "too many evaluations are queued on this node", true);
     return ACCEPT;
   }

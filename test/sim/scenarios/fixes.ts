@@ -305,4 +305,11 @@ export const FIXES = {
     fixed: "waitedMs >= ATTEST_AFTER_MS",
     undone: "false",
   },
+  "asked-while-unsigned": {
+    situation: "a judge is asked again while its result waits for the log",
+    breaks: "repeated-runs",
+    file: "sessions/evaluation/evaluator.ts",
+    fixed: "unsigned.get(id)?.job",
+    undone: "undefined",
+  },
 };
