@@ -62,7 +62,7 @@ export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
         // The notice itself may wait for the disk.
         if (effect.type === "notify") checkDuration(host, effect.notice as Notice);
         if (effect.type === "cancel-evaluation") end(host, effect.task, false);
-        if (effect.type !== "evaluate") continue;
+        if (effect.type !== "evaluate" || effect.request.turn?.checkpoint !== undefined) continue;
         const { task, problem, revision, files, selfTest } = effect.request;
         const sources = files.map(({ source }) => hashOf(source));
         const run = [host.index, host.incarnation, problem, revision, ...sources].join();

@@ -251,7 +251,7 @@ export function* falseVerdicts({ history, shown }: Evidence): Generator<Finding>
     // Finalizing ends the confirmations of practice.
     if (each.practice && shown.administration.finalized !== null) continue;
     if (truth === undefined || verdict === undefined || ruledOn.has(each.id)) continue;
-    if (shown.administration.finalized !== null && isAfterSolving(history, shown, each)) continue;
+    if (shown.administration.finalized !== null && isOffScoreboard(history, shown, each)) continue;
     // No machine can check this one, so finalizing stops for a person.
     if (truth.verdict === "JE" && shown.administration.finalized === null) continue;
     // A cheater that hides its source from the organizer has no right to any verdict but a rejection.
@@ -260,12 +260,13 @@ export function* falseVerdicts({ history, shown }: Evidence): Generator<Finding>
   }
 }
 
-/** Such a verdict is not on the scoreboard, so finalizing does not wait for its confirmation. */
-function isAfterSolving(
+/** Finalizing does not wait for the confirmation of a disqualified team's verdict, or of one after a solution. */
+function isOffScoreboard(
   history: History,
-  { standings }: Ledger,
+  { standings, administration }: Ledger,
   { id, submitter, problem, at }: LedgerSubmission,
 ): boolean {
+  if (administration.disqualified.has(submitter)) return true;
   const earlier = standings.submissions.get(submitter)?.filter((each) => each.id !== id && each.at < at) ?? [];
   const isSolved = earlier.some(
     (each) => each.problem === problem && history.submissions.get(each.id)?.verdict === "AC",
