@@ -30,6 +30,11 @@ export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
     }
   };
 
+  const hasTask = (host: Host, task: TaskId): boolean => {
+    const { queue, running, idle } = contest.stateOf(host)?.live?.evaluator ?? {};
+    return [queue, running, idle].some((tasks) => tasks?.has(task));
+  };
+
   /** A dispute or a rejudging doubts the earlier runs. */
   const isDoubted = (host: Host, task: TaskId): boolean => {
     const submission = contest.stateOf(host)?.live?.ledger.submissions.get(submissionIn(task));
@@ -66,7 +71,10 @@ export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
         const { task, problem, revision, files, selfTest } = effect.request;
         const sources = files.map(({ source }) => hashOf(source));
         const run = [host.index, host.incarnation, problem, revision, ...sources].join();
-        if (runs.has(run) && runs.get(run) !== task && selfTest !== true && !isDoubted(host, task))
+        const earlier = runs.get(run);
+        // A paused run leaves the queue without a word once other judges have settled its submission.
+        const isKnown = earlier === null || (earlier !== undefined && earlier !== task && hasTask(host, earlier));
+        if (isKnown && selfTest !== true && !isDoubted(host, task))
           throw new Violation(NAME, `node ${host.index} runs a source of ${problem} again`);
         runs.set(run, task);
       }
