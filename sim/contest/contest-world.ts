@@ -11,7 +11,8 @@
  * a ledger, which is the contest's state. Faults stop at the scenario's `safetyMs`.
  */
 import type { Notice, ParticipantReply, ParticipantState } from "../../sessions/index.ts";
-import { type ContestId, type Hash, type NodeId, type SignedMessage } from "../../protocol/model/index.ts";
+import { testsIdAt } from "../../protocol/ledger/secrecy/tests.ts";
+import type { ContestId, EvaluationRequest, Hash, NodeId, SignedMessage } from "../../protocol/model/index.ts";
 import { contestIdOf, STORED } from "../../protocol/model/index.ts";
 import { NO_ROLE, roleOf } from "../../sessions/peering/index.ts";
 import { liar } from "../byzantine/liar.ts";
@@ -252,7 +253,19 @@ export class ContestWorld {
     const { seed, machines } = this.scenario;
     // Unless the scenario says otherwise, a machine is up to a quarter faster or slower than the norm.
     const speed = machines?.[node]?.speed ?? 1 + 0.5 * (new Randomness(seed).stream(node, "speed").fraction() - 0.5);
-    return evaluatorOf(role, node, speed, machines?.[node]?.slots, this.scenario);
+    const model = evaluatorOf(role, node, speed, machines?.[node]?.slots, this.scenario);
+    return { ...model, outcome: (request, random) => model.outcome(this.#onFirstRevision(node, request), random) };
+  }
+
+  /** A real result depends on the tests, and not on their number. A fork can log the same tests as another revision. */
+  #onFirstRevision(node: number, request: EvaluationRequest): EvaluationRequest {
+    const { problem, revision } = request;
+    const host = this.world.hosts[node];
+    const ledger = revision > 0 && host !== undefined ? this.stateOf(host)?.live?.ledger : undefined;
+    if (ledger === undefined) return request;
+    const tests = testsIdAt(ledger, problem, revision);
+    const first = nodesFrom(0, revision).find((each) => testsIdAt(ledger, problem, each) === tests);
+    return tests === undefined || first === undefined ? request : { ...request, revision: first };
   }
 
   stateOf(host: Host): ParticipantState | undefined {
