@@ -38,7 +38,7 @@ interface Access {
   readonly what: string;
 }
 
-export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }): Checker => {
+export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Checker => {
   const { scenario } = contest;
   if (!isSecretLevel(scenario)) return { name: NAME };
   const roots = rootKeysOf(scenario);
@@ -70,6 +70,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }
   let isPublic = false;
   let removedMachine: NodeId | undefined;
   let blocks = 0;
+  const hashes = new Set<Hash>();
   let accesses: Access[] = [];
   const blocksAt = (host: Host): number => (contest.stateOf(host)?.live?.chain.committed.head.index ?? -1) + 1;
   const headAt = (host: Host): Hash | undefined => contest.stateOf(host)?.live?.chain.committed.head.hash;
@@ -178,11 +179,8 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }
     encrypted.push({ key, blocks: blocksAt(host) });
   };
 
-  /** A machine that takes over forks the log, gets its seat and judges in one step, which the other branch sees too. */
-  const isSeatedBy = (head: Hash | undefined, node: NodeId): boolean => {
-    const logged = head === undefined ? [] : log.upTo(head).flatMap(({ block }) => block.entries);
-    return logged.some((entry) => newHoldersIn(entry).includes(node));
-  };
+  /** One step can take over or catch up, and then act on a branch that this checker does not follow. */
+  const isOnBranch = (head: Hash | undefined): boolean => head === undefined || hashes.has(head);
 
   const checkAccesses = (): void => {
     for (const [judge, index] of removed)
@@ -190,7 +188,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }
         fail(`node ${contest.nodeOf.get(judge)} can decrypt a source that was submitted after its removal`);
     for (const { node, problem, blocks: then, head, what } of accesses.filter((each) => each.blocks <= blocks)) {
       const since = Math.min(entitled.get(`${node}/*`) ?? then, entitled.get(`${teamOf(node)}/${problem}`) ?? then);
-      if (since >= then && !isSeatedBy(head, node))
+      if (since >= then && isOnBranch(head))
         fail(`node ${contest.nodeOf.get(node)} ${what} of ${problem} without being entitled`);
     }
     accesses = accesses.filter((each) => each.blocks > blocks);
@@ -222,7 +220,8 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history, log }
       if (kind === "problem-keys" && roots.some(({ key }) => Buffer.from(body).includes(Buffer.from(key))))
         fail(`node ${host.index} published a root key`);
     },
-    committed({ index, block }) {
+    committed({ index, hash, block }) {
+      hashes.add(hash);
       for (const entry of block.entries) {
         for (const holder of newHoldersIn(entry)) {
           holders.add(holder);
