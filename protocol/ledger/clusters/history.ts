@@ -30,6 +30,8 @@ interface Anchor {
   readonly beacon: Hash;
   /** Members who were admitted after the member list and before this anchor. They take part in the draw. */
   readonly latecomers: readonly ListedMember[];
+  /** A map is looked up for each submission, so its key must stay short however many have come late. */
+  readonly latecomersHash: Hash;
   /** The nodes that the draw leaves out: the absent and the excluded ones. */
   readonly away: ReadonlySet<NodeId>;
   /** The hash of `away`. */
@@ -266,10 +268,9 @@ function mapByLot(history: MapHistory, anchor: Anchor, session: number): Session
   const beacon = beaconAt(anchor, session);
   const away = absentAt(anchor, session);
 
-  const { latecomers } = anchor;
-  const lateIds = latecomers.map(({ id }) => id).join();
+  const { latecomers, latecomersHash } = anchor;
   const awayHash = away === anchor.away ? anchor.awayHash : anchor.excludedHash;
-  const key = `${history.rosterHash}/${lateIds}/${beacon}/${awayHash}`;
+  const key = `${history.rosterHash}/${latecomersHash}/${beacon}/${awayHash}`;
   const cached = sharedMaps.get(key);
   if (cached !== undefined) return cached;
 
@@ -329,7 +330,9 @@ export function anchorOf(
   const away = new Set([...dead, ...excluded]);
   const awayHash = hashOf(new TextEncoder().encode([...away].sort().join()));
   const excludedHash = hashOf(new TextEncoder().encode([...excluded].sort().join()));
-  const anchor = { session, beacon, latecomers, away, awayHash, excluded, excludedHash, reached: { session, beacon } };
+  const latecomersHash = hashOf(new TextEncoder().encode(latecomers.map(({ id }) => id).join()));
+  const reached = { session, beacon };
+  const anchor = { session, beacon, latecomers, latecomersHash, away, awayHash, excluded, excludedHash, reached };
   return reputations === undefined ? anchor : { ...anchor, reputations };
 }
 

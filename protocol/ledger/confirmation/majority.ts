@@ -144,6 +144,8 @@ export function majorityCounts(
       counts.confirmed += 1;
       continue;
     }
+    // Without a vote it can only show that reruns are under way.
+    if (isRerunning && votes.length === 0) continue;
     const rerunners = isDecided ? undefined : rerunnersOf(ledger, submission);
     if (!isDecided && !isSplit(ledger, votes, rerunners)) isRerunning ||= rerunners !== undefined;
     else if (isShown(submission)) {
