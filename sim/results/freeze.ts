@@ -2,6 +2,7 @@
 import { hiddenFrom } from "../../protocol/ledger/administration/orders.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { isSecretLevel } from "../../protocol/model/secrecy.ts";
+import { nodesFrom } from "../contest/scenario.ts";
 import { EPOCH_MS } from "../world/clock.ts";
 import { isBinding, possibleWinners } from "./authority.ts";
 import type { History } from "./history.ts";
@@ -34,6 +35,13 @@ function isScheduled(schedule: Schedule, freezeMs: number | null, atMs: number):
   return freezeMs !== null && schedule.hasAtMostLeft(atMs, freezeMs);
 }
 
+/** Without contestants' nodes, each of the organizer's machines may be a room of its own. */
+function reachedAllRooms(history: History, atMs: number): boolean {
+  const others = nodesFrom(1, history.contest.scenario.sages - 1);
+  const isInTouch = (sage: number): boolean => history.contact.held(0, sage, atMs, atMs + TOLERANCE_MS);
+  return wasWatched(history, atMs) && others.every(isInTouch);
+}
+
 /** At a secret level, a frozen verdict is encrypted until the organizer unfreezes. A leak cannot be undone. */
 export function* readableVerdicts(history: History, schedule: Schedule, shown: Ledger): Generator<Finding> {
   if (!isSecretLevel(history.contest.scenario) || history.signed("unfreeze", "publish-keys").length > 0) return;
@@ -47,7 +55,7 @@ export function* readableVerdicts(history: History, schedule: Schedule, shown: L
       continue;
     const sinceMs = truth.madeMs - TOLERANCE_MS;
     // A room that is cut off cannot know of a freeze that was ordered meanwhile.
-    const isOrdered = freezes.some(({ doneMs }) => doneMs <= sinceMs && wasWatched(history, doneMs));
+    const isOrdered = freezes.some(({ doneMs }) => doneMs <= sinceMs && reachedAllRooms(history, doneMs));
     if (isOrdered || isScheduled(schedule, shown.basis.manifest.rules.freezeMs, sinceMs))
       yield { promise: "secrets", what: `${nameOf(truth)} is frozen, and its verdict can be read` };
   }
