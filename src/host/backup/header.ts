@@ -96,11 +96,25 @@ export async function writeFrames(
   more: Pick<Header, "generation"> = {},
 ): Promise<void> {
   await runPipeline(
-    frames,
+    inLargePieces(frames),
     createGzip({ level: 1, chunkSize: DATA_BYTES }),
     await encryptingWith(secret, more),
     createWriteStream(file, { mode: 0o600, flush: true }),
   );
+}
+
+/** Each piece goes to the compressor's thread and back, which costs more than compressing a store's record does. */
+async function* inLargePieces(frames: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  const waiting: Buffer[] = [];
+  let bytes = 0;
+  for await (const each of frames) {
+    waiting.push(each);
+    bytes += each.length;
+    if (bytes < DATA_BYTES) continue;
+    yield Buffer.concat(waiting.splice(0));
+    bytes = 0;
+  }
+  yield Buffer.concat(waiting);
 }
 
 /** `file` is an unencrypted file of version 1. Its bytes are copied as they are, even if they are damaged. */
