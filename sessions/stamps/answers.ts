@@ -107,8 +107,11 @@ export interface CouncilsWord {
  * A leader that is cut off from its council cannot commit its last block. If the members then replace that council,
  * the new one commits the block, and the old one's answers say nothing about it.
  */
-export function adoptingCouncil({ history, submissions }: Ledger, id: Hash): Omit<CouncilsWord, "at"> | undefined {
-  const next = (submissions.get(id)?.block ?? Number.NaN) + 1;
+export function adoptingCouncil(
+  { history, submissions, facts }: Ledger,
+  id: Hash,
+): Omit<CouncilsWord, "at"> | undefined {
+  const next = (submissions.get(id)?.block ?? facts.startBlocks.get(id) ?? Number.NaN) + 1;
   const isAdopted = history.replacements.some(({ index }) => index === next);
   const change = isAdopted ? history.councils.find(({ index }) => index === next) : undefined;
   return change && { council: change.council, isDropped: true };

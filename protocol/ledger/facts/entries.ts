@@ -141,6 +141,7 @@ export function addStart(
   if (!verifyMessage(verifier, ledger.basis.contest, message) || !isCountersigned(verifier, ledger, message))
     return [voided("start", "forged")];
   ledger.administration.requests.add(fact.id);
+  book.startBlocks.set(fact.id, block.index);
   const changed = addCouncilStamp(book, fact, block.at, ledger.council);
   addFact(book.result, fact, changed);
   const changes = showWindows(ledger, book, timeline, changed);

@@ -30,6 +30,8 @@ export interface FactBook {
   readonly late: Set<Hash>;
   /** When each decision was logged. */
   readonly loggedAt: Map<Hash, Instant>;
+  /** The block that has each start. */
+  readonly startBlocks: Map<Hash, number>;
   /** The decisions that the ledger has acted on. */
   readonly inEffect: Set<Hash>;
   /** Answers that were logged before their question or submission, by its id. */
@@ -52,6 +54,7 @@ export function newFactBook({ manifest, startsAt }: ResultBasis, rulebook: Resul
     final: null,
     late: new Set(),
     loggedAt: new Map(),
+    startBlocks: new Map(),
     inEffect: new Set(),
     earlyAnswers: new Map(),
     inTouch: new Map(),
@@ -68,6 +71,7 @@ export function copyOfFactBook(book: FactBook): FactBook {
     result: copyOfResult(book.result),
     late: new Set(book.late),
     loggedAt: new Map(book.loggedAt),
+    startBlocks: new Map(book.startBlocks),
     inEffect: new Set(book.inEffect),
     earlyAnswers: new Map(book.earlyAnswers),
     inTouch: new Map(book.inTouch),

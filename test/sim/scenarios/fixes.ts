@@ -312,4 +312,11 @@ export const FIXES = {
     fixed: "unsigned.get(id)?.job",
     undone: "undefined",
   },
+  "start-adopted-by-members": {
+    situation: "the members commit a last block that opens a team's window",
+    breaks: "21-results/outages",
+    file: "sessions/stamps/answers.ts",
+    fixed: "facts.startBlocks.get(id)",
+    undone: "undefined",
+  },
 };
