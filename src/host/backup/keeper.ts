@@ -55,6 +55,7 @@ export class BackupKeeper {
   #localDueAt = monotonicTime() + LOCAL_MS;
   #timer: NodeJS.Timeout | undefined;
   #checking: Promise<void> = Promise.resolve();
+  #isStopping = false;
 
   constructor(root: string, running: OpenContests, warn: (text: string) => void) {
     this.#root = root;
@@ -67,6 +68,7 @@ export class BackupKeeper {
   async close(): Promise<void> {
     await this.#checking;
     clearTimeout(this.#timer);
+    this.#isStopping = true;
     this.#drive.triedAt = 0;
     // Filling its share again would only delay the stop.
     if (this.#local.fault?.type !== "full") this.#local.triedAt = 0;
@@ -111,7 +113,9 @@ export class BackupKeeper {
     // Each attempt fills the drive, only to give the room back.
     if (isRecent && backup.fault?.type === "full") return backup.fault;
     if (isRecent && isThere && backup.fault === null && fingerprint === backup.fingerprint) return null;
-    const fault = await (await import("./folder.ts"))[backup.refresh](this.#root, this.#running);
+    // The daily verification reads every contest, so a stop leaves it to the next run.
+    const options = this.#isStopping ? { verifies: false } : {};
+    const fault = await (await import("./folder.ts"))[backup.refresh](this.#root, this.#running, options);
     Object.assign(backup, { fingerprint, triedAt: at });
     return fault;
   }

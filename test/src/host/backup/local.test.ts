@@ -12,7 +12,13 @@ import { HOUR_MS } from "../../../../src/host/backup/retention.ts";
 import { openCheckedStore } from "../../../../src/host/damage/index.ts";
 import { valueOf } from "../../../../src/host/damage/store.ts";
 import { deleteContest } from "../../../../src/host/removal.ts";
-import { contestsIn, localBackupFolder, localBackupIn, saveMembership } from "../../../../src/node/config/index.ts";
+import {
+  backupStateIn,
+  contestsIn,
+  localBackupFolder,
+  localBackupIn,
+  saveMembership,
+} from "../../../../src/node/config/index.ts";
 import { dikast } from "../../../support/in-process.ts";
 import { addContest, laptop, setMark, smallDisk, unlock } from "./laptop.ts";
 
@@ -50,6 +56,18 @@ test("local backup: a store is lost after a stop: the next start repairs it", as
   await stop();
   rmSync(path.join(root, "store"), { recursive: true });
   assert.equal(await markIn(root, root), "80");
+});
+
+test("local backup: a stop saves what has changed, and leaves the daily verification to the next run", async (t) => {
+  const { root, known, stop, numbers } = await scene(t);
+  const verifiedAt = () => backupStateIn(localBackupFolder(root)).verifiedAt;
+  const yesterday = Date.now() - 25 * HOUR_MS;
+  await refreshLocalBackup(root, undefined, { nowMs: yesterday });
+  await setMark(known, "80");
+  await stop();
+  assert.deepEqual([await numbers(), verifiedAt()], [[2, 1], yesterday]);
+  await refreshLocalBackup(root);
+  assert.ok(verifiedAt() > yesterday);
 });
 
 test("local backup: a contest is deleted with nothing set up: it comes back without a question", async (t) => {
