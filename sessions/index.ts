@@ -159,3 +159,4 @@ export {
 export { withheldSubmissions } from "./confirmation/rulings.ts";
 export { isWithheld, isWithheldByTeam } from "./confirmation/withheld.ts";
 export { judgingDelayMs, mayJudgeAlone, mayJudgeSoon } from "./evaluation/outlook.ts";
+export { submissionIn } from "./evaluation/task.ts";

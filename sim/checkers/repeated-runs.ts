@@ -3,8 +3,7 @@
  * (protocol.md §7). It watches the worlds in which a source is sent more than once.
  */
 import { DISPUTE_PANEL, hashOf, type TaskId } from "../../protocol/model/index.ts";
-import { submissionIn } from "../../sessions/evaluation/task.ts";
-import type { Notice } from "../../sessions/index.ts";
+import { type Notice, submissionIn } from "../../sessions/index.ts";
 import type { Host } from "../world/host.ts";
 import { type CheckerMaker, Violation } from "./checker.ts";
 
@@ -72,7 +71,7 @@ export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
         const sources = files.map(({ source }) => hashOf(source));
         const run = [host.index, host.incarnation, problem, revision, ...sources].join();
         const earlier = runs.get(run);
-        // A paused run leaves the queue without a word once other judges have settled its submission.
+        // A task that waits for its next turn leaves the queue without a word once other judges have settled it.
         const isKnown = earlier === null || (earlier !== undefined && earlier !== task && hasTask(host, earlier));
         if (isKnown && selfTest !== true && !isDoubted(host, task))
           throw new Violation(NAME, `node ${host.index} runs a source of ${problem} again`);

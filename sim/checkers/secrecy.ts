@@ -70,7 +70,7 @@ export const secrecy: CheckerMaker = ({ contest, isHonest, model, history }): Ch
   let isPublic = false;
   let removedMachine: NodeId | undefined;
   let blocks = 0;
-  const hashes = new Set<Hash>();
+  const hashes = new Set<string>();
   let accesses: Access[] = [];
   const blocksAt = (host: Host): number => (contest.stateOf(host)?.live?.chain.committed.head.index ?? -1) + 1;
   const headAt = (host: Host): Hash | undefined => contest.stateOf(host)?.live?.chain.committed.head.hash;

@@ -51,10 +51,13 @@ export function closeDisputes({ disputes }: Ledger, at: Instant): void {
 /** A rejudging need not wait for a team that hides its source, once that submission is ruled on. */
 export const mayApply = rule((ledger: Ledger, { status, submissions, results }: Rejudging): boolean => {
   if (status !== "judging") return status === "judged";
-  // A leader that had the source may have assigned it, and its successor cannot do that again.
-  const isStuck = ({ phase, lacksSource }: LedgerSubmission): boolean => phase === "accepted" || lacksSource === true;
   return submissions.every((each) => results.has(each.id) || (isStuck(each) && isRuledOn(ledger, each)));
 });
+
+/** A leader that had the source may have assigned it, and its successor cannot do that again. */
+function isStuck({ phase, lacksSource }: LedgerSubmission): boolean {
+  return phase === "accepted" || lacksSource === true;
+}
 
 /** The reason of a ruling that is given without having seen the program, and removed if that arrives. */
 export const SOURCE_WITHHELD = "The team's machine did not deliver the source, so its verdict cannot be checked.";
