@@ -63,7 +63,7 @@ export {
   isConfirming,
   leftOnOldTests,
 } from "./confirmation/progress.ts";
-export { askingOrder } from "./evaluation/task.ts";
+export { askingOrder, submissionIn } from "./evaluation/task.ts";
 export { lastHeardAt } from "./effects.ts";
 export { blockersAt, openWorkAt, settlingCommands } from "./administration/finishing.ts";
 export type { MergeFinding, MergeView } from "../protocol/ledger/merge-view.ts";
@@ -159,4 +159,3 @@ export {
 export { withheldSubmissions } from "./confirmation/rulings.ts";
 export { isWithheld, isWithheldByTeam } from "./confirmation/withheld.ts";
 export { judgingDelayMs, mayJudgeAlone, mayJudgeSoon } from "./evaluation/outlook.ts";
-export { submissionIn } from "./evaluation/task.ts";
