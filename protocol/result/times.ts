@@ -112,9 +112,9 @@ function compareStamps(a: StampHeader, b: StampHeader): number {
 /** If the team's own time and a receipt agree, the submission counts then, until a person rejects that. */
 export const withAgreedTime = rule(
   (context: Context, fact: TeamFact, time: BelievedTime | undefined): BelievedTime | undefined => {
-    if (fact.type !== "submission" || context.finalBeforeUpgrade.has(fact.id)) return time;
+    if (context.finalBeforeUpgrade.has(fact.id)) return time;
     const isBeforeOwn = time?.source === "organizer" && time.at < fact.signedAt - COUNCIL_LEAD_MS;
-    if (isBeforeOwn) return againstSlowClock(context, fact) ?? time;
+    if (isBeforeOwn && fact.type === "submission") return againstSlowClock(context, fact) ?? time;
     const receipt = lockedOutReceipt(context, fact);
     if (receipt === undefined || receipt.at >= (time?.at ?? Number.POSITIVE_INFINITY)) return time;
     // The thief's flag is ignored, or a removed machine's extension would still count for its own room.
@@ -154,12 +154,15 @@ function againstSlowClock(context: Context, fact: TeamFact): BelievedTime | unde
   return { at, source: "vouched", stamp: first.stamp, wasOpen: marks.some(({ open }) => open === true) };
 }
 
-/** A machine that is locked out may have run a room in good faith, whose teams hold its receipts. */
+/**
+ * A machine that is locked out may have run a room in good faith, whose teams hold its receipts. Their submissions count
+ * only within their windows, so its receipt for a start counts too, however long the team had waited for it.
+ */
 function lockedOutReceipt({ marks, authority, decided }: Context, fact: TeamFact): Vouched | undefined {
   if (authority.departures.size === 0) return undefined;
   const receipts = (marks.get(fact.id) ?? []).flatMap((mark) => {
     const { stamp, at, councilAt = at } = corrected(decided, mark);
-    if (hasAuthority(authority, stamp) || !agrees(fact, councilAt)) return [];
+    if (hasAuthority(authority, stamp) || !(fact.type === "start" || agrees(fact, councilAt))) return [];
     const receipt = { at: Math.max(councilAt, fact.signedAt), stamp };
     const isRejected = decided.rejections.some((each) =>
       each.lockedOut === true ? each.machine === stamp.by : isVouched(mark) && rejects(each, mark, receipt.at, [mark]),

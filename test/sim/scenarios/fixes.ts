@@ -319,4 +319,11 @@ export const FIXES = {
     fixed: "facts.startBlocks.get(id)",
     undone: "undefined",
   },
+  "start-in-locked-out-room": {
+    situation: "a team opens its window in the room of a machine that is locked out",
+    breaks: "21-results/outages",
+    file: "protocol/result/times.ts",
+    fixed: 'fact.type === "start" || agrees(fact, councilAt)',
+    undone: 'fact.type === "submission" && agrees(fact, councilAt)',
+  },
 };
