@@ -7,7 +7,12 @@ import { isSecretLevel, sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import { hiddenFrom, validateAdminCommand } from "../../protocol/ledger/administration/orders.ts";
 import { scheduledSince } from "../../protocol/result/freeze.ts";
 import { hasLateFacts } from "../../protocol/ledger/facts/finalizing.ts";
-import { finalRunsOf, pretested, problemsWithPretests } from "../../protocol/ledger/secrecy/final-tests.ts";
+import {
+  failedFinalTests,
+  finalRunsOf,
+  pretested,
+  problemsWithPretests,
+} from "../../protocol/ledger/secrecy/final-tests.ts";
 import { problemOf, testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import { signAdminCommand, submitRequest } from "../administration/requests.ts";
 import { certainNow } from "../clock/doubt.ts";
@@ -150,7 +155,10 @@ function finalTests(m: Machine, live: Live): readonly Action[] {
 /** Another run would get no further, and would keep the organizer from finalizing. */
 function lacksOnlyHiddenSources({ ledger, uncollected }: Live, problem: string): boolean {
   if (testsAt(ledger, problem).finalTests !== undefined) return false;
-  return pretested(ledger, problem).every(({ id }) => uncollected.has(id));
+  const due = pretested(ledger, problem);
+  // A ruling stands in for the final tests only once a run has tried them.
+  const isTried = failedFinalTests(ledger, problem).length === due.length;
+  return isTried && due.every(({ id }) => uncollected.has(id));
 }
 
 export function finalTestsOrder(

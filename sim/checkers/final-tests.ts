@@ -82,7 +82,8 @@ export const finalTests: CheckerMaker = ({ contest, isHonest, history, excuses }
           if (objectiveOf(kindOf(scenario, each.problem)) !== undefined && all.some((later) => replaces(later, each)))
             continue;
           const isPretested = verdict !== null && assignments[verdict.statement.attempt - 1]?.revision === 0;
-          if (isPretested && !practice && each.override === undefined && verdict.statement.verdict === "AC")
+          const isRuledOn = each.override !== undefined || ledger?.administration.disqualified.has(each.submitter);
+          if (isPretested && !practice && isRuledOn !== true && verdict.statement.verdict === "AC")
             throw new Violation(NAME, `node ${host.index} counts a submission that passed only the pretests`);
         }
       }

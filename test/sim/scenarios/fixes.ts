@@ -326,4 +326,11 @@ export const FIXES = {
     fixed: 'fact.type === "start" || agrees(fact, councilAt)',
     undone: 'fact.type === "submission" && agrees(fact, councilAt)',
   },
+  "hidden-source-never-tried": {
+    situation: "new tests leave only hidden sources for the final tests",
+    breaks: "7-liveness",
+    file: "sessions/secrecy/automatic-orders.ts",
+    fixed: "failedFinalTests(ledger, problem).length === due.length",
+    undone: "true",
+  },
 };
