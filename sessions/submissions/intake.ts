@@ -27,7 +27,7 @@ import { ACCEPT, type Validity } from "../routing.ts";
 import { hasRoomOverall, takeToken } from "./rate.ts";
 import { isOvertakenByPause, RETRY_OVERLOADED_MS, validateSubmission, waitsForLog } from "./admissible.ts";
 import { attest, attestedEntry, hasStamp, overtakesPractice } from "./attesting.ts";
-import { mayBeQueued } from "./retries.ts";
+import { ATTEST_AFTER_MS, mayBeQueued } from "./retries.ts";
 import { completeUpload } from "./uploads.ts";
 
 type Intake =
@@ -105,13 +105,14 @@ function admit(m: Machine, live: Live, id: Hash, body: Submission, submitter: No
 }
 
 /** Whether a valid submission gets no receipt from this node now, so that an attestation has to keep its time. */
-function mustWait(m: Machine, { ledger }: Live, intake: Intake, submitter: NodeId): boolean {
+function mustWait(m: Machine, { ledger, leading }: Live, intake: Intake, submitter: NodeId): boolean {
   if (intake.type === "not-leading") return intake.code === undefined || waitsForLog(m, intake.code, submitter);
   if (intake.type === "queued") return intake.isStuck;
   // A sage that leads may be the only node that can attest.
-  return (
-    intake.type === "refused" && waitsForLog(m, intake.code, submitter) && ledger.administration.seats.isHolder(m.self)
-  );
+  if (!ledger.administration.seats.isHolder(m.self)) return false;
+  // Its log has stalled. If it waited for a second copy, each submission would delay the team's next one by a retry.
+  if (intake.type === "new") return m.now - (leading?.inFlight?.since ?? m.now) > ATTEST_AFTER_MS;
+  return intake.type === "refused" && waitsForLog(m, intake.code, submitter);
 }
 
 /** A leader that took over without the source gets it back from its submitter. */

@@ -333,4 +333,11 @@ export const FIXES = {
     fixed: "failedFinalTests(ledger, problem).length === due.length",
     undone: "true",
   },
+  "sage-leads-stalled-log": {
+    situation: "a team submits three times at once to a sage that leads a stalled log",
+    breaks: "21-results/true-times",
+    file: "sessions/submissions/intake.ts",
+    fixed: "m.now - (leading?.inFlight?.since ?? m.now) > ATTEST_AFTER_MS",
+    undone: "false",
+  },
 };
