@@ -41,15 +41,18 @@ export class Schedule {
       const taken = choices.map((earlier) => [...earlier, timed(decision)]);
       choices = certain.has(decision) ? taken : [...choices, ...taken];
     }
-    return [...this.#history.announcedStartsMs].flatMap((startsMs) =>
-      choices.map(
-        (commands) =>
-          new ContestClock(
-            this.#manifest,
-            startsMs,
-            commands.map(({ at, action }) => ({ at: Math.max(at, startsMs), action })),
-          ),
-      ),
+    const starts = [...this.#history.announcedStartsMs];
+    return starts.flatMap((startsMs) =>
+      choices
+        .flatMap((commands) => withEndsCountedFrom(commands, startsMs, starts))
+        .map(
+          (commands) =>
+            new ContestClock(
+              this.#manifest,
+              startsMs,
+              commands.map(({ at, action }) => ({ at: Math.max(at, startsMs), action })),
+            ),
+        ),
     );
   }
 
@@ -114,6 +117,21 @@ export class Schedule {
     const toldMs = Math.min(atMs, ...ofWindow.map(({ doneMs }) => doneMs));
     return [Math.min(...ofWindow.map(({ givenMs }) => givenMs)), toldMs];
   }
+}
+
+/** An early end "keeps its time of day if another room's start prevails", and it may have been given in any room. */
+function withEndsCountedFrom(
+  commands: readonly TimedCommand[],
+  prevailingMs: number,
+  startsMs: readonly number[],
+): readonly (readonly TimedCommand[])[] {
+  const index = commands.findIndex(({ action }) => action.type === "extend" && action.byMs < 0);
+  const end = commands[index];
+  if (end?.action.type !== "extend") return [commands];
+  const { at, action } = end;
+  return startsMs.map((ms) =>
+    commands.with(index, { at, action: { ...action, byMs: action.byMs + ms - prevailingMs } }),
+  );
 }
 
 function conflict(one: TrueDecision, other: TrueDecision): boolean {
