@@ -155,8 +155,8 @@ function againstSlowClock(context: Context, fact: TeamFact): BelievedTime | unde
 }
 
 /**
- * A machine that is locked out may have run a room in good faith, whose teams hold its receipts. Their submissions count
- * only within their windows, so its receipt for a start counts too, however long the team had waited for it.
+ * A machine that is locked out may have run a room in good faith, whose teams hold its receipts. Their submissions
+ * count only within their windows, so its receipt for a start counts too, however long the team had waited for it.
  */
 function lockedOutReceipt({ marks, authority, decided }: Context, fact: TeamFact): Vouched | undefined {
   if (authority.departures.size === 0) return undefined;
