@@ -1,4 +1,5 @@
 /** Compares what a node shows with what the organizer decided, and with the windows that the teams opened. */
+import { isForWithheldSource } from "../../protocol/ledger/administration/settling.ts";
 import { elapsedMs } from "../../protocol/contest/index.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import type { AdminCommand } from "../../sessions/index.ts";
@@ -77,6 +78,8 @@ function settingOf(command: AdminCommand): Setting | undefined {
     initial: null,
     read({ submissions }) {
       const { override, sealedOverride } = submissions.get(command.submission) ?? {};
+      // The history leaves these out, and the organizer gives one only while no other ruling is in force.
+      if (isForWithheldSource(override)) return null;
       return sealedOverride === undefined ? (override?.verdict ?? null) : ENCRYPTED;
     },
   };
