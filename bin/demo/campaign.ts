@@ -170,9 +170,13 @@ async function judged(attempt: Attempt, node: NodeProcess, onPhase: OnPhase): Pr
 /** A node that has just been restarted knows the contest only after a moment. */
 const RETRIED: ReadonlySet<string> = new Set(["DIKAST_DEMO_CHILD", "DIKAST_NOT_JOINED", "DIKAST_NOT_STARTED"]);
 
-export async function submit({ problem, language, files }: Attempt, node: NodeProcess): Promise<Hash> {
+/** `suffix` is appended to the main file. */
+export async function submit({ problem, language, files }: Attempt, node: NodeProcess, suffix = ""): Promise<Hash> {
   const [main, ...companions] = await Promise.all(
-    files.map(async (file) => ({ filename: path.basename(file), source: (await readFile(file)).toString("base64") })),
+    files.map(async (file, index) => {
+      const source = Buffer.concat([await readFile(file), Buffer.from(index === 0 ? suffix : "")]);
+      return { filename: path.basename(file), source: source.toString("base64") };
+    }),
   );
   if (main === undefined) throw new RangeError("no files");
   return checked(await node.request({ type: "submit", problem, language, ...main, companions })).submission;

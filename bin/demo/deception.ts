@@ -30,6 +30,8 @@ const TRIES_MAX = 3;
 /** All results are held meanwhile, and a judge that is silent for 15 s counts as late. */
 const JUDGES_MS_MAX = 8_000;
 
+let stagedCount = 0;
+
 export async function deceive(network: DemoNetwork, deception: Deception): Promise<ControlOutcome> {
   for (let tries = 0; tries < TRIES_MAX && network.isControllable; tries += 1) {
     const plan = await waitFor(async () => await planOf(network, deception), deception.waitMs);
@@ -129,7 +131,10 @@ async function submitAndFindJudge(
       judges.set(notice.submission, node.id);
   });
   try {
-    const submission = await submit(attempt, submitter);
+    // A lie alters the sandbox's result, but a judge answers from memory if it has run the same source before.
+    // Blank lines make each source a new one, so no liar repeats the truth, and none repeats its lie later.
+    stagedCount += 1;
+    const submission = await submit(attempt, submitter, "\n".repeat(stagedCount));
     return { submission, judge: await waitFor(() => judges.get(submission), JUDGES_MS_MAX) };
   } finally {
     unsubscribe();
