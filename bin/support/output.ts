@@ -5,7 +5,7 @@ import { stripVTControlCharacters, styleText } from "node:util";
 import { currentTime } from "../../system/clock/index.ts";
 import { realCause } from "../../protocol/model/errors.ts";
 import { type Verdict, VERDICT_TABLE, type VerdictTone } from "../../protocol/model/verdict.ts";
-import { toJson } from "../../system/platform/index.ts";
+import { jsonable, toJson } from "../../system/platform/index.ts";
 import { fitted, widthOf, wrapText } from "./text-width.ts";
 import { hinted, takeContestName } from "./command-scope.ts";
 
@@ -72,7 +72,7 @@ export function printNoticeJson(notice: object): void {
     process.on("exit", uncork);
     process.nextTick(uncork);
   }
-  printJson({ at: currentTime(), ...notice });
+  write("stdout", `${toJson({ at: currentTime(), ...notice })}\n`);
 }
 
 function uncork(): void {
@@ -81,7 +81,7 @@ function uncork(): void {
 }
 
 export function jsonText(value: unknown): string {
-  return toJson(value);
+  return JSON.stringify(value, jsonable);
 }
 
 export { counted } from "../../protocol/model/words.ts";
