@@ -116,5 +116,11 @@ export async function fitsLaptop(page: Page, name: string): Promise<void> {
   if (folder !== undefined) await page.screenshot({ path: path.join(folder, `${name}-laptop.png`) });
   await page
     .waitForFunction(() => document.documentElement.scrollHeight <= 768)
-    .catch(() => assert.fail(`${name} does not fit on the screen`));
+    .catch(async () => {
+      const [height, text] = await page.evaluate(() => [
+        document.documentElement.scrollHeight,
+        document.body.innerText,
+      ]);
+      assert.fail(`${name} is ${height} px high, and does not fit on the screen:\n${text}`);
+    });
 }

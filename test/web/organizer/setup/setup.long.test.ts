@@ -106,7 +106,10 @@ test("setup: from the first page to the start in a few clicks", { skip: NO_BROWS
   await inspect(page, "contest-more-options");
   await expert.press("More options");
 
-  await started(t, ["join", invite, "--name", "Ada", "--data-dir", path.join(directory, "ada")], "ready");
+  // If this machine has a public address, a node that takes browsers adds a warning after some seconds: the organizer's
+  // node listens only on loopback here, so the contest has no STUN server.
+  const ada = ["--name", "Ada", "--guests", "off", "--data-dir", path.join(directory, "ada")];
+  await started(t, ["join", invite, ...ada], "ready");
   await page.locator(".invite-joined", { hasText: "1 of 1 online" }).getByText("Ada").waitFor();
   await page.getByRole("button", { name: "Add a second computer" }).waitFor();
   await isSimple("contest-invitation");
