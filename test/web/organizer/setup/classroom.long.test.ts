@@ -65,7 +65,8 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   // Printing would close the cards at once in a browser without a window.
   await page.evaluate(() => void (window.print = () => {}));
   await teacher.click(button());
-  const card = (name: string) => page.locator(".login-cards article").filter({ hasText: name });
+  // Another pupil's random password may contain "ada".
+  const card = (name: string) => page.locator(".login-cards article", { has: page.locator("h2", { hasText: name }) });
   await card("Zoë").waitFor({ state: "attached" });
   const [address, username, password] = await card("Zoë").locator("dd").allTextContents();
   const zoe = await newPage(address);
@@ -74,6 +75,7 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   await zoe.getByRole("button", { name: next(), exact: true }).click();
   const ada = await newPage(codeIn(await card("Ada").locator("path").last().getAttribute("d")));
   for (const pupil of [zoe, ada]) await pupil.getByText("The problems will appear here").waitFor();
+  await ada.locator(".account").getByText("Ada Lovelace").waitFor({ state: "attached" });
   await page.getByText("2 of 25 online").waitFor();
   await inspect(page, "invite");
 
@@ -102,7 +104,10 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   assert.ok((await tabs.count()) <= 7);
   const row = (name: string) => page.locator(".class-grid tbody tr").filter({ hasText: name });
   await row("007").getByText("not signed in").waitFor();
-  await row("Ada").getByRole("link", { name: "100 1 attempt" }).waitFor();
+  await row("Ada")
+    .getByRole("link", { name: "100 1 attempt" })
+    .waitFor()
+    .catch(async () => assert.fail(`Ada's points are missing:\n${await page.locator("body").innerText()}`));
   await inspect(page, "class");
   await teacher.click(row("Zoë").getByRole("link", { name: "75 1 attempt" }));
   await page.getByText("-5 3").waitFor();
