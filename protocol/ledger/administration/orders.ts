@@ -40,6 +40,7 @@ import { validateFinalize } from "./finalization.ts";
 import { answerable } from "./comments.ts";
 import { isFreezeScheduled, latestTimeline } from "./latest.ts";
 import { mayMatterAgain } from "../confirmation/status.ts";
+import type { ActionOf } from "../../result/decisions.ts";
 import { applyRejudging, cancelRejudging, replayable, requeue, revive, startRejudging } from "./rejudging.ts";
 import { type LoggedAdminCommand, type AdminCommandError, REQUESTS_MAX } from "./state.ts";
 import { applySecrecyCommand, validateAgainstSecrecy, validateSecrecyCommand } from "../secrecy/orders.ts";
@@ -48,7 +49,7 @@ import { isFinalReset, describedTeamsOf, validateTeams } from "./teams.ts";
 import { validateOverride } from "./overrides.ts";
 import { validateExtraTime, validateRestart } from "./windows.ts";
 import { hiddenFrom } from "./hidden-from.ts";
-import { closeDisputes, dismissible, mayApply, maySettle } from "./settling.ts";
+import { closeDisputes, dismissible, mayApply, maySettle, SOURCE_WITHHELD } from "./settling.ts";
 import { profilesAt, UPGRADES_MAX } from "../profiles.ts";
 import { validateAdjustment } from "./adjustments.ts";
 import { validateWithdrawal } from "./withdrawals.ts";
@@ -116,16 +117,20 @@ export const staysPossible = rule((ledger: Ledger, action: Action): boolean => {
   if (CORRECTIONS.has(action.type)) return true;
   // A ruling on a submission is possible only if the submission arrived too late for the finalization.
   if (action.type === "dismiss") return ledger.facts.late.has(action.submission);
-  if (action.type === "override")
-    return ledger.facts.late.has(action.submission) || holdsUpFinalizing(ledger, action.submission);
+  if (action.type === "override") return ledger.facts.late.has(action.submission) || holdsUpFinalizing(ledger, action);
   return SETTLING.has(action.type) && hasLateFacts(ledger);
 });
 
-/** The next finalization may rest on a verdict that the last one could ignore, and whose source is withheld. */
-function holdsUpFinalizing(ledger: Ledger, id: Hash): boolean {
-  const submission = ledger.submissions.get(id);
+/**
+ * The next finalization may rest on a verdict that the last one could ignore, and whose source is withheld. Only the
+ * ruling for that case, or its removal, is possible. An encrypted ruling does not show its reason.
+ */
+export const holdsUpFinalizing = rule((ledger: Ledger, action: ActionOf<"override">): boolean => {
+  const { ruling } = action;
+  if (ruling.type === "open" && ruling.verdict !== null && ruling.reason !== SOURCE_WITHHELD) return false;
+  const submission = ledger.submissions.get(action.submission);
   return submission !== undefined && mayMatterAgain(ledger, submission);
-}
+});
 
 /** The actions that correct when a fact happened, or whether it counts. */
 const CORRECTIONS = new Set<Action["type"]>(["accept-time", "correct-clock", "discard", "reject-outage"]);

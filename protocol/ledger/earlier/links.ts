@@ -2,7 +2,7 @@
 import { before, type Difference } from "../../model/earlier/differences.ts";
 import type { LogEntry } from "../../model/index.ts";
 import { openHeader } from "../../model/messages/evaluation.ts";
-import { openOrder } from "../administration/orders.ts";
+import { holdsUpFinalizing, openOrder } from "../administration/orders.ts";
 import { applyCarried } from "../fold.ts";
 import { type Ledger, voided } from "../state.ts";
 
@@ -10,6 +10,7 @@ export const LINKS: readonly Difference<Ledger["rulebook"]>[] = [
   before("linkedSubmissions").wrap(applyCarried, (newer, ledger, entry, block, verifier) =>
     hasNewField(entry) ? [voided(entry.type, "old-protocol")] : newer(ledger, entry, block, verifier),
   ),
+  before("linkedSubmissions").never(holdsUpFinalizing),
 ];
 
 function hasNewField(entry: LogEntry): boolean {

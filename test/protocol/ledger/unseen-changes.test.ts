@@ -183,7 +183,9 @@ const SECOND_VERDICTS = {
 
 for (const [name, judgeAgain] of Object.entries(SECOND_VERDICTS))
   test(`comparison: two of the organizer's machines change a verdict in a ${name}: it is listed and run again`, () => {
-    const log = contest({ ...written.secretLevel(), sessionMs: 10 * MINUTE }).at(1);
+    // Since protocol 8, a second signature makes a dispute's verdict void.
+    const version = name === "dispute" ? { protocol: 7 } : {};
+    const log = contest({ ...written.secretLevel(), ...version, sessionMs: 10 * MINUTE }).at(1);
     log.order({ type: "judge", node: JUDGE.id, trusted: true, name: "judge" });
     const submission = log.judged(ANN, "WA");
     judgeAgain(log, submission, () => log.settle(submission, "AC", {}, [SAGE.id, JUDGE.id]));

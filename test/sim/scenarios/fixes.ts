@@ -288,7 +288,7 @@ export const FIXES = {
     situation: "a second finalization waits for a hidden source that the first could ignore",
     breaks: "7-liveness",
     file: "protocol/ledger/administration/orders.ts",
-    fixed: "holdsUpFinalizing(ledger, action.submission)",
+    fixed: "holdsUpFinalizing(ledger, action)",
     undone: "false",
   },
   "hidden-source-assigned": {
