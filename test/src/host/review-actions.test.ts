@@ -199,6 +199,9 @@ describe("the organizer's review", () => {
     await Promise.all([spare.start(["sage"]), ...nodes.map(async (each) => await each.start(["join"]))]);
     await command(spare, "contest", "extend", "5m");
     await spare.call(contest, "order", { wish: { ...extraTime, extraMs: 120_000 } });
+    // The standby's clock is corrected below, which needs a time that it has stamped.
+    await nodes[1].call(contest, "submit", programOf("AC"));
+    await until("the standby has judged it", async () => (await w.status(spare)).judged === 2);
     await laptop.start(w.sage);
     await until("both are known", async () => (await w.rest("/jury/results")).conflicts.length === 2);
 
