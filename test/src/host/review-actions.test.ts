@@ -164,6 +164,8 @@ describe("the organizer's review", () => {
     assert.deepEqual([report.final, report.asOf], [true, Date.parse(feed.at(-1).data.finalized)]);
     assert.match(report.remarks.join("\n"), /revised .*: 1 submission added, 1 decision added/);
 
+    // `--accept-times` takes what arrived after the last finalization, by the clock that is set back below.
+    await w.world.pass(2000);
     await offline.context().setOffline(false);
     await w.judged(3);
     await w.correctClock(laptop, -1000);
