@@ -17,6 +17,7 @@ import {
 } from "../protocol/model/index.ts";
 import { restoreWithheld } from "./confirmation/withheld.ts";
 import { BODY_KEY_PREFIX, restoreBody } from "./council/bodies.ts";
+import { restoreRuns } from "./evaluation/memory.ts";
 import { restoreGuard } from "./guard/restored.ts";
 import { restoreSignOffs } from "./guard/signing-off.ts";
 import { learnManifest, restoreJoining } from "./joining/joining.ts";
@@ -55,6 +56,7 @@ export function* restoring(m: Machine): Restoring<void> {
   restoreGuard(m, stored);
   restoreSignOffs(m, smallRecords);
   restoreRoll(m, stored(STORED.roll));
+  yield* restoreRuns(m.memory);
 
   // The manifest comes before the member list, and both before everything else.
   for (const { key, value } of smallRecords) restoreJoining(m, key, value);

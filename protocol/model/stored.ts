@@ -70,6 +70,8 @@ export const STORED = {
   contact: "session/contact",
   /** The contestants' nodes that this organizer's machine has not heard since before the end. */
   roll: "session/roll",
+  /** The encrypted results of this node's sandbox, by a secret hash of what was run. */
+  run: "run/",
   /** The parts of each judge profile that this node has run with, by the profile's hash. */
   judge: "judge/",
   /** The sage's records. */

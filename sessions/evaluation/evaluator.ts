@@ -51,6 +51,7 @@ import type { JudgingPause } from "../../protocol/model/judging-turn.ts";
 import { mustAbstain, OTHER_SANDBOX } from "../upgrades/own-sandbox.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
 import { fitIdleRuns, makeRoomForTask } from "./idle.ts";
+import { forgetRuns } from "./memory.ts";
 import { beginTurn, freshSince, prepareTurn, takesSlot } from "./running.ts";
 import { collect } from "../administration/collecting.ts";
 import type { Detail } from "../../protocol/model/secrecy.ts";
@@ -387,9 +388,10 @@ export function onSettledAtEvaluator(
       const { statement } = ownResult;
       challengeVerdict(m, live, logged, { statement, message: signed(m, RESULT_KIND, statement) });
     }
+    if (ownResult === undefined || attempt !== verdict?.statement.attempt) continue;
+    if (!sameFinding(verdict.statement, ownResult.statement)) forgetRuns(m.memory);
     // Only the first judge that signed the verdict sends the details.
-    if (ownResult !== undefined && attempt === verdict?.statement.attempt && verdict.voters[0] === m.self)
-      sendDetail(m, live, logged, attempt, ownResult);
+    if (verdict.voters[0] === m.self) sendDetail(m, live, logged, attempt, ownResult);
   }
   startNext(m, live);
 }

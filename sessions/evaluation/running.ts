@@ -17,7 +17,7 @@ import {
 import type { JudgingPause } from "../../protocol/model/judging-turn.ts";
 import { setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { keyOf, type Playable, type Position, recall, remember, type Replay, type Run } from "./memory.ts";
+import { forgetRuns, keyOf, type Playable, type Position, recall, remember, type Replay, type Run } from "./memory.ts";
 
 export const REPLAY_TIMER_PREFIX = "replay/";
 /** Real runs differ a little, so a replay is up to this much slower than its run. */
@@ -48,7 +48,7 @@ export function freshSince({ ledger }: Live, { submission, cluster }: Task): num
 /** Decides between a run and a replay. Call it before each turn, and then {@link beginTurn}. */
 export function prepareTurn(m: Machine, live: Live, holder: Playable, request: EvaluationRequest, since = 0): void {
   if (holder.playing !== undefined || request.turn?.checkpoint !== undefined) return;
-  const key = keyOf(live.ledger, request);
+  const key = keyOf(m, live.ledger, request);
   if (key === undefined) return;
   const known = recall(m.memory, key);
   const isUsable = known !== undefined && (known.end !== null || isUnderWay(live, known));
@@ -58,7 +58,8 @@ export function prepareTurn(m: Machine, live: Live, holder: Playable, request: E
     return;
   }
   const run = { task: request.task, startedAt: m.now, steps: [], end: null };
-  holder.playing = { type: "recording", key, run, ms: 0, at: m.now };
+  const earlierDigest = known?.end?.outcome.result.digest;
+  holder.playing = { type: "recording", key, earlierDigest, run, ms: 0, at: m.now };
   remember(m.memory, key, run);
 }
 
@@ -91,13 +92,14 @@ export function record(m: Machine, live: Live, event: SandboxEvent): void {
   const playing = activeOf(live, event.task)?.playing;
   if (playing?.type !== "recording") return;
   advanceTo(playing, m.now);
-  const { key, run, ms } = playing;
+  const { key, earlierDigest, run, ms } = playing;
   if (event.type === "evaluation-progressed") {
     if (run.steps.length >= STEPS_MAX) run.steps = run.steps.filter((_, index) => index % 2 === 1);
     run.steps.push({ ms, done: event.done, total: event.total });
   } else if (event.outcome.type === "judged" && event.outcome.result.verdict !== "JE") {
     // An abstention or a judge error says nothing about the next try.
     run.end = { ms, outcome: event.outcome };
+    if (earlierDigest !== undefined && earlierDigest !== event.outcome.result.digest) forgetRuns(m.memory);
     remember(m.memory, key, run);
   }
 }

@@ -26,6 +26,7 @@ import {
   type Verifier,
 } from "../../protocol/model/index.ts";
 import { emit, store } from "../effects.ts";
+import { takeRunWrites } from "../evaluation/memory.ts";
 import { accuseForkers } from "../evidence/forkers.ts";
 import { requestBodies, withoutBody } from "../council/bodies.ts";
 import type { InternalEvent, Live, Machine, ParticipantEffect } from "../state.ts";
@@ -290,7 +291,7 @@ function storeAndReport(
   }
   // The stored log no longer shows the highest block that this node has acknowledged, so that needs its own record.
   if (isBehindAcknowledged(live)) storeAcknowledged(m, live);
-  m.effects.push({ type: "store", writes });
+  m.effects.push({ type: "store", writes: writes.concat(takeRunWrites(m.memory)) });
 
   // Keep the group for peers, and announce each block.
   remember(live, first.block.index, end.block.index, encoded);

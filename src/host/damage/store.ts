@@ -22,7 +22,9 @@ import type { Checkup } from "./checkup.ts";
 export const FORGOTTEN_KEY = MACHINE + STORED.forgotten;
 export const ORIGIN_KEY = "origin";
 /** The node deletes these when it is done with them, so a backup must not bring them back. */
-const TEMPORARY = [STORED.tail, STORED.letter, STORED.dropped, STORED.forgotten].map((key) => MACHINE + key);
+const TEMPORARY = [STORED.tail, STORED.letter, STORED.dropped, STORED.forgotten, STORED.run].map(
+  (key) => MACHINE + key,
+);
 
 const blocksIn = (keys: Iterable<string>): number => [...keys].sort().reduce(blocksWith, -1);
 

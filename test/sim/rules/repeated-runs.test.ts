@@ -2,8 +2,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { outdatedVerdicts } from "../../../protocol/ledger/administration/caveats.ts";
-import { hashOfText } from "../../../protocol/model/index.ts";
-import { MEMORY_BYTES_MAX, newRunMemory, recall, remember } from "../../../sessions/evaluation/memory.ts";
+import { hashOfText, restoredFrom, STORED } from "../../../protocol/model/index.ts";
+import {
+  MEMORY_BYTES_MAX,
+  newRunMemory,
+  recall,
+  remember,
+  restoreRuns,
+  takeRunWrites,
+} from "../../../sessions/evaluation/memory.ts";
+import { RELEASED_PROFILE, upgrade } from "../../../sim/faults/upgrade.ts";
 import { EPOCH_MS } from "../../../sim/index.ts";
 import { begin } from "../forks/script.ts";
 import { lie, range, rerunsAt, verdictOf, wait } from "./liars.ts";
@@ -106,20 +114,60 @@ function countAfter(s, runs, options = {}) {
   return runs.length;
 }
 
-test("memory: another problem, file name or restart, or a sandbox that measures time: it runs again", () => {
+test("memory: another problem or file name, or a sandbox that measures time: it runs again", () => {
   const s = begin({ ...ALONE, problems: 2 });
   const runs = runsAt(s);
   assert.deepEqual(
     [{}, {}, { problem: "p1" }, { filename: "b.cpp" }].map((each) => countAfter(s, runs, each)),
     [1, 1, 2, 3],
   );
-  s.world.crash(0);
-  s.world.start(0);
-  wait(s, 20);
-  assert.equal(countAfter(s, runs), 4);
   const measured = begin({ ...ALONE, manifest: { deterministic: false } });
   const measuredRuns = runsAt(measured);
   assert.deepEqual([countAfter(measured, measuredRuns), countAfter(measured, measuredRuns)], [1, 2]);
+});
+
+const storedRuns = (s, node) => s.world.hosts[node].disk.read().filter(([key]) => key.startsWith(STORED.run));
+
+function restart(s, node = 0) {
+  s.world.crash(node);
+  s.world.start(node);
+  wait(s, 20);
+}
+
+test("memory: the judge restarts: a rival's copy is not run, and takes as long; another sandbox runs it", () => {
+  const s = begin({ ...ALONE, judgeProfile: RELEASED_PROFILE });
+  const runs = runsAt(s);
+  const first = send(s, 1, "WA 1000");
+  wait(s, 3);
+  restart(s);
+  const second = send(s, 2, "WA 1000");
+  wait(s, 3);
+  assert.deepEqual([runs.length, verdictOf(s, second, 0)], [1, "WA"]);
+  const ratio = tookMs(s, second) / tookMs(s, first);
+  assert.ok(ratio > 0.99 && ratio < 1.15, `${ratio} times as long`);
+
+  const stored = storedRuns(s, 0);
+  assert.equal(stored.length, 1);
+  assert.doesNotMatch(new TextDecoder().decode(stored[0][1]), /verdict|digest/);
+
+  upgrade(s.world, { node: 0, downMs: 1 }, (host) => s.contest.stateOf(host));
+  wait(s, 20);
+  send(s, 3, "WA 1000");
+  wait(s, 3);
+  assert.equal(runs.length, 2);
+});
+
+test("memory: a judge is outvoted: it keeps none of its runs, which may be as wrong", () => {
+  const s = begin({ participants: 5, clusterSize: 5, reruns: "none" });
+  const runs = range(1, 5).map((node) => runsAt(s, node));
+  send(s, 1, "AC 50");
+  wait(s, 2);
+  const faulty = 1 + runs.findIndex((own) => own.length === 1);
+  assert.equal(storedRuns(s, faulty).length, 1);
+  lie(s, [faulty]);
+  send(s, 1, "AC 60");
+  wait(s, 5);
+  assert.deepEqual(storedRuns(s, faulty), []);
 });
 
 test("memory: public tests: a corrected statement keeps it and outdates no verdict, unlike new tests", () => {
@@ -151,20 +199,22 @@ test("memory: the final tests run it again, once for both teams", () => {
 });
 
 for (const doubt of ["rejudging", "dispute"])
-  test(`memory: a faulty run: a ${doubt} runs it again, and later copies get the new result`, () => {
+  test(`memory: a faulty run: a ${doubt} runs it again, and no false result survives a restart`, () => {
     const s = begin({ ...ALONE, sessionMs: 50_000 });
     const runs = runsAt(s);
     const reform = lie(s, [0]);
     const submission = send(s, 1, "AC 50");
+    send(s, 3, "AC 60");
     wait(s, 2);
     reform();
     const selection = { submission, problem: null, language: null, verdict: null };
     if (doubt === "dispute") s.command(1, { type: "dispute", submission, reason: "It is right." });
     else s.order({ type: "rejudge-apply", rejudging: s.order({ type: "rejudge", selection, reason: "" }) });
     s.until(70);
-    const copy = send(s, 2, "AC 50");
+    restart(s);
+    const copies = [send(s, 2, "AC 50"), send(s, 4, "AC 60")];
     wait(s, 2);
-    assert.deepEqual([verdictOf(s, submission, 0), verdictOf(s, copy, 0), runs.length], ["AC", "AC", 2]);
+    assert.deepEqual([...[submission, ...copies].map((id) => verdictOf(s, id, 0)), runs.length], ["AC", "AC", "AC", 4]);
   });
 
 test("memory: the run that a copy waits for fails: the copy is run itself", () => {
@@ -188,14 +238,22 @@ test("memory: the sage confirms six copies with one run", () => {
   assert.deepEqual([runs.length, ids.filter((id) => s.ledger().submissions.get(id).confirmation).length], [1, 6]);
 });
 
-test("memory: it is full: the result that was used longest ago goes", () => {
-  const memory = newRunMemory();
-  const result = { tests: [], compileLog: "x".repeat(MEMORY_BYTES_MAX / 5) };
-  const run = { steps: [], end: { outcome: { result } } };
-  for (const key of ["a", "b"]) remember(memory, key, run);
-  recall(memory, "a");
-  remember(memory, "c", run);
-  assert.deepEqual([...memory.runs.keys()], ["a", "c"]);
+test("memory: it is full: the result that was used longest ago leaves the memory and the store", () => {
+  const disk = new Map();
+  const save = (memory) => {
+    for (const { key, value } of takeRunWrites(memory)) value ? disk.set(key, { key, value }) : disk.delete(key);
+  };
+  const run = { steps: [], end: { outcome: { result: { compileLog: "x".repeat(MEMORY_BYTES_MAX / 2.5) } } } };
+  const [a, b, c] = ["a", "b", "c"].map(hashOfText);
+  const [memory, restarted] = [newRunMemory(), newRunMemory()];
+  for (const key of [a, b]) remember(memory, key, run);
+  save(memory);
+  recall(memory, a);
+  remember(memory, c, run);
+  save(memory);
+  restoredFrom(restoreRuns(restarted), disk.values());
+  assert.deepEqual([disk.size, recall(restarted, b)], [2, undefined]);
+  assert.deepEqual([...restarted.runs.keys()], [...memory.runs.keys()]);
 });
 
 test("cross-check: the sage is working through a backlog: the members leave it to the sage", () => {
