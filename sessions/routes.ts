@@ -76,7 +76,8 @@ import { takesPart } from "../protocol/ledger/clusters/history.ts";
 import { onPartRequest } from "./log/branch-parts.ts";
 import { onDroppedPart } from "./log/review.ts";
 import { onLogRequest } from "./log/catch-up.ts";
-import { onCommitted, onLogRange } from "./log/following.ts";
+import { onAnnounced } from "./log/bulk.ts";
+import { onLogRange } from "./log/following.ts";
 import { onHeader } from "./submissions/uploads.ts";
 import { answerPoll, notePollAnswer, onSightings } from "./stamps/polling.ts";
 import type { Live, Machine } from "./state.ts";
@@ -289,7 +290,7 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
   distrust: members("distrust", { handle: onDistrust }),
   committed: members("committed", {
     selfCertifying: true,
-    handle: (m, live, body, _signer, from, message) => onCommitted(m, live, body, from, message),
+    handle: (m, live, body, _signer, from, message) => onAnnounced(m, live, body, from, message),
   }),
 
   // Forks: the blocks of a branch that has lost, and rival member lists.

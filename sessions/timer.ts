@@ -39,6 +39,7 @@ import {
   PREPARATION_TIMER,
   prepareForStart,
 } from "./liveness/heartbeats.ts";
+import { BULK_TIMER, followGathered } from "./log/bulk.ts";
 import { CATCH_UP_TIMER, onCatchUpTimer } from "./log/catch-up.ts";
 import { BACKGROUND_TIMER, pumpBackground } from "./administration/background.ts";
 import { COLLECT_TIMER, onCollectTimer } from "./administration/collecting.ts";
@@ -87,6 +88,7 @@ const LIVE_HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [HEARTBEAT_TIMER]: onHeartbeatTimer,
   [DISCOVERY_TIMER]: onDiscoveryTimer,
   [PREPARATION_TIMER]: prepareForStart,
+  [BULK_TIMER]: followGathered,
   [CATCH_UP_TIMER]: onCatchUpTimer,
   [OUTBOX_TIMER]: (m) => deliver(m),
   [RECOVERY_TIMER](m, live) {

@@ -8,6 +8,7 @@ import {
   DISPUTE_PANEL,
   type LogEntry,
   type NodeId,
+  PANEL,
   type SignedMessage,
 } from "../../protocol/model/index.ts";
 import type { LinkedBlock } from "../../protocol/ledger/linked-block.ts";
@@ -18,16 +19,19 @@ import { isLogBusy } from "../submissions/rush.ts";
 import type { PendingAnnouncements } from "./state.ts";
 import { trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
 import { signersOf } from "../../protocol/ledger/secrecy/route.ts";
+import { isSolver } from "../../protocol/ledger/secrecy/solvers.ts";
+import { taskId } from "../evaluation/task.ts";
+import { isSage } from "../joining/joining.ts";
 
 export const ANNOUNCE_TIMER = "leading/announce";
 /** The maximum number of blocks per announcement. A council member keeps up to 64 whose commit it has not seen. */
-const BLOCKS_MAX = 24;
-const BYTES_MAX = 512 * 1024;
+export const BLOCKS_MAX = 24;
+export const BYTES_MAX = 512 * 1024;
 /** Larger batches are not sent directly, or the leader of a busy contest would send each block many times. */
 const AHEAD_BYTES_MAX = 8 * 1024;
 
 /** In a rush the next block comes within 200 ms, so one ends the batch before its timer does. */
-const RUSH_BATCH_MS = 750;
+export const RUSH_BATCH_MS = 750;
 /** Any other entry, such as a pause or an answer, may concern anyone. */
 const RUSH_ENTRIES: ReadonlySet<LogEntry["type"]> = new Set([
   "receipt",
@@ -45,15 +49,38 @@ export function announceMs({ timing }: Machine, { ledger }: Live): number {
 }
 
 const ANNOUNCE_MS_MIN = 100;
-const ANNOUNCE_MS_MAX = 1000;
+export const ANNOUNCE_MS_MAX = 1000;
 
 /** How long a block may be on its way to this node without being lost. */
 export function expectedDelayMs(m: Machine, live: Live): number {
-  const mayBeBystander = isLogBusy(m, live) && live.ledger.maps.members.size > 2 * live.ledger.council.length;
-  if (!mayBeBystander) return announceMs(m, live);
+  return isBystander(m, live) ? ANNOUNCE_MS_MAX : announceMs(m, live);
+}
+
+/** Whether there is a rush, in which this node neither orders nor judges, and has no submission under way. */
+export function isBystander(m: Machine, live: Live): boolean {
+  if (!isLogBusy(m, live) || live.leading !== null) return false;
   const { running, queue } = live.evaluator;
-  const isWaiting = m.outbox.size + running.size + queue.size > 0 || closeFollowers(live).includes(m.self);
-  return isWaiting ? announceMs(m, live) : ANNOUNCE_MS_MAX;
+  const work = m.outbox.size + running.size + queue.size + live.tasks.size;
+  // A sage that is no trusted judge still stamps what it sees.
+  return work === 0 && !isSage(m, m.self) && !closeFollowers(live).includes(m.self);
+}
+
+/** Whether this bystander may be waiting for an entry that it has not folded yet. */
+export function mayWaitFor(m: Machine, live: Live, entry: LogEntry): boolean {
+  if (!RUSH_ENTRIES.has(entry.type)) return true;
+  const { ledger, evaluator } = live;
+  // Only the fold shows who is on a panel.
+  if (entry.type === "assignment" && entry.cluster === DISPUTE_PANEL) return true;
+  if (entry.type === "assignment" && entry.cluster === PANEL)
+    return ledger.basis.manifest.problems.some(({ id }) => isSolver(ledger, m.self, id));
+  // A judge sends its report once the verdict is in its log.
+  if (entry.type === "verdict" && evaluator.done.has(taskId(entry.certificate.statement))) return true;
+  return nodesBehind(m, live, whoWaits(live, entry)).includes(m.self);
+}
+
+/** A guest's hosts wait for her. */
+function nodesBehind(m: Machine, { ledger }: Live, named: readonly NodeId[]): readonly NodeId[] {
+  return named.flatMap((each) => (ledger.maps.guests.has(each) ? hostsToTell(m, each, "committed") : each));
 }
 
 export function announce(
@@ -108,8 +135,7 @@ function fewWaitingInRush(
   const entries = committed.flatMap(({ block }) => block.entries);
   if (!entries.every(({ type }) => RUSH_ENTRIES.has(type))) return undefined;
   const named = [...new Set(entries.flatMap((entry) => whoWaits(live, entry)))];
-  const nodes = named.flatMap((each) => (maps.guests.has(each) ? hostsToTell(m, each, "committed") : each));
-  const waiting = new Set([...told, ...closeFollowers(live), ...nodes]);
+  const waiting = new Set([...told, ...closeFollowers(live), ...nodesBehind(m, live, named)]);
   waiting.delete(m.self);
   // The council has the blocks already, and needs only their proof.
   const copies = [...waiting].filter((node) => !council.includes(node)).length;

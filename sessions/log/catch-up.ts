@@ -342,7 +342,9 @@ function groupIn(body: Uint8Array): Committed | undefined {
 
 /** Reuses the stored encoding if there is one. */
 export function encodingOf(group: Committed): Uint8Array {
-  return encodedGroups.get(group) ?? codec.encode(committed, group);
+  const encoded = encodedGroups.get(group) ?? codec.encode(committed, group);
+  encodedGroups.set(group, encoded);
+  return encoded;
 }
 
 function encodedRange(range: Range): Uint8Array {

@@ -19,6 +19,20 @@ export interface CatchUp {
   /** The members whose first long request this node has left to others while it led. */
   readonly referred: Set<NodeId>;
   attempts: number;
+  gathered: Gathered | null;
+  /** A term whose leader has announced blocks with a false proof. No more of them are passed on unverified. */
+  liedInTerm: number;
+}
+
+/** Consecutive blocks after the head, which a bystander has not verified yet (`bulk.ts`). */
+export interface Gathered {
+  readonly body: Committed;
+  /** The last block's hash, and the peer that brought it. */
+  readonly end: Hash;
+  readonly from: NodeId;
+  readonly bytes: number;
+  /** The first block's time. */
+  readonly since: number;
 }
 
 export interface RecentLog {

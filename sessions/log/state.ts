@@ -15,6 +15,8 @@ export function newCatchUp(): CatchUp {
     claimant: null,
     referred: new Set(),
     attempts: 0,
+    gathered: null,
+    liedInTerm: -1,
   };
 }
 

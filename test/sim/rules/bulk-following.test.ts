@@ -1,6 +1,9 @@
 /** In a rush, a node that neither orders nor judges gets several blocks with one proof, and no other node waits. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { signed } from "../../../sessions/effects.ts";
+import { BULK_TIMER } from "../../../sessions/log/bulk.ts";
+import { handleEvent } from "../../../sessions/machine.ts";
 import { LOG_KEY_PREFIX } from "../../../sessions/log/catch-up.ts";
 import { begin } from "../forks/script.ts";
 import { range, wait } from "./liars.ts";
@@ -89,8 +92,33 @@ test("following in bulk: no rush: every node gets every block at once", () => {
   assert.ok(worst(rush(4, 2), "lateMs") < AT_ONCE_MS);
 });
 
-test("following in bulk: most members submit: the leader leaves the blocks to gossip far more often", () => {
-  for (const { blocks, writes } of rush(40, 8)) assert.ok(3 * writes > blocks, `${writes} for ${blocks}`);
+/** A bystander passes it on once, and no one follows it or blames her. */
+function announceFalseProof(s, [bystander]) {
+  const m = s.state(bystander);
+  const { live } = m;
+  wait(s, 1.5);
+  const { head } = live.chain.committed;
+  const leader = s.state(s.leader());
+  const block = { index: head.index + 1, term: head.term, previous: head.hash, at: m.now, entries: [] };
+  const acks = [{ member: leader.self, signature: new Uint8Array(64) }];
+  const message = signed(leader, "committed", { blocks: [signed(leader, "block", block)], acks });
+  const receive = (node) => {
+    const state = s.state(node);
+    const event = { type: "message-received", at: state.clock.localMs, from: s.id(0), via: "gossip", message };
+    return handleEvent(state, event).validity.outcome;
+  };
+  const member = s.far.find((node) => node !== s.leader());
+  assert.deepEqual([receive(bystander), receive(member)], ["accept", "ignore"]);
+  handleEvent(m, { type: "timer-fired", at: m.clock.localMs, timer: BULK_TIMER });
+  assert.deepEqual([live.chain.committed.head, receive(bystander)], [head, "ignore"]);
+}
+
+test("following in bulk: most members submit: the others pass each block on, and still follow in bulk", () => {
+  const bystanders = rush(40, 8, announceFalseProof);
+  for (const { blocks, writes } of bystanders)
+    assert.ok(blocks >= 15 && 4 * writes <= blocks, `${writes} for ${blocks}`);
+  assert.equal(worst(bystanders, "requests"), 0);
+  assert.ok(worst(bystanders, "lateMs") < 1000 + AT_ONCE_MS);
 });
 
 test("following in bulk: an announcement to the contestants does not wait for the batch", () => {
