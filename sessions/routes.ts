@@ -329,6 +329,7 @@ const ROUTES_BY_KIND: Readonly<Record<SessionKind, Route>> = {
 
   // Proof of a submission's time.
   attestation: members("attestation", {
+    isQuoted: true,
     handle(m, live, body, _signer, _from, message) {
       const validity = onAttestation(m, live, body, message);
       if (validity !== ACCEPT) return validity;

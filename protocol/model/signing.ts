@@ -31,9 +31,13 @@ const envelope = struct({
 });
 export type SignedMessage = ShapeOf<typeof envelope>;
 
-/** Only a result can have a batch signature. */
+/** These are signed many at a time, and shown to others one by one. */
+function mayHaveBatchSignature(kind: string): boolean {
+  return kind === "result" || kind === "attestation";
+}
+
 function hasFittingSignature({ kind, signature }: SignedMessage): boolean {
-  return signature.length === SIGNATURE_BYTES || kind === "result";
+  return signature.length === SIGNATURE_BYTES || mayHaveBatchSignature(kind);
 }
 
 export const signedMessage: Shape<SignedMessage> = {
@@ -175,12 +179,12 @@ export function signMessage(
 export function verifyMessage(verifier: Verifier, contest: ContestId | undefined, message: SignedMessage): boolean {
   const { kind, signature, signer } = message;
   const digest = digestOf(contest, message);
-  return kind === "result"
+  return mayHaveBatchSignature(kind)
     ? verifyResult(verifier, digest, signature, signer)
     : verifier.verify(digest, signature, signer);
 }
 
-/** Verifies an evaluator's plain or batch signature. A caching verifier checks the root of a batch only once. */
+/** Verifies a plain or batch signature. A caching verifier checks the root of a batch only once. */
 export function verifyResult(verifier: Verifier, digest: Uint8Array, signature: Uint8Array, signer: NodeId): boolean {
   if (signature.length === SIGNATURE_BYTES) return verifier.verify(digest, signature, signer);
   const root = signedRootOf(digest, signature);

@@ -1,7 +1,14 @@
 /** The lists that a node collects for its peers (`lists.ts`). */
-import type { Assignment, Hash, NodeId, Task, VerdictCertificate } from "../../protocol/model/index.ts";
+import type { Assignment, Hash, NodeId, SignedMessage, Task, VerdictCertificate } from "../../protocol/model/index.ts";
 import type { Commitment, FrozenCommitment, JudgingRequest } from "../../protocol/model/messages/evaluation.ts";
 import type { OwnResult } from "../evaluation/state.ts";
+
+export interface Arrival {
+  readonly message: SignedMessage;
+  readonly at: number;
+  /** Who gets the attestation. */
+  readonly to: NodeId;
+}
 
 /** What each kind of list holds. */
 export interface Items {
@@ -14,6 +21,8 @@ export interface Items {
   readonly verdict: VerdictCertificate;
   /** A trusted judge's results, which become verdicts with its signature alone. */
   readonly "own-verdict": OwnResult;
+  /** What this node is about to attest. The list is addressed to itself, so that all receivers share a signature. */
+  readonly attestation: Arrival;
   /** Submissions whose sender has missed the leader or a receipt. One answer serves them all. */
   readonly bearings: Hash;
 }

@@ -26,5 +26,5 @@ function mayWait({ self }: Machine, to: NodeId, kind: keyof Items): boolean {
   // A block's assignments are a batch already.
   if (kind === "assign") return false;
   // A message to this node costs nothing, but each signature takes room in the log.
-  return to !== self || kind === "results" || kind === "own-verdict";
+  return to !== self || kind === "results" || kind === "own-verdict" || kind === "attestation";
 }

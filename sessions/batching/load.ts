@@ -14,6 +14,11 @@ const BACKLOG_PER_CLUSTER = 32;
 const BACKLOG_CYCLE_FACTOR = 2;
 /** A backlog of slow programs causes hardly any messages, so there is nothing to collect. */
 const BACKLOG_LOAD_MIN = 8;
+/**
+ * In a rush, a node with this load works in cycles too. A judge gets a block's tasks together, and would otherwise sign
+ * and send each commitment alone. A contestant's own submission does not reach it.
+ */
+const RUSH_LOAD_MIN = 4;
 /** Long enough to cover a stall or an election, during which the log shows no arrivals. */
 export const RUSH_LASTS_MS = 15_000;
 
@@ -67,6 +72,7 @@ export function cycleMs(m: Loaded): number {
   const load = loadOf(m);
   // A slow machine never reaches `busyLoad` while it signs each message separately, so its backlog counts too.
   if (load >= BACKLOG_LOAD_MIN && hasBacklog(m)) return BACKLOG_CYCLE_FACTOR * roundMaxMs;
+  if (load >= RUSH_LOAD_MIN && isInRush(m)) return roundMaxMs;
   return load <= busyLoad ? 0 : Math.ceil(roundMaxMs * Math.min(1, load / (FULL_CYCLE_FACTOR * busyLoad)));
 }
 

@@ -12,6 +12,7 @@ import { send } from "../effects.ts";
 import { certificatesOf, revealOf } from "../evaluation/signing.ts";
 import { isLarge } from "../sending/classifying.ts";
 import type { Machine } from "../state.ts";
+import { signAttestations } from "../submissions/attesting.ts";
 import type { Items, List } from "./items.ts";
 
 /** The most bytes that a task adds to its submission. */
@@ -24,16 +25,21 @@ const SENDERS: { readonly [Kind in keyof Items]: (m: Machine, to: NodeId, items:
     for (const assignments of splitBySource(items)) send(m, to, "assign", { assignments });
   },
   ask(m, to, items) {
-    for (const assignments of splitBySource(items)) send(m, to, "ask", { assignments });
+    for (const assignments of splitBySource(items)) {
+      const hasSources = assignments.some(({ message }) => message !== undefined);
+      send(m, to, "ask", { assignments, ...(!hasSources && packing(m, to, assignments)) });
+    }
   },
   "source-request"(m, to, items) {
     for (const tasks of split(items, TASKS_PER_MESSAGE)) send(m, to, "source-request", { tasks });
   },
   commitment(m, to, items) {
-    for (const commitments of split(items, TASKS_PER_MESSAGE)) send(m, to, "commitment", { commitments });
+    for (const commitments of split(items, TASKS_PER_MESSAGE))
+      send(m, to, "commitment", { commitments, ...packing(m, to, commitments) });
   },
   "reveal-request"(m, to, items) {
-    for (const commitments of split(items, TASKS_PER_MESSAGE)) send(m, to, "reveal-request", { commitments });
+    for (const commitments of split(items, TASKS_PER_MESSAGE))
+      send(m, to, "reveal-request", { commitments, ...packing(m, to, commitments) });
   },
   results(m, to, items) {
     for (const leaves of split(items, LEAVES_MAX)) send(m, to, "results", revealOf(m, leaves));
@@ -42,6 +48,9 @@ const SENDERS: { readonly [Kind in keyof Items]: (m: Machine, to: NodeId, items:
   "own-verdict"(m, to, items) {
     const certificates = split(items, LEAVES_MAX).flatMap((leaves) => certificatesOf(m, leaves));
     sendVerdicts(m, to, certificates);
+  },
+  attestation(m, _to, items) {
+    for (const leaves of split(items, LEAVES_MAX)) if (m.live !== null) signAttestations(m, m.live, leaves);
   },
   bearings(m, to) {
     if (m.live !== null)
@@ -58,6 +67,11 @@ export function sendLists(m: Machine, lists: Map<string, List>): void {
 
 function sendList<Kind extends keyof Items>(m: Machine, { kind, to, items }: List<Kind>): void {
   SENDERS[kind](m, to, items);
+}
+
+/** Packing saves nothing for one task, or for a message that stays on this node. */
+function packing({ self }: Machine, to: NodeId, items: readonly unknown[]): { readonly packed?: true } {
+  return items.length > 1 && to !== self ? { packed: true } : {};
 }
 
 function certificateBytesMax({ votes }: VerdictCertificate): number {

@@ -35,8 +35,8 @@ function treeOver(m: Machine, results: readonly { readonly body: Uint8Array }[])
   return treeOf(results.map(({ body }) => signingDigest(RESULT_KIND, m.contest, body)));
 }
 
-/** The signature is remembered as valid, because it comes back in the verdicts. */
-function signRoot(m: Machine, { root }: ResultTree): Uint8Array {
+/** The signature is remembered as valid, because it comes back in the log. */
+export function signRoot(m: Machine, { root }: ResultTree): Uint8Array {
   const signature = m.config.signer.sign(root);
   cachingVerifierOf(m).remember?.(root, signature, m.self);
   return signature;

@@ -28,11 +28,16 @@ import {
   later,
   type NodeId,
   type SignedMessage,
+  signingDigest,
   STORED,
   submissionIdOf,
 } from "../../protocol/model/index.ts";
+import { treeOf } from "../../protocol/model/batch-signature.ts";
 import { isTimeSuspect } from "../clock/doubt.ts";
-import { forward, notify, signed, store } from "../effects.ts";
+import type { Arrival } from "../batching/items.ts";
+import { addToBatch } from "../batching/lists.ts";
+import { forward, isBusy, notify, store } from "../effects.ts";
+import { signRoot } from "../evaluation/signing.ts";
 import { ACCEPT, ignore, type Validity } from "../routing.ts";
 import type { Live, Machine } from "../state.ts";
 import type { Attested } from "./state.ts";
@@ -50,6 +55,7 @@ import { measureOpenWait, queueWaitMs, retryDelayMs, sweepIntervalMs } from "./r
 import { park, unpark } from "./delivery.ts";
 
 export const ATTESTED_TIMER = "attested";
+const KIND = "attestation";
 
 /** Bounds on what one node holds: in all, in bytes of source, and for each submitter. */
 const HELD_MAX = 100_000;
@@ -111,9 +117,38 @@ export function attest(m: Machine, live: Live, message: SignedMessage, sender?: 
   const at = completeUpload(m, live, fact);
   if (fact !== undefined) stampArrival(m, live, fact, at);
 
-  const attestation = held?.attestations.get(m.self) ?? signed(m, "attestation", { submission: id, at });
+  const arrival = { message, at, to: sender ?? message.signer };
+  const earlier = held?.attestations.get(m.self);
+  if (earlier !== undefined) return give(m, live, arrival, earlier);
+  if (!isBusy(m)) return signAttestations(m, live, [arrival]);
+  // A busy node would send it only at the end of its cycle anyway. Until then it counts against the bounds.
+  merge(m, live, id, [message]);
+  addToBatch(m, m.self, "attestation", arrival);
+}
+
+/** One signature covers all of them, and each can still be verified alone. */
+export function signAttestations(m: Machine, live: Live, arrivals: readonly Arrival[]): void {
+  const bodies = arrivals.map(({ message, at }) => encodeBody(KIND, { submission: submissionIdOf(message), at }));
+  const tree = treeOf(bodies.map((body) => signingDigest(KIND, m.contest, body)));
+  const signature = signRoot(m, tree);
+  for (const [leaf, arrival] of arrivals.entries()) {
+    const body = bodies[leaf] as Uint8Array;
+    const earlier = live.attested.get(submissionIdOf(arrival.message))?.attestations.get(m.self);
+    give(
+      m,
+      live,
+      arrival,
+      earlier ?? { kind: KIND, signer: m.self, body, signature: tree.signatureOf(leaf, signature) },
+    );
+  }
+}
+
+/** Stores the attestation with its submission, and then sends it. */
+function give(m: Machine, live: Live, { message, to }: Arrival, attestation: SignedMessage): void {
+  const id = submissionIdOf(message);
+  const held = live.attested.get(id);
   if (held?.submission == null || !held.attestations.has(m.self)) hold(m, live, id, [attestation, message]);
-  forward(m, sender ?? message.signer, attestation);
+  forward(m, to, attestation);
 }
 
 function hasRoom({ attested }: Live, { signer, body }: SignedMessage): boolean {

@@ -84,6 +84,29 @@ test("batching: a rush: each step is one message for many tasks, and each result
   assert.equal(new Set(revealed).size, revealed.length);
 });
 
+test("batching: a rush of 50 a second, and then a leader that drops them: commitments and attestations share signatures", () => {
+  const played = play(rush(200, 20), (contest) => {
+    const isStalled = ({ now }) => now > (FROM_MS + 2500) * 1000 && now < (FROM_MS + 5000) * 1000;
+    const hasSubmissions = (message) => [message, ...partsOf(message)].some(({ kind }) => kind === "submission");
+    const inbound = (event) =>
+      event.message && isStalled(contest.world) && hasSubmissions(event.message) ? undefined : event;
+    leaderIn(contest).interceptors = [{ name: "stalling", inbound }];
+  });
+  const lists = bodiesOf(played, "commitment");
+  const inRush = lists.slice(lists.findIndex(({ packed }) => packed));
+  assert.ok(inRush.flatMap(({ commitments }) => commitments).length > 3 * inRush.length, `${inRush.length} lists`);
+  assert.ok(lists.length < 250, `${lists.length} lists`);
+
+  const attestations = played.sent.flatMap(partsOf).filter(({ kind }) => kind === "attestation");
+  const signatures = new Set(attestations.map(({ signature }) => signature.subarray(0, 64).join()));
+  assert.ok(attestations.length > 3 * signatures.size, `${signatures.size} signatures for ${attestations.length}`);
+  const shared = attestations.find(hasBatchSignature);
+  const { submission, at } = decodeBody("attestation", shared.body);
+  assert.equal(receive(played.contest, shared, leaderIn(played.contest).index), "ok");
+  const backdated = { ...shared, body: encodeBody("attestation", { submission, at: at - 1 }) };
+  assert.equal(receive(played.contest, backdated), "forged");
+});
+
 test("batching: a slow program in a rush: the others that were asked with it do not wait for it", () => {
   const scenario = rush(60, 2, {
     machines: Object.fromEntries([1, 2, 3, 4, 5].map((n) => [n, { slots: 2, speed: 1 }])),

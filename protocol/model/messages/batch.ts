@@ -1,5 +1,5 @@
 /** What a busy node has for one peer after a cycle, under one signature (load.md, "Batches"). */
-import { SIGNATURE_BYTES } from "../batch-signature.ts";
+import { BATCH_SIGNATURE_BYTES_MAX, SIGNATURE_BYTES } from "../batch-signature.ts";
 import { bytes, list, nodeId, nullable, oneOf, type ShapeOf, struct } from "../codec.ts";
 import type { NodeId } from "../ids.ts";
 import type { SignedMessage } from "../signing.ts";
@@ -25,13 +25,13 @@ export const BATCH_PARTS_MAX = 256;
 export const PART_BYTES_MAX = 16 * 1024;
 export const BATCH_FULL_BYTES = 128 * 1024;
 /** A full batch, with its last part and the envelopes of all parts. */
-export const BATCH_BYTES_MAX = BATCH_FULL_BYTES + PART_BYTES_MAX + BATCH_PARTS_MAX * 384;
+export const BATCH_BYTES_MAX = BATCH_FULL_BYTES + PART_BYTES_MAX + BATCH_PARTS_MAX * 512;
 
 const part = struct({
   kind: oneOf(BATCHED_KINDS),
   body: bytes(PART_BYTES_MAX),
   /** Null if the batch's signer wrote it, and only the batch is signed. */
-  signed: nullable(struct({ signer: nodeId, signature: bytes(SIGNATURE_BYTES, SIGNATURE_BYTES) })),
+  signed: nullable(struct({ signer: nodeId, signature: bytes(BATCH_SIGNATURE_BYTES_MAX, SIGNATURE_BYTES) })),
 });
 export const batch = struct({ parts: list(part, BATCH_PARTS_MAX, 1) });
 export type Batch = ShapeOf<typeof batch>;

@@ -22,6 +22,7 @@ import {
   nullable,
   oneOf,
   optional,
+  packable,
   type ShapeOf,
   struct,
   text,
@@ -228,6 +229,9 @@ export const TASKS_PER_MESSAGE = 64;
 /** The size of a message that has a task's name and a hash for each of them. */
 export const TASK_LIST_BYTES_MAX = TASKS_PER_MESSAGE * 256;
 
+/** A list of tasks repeats the same keys and numbers. It is not packed with a source, which is compressed alone. */
+const packed = optional(literal(true));
+
 /** cluster leader, deputy or trusted judge → central leader. */
 export const verdicts = struct({ certificates: list(verdictCertificate, TASKS_PER_MESSAGE, 1) });
 export const VERDICTS_BYTES_MAX = 512 * 1024;
@@ -249,7 +253,10 @@ export const assignments = struct({ assignments: list(assignment, TASKS_PER_MESS
 const request = struct({ ...assigned, message: optional(signedMessage) });
 export type JudgingRequest = ShapeOf<typeof request>;
 /** cluster leader → member: judge these. */
-export const judgingRequests = struct({ assignments: list(request, TASKS_PER_MESSAGE, 1) });
+export const judgingRequests = packable(
+  struct({ assignments: list(request, TASKS_PER_MESSAGE, 1), packed }),
+  TASK_LIST_BYTES_MAX,
+);
 /** member → cluster leader: it was asked without these submissions, and does not have them. */
 export const sourceRequest = struct({ tasks: list(taskName, TASKS_PER_MESSAGE, 1) });
 
@@ -260,7 +267,10 @@ export const ASSIGNMENTS_BYTES_MAX = ASSIGNMENT_BYTES_MAX + ASSIGNMENTS_FULL_BYT
 const commitment = struct({ ...task, commitment: hash });
 export type Commitment = ShapeOf<typeof commitment>;
 /** evaluator → cluster leader, before any result is known (§6.5). See {@link commitmentTo}. */
-export const commitments = struct({ commitments: list(commitment, TASKS_PER_MESSAGE, 1) });
+export const commitments = packable(
+  struct({ commitments: list(commitment, TASKS_PER_MESSAGE, 1), packed }),
+  TASK_LIST_BYTES_MAX,
+);
 export const COMMITMENT_KIND = "commitment";
 export const COMMITMENT_NONCE_BYTES = 16;
 
@@ -273,7 +283,10 @@ export function commitmentTo(evaluator: NodeId, encodedStatement: Uint8Array, no
 const frozenCommitment = struct({ ...task, commitment: hash, count: integer(1, EVALUATORS_MAX) });
 export type FrozenCommitment = ShapeOf<typeof frozenCommitment>;
 /** cluster leader → evaluator: these of its commitments count, so it may reveal their results. */
-export const revealRequest = struct({ commitments: list(frozenCommitment, TASKS_PER_MESSAGE, 1) });
+export const revealRequest = packable(
+  struct({ commitments: list(frozenCommitment, TASKS_PER_MESSAGE, 1), packed }),
+  TASK_LIST_BYTES_MAX,
+);
 
 /** evaluator → cluster leader or deputy: encoded statements, and the signature of their tree's root. */
 export const results = struct({

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { attestedTime, timeToAccept, unattestedClaim, validateTime } from "../../../protocol/ledger/attestation.ts";
 import { addAttested, addReceipt, takesAttestedTime } from "../../../protocol/ledger/facts/entries.ts";
-import { hashOfText } from "../../../protocol/model/index.ts";
+import { treeOf } from "../../../protocol/model/batch-signature.ts";
+import { hashOfText, signingDigest } from "../../../protocol/model/index.ts";
 import { addFact } from "../../../protocol/result/result.ts";
 import { STARTS_AT } from "../../sessions/support/contest.ts";
 import { loneNode, MEMBERS, SAGES } from "../../sessions/support/lone-node.ts";
@@ -90,6 +91,17 @@ test("attestations: they prove the time by which one sage, or most of a council 
       expected === undefined ? undefined : second(expected),
       what,
     );
+});
+
+test("attestations: two share a signature: each is logged alone, and its signature proves no other time", () => {
+  const { ledger, id, said, log } = loggedLate();
+  const both = [said(SAGES[0], 50), said(SAGES[0], 40, hashOfText("other"))];
+  const tree = treeOf(both.map(({ kind, body }) => signingDigest(kind, ledger.basis.contest, body)));
+  const signature = tree.signatureOf(0, SAGES[0].sign(tree.root));
+  assert.deepEqual(
+    [40, 50].map((at) => log({ ...said(SAGES[0], at, id), signature })),
+    ["forged", "attested"],
+  );
 });
 
 test("attestations: a sage's is logged as its own stamp, and a majority's as the stamp of their council", () => {
