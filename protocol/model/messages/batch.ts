@@ -25,7 +25,7 @@ export const BATCH_PARTS_MAX = 256;
 export const PART_BYTES_MAX = 16 * 1024;
 export const BATCH_FULL_BYTES = 128 * 1024;
 /** A full batch, with its last part and the envelopes of all parts. */
-export const BATCH_BYTES_MAX = BATCH_FULL_BYTES + PART_BYTES_MAX + BATCH_PARTS_MAX * 512;
+export const BATCH_BYTES_MAX = BATCH_FULL_BYTES + PART_BYTES_MAX + BATCH_PARTS_MAX * 384;
 
 const part = struct({
   kind: oneOf(BATCHED_KINDS),
