@@ -66,7 +66,7 @@ function compare(a: Totals, b: Totals): number {
   return b.score - a.score || a.penaltySeconds - b.penaltySeconds || a.lastSeconds - b.lastSeconds;
 }
 
-/** It also follows the extensions that docs/reference/apis.md describes, such as `adjustment`. */
+/** It also follows the extensions that docs/guides/tools.md describes, such as `adjustment`. */
 function totalsOf(contest: Item, team: Item, runs: readonly RecordedSubmission[]): Totals {
   const added = (team["adjustment"] ?? {}) as { readonly score?: number; readonly penalty_time?: number };
   const names = { team: String(team["id"]), name: String(team["name"]) };
