@@ -10,6 +10,8 @@ const ROOT = path.resolve(import.meta.dirname, "../..");
 const PAGES = [
   ...globSync("docs/**/*.md", { cwd: ROOT }),
   ...LAYERS.map((folder) => `${folder}/README.md`),
+  "src/node/network/README.md",
+  "test/README.md",
   "README.md",
   "CONTRIBUTING.md",
   "CHANGELOG.md",
