@@ -136,8 +136,8 @@ export interface Attested {
 export interface Upload {
   readonly id: Hash;
   readonly signedAt: number;
-  /** When it arrived, on this machine's uncorrected clock. */
-  readonly localMs: number;
+  /** When it arrived, or its source if the header's time does not count, on this machine's uncorrected clock. */
+  localMs: number;
   /** The time that this node has given to the complete submission. */
   datedAt?: Instant;
 }

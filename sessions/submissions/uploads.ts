@@ -103,7 +103,11 @@ export function completeUpload(m: Machine, live: Live, fact: SubmissionFact | un
   let at = Math.max(fact.signedAt, m.now - (m.clock.localMs - upload.localMs));
   for (const { id, datedAt } of uploads.slice(0, uploads.indexOf(upload)))
     at = Math.max(at, 1 + (datedAt ?? live.ledger.submissions.get(id)?.at ?? m.now));
-  if (upload.datedAt === undefined && hasSeenLaterVerdict(live, fact, at)) at = m.now;
+  if (upload.datedAt === undefined && hasSeenLaterVerdict(live, fact, at)) {
+    // The header's time is lost for good, because a machine dates a submission again when it gets a copy or the receipt.
+    upload.localMs = m.clock.localMs;
+    at = m.now;
+  }
   // A short correction can overtake its long predecessor. Its header counts as soon as that has arrived too.
   const successors = upload.datedAt === undefined ? uploads.slice(uploads.indexOf(upload) + 1) : [];
   for (const { id, datedAt } of successors) if (datedAt !== undefined) stampAgain(m.stamping, id);

@@ -105,7 +105,8 @@ test("order: a team announces its solution, and sees another program fail before
   s.until(21);
   other.send();
   s.until(24);
-  solution.send();
+  // The sage then dates it twice: as it attests it, and as it stamps the receipt.
+  for (const node of new Set([0, s.leader()])) solution.send(undefined, node);
   s.until(30);
   assert.deepEqual(inScoringOrder(s), [other.id, solution.id]);
 });
