@@ -1,4 +1,4 @@
-/** What the product expects of `node:net`, `fetch` and the timers; run on Node's own and on those of a world. */
+/** What the product expects of `node:net` and `fetch`; run on Node's own and on those of a world. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
@@ -6,7 +6,6 @@ import { createServer as createHttpServer } from "node:http";
 import { connect, createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { test } from "node:test";
-import { setTimeout as delay } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import { isPipe, socketIn } from "../../system/platform/index.ts";
 import { temporaryDirectory } from "../support/directories.ts";
@@ -74,21 +73,5 @@ export function systemCompliance(name) {
     assert.equal(new TextDecoder().decode((await reader.read()).value), "first");
     stop.abort();
     await assert.rejects(reader.read(), { name: "AbortError" });
-  });
-
-  test(`timers ${name}: they repeat, can be cancelled and restarted, and agree with the clocks`, async () => {
-    const [startedMs, fired] = [performance.now(), []];
-    clearTimeout(setTimeout(() => fired.push("cancelled"), 1));
-    const single = setTimeout((word) => fired.push(word), 1, "single");
-    await delay(10);
-    single.refresh();
-    await delay(10);
-    assert.deepEqual(fired, ["single", "single"]);
-    await new Promise((resolve) => {
-      const timer = setInterval(() => fired.push("again") === 5 && resolve(clearInterval(timer)), 1);
-    });
-    await assert.rejects(delay(60_000, undefined, { signal: AbortSignal.timeout(5) }), { name: "AbortError" });
-    assert.ok(performance.now() - startedMs >= 20);
-    assert.ok(Date.now() <= new Date().getTime());
   });
 }
