@@ -62,7 +62,7 @@ const withName = ({ name }: Facts, values: Iterable<string>): readonly string[] 
   Array.from(values, (value) => `${name}\n${value}`);
 
 /**
- * Who is who (docs/reference/class-lists.md has the table). Equal keys and unchanged rows are settled first. Then each
+ * Who is who (docs/reference/class-lists.md has the rules). Equal keys and unchanged rows are settled first. Then each
  * rule is tried on all rows before the next one, and counts only if it fits exactly one person and one row. No rule
  * ever joins two different IDs.
  */
