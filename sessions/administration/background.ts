@@ -13,6 +13,9 @@ import {
   later,
   type SignedMessage,
 } from "../../protocol/model/index.ts";
+import { addToBatch, completeBatch } from "../batching/lists.ts";
+import { addLoad } from "../batching/load.ts";
+import { isLarge } from "../sending/classifying.ts";
 import { setTimer } from "../effects.ts";
 import { enqueue } from "../council/leading.ts";
 import { hearNow, pumpHearings } from "../disputes/hearing.ts";
@@ -29,6 +32,7 @@ export const BACKGROUND_TIMER = "background";
 const IN_WORK_PER_CLUSTER = 3;
 const SOURCE_ATTEMPTS = 4;
 export const ASKED_BODY_PREFIX = "body/for/";
+const LAST = "last";
 
 /** Called when a block is committed or a source arrives. */
 export function pumpBackground(m: Machine, live: Live): void {
@@ -104,12 +108,12 @@ export function onBackgroundBody(m: Machine, live: Live, id: Hash): void {
 /** Answers an authorized request for sources that are no longer in memory by reading them from the store. */
 export function answerBodies(m: Machine, live: Live, to: NodeId, ids: readonly Hash[]): void {
   sendBodies(m, live, to, ids);
-  for (const id of ids.slice(0, SUBMISSIONS_ASKED_MAX)) {
-    if (live.bodies.has(id)) continue;
+  const stored = ids.slice(0, SUBMISSIONS_ASKED_MAX).filter((id) => !live.bodies.has(id));
+  for (const [index, id] of stored.entries()) {
     const key = BODY_KEY_PREFIX + id;
     m.effects.push({
       type: "read",
-      read: `${ASKED_BODY_PREFIX}${to}`,
+      read: `${ASKED_BODY_PREFIX}${to}/${index === stored.length - 1 ? LAST : index}`,
       from: key,
       to: `${key}~`,
       countMax: 1,
@@ -136,7 +140,12 @@ export function onOwnBodyRead(m: Machine, live: Live, read: string, records: rea
   if (submission !== undefined) fetchBody(m, live, submission);
 }
 
+/** Each source is read alone, and in a rush every standby asks for most of them. So they are sent with the last one. */
 export function onAskedBodyRead(m: Machine, _live: Live, read: string, records: readonly StoredRecord[]): void {
+  const [to, place] = read.slice(ASKED_BODY_PREFIX.length).split("/") as [NodeId, string];
   const message = bodyIn(records);
-  if (message !== undefined) sendMessages(m, read.slice(ASKED_BODY_PREFIX.length) as NodeId, [message]);
+  addLoad(m);
+  if (message !== undefined && isLarge(message)) sendMessages(m, to, [message]);
+  else if (message !== undefined) addToBatch(m, to, "submissions", message);
+  if (place === LAST) completeBatch(m, to, "submissions");
 }

@@ -37,10 +37,12 @@ export function sourcesOf(m: Machine, live: Live, submission: LedgerSubmission):
 }
 
 /** In the order in which they are asked. */
-function keepersOf({ ledger }: Live, { council, submitter }: LedgerSubmission): readonly NodeId[] {
+function keepersOf({ ledger, leader }: Live, { council, submitter }: LedgerSubmission): readonly NodeId[] {
   // Former holders of a seat may have collected it too.
   const { seats } = ledger.administration;
-  const keepers = [...council, ...seats.holders(), ...seats.formerHolders()];
+  // Every block crosses the leader's line already.
+  const members = council.toSorted((a, b) => Number(a === leader?.leader) - Number(b === leader?.leader));
+  const keepers = [...members, ...seats.holders(), ...seats.formerHolders()];
   // If the first member of the council keeps it back, the others may too.
   return keepers.toSpliced(1, 0, submitter);
 }

@@ -21,6 +21,8 @@ export interface Items {
   readonly verdict: VerdictCertificate;
   /** A trusted judge's results, which become verdicts with its signature alone. */
   readonly "own-verdict": OwnResult;
+  /** Sources that the receiver has asked for. */
+  readonly submissions: SignedMessage;
   /** What this node is about to attest. The list is addressed to itself, so that all receivers share a signature. */
   readonly attestation: Arrival;
   /** Submissions whose sender has missed the leader or a receipt. One answer serves them all. */

@@ -22,6 +22,14 @@ export function addToBatch<Kind extends keyof Items>(m: Machine, to: NodeId, kin
   if (isHeld) openCycle(m);
 }
 
+/** Nothing more is expected, so the list goes at the end of this step. */
+export function completeBatch({ batching }: Machine, to: NodeId, kind: keyof Items): void {
+  const list = batching.cycleLists.get(kind + to);
+  if (list === undefined || batching.stepLists.has(kind + to)) return;
+  batching.cycleLists.delete(kind + to);
+  batching.stepLists.set(kind + to, list);
+}
+
 function mayWait({ self }: Machine, to: NodeId, kind: keyof Items): boolean {
   // A block's assignments are a batch already.
   if (kind === "assign") return false;

@@ -8,6 +8,7 @@ import {
   TASKS_PER_MESSAGE,
   VERDICTS_BYTES_MAX,
 } from "../../protocol/model/messages/evaluation.ts";
+import { sendMessages } from "../council/bodies.ts";
 import { send } from "../effects.ts";
 import { certificatesOf, revealOf } from "../evaluation/signing.ts";
 import { isLarge } from "../sending/classifying.ts";
@@ -49,6 +50,7 @@ const SENDERS: { readonly [Kind in keyof Items]: (m: Machine, to: NodeId, items:
     const certificates = split(items, LEAVES_MAX).flatMap((leaves) => certificatesOf(m, leaves));
     sendVerdicts(m, to, certificates);
   },
+  submissions: (m, to, items) => sendMessages(m, to, items),
   attestation(m, _to, items) {
     for (const leaves of split(items, LEAVES_MAX)) if (m.live !== null) signAttestations(m, m.live, leaves);
   },

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { ContestWorld, idealKeys, plainScenario, withShortCuts } from "../../../sim/index.ts";
 import { decodeBody, STORED } from "../../../protocol/model/index.ts";
 
-test("sources: 200 submissions a second: the sage holds them all five seconds after the last", () => {
+test("sources: 200 submissions a second: the sage holds them all five seconds after the last, from few messages", () => {
   withShortCuts({}, () => {
     const workload = Array.from({ length: 1000 }, (_, index) => ({
       atMs: 6000 + index * 5,
@@ -13,8 +13,13 @@ test("sources: 200 submissions a second: the sage holds them all five seconds af
       costMs: 10,
     }));
     const contest = new ContestWorld(plainScenario({ participants: 30, workload }), idealKeys(1));
+    const senders = [];
+    contest.world.carried = (from, to, { kind }) => void (to === 0 && kind === "submissions" && senders.push(from));
     contest.begin();
     contest.world.runUntil(16_000_000);
+    assert.ok(senders.length < workload.length / 5, `${senders.length} messages`);
+    const fromLeader = senders.filter((node) => contest.stateOf(contest.world.hosts[node]).live.leading !== null);
+    assert.ok(fromLeader.length < senders.length / 4, `${fromLeader.length} of ${senders.length} from the leader`);
     const [sage] = contest.world.hosts;
     const held = contest.taken.filter(({ submission }) => sage?.disk.has(STORED.body + submission));
     assert.equal(held.length, workload.length);
