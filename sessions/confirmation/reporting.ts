@@ -37,14 +37,9 @@ const GATHER_MS = 2000;
 const TRIES_ALONE = 3;
 
 export function reportFindings(m: Machine, live: Live): void {
-  const { confirming, ledger, chain, leader } = live;
-  for (const [id, finding] of confirming.findings)
-    if (isFindingOutdated(m, live, id, finding)) confirming.findings.delete(id);
-  if (
-    confirming.report !== null &&
-    effectiveParts(ledger, confirming.report.message, chain.committed.head).length === 0
-  )
-    confirming.report = null;
+  const { confirming, chain, leader } = live;
+  // This is called after every run, and only a block outdates anything.
+  if (confirming.prunedAt !== chain.committed.head.hash) dropOutdated(m, live);
   if (confirming.report === null && isTimeToReport(m, live)) signReport(m, live);
   const { report } = confirming;
   if (report === null || report.retryAt > m.now) return;
@@ -56,6 +51,16 @@ export function reportFindings(m: Machine, live: Live): void {
   }
   report.tries += 1;
   report.retryAt = m.now + backOff(m, report.tries);
+}
+
+function dropOutdated(m: Machine, live: Live): void {
+  const { confirming, ledger } = live;
+  const { head } = live.chain.committed;
+  confirming.prunedAt = head.hash;
+  for (const [id, finding] of confirming.findings)
+    if (isFindingOutdated(m, live, id, finding)) confirming.findings.delete(id);
+  if (confirming.report !== null && effectiveParts(ledger, confirming.report.message, head).length === 0)
+    confirming.report = null;
 }
 
 export function isReportUnanswered({ confirming }: Live): boolean {

@@ -25,6 +25,8 @@ export interface Confirming {
   readonly findings: Map<Hash, Finding>;
   /** The confirmation that is on its way into the log. */
   report: { readonly message: SignedMessage; tries: number; retryAt: number } | null;
+  /** The end of the log that the findings and the report were last compared with. */
+  prunedAt: Hash | null;
   /** When each of the organizer's machines last had a confirmation logged. */
   readonly activeAt: Map<NodeId, Instant>;
   /** When an organizer's machine last confirmed something, or a rush last kept it from that. */
@@ -90,6 +92,7 @@ export function newConfirming(): Confirming {
     reruns: new Map(),
     findings: new Map(),
     report: null,
+    prunedAt: null,
     activeAt: new Map(),
     deferredAt: 0,
     hasLoneVerdicts: false,

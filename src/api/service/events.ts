@@ -55,6 +55,8 @@ export interface Audience {
 const POLL_INTERVAL_MS = 500;
 /** Each verdict moves the whole queue up, so a long one is updated less often: fifty places a second. */
 const PLACE_MS = 20;
+/** The place that came with the receipt is shown for this long. In a rush, most verdicts come sooner. */
+const PLACE_KEPT_MS = 1000;
 /** Test results and compiler output arrive from an evaluator shortly after the verdict, unless it has gone offline. */
 const DETAILS_POLL_INTERVAL_MS = 25;
 /** An evaluator that has only just started sends them after this host's next announcement, within 15 seconds. */
@@ -278,7 +280,9 @@ export class EventHub {
 
     // The outbox has the submissions that were made through this node. `pending` has those without a verdict.
     for (const [id, { message }] of outbox) {
-      if (live?.ledger.pending.has(id) !== true || !this.#listeners.has(message.signer)) continue;
+      const logged = live?.ledger.pending.get(id);
+      if (logged === undefined || !this.#listeners.has(message.signer)) continue;
+      if (Math.abs(this.#node.state.now - logged.loggedAt) < PLACE_KEPT_MS) continue;
       if (queuePlaceOf(this.#node.state, id) !== this.#queuePlaces.get(id)) this.#emitSubmission(id);
     }
   }
