@@ -10,7 +10,7 @@
  *     --overload         offers this checkout three times its rate for 30 seconds, and waits for every verdict
  *     --stress           does that to each checkout, after suspending its leader for three seconds at half of its rate
  *     --quick            shortens the defaults, so that --against, --etcd and --overload together take five minutes
- *     --from RATE        begins the steps at this rate, instead of the one that the warm-up has reached
+ *     --from RATE        begins the steps at this rate, instead of a fifth below the warm-up's
  *     --sustained RATE   takes this as the rate of this checkout, instead of measuring it
  *     --profile FOLDER   saves processor profiles of this checkout's nodes and of the guests, which slows them down
  *     --minutes 20       stops after this time

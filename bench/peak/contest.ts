@@ -42,6 +42,8 @@ export interface Contest {
   /** The processes by role. */
   readonly roles: () => Promise<Readonly<Record<"guests" | "host" | "leader" | "members", readonly number[]>>>;
   readonly blocks: () => Promise<number>;
+  /** The verdicts that the organizer's machines still have to run again. */
+  readonly unconfirmed: () => Promise<number>;
   readonly sageDirectory: string;
   readonly unjudged: ReadonlySet<Sent>;
   readonly submit: () => Sent;
@@ -201,5 +203,8 @@ export async function startContest(setup: Setup, onStage: (stage: string) => unk
   await eventually("the first verdict", () => unjudged.size === 0, START_MS_MAX);
   if (first.lostWith !== undefined) throw new Error(`the first submission was refused: ${first.lostWith}`);
   onStage("the first verdict has come");
-  return { roles, blocks: async () => (await status()).blocks, sageDirectory, unjudged, submit, stop };
+  const blocks = async (): Promise<number> => (await status()).blocks;
+  const unconfirmed = async (): Promise<number> =>
+    (await status()).judged - (await api.call("confirmations", {})).confirmed;
+  return { roles, blocks, unconfirmed, sageDirectory, unjudged, submit, stop };
 }

@@ -2,11 +2,14 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
 import { median, round3 } from "../support/statistics.ts";
 import type { Contest } from "./contest.ts";
-import { drain, offer, warmUp, watchProcessors } from "./measures.ts";
+import { drain, offer, settle, warmUp, watchProcessors } from "./measures.ts";
 
 const DRAIN_MS = 20_000;
+/** The log shows a rush after two seconds, and the first confirmations follow. */
+const RUN_UP_SECONDS = 4;
 
 export interface Costs {
   /** The processor time of the hosts, the leader and the other members together. */
@@ -46,7 +49,9 @@ async function logBytesIn(dataDirectory: string, from: number, to: number): Prom
 /** Stops the contest, because a running node's store cannot be read. */
 export async function costs(contest: Contest, perSecond: number, warmUpSeconds: number, seconds: number) {
   await warmUp(contest, warmUpSeconds);
-  await drain(contest, DRAIN_MS);
+  const settled = await settle(contest);
+  const offering = offer(contest, perSecond, RUN_UP_SECONDS + seconds);
+  await delay(RUN_UP_SECONDS * 1000);
 
   const roles = await contest.roles();
   const { host, leader, members } = roles;
@@ -55,11 +60,11 @@ export async function costs(contest: Contest, perSecond: number, warmUpSeconds: 
   const [threadsBefore, sentBefore] = [threadsMsOf(pids), sentBytesOf(leader[0])];
   const usedPer = await watchProcessors(contest);
   const [began, fromMicros] = [performance.now(), Number(process.hrtime.bigint() / 1000n)];
-  const sent = await offer(contest, perSecond, seconds);
-  await drain(contest, DRAIN_MS);
+  const sent = await offering;
   const tookMs = Math.round(performance.now() - began);
 
-  const verdictMs = sent.map(({ sentAt, verdictAt }) => verdictAt - sentAt).filter(Number.isFinite);
+  const judged = sent.filter(({ verdictAt }) => verdictAt >= began && Number.isFinite(verdictAt));
+  const verdictMs = judged.map(({ sentAt, verdictAt }) => verdictAt - sentAt);
   const count = verdictMs.length;
   const cpuMs = usedPer(count);
   const threads = [...threadsMsOf(pids)].map(([thread, ms]) => ({ thread, ms: ms - (threadsBefore.get(thread) ?? 0) }));
@@ -69,6 +74,8 @@ export async function costs(contest: Contest, perSecond: number, warmUpSeconds: 
   };
   const leaderSentBytes = Math.round((sentBytesOf(leader[0]) - sentBefore) / count);
   const endBlock = await contest.blocks();
+  const unconfirmed = await contest.unconfirmed();
+  await drain(contest, DRAIN_MS);
   const hasKeptLeader = (await contest.roles()).leader[0] === leader[0];
   await contest.stop();
 
@@ -83,7 +90,9 @@ export async function costs(contest: Contest, perSecond: number, warmUpSeconds: 
     cpuMs,
     busiestThreadMs: { host: busiestOf(host), leader: busiestOf(leader), members: busiestOf(members) },
     verdicts: count,
-    unjudged: sent.length - count,
+    unjudged: contest.unjudged.size,
+    unconfirmed,
+    settled,
     // On the clock of the profiles.
     fromMicros,
     tookMs,

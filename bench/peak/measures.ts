@@ -13,6 +13,8 @@ const BURST_MAX = 500;
 const IDLE_SAMPLES = 9;
 /** Enough unjudged submissions to keep every node busy. */
 const WARM_UP_BACKLOG = 300;
+const SETTLE_MS_MAX = 40_000;
+const SETTLE_POLL_MS = 500;
 const STALL_MS = 3000;
 const AFTER_STALL_SECONDS = 12;
 const WINDOW_SECONDS = 5;
@@ -44,6 +46,20 @@ export async function drain({ unjudged }: Contest, limitMs: number): Promise<voi
   while (unjudged.size > 0 && performance.now() < end) await delay(TICK_MS);
 }
 
+/**
+ * A saturated host puts off its confirmations. Without this wait they would be charged to the next measurement, and
+ * take the time that it needs. Returns how many there were, and how many are left.
+ */
+export async function settle(contest: Contest) {
+  const began = performance.now();
+  await drain(contest, SETTLE_MS_MAX);
+  const unconfirmed = await contest.unconfirmed();
+  let left = unconfirmed;
+  for (; left > 0 && performance.now() - began < SETTLE_MS_MAX; left = await contest.unconfirmed())
+    await delay(SETTLE_POLL_MS);
+  return { unconfirmed, left, tookMs: Math.round(performance.now() - began) };
+}
+
 function judgedPerSecond(sent: readonly Sent[], from: number, to: number): number {
   return Math.round((1000 * sent.filter(({ verdictAt }) => verdictAt >= from && verdictAt < to).length) / (to - from));
 }
@@ -71,7 +87,6 @@ export async function warmUp(contest: Contest, seconds: number): Promise<number>
   const end = performance.now() + seconds * 1000;
   for (; performance.now() < end; await delay(TICK_MS))
     while (contest.unjudged.size < WARM_UP_BACKLOG) sent.push(contest.submit());
-  await drain(contest, 10_000);
   return judgedPerSecond(sent, end - (seconds * 1000) / 2, end);
 }
 
@@ -100,6 +115,7 @@ export async function step(contest: Contest, perSecond: number, seconds: number)
     judgedPerSecond: judgedPerSecond(sent, began + WAIT_MS_MAX, began + seconds * 1000),
     isSustained: unjudged.size === 0 && percentile(receiptMs, 1) <= WAIT_MS_MAX && sent.length >= perSecond * seconds,
     unjudged: unjudged.size,
+    unconfirmed: await contest.unconfirmed(),
     receiptMs: { median: percentile(receiptMs, 0.5), max: percentile(receiptMs, 1) },
     verdictMs: { median: percentile(verdictMs, 0.5), p95: percentile(verdictMs, 0.95), max: percentile(verdictMs, 1) },
     cpuMsPerVerdict: usedPer(verdictMs.filter(Number.isFinite).length),

@@ -1,13 +1,13 @@
 /** One contest of `bench/peak.ts`, in a process of its own. Its argument is a {@link Plan} in JSON. */
 import { type Setup, startContest } from "./contest.ts";
 import { costs } from "./costs.ts";
-import { drain, idleVerdictMs, overload, stall, type Step, step, warmUp } from "./measures.ts";
+import { idleVerdictMs, overload, settle, stall, type Step, step, warmUp } from "./measures.ts";
 
 export interface Plan extends Setup {
   readonly warmUpSeconds: number;
   /** Measures only the costs, at this rate. */
   readonly costsAt: number | undefined;
-  /** Without it, the steps begin at the rate that the warm-up has reached. */
+  /** Without it, the steps begin one below the warm-up's rate, which a queue and put-off confirmations have raised. */
   readonly from: number | undefined;
   readonly seconds: number;
   readonly steps: number;
@@ -45,7 +45,7 @@ async function climb(from: number): Promise<{ readonly best: Step | undefined; r
   for (let index = 0, rate = from; index < plan.steps; index += 1) {
     const found = await step(contest, Math.round(rate), plan.seconds);
     await report(found);
-    await drain(contest, plan.endAt - Date.now());
+    await settle(contest);
     if (found.isSustained && rateOf(found) > rateOf(best)) best = found;
     hasFailed ||= !found.isSustained;
     const growth = hasFailed && best !== undefined ? GROWTH.near : GROWTH.far;
@@ -64,8 +64,8 @@ if (plan.costsAt !== undefined) {
 }
 
 const warmRate = await warmUp(contest, plan.warmUpSeconds);
-await report({ warmUpPerSecond: warmRate });
-const { best, hasFailed } = plan.sustained === undefined ? await climb(plan.from ?? warmRate) : {};
+await report({ warmUpPerSecond: warmRate, settled: await settle(contest) });
+const { best, hasFailed } = plan.sustained === undefined ? await climb(plan.from ?? warmRate / GROWTH.far) : {};
 const sustained = plan.sustained ?? rateOf(best);
 await report({
   sustainedPerSecond: sustained,
