@@ -14,6 +14,7 @@ export const BEFORE_RELEASE: readonly string[] = [
   "test/sandbox/wasm/clang/prebuilt.long.test.ts",
   "test/deployment/windows.long.test.ts",
   "test/sim/mutants/mutants.long.test.ts",
+  "test/sim/mutants/campaign.long.test.ts",
   "test/sim/proving/coverage.long.test.ts",
   "test/internet/bundles.long.test.ts",
   "test/src/node/crowds/large.long.test.ts",

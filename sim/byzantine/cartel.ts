@@ -3,30 +3,16 @@
  * verdict. They share their keys, so one of them signs blocks, acknowledgements and attestations for all.
  */
 import { endOf } from "../../protocol/contest/index.ts";
-import { majorityOfEach } from "../../protocol/ledger/certificates/quorum.ts";
 import { RECEIPT_AGE_MAX_MS } from "../../protocol/ledger/receipts.ts";
 import {
-  type BodyOf,
-  decodeBody,
-  encodeBody,
-  type EntryOf,
   type Event,
   type Hash,
-  hashOf,
   type Instant,
   type LogEntry,
-  type MessageKind,
-  type NodeId,
-  type SignedMessage,
-  signMessage,
-  sourceBytesOf,
-  type Submission,
   submissionIdOf,
   termOfCertificate,
-  unreachable,
 } from "../../protocol/model/index.ts";
 import { idOfHeader } from "../../protocol/model/messages/evaluation.ts";
-import type { ParticipantState } from "../../sessions/index.ts";
 import { readingBatches } from "../contest/batches.ts";
 import type { ContestWorld } from "../contest/contest-world.ts";
 import { isParticipant, type PlannedAttack } from "../contest/scenario.ts";
@@ -36,6 +22,8 @@ import { contestTime } from "../world/clock.ts";
 import type { Host } from "../world/host.ts";
 import { sessionAt } from "../../protocol/ledger/clusters/session-clock.ts";
 import { RECOVERIES_MAX } from "../../protocol/model/messages/recovery.ts";
+import { CartelPowers, type Live, receiptFor, SERIALS_FROM } from "./cartel-powers.ts";
+import { Schemes } from "./schemes.ts";
 
 /** An attack waits for a moment at which the cartel can carry it out, and is given up after this many looks. */
 const TRIES_MAX = 40;
@@ -44,12 +32,8 @@ const BUSY_MICROS = 1_000_000;
 /** A solution takes a moment to reach the sage, and must be there before the next answer. */
 const LAST_MOMENT_MS = 1000;
 const INVENTED_RECEIPTS = 10;
-/** Beyond the serial numbers of all planned submissions. */
-const SERIALS_FROM = 900_000;
 /** What a leader and a council must pass on for a rival's work to count. */
 const CENSORED: ReadonlySet<string> = new Set(["submission", "attestation", "stamp", "findings", "start", "order"]);
-
-type Live = NonNullable<ParticipantState["live"]>;
 
 /** @returns how often each attack was carried out, in a map that grows during the run */
 export function playCartel(contest: ContestWorld): ReadonlyMap<string, number> {
@@ -61,7 +45,8 @@ export function playCartel(contest: ContestWorld): ReadonlyMap<string, number> {
 class Cartel {
   readonly counts = new Map<string, number>();
   readonly #contest: ContestWorld;
-  readonly #members: ReadonlyMap<NodeId, Host>;
+  readonly #powers: CartelPowers;
+  readonly #schemes: Schemes;
   /** The lies that the leader is waiting to tell about a rival's submission, in milliseconds. */
   readonly #delays: number[] = [];
   #censorsUntilMs = 0;
@@ -74,13 +59,13 @@ class Cartel {
 
   constructor(contest: ContestWorld) {
     this.#contest = contest;
-    const hosts = contest.world.hosts.filter(({ index }) => contest.scenario.cartel?.members.includes(index));
-    this.#members = new Map(hosts.map((host) => [host.id, host]));
+    this.#powers = new CartelPowers(contest);
+    this.#schemes = new Schemes(contest, this.#powers);
   }
 
   play(): void {
     const { world, scenario } = this.#contest;
-    for (const host of this.#members.values()) {
+    for (const host of this.#powers.members.values()) {
       const deaf = readingBatches({
         name: "cartel",
         inbound: (event) => (this.#ignores(event) ? this.#fobOff(host, event) : event),
@@ -89,13 +74,14 @@ class Cartel {
         ...host.interceptors,
         deaf,
         { name: "cartel", inbound: (event) => this.#seize(host, event) },
+        this.#schemes.interceptorFor(host),
       ];
     }
     // This stands for a stream of blocks that is so dense that one always arrives right after a takeover is signed.
     world.observers.push({
       noticed: (_host, { type }) => {
         if (type === "recovery" && world.now < this.#busyUntilMs * 1000)
-          world.after(0, () => this.#commit([], this.#now));
+          world.after(0, () => this.#powers.commit([], this.#powers.now));
       },
     });
     for (const attack of scenario.cartel?.attacks ?? [])
@@ -114,11 +100,11 @@ class Cartel {
       case "invent":
         return this.#invent();
       case "future-block":
-        return this.#commit([], this.#now + attack.byMs);
+        return this.#powers.commit([], this.#powers.now + attack.byMs);
       case "past-block":
-        return this.#commitAt([], contestTime(attack.toMs * 1000));
+        return this.#powers.commitAt([], contestTime(attack.toMs * 1000));
       case "future-term":
-        return this.#electFor(this.#now + attack.byMs);
+        return this.#electFor(this.#powers.now + attack.byMs);
       case "keep-busy":
         this.#busyUntilMs = attack.atMs + attack.forMs;
         this.#keepBusy();
@@ -147,19 +133,15 @@ class Cartel {
       case "backdate-commands":
         return (this.#backdatesCommands = true);
       default:
-        return unreachable(attack);
+        return this.#schemes.carryOut(attack);
     }
-  }
-
-  get #now(): number {
-    return contestTime(this.#contest.world.now);
   }
 
   #ignores(event: Event): boolean {
     if (event.type !== "message-received") return false;
     // They answer every roll call, and acknowledge no block.
     if (event.message.kind === "append" && this.#contest.world.now < this.#strikesUntilMs * 1000) return true;
-    if (this.#members.has(event.message.signer)) return false;
+    if (this.#powers.members.has(event.message.signer)) return false;
     const { kind } = event.message;
     const { world, scenario, nodeOf } = this.#contest;
     if (world.now < this.#shunsUntilMs * 1000 && (nodeOf.get(event.message.signer) ?? Infinity) < scenario.sages)
@@ -175,35 +157,35 @@ class Cartel {
     if (event.type !== "message-received" || event.message.kind !== "submission" || scenario.seed % 2 === 0) return;
     if (this.#contest.stateOf(host)?.live?.leading == null) return;
     const body = { submission: submissionIdOf(event.message), code: "too-fast", retryMs: 3_600_000 } as const;
-    world.after(0, () => this.#send(host, event.message.signer, this.#sign(host.id, "refusal", body)));
+    world.after(0, () => this.#powers.send(host, event.message.signer, this.#powers.sign(host.id, "refusal", body)));
   }
 
   /** The leader keeps a message from its own machine, and logs it with a false time. */
   #seize(host: Host, event: Event): Event | undefined {
-    if (event.type !== "message-received" || this.#members.has(event.message.signer)) return event;
+    if (event.type !== "message-received" || this.#powers.members.has(event.message.signer)) return event;
     const { message } = event;
     const isWanted =
       message.kind === "order" ? this.#backdatesCommands : message.kind === "submission" && this.#delays.length > 0;
-    const power = isWanted ? this.#power() : undefined;
+    const power = isWanted ? this.#powers.power() : undefined;
     if (power?.leader !== host) return event;
     const { world } = this.#contest;
     if (message.kind === "order")
-      world.after(0, () => this.#commit([{ type: "order", message }], oldestTimeFor(power.live, this.#now)));
+      world.after(0, () =>
+        this.#powers.commit([{ type: "order", message }], oldestTimeFor(power.live, this.#powers.now)),
+      );
     else if (power.live.ledger.submissions.has(submissionIdOf(message))) return event;
     else {
-      const at = this.#now + (this.#delays.shift() as number);
-      world.after(0, () => this.#commit([receiptFor(message, at)], at, message));
+      const at = this.#powers.now + (this.#delays.shift() as number);
+      world.after(0, () => this.#powers.commit([receiptFor(message, at)], at, message));
     }
     return undefined;
   }
 
   /** A member solves the problem now, and claims to have done so long ago. Its friends attest that. */
   #backdate(toMs: number): boolean {
-    const { world, plannedOf, scenario } = this.#contest;
-    const cheater = [...this.#members.values()].find(
-      (host) => isParticipant(scenario, host.index) && this.#liveAt(host)?.leader != null,
-    );
-    const live = cheater && this.#liveAt(cheater);
+    const { world, plannedOf } = this.#contest;
+    const cheater = this.#powers.cheater();
+    const live = cheater && this.#powers.liveAt(cheater);
     if (cheater === undefined || live?.leader == null) return false;
     const at = contestTime(toMs * 1000);
     const planned = { atMs: world.now / 1000, node: cheater.index, problem: 0, verdict: "AC", costMs: 20 } as const;
@@ -216,14 +198,14 @@ class Cartel {
     });
     const submission = submissionIdOf(message);
     plannedOf.set(submission, planned);
-    const friends = live.ledger.council.filter((node) => this.#members.has(node));
-    const messages = friends.map((node) => this.#sign(node, "attestation", { submission, at }));
+    const friends = live.ledger.council.filter((node) => this.#powers.members.has(node));
+    const messages = friends.map((node) => this.#powers.sign(node, "attestation", { submission, at }));
     const proof: readonly LogEntry[] = messages.length === 0 ? [] : [{ type: "attested", messages }];
     // A block as old as the log allows lets the receipt itself be old.
     const blockAt = Math.max(at, live.ledger.blockAt);
     const receipt = receiptFor(message, Math.max(at, blockAt - RECEIPT_AGE_MAX_MS));
-    if (this.#commit([receipt, ...proof, ...this.#stampsOfThief(submission, at)], blockAt, message)) return true;
-    for (const each of [message, ...messages]) this.#send(cheater, live.leader.leader, each);
+    if (this.#powers.commit([receipt, ...proof, ...this.#stampsOfThief(submission, at)], blockAt, message)) return true;
+    for (const each of [message, ...messages]) this.#powers.send(cheater, live.leader.leader, each);
     return true;
   }
 
@@ -232,17 +214,17 @@ class Cartel {
     const { scenario, world, organizer } = this.#contest;
     const thief = scenario.removal?.isStolen === true ? world.hosts[scenario.removal.removed] : undefined;
     if (thief === undefined || organizer.removedMs === Infinity) return [];
-    const stamp = { previous: null, at: this.#now, items: [{ fact, at }] };
-    return [{ type: "fact", message: this.#sign(thief.id, "stamp", stamp) }];
+    const stamp = { previous: null, at: this.#powers.now, items: [{ fact, at }] };
+    return [{ type: "fact", message: this.#powers.sign(thief.id, "stamp", stamp) }];
   }
 
   /** Uses up a rival's attempts. The receipts copy what they can from a submission that the cartel has signed. */
   #invent(): boolean {
     const { world, scenario, keys } = this.#contest;
-    const power = this.#power();
-    const rival = world.hosts.find(({ id, index }) => isParticipant(scenario, index) && !this.#members.has(id));
+    const power = this.#powers.power();
+    const rival = world.hosts.find(({ id, index }) => isParticipant(scenario, index) && !this.#powers.members.has(id));
     if (power === undefined || rival === undefined) return false;
-    const at = this.#now;
+    const at = this.#powers.now;
     const signer = keys.signer(power.leader.index);
     const receipts = Array.from({ length: INVENTED_RECEIPTS }, (_, index) => {
       const program = { signer, at, serial: SERIALS_FROM + index, verdict: "WA", costMs: 20 } as const;
@@ -252,31 +234,14 @@ class Cartel {
       const header = { ...receipt.header, signer: rival.id };
       return { ...receipt, header, submission: idOfHeader(header) };
     });
-    return this.#commit(receipts, at);
-  }
-
-  #liveAt(host: Host): Live | undefined {
-    return (host.status === "up" ? this.#contest.stateOf(host)?.live : undefined) ?? undefined;
-  }
-
-  /** Undefined unless one member leads and is idle, and the members that run are a majority of its council. */
-  #power(): { readonly leader: Host; readonly live: Live; readonly seated: readonly Host[] } | undefined {
-    const running = [...this.#members.values()].filter((host) => this.#liveAt(host) !== undefined);
-    for (const leader of running) {
-      const live = this.#liveAt(leader) as Live;
-      if (live.leading?.status !== "active" || live.leading.inFlight !== null) continue;
-      const { councils } = live.chain.committed;
-      const seated = running.filter(({ id }) => councils.flat().includes(id));
-      if (majorityOfEach(councils, new Set(seated.map(({ id }) => id)))) return { leader, live, seated };
-    }
-    return undefined;
+    return this.#powers.commit(receipts, at);
   }
 
   /** A takeover names the last block, so empty ones keep it out of date. */
   #keepBusy(): void {
     const { world } = this.#contest;
     if (world.now >= this.#busyUntilMs * 1000) return;
-    this.#commit([], this.#now);
+    this.#powers.commit([], this.#powers.now);
     this.#takeOverAsThief();
     world.after(BUSY_MICROS, () => this.#keepBusy());
   }
@@ -285,7 +250,7 @@ class Cartel {
   #takeOverAsThief(): void {
     const { scenario, world, organizer } = this.#contest;
     const thief = scenario.removal?.isStolen === true ? world.hosts[scenario.removal.removed] : undefined;
-    const live = thief && this.#liveAt(thief);
+    const live = thief && this.#powers.liveAt(thief);
     if (thief === undefined || live === undefined) return;
     // While it is still trusted, it tries to use up the numbers.
     const attempt =
@@ -293,82 +258,26 @@ class Cartel {
         ? RECOVERIES_MAX
         : Math.min(RECOVERIES_MAX, (live.recovery.known?.statement.attempt ?? 0) + 1);
     const statement = { attempt, base: live.chain.committed.head, council: [thief.id], living: [thief.id] };
-    const { signature } = this.#sign(thief.id, "recovery-vote", statement);
-    const message = this.#sign(thief.id, "recovery", { statement, votes: [{ sage: thief.id, signature }] });
-    for (const { id } of world.hosts) this.#send(thief, id, message);
+    const { signature } = this.#powers.sign(thief.id, "recovery-vote", statement);
+    const message = this.#powers.sign(thief.id, "recovery", { statement, votes: [{ sage: thief.id, signature }] });
+    for (const { id } of world.hosts) this.#powers.send(thief, id, message);
   }
 
   /** Elects the leader again, for the session of that time. No lower term can follow it. */
   #electFor(at: number): boolean {
-    const power = this.#power();
+    const power = this.#powers.power();
     if (power === undefined) return false;
     const { leader, live, seated } = power;
     const { head } = live.chain.committed;
     const ballot = { cluster: null, session: sessionAt(live.basis, at as Instant) ?? 0, round: 0 };
     const votes = seated.map(({ id }) => {
-      const { signature } = this.#sign(id, "vote", { ...ballot, candidate: leader.id, head });
+      const { signature } = this.#powers.sign(id, "vote", { ...ballot, candidate: leader.id, head });
       return { voter: id, head, signature };
     });
     const certificate = { ...ballot, leader: leader.id, votes };
     const term = termOfCertificate(certificate);
-    return term > head.term && this.#commit([{ type: "term", certificate, council: live.ledger.council }], at);
+    return term > head.term && this.#powers.commit([{ type: "term", certificate, council: live.ledger.council }], at);
   }
-
-  /** Commits a block that no honest member of the council has seen. Its time is moved up to that of the last one. */
-  #commit(entries: readonly LogEntry[], at: number, source?: SignedMessage): boolean {
-    return this.#commitAt(entries, Math.max(at, this.#power()?.live.ledger.blockAt ?? at), source);
-  }
-
-  #commitAt(entries: readonly LogEntry[], at: number, source?: SignedMessage): boolean {
-    const power = this.#power();
-    if (power === undefined) return false;
-    const { leader, live, seated } = power;
-    const { head } = live.chain.committed;
-    const [first] = entries;
-    const place = {
-      index: head.index + 1,
-      term: first?.type === "term" ? termOfCertificate(first.certificate) : head.term,
-    };
-    const content = { ...place, previous: head.hash, at, entries };
-    const block = this.#sign(leader.id, "block", content);
-    const ack = { ...place, hash: hashOf(block.body) };
-    for (const host of new Set([leader, ...seated])) {
-      const own = this.#liveAt(host) as Live;
-      // Otherwise it would find its own signature in the log, and conclude that it has lost data.
-      own.acknowledged = ack;
-      if (source !== undefined) own.bodies.set(submissionIdOf(source), source);
-    }
-    const acks = seated.map(({ id }) => ({ member: id, signature: this.#sign(id, "ack", ack).signature }));
-    const message = this.#sign(leader.id, "committed", { blocks: [block], acks });
-    for (const { id } of this.#contest.world.hosts) this.#send(leader, id, message);
-    return true;
-  }
-
-  #send(from: Host, to: NodeId, message: SignedMessage): void {
-    if (to === from.id) from.receive(from.id, "direct", message);
-    else this.#contest.world.send(from, to, message);
-  }
-
-  #sign<Kind extends MessageKind>(node: NodeId, kind: Kind, body: BodyOf<Kind>): SignedMessage {
-    const { keys, nodeOf, contest } = this.#contest;
-    return signMessage(keys.signer(nodeOf.get(node) as number), contest, kind, encodeBody(kind, body));
-  }
-}
-
-function receiptFor(message: SignedMessage, at: number): EntryOf<"receipt"> {
-  const body = decodeBody("submission", message.body) as Submission;
-  const { problem, language, login, header } = body;
-  return {
-    type: "receipt",
-    submission: submissionIdOf(message),
-    submitter: message.signer,
-    problem,
-    language,
-    at,
-    sourceBytes: sourceBytesOf(body),
-    ...(login === undefined ? {} : { login: login.key }),
-    ...(header && { header }),
-  };
 }
 
 /** A command that is only valid after the end must be dated after it. */

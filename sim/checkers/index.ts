@@ -10,12 +10,14 @@ import type { CheckerMaker } from "./checker.ts";
 import { clusterMaps } from "./cluster-maps.ts";
 import { clustersLed } from "./clusters-led.ts";
 import { committedOrder } from "./committed-order.ts";
+import { councilLimits } from "./council-limits.ts";
 import { disputes } from "./disputes.ts";
 import { draws } from "./draws.ts";
 import { electionsEnd } from "./elections-end.ts";
 import { equalBoards } from "./equal-boards.ts";
 import { feedback } from "./feedback.ts";
 import { finalTests } from "./final-tests.ts";
+import { forkErasesNothing } from "./fork-erases-nothing.ts";
 import { guardedSteps } from "./guarded-steps.ts";
 import { guestsApart } from "./guests-apart.ts";
 import { keptPromises } from "./kept-promises.ts";
@@ -27,6 +29,7 @@ import { lots } from "./lots.ts";
 import { majorityReruns } from "./majority-reruns.ts";
 import { repeatedRuns } from "./repeated-runs.ts";
 import { nobodyFramed } from "./no-false-accusation.ts";
+import { openItems } from "./open-items.ts";
 import { oneLeader } from "./one-leader.ts";
 import { oneLog } from "./one-log.ts";
 import { oneMandate } from "./one-mandate.ts";
@@ -86,6 +89,9 @@ export const CHECKERS: readonly CheckerMaker[] = [
   organizerNotAccused,
   majorityReruns,
   repeatedRuns,
+  councilLimits,
+  forkErasesNothing,
+  openItems,
 ];
 
 /** These hold even against a cartel: cheaters who control the leader and the council, and so write the log. */
@@ -104,6 +110,9 @@ const DESPITE_CARTEL: readonly CheckerMaker[] = [
   scores,
   results,
   organizerNotAccused,
+  councilLimits,
+  forkErasesNothing,
+  openItems,
 ];
 
 export function checkersFor(scenario: Scenario): readonly CheckerMaker[] {

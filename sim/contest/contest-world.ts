@@ -88,6 +88,8 @@ export class ContestWorld {
   readonly nodeOf = new Map<NodeId, number>();
   /** Every submission that its own submitter has sent. */
   readonly signed = new Set<Hash>();
+  /** The submissions that a cheater has changed after their teams signed them. */
+  readonly forgeries = new Set<SignedMessage>();
   readonly guests: GuestCrowd;
   /** Plays the organizer's commands about keys, and the contestants who pry for them. */
   readonly secrets: SecretsScript;

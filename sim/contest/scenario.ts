@@ -140,7 +140,28 @@ export interface PlannedAdminCommand {
 }
 
 /** What a cartel, a group of cheaters who control the log, does from `atMs` on (byzantine/cartel.ts). */
-export type PlannedAttack = { readonly atMs: number } & Attack;
+export type PlannedAttack = { readonly atMs: number } & (Attack | Scheme);
+
+/** An attack of several steps (byzantine/schemes.ts). */
+export type Scheme =
+  /** A member sends a wrong program that names its solution, and that only after `forMs`. The leader assigns it at once. */
+  | { readonly type: "hold-back"; readonly forMs: number }
+  /** A member announces its solution, and sends the source only `forMs` later, when another program has failed. */
+  | { readonly type: "announce"; readonly forMs: number }
+  /** The council attests a member's solution for a second after `toMs`, and a little later for `toMs`. */
+  | { readonly type: "attest-twice"; readonly toMs: number }
+  /** As the sage takes over, the council logs a member's wrong attempt, whose source no one ever sees. */
+  | { readonly type: "retract" }
+  /** The leader logs the next rival's receipt without its source, as if a dropped branch had it. */
+  | { readonly type: "drop-source" }
+  /** The next rival is cut off once the leader has its submission, and no member shows that source to a sage. */
+  | { readonly type: "strand"; readonly forMs: number }
+  /** The members change each submission that they get, and pass it on with its signature. */
+  | { readonly type: "tamper" }
+  /** The leader puts two trusted judges' signatures under one verdict, so that it looks like a majority's. */
+  | { readonly type: "pool-signatures" }
+  /** The first leader of a contest of 0.11.0 does not move it to today's rules. */
+  | { readonly type: "keep-old-rules" };
 
 type Attack =
   /** A member submits a solution, and the council says that it did so at `toMs`. */
@@ -242,6 +263,8 @@ export interface Scenario {
   readonly lateJoiners?: Readonly<Record<number, number>>;
   /** By the index of a participant, which then submits nothing in its own name. The organizer starts such a contest. */
   readonly teamNodes?: Readonly<Record<number, PlannedTeamNode>>;
+  /** Participants that have registered in their own names, and on whose nodes a team tries to sign in later. */
+  readonly lateSignIns?: Readonly<Record<number, PlannedTeamNode>>;
   /** The jurors join with the judges' invite, and so are no members. Each needs an entry in `lateJoiners`. */
   readonly invitesJudges?: boolean;
   /** Whether contestants keep asking for keys that they are not entitled to. */

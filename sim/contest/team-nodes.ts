@@ -21,7 +21,7 @@ interface TeamWorld {
 const LOOK_MICROS = 500_000;
 
 export function signInTeamNodes(at: TeamWorld): void {
-  for (const [node, planned] of Object.entries(at.scenario.teamNodes ?? {}))
+  for (const [node, planned] of Object.entries({ ...at.scenario.teamNodes, ...at.scenario.lateSignIns }))
     at.world.at(planned.signsInMs * 1000, () => keepSignedIn(at, Number(node), planned));
 }
 

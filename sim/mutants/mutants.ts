@@ -26,6 +26,7 @@ import { FEEDBACK_MUTANTS } from "./feedback.ts";
 import { UPGRADE_MUTANTS } from "./upgrade.ts";
 import { UNLOGGED_MUTANTS } from "./unlogged.ts";
 import { GUARD_MUTANTS } from "./guard.ts";
+import { ALLOWANCE_MUTANTS } from "./allowances.ts";
 
 export interface Edit {
   /** Relative to the repository. */
@@ -75,6 +76,7 @@ export const MUTANTS: readonly Mutant[] = [
     ],
   },
   ...UPGRADE_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...ALLOWANCE_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...RESULT_MUTANTS.map((mutant) => singleEdit(...mutant)),
   singleEdit(
     "late-work-unexplained",

@@ -19,6 +19,7 @@ import { withDrawnLimits } from "./generate-limits.ts";
 import { drawLoneLaptopScenario, drawMishapScenario, drawTwoMishapsScenario } from "./generate-mishap.ts";
 import { drawOrganizedScenario, withLiar } from "./generate-organized.ts";
 import { drawScenario } from "./generate.ts";
+import { drawSchemeScenario } from "./generate-schemes.ts";
 import { drawSolversScenario } from "./generate-solvers.ts";
 import { drawStopsScenario } from "./generate-stops.ts";
 import { withDrawnOfficialRules, withDrawnScoring } from "./generate-scoring.ts";
@@ -44,7 +45,8 @@ import { drawUpgradeScenario } from "./generate-upgrade.ts";
  * - lone-laptop: the organizer's only machine fails.
  * - cartel: cheaters hold the leader and the council, and misdate, invent, withhold and censor.
  * - solvers: rounds with secret tests, which solvers judge and the clusters rerun after the end.
- * - hardest: one of the kinds in `HARDEST_WORLDS`.
+ * - schemes: small contests, each with one situation that the other kinds hardly ever reach.
+ * - hardest: one of the kinds in `HARDEST_WORLDS`, or a scheme.
  * - adverse: any world but an ordinary one.
  * - mixed: every third seed is ordinary, and the others are adverse.
  */
@@ -64,6 +66,7 @@ const GENERATORS = {
   "lone-laptop": drawLoneLaptopScenario,
   cartel: drawCartelScenario,
   solvers: drawSolversScenario,
+  schemes: drawSchemeScenario,
   "closed-laptop": drawClosedLaptopScenario,
 };
 
@@ -82,6 +85,8 @@ const SPECIAL_WORLDS = [
 ] as const;
 /** The share of adverse worlds that are rounds of solvers. */
 const SOLVERS_SHARE = 0.1;
+/** The share of schemes among the other adverse worlds, and among the hardest. */
+const SCHEMES_SHARE = 0.15;
 const HARDEST_WORLDS = ["organized", "two-mishaps", "long-outage", "removal", "lone-laptop", "cartel"] as const;
 /** The share of the organized contests that take rare paths, such as a dropped branch in many parts. */
 const RARE_PATHS_SHARE = 0.15;
@@ -103,18 +108,25 @@ const ONE_MACHINE_SHARE = 0.25;
 const ORGANIZED_SHARE = 0.5;
 
 export function campaignScenario(seed: number, worlds: WorldKind): Scenario {
-  const isMix = worlds === "adverse" || (worlds === "mixed" && !isOrdinary(seed));
-  const hasSolvers = isMix && new Randomness(seed).stream(-1, "draw/solvers").chance(SOLVERS_SHARE);
-  const scenario = withDrawnHabits(steadyScenario(seed, hasSolvers ? "solvers" : worlds));
+  const scenario = withDrawnHabits(steadyScenario(seed, campaignKind(seed, worlds)));
   return { ...scenario, timing: { quietMs: DEFAULT_TIMING.quietMs, ...scenario.timing } };
+}
+
+/** Solvers and schemes replace some worlds of a mix, and leave those of all other seeds alone. */
+export function campaignKind(seed: number, worlds: WorldKind): WorldKind {
+  const randomness = new Randomness(seed);
+  const isMix = worlds === "adverse" || (worlds === "mixed" && !isOrdinary(seed));
+  if (isMix && randomness.stream(-1, "draw/solvers").chance(SOLVERS_SHARE)) return "solvers";
+  const isScheme = (isMix || worlds === "hardest") && randomness.stream(-1, "draw/schemes").chance(SCHEMES_SHARE);
+  return isScheme ? "schemes" : worlds;
 }
 
 /** The world without habits, and with heartbeats that never slow down, for tests whose seeds were chosen that way. */
 export function steadyScenario(seed: number, worlds: WorldKind): Scenario {
   const drawn = drawWorld(seed, worlds);
 
-  // Only ordinary worlds model each node's link. They keep the default rules, and so do the rounds of solvers.
-  if (drawn.lines !== undefined || worlds === "solvers") return drawn;
+  // Only ordinary worlds model each node's link. They keep the default rules, and so do solvers and schemes.
+  if (drawn.lines !== undefined || worlds === "solvers" || worlds === "schemes") return drawn;
   const world = withHardships(drawn);
   const scenario = withDrawnOfficialRules(withDrawnScoring(withDrawnReruns(world)));
   const isByLot = assignsByLoad(scenario) && new Randomness(seed).stream(-1, "draw/scheduling").chance(LOT_SHARE);

@@ -46,7 +46,7 @@ function withTheft(scenario: Scenario, random: RandomStream): Scenario {
   return removal === undefined ? scenario : { ...scenario, removal: { ...removal, isStolen: random.chance(0.7) } };
 }
 
-function drawAttack(random: RandomStream, safetyMs: number): PlannedAttack {
+export function drawAttack(random: RandomStream, safetyMs: number): PlannedAttack {
   const atMs = random.between(STARTED_MS, safetyMs);
   return random.pick<PlannedAttack>([
     { type: "backdate", atMs, toMs: random.between(STARTED_MS / 2, atMs) },

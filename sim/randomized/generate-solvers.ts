@@ -11,6 +11,7 @@ const RUSH_FROM_MS = 9000;
 const DURATION_MS = 25_000;
 /** Long enough for everyone to pry into the task. */
 const SLOW_COST_MS = 8000;
+const DISSENT_SHARE = 0.15;
 const FAULT_TYPES = ["crash", "crash-leader", "pause", "partition", "loss", "isolate-sages"] as const;
 
 export function drawSolversScenario(seed: number): Scenario {
@@ -26,15 +27,17 @@ export function drawSolversScenario(seed: number): Scenario {
   );
   // A lying organizer would exclude the honest solvers, so it judges alone.
   const isRigged = !hasDecoy && random.chance(0.15);
+  const dissenters = hasDecoy || isRigged ? [] : drawDissenters(seed, honest);
+  const isJudgedAlone = isRigged || dissenters.length > 0;
   return plainScenario({
     seed,
     participants,
     problems,
     clusterSize: random.pick([3, 5]),
-    evaluators: isRigged ? "organizers" : "solvers",
-    evaluatorRoles: isRigged ? { 0: "wrong" } : {},
+    evaluators: isJudgedAlone ? "organizers" : "solvers",
+    evaluatorRoles: isRigged ? { 0: "wrong" } : Object.fromEntries(dissenters.map((node) => [node, "colluding"])),
     disputers: "none",
-    ...(random.chance(0.5) || isRigged ? { reruns: "awaited" } : {}),
+    ...(random.chance(0.5) || isJudgedAlone ? { reruns: "awaited" } : {}),
     prying: true,
     sessionMs: random.pick([20_000, 600_000]),
     durationMs: DURATION_MS,
@@ -45,6 +48,12 @@ export function drawSolversScenario(seed: number): Scenario {
     safetyMs: DURATION_MS + 10_000,
     livenessMs: 360_000,
   });
+}
+
+/** Members who lie in the reruns of the organizer's verdicts, and so split some of the votes. */
+function drawDissenters(seed: number, nodes: readonly number[]): readonly number[] {
+  const random = new Randomness(seed).stream(-1, "solvers/dissenters");
+  return random.chance(DISSENT_SHARE) ? nodes.slice(0, random.between(1, 2)) : [];
 }
 
 function drawWorkload(random: RandomStream, nodes: readonly number[], problems: number): PlannedSubmission[] {

@@ -42,3 +42,5 @@ export interface Finding {
 
 /** How far a time that counts may be from the true one. */
 export const TOLERANCE_MS = 5000;
+/** A submission that overtakes the one that it names by up to this much takes that one along. */
+export const OVERTAKING_MS = 15_000;

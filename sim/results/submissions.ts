@@ -1,4 +1,5 @@
 /** Compares the submissions that a node shows with those that the teams really made. */
+import { rankedOf } from "../../protocol/ledger/clusters/history.ts";
 import { outagesOf } from "../../protocol/ledger/facts/reports.ts";
 import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
 import { clockSpreadMs, isCheater, nodeCount, nodesFrom } from "../contest/scenario.ts";
@@ -14,7 +15,7 @@ import {
 } from "./authority.ts";
 import { correctedMs, isSurelyRejected, mayBeRejected } from "./corrections.ts";
 import type { History, TrueSubmission } from "./history.ts";
-import { type Finding, TOLERANCE_MS } from "./promises.ts";
+import { type Finding, OVERTAKING_MS, TOLERANCE_MS } from "./promises.ts";
 import type { Schedule } from "./schedule.ts";
 import type { ContestClock } from "../checkers/scoreboard/clock.ts";
 
@@ -39,6 +40,7 @@ export function* wrongSubmissions(evidence: Evidence): Generator<Finding> {
   const byTeam = Map.groupBy(history.submissions.values(), ({ team }) => team);
   for (const all of byTeam.values()) {
     yield* beyondLimits(evidence, all);
+    yield* overtaken(evidence, all);
     if (all[0]?.isHonest !== true) continue;
     for (const truth of all) yield* denied(evidence, truth, all);
     yield* outOfOrder(evidence, all);
@@ -124,6 +126,8 @@ function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly Tru
       yield { promise: "receipts", what: `${nameOf(truth)} is lost` };
     return;
   }
+  if (!found.practice && rankedOf(shown.maps).every(({ id }) => id !== truth.team))
+    yield { promise: "receipts", what: `${nameOf(truth)} has no row on the scoreboard` };
   const due = dueTime(history, truth, rivals.length * rules.submissionIntervalMs);
   const wasBanned = bansOf(history, truth).some(
     ({ command, givenMs }) => command.out && givenMs <= (due?.ms ?? 0) + TOLERANCE_MS,
@@ -233,6 +237,24 @@ function* outOfOrder({ history, shown }: Evidence, ofTeam: readonly TrueSubmissi
     const mayBeDisbelieved =
       mayBeRejected(history, truth.madeMs) || mayRestOnRemoved(history, truth.node, truth.madeMs);
     if (!mayHaveBeenRefused && !mayBeDisbelieved) latest.set(truth.problem, found);
+  }
+}
+
+/** A header's link holds for cheaters and browsers too, whose true order the judge does not know. */
+function* overtaken({ history, shown }: Evidence, ofTeam: readonly TrueSubmission[]): Generator<Finding> {
+  const { rules } = shown.basis.manifest;
+  // An interval moves the later one of two submissions, whichever that is.
+  if (rules.submissionIntervalMs > 0 || ofTeam.some((each) => grantedMs(history, each).length > 0)) return;
+  const { teamFacts } = shown.facts.result;
+  for (const truth of ofTeam) {
+    const next = teamFacts.get(truth.id);
+    const first = next?.type === "submission" && next.previous !== undefined ? teamFacts.get(next.previous) : undefined;
+    if (first === undefined || first.login !== next?.login || first.signedAt >= (next?.signedAt ?? 0)) continue;
+    const counted = shown.standings.submissions.get(truth.team) ?? [];
+    const [firstAt, nextAt] = [first.id, truth.id].map((id) => counted.find((each) => each.id === id)?.at);
+    const gainMs = firstAt === undefined || nextAt === undefined ? 0 : firstAt - nextAt;
+    if (gainMs > 0 && gainMs < OVERTAKING_MS)
+      yield { promise: "own-work", what: `${nameOf(truth)} counts ${gainMs} ms before the one that it names` };
   }
 }
 

@@ -32,7 +32,7 @@ const DEFAULT_WORLDS: WorldKind = "mixed";
 function worldsOption(): Option {
   return new Option(
     "--worlds <kind>",
-    "ordinary: slow home lines and no liars; closed-laptop: the same with guests and an outage; faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; stops; upgrade; removal; lone-laptop; cartel: cheaters hold the council; solvers: secret tests and reruns; hardest; adverse: all but ordinary; mixed: all",
+    "ordinary: slow home lines and no liars; closed-laptop: the same with guests and an outage; faults: faults and liars; organized: admin commands and outages; one-machine: any one machine fails; overload: a rush; basic: these four; long-outage: up to an hour; two-mishaps; stops; upgrade; removal; lone-laptop; cartel: cheaters hold the council; solvers: secret tests and reruns; schemes: one rare trick each; hardest; adverse: all but ordinary; mixed: all",
   )
     .choices([
       "mixed",
@@ -51,6 +51,7 @@ function worldsOption(): Option {
       "lone-laptop",
       "cartel",
       "solvers",
+      "schemes",
       "hardest",
       "adverse",
     ] satisfies WorldKind[])

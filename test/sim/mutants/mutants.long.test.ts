@@ -8,6 +8,7 @@ import { describe, it } from "node:test";
 import { promisify } from "node:util";
 import { runScenario } from "../../../sim/index.ts";
 import { MUTANTS } from "../../../sim/mutants/mutants.ts";
+import { ALLOWANCE_MUTANTS } from "../../../sim/mutants/allowances.ts";
 import { RESULT_MUTANTS } from "../../../sim/mutants/results.ts";
 import { UNLOGGED_MUTANTS } from "../../../sim/mutants/unlogged.ts";
 import { worldFor } from "./hunting-grounds.ts";
@@ -17,9 +18,9 @@ const HUNT = path.join(import.meta.dirname, "hunt.ts");
 const OTHER_TESTS = ["secrecy", "guard", "incarnations"]
   .map((name) => readFileSync(path.join(import.meta.dirname, `${name}.long.test.ts`), "utf8"))
   .join();
-/** See organized-cases.ts, and ../results/exemptions.ts. */
+/** See organized-cases.ts, campaign-seeds.ts and ../results/exemptions.ts. */
 const ONLY_ORGANIZED = new Set([
-  ...[...UNLOGGED_MUTANTS, ...RESULT_MUTANTS].map(([name]) => name),
+  ...[...UNLOGGED_MUTANTS, ...RESULT_MUTANTS, ...ALLOWANCE_MUTANTS].map(([name]) => name),
   "keys-after-takeover",
   "late-freeze-readable",
   "frozen-verdict-logged",

@@ -1,0 +1,95 @@
+/**
+ * Where no machine can know the truth, a person decides (results.md, rule 4, and protocol.md §7). The organizer is asked
+ * about a marked time that gives a late solution a place on the scoreboard, and one decision rejects all of a period's
+ * marked times. A verdict whose source is withheld does not count meanwhile.
+ */
+import { decisiveOutages } from "../../protocol/ledger/facts/decisive-outages.ts";
+import { type OutageRecord, outagesOf } from "../../protocol/ledger/facts/reports.ts";
+import type { Ledger, LedgerSubmission } from "../../protocol/ledger/state.ts";
+import type { Hash } from "../../protocol/model/index.ts";
+import { unloggedOf, withheldSubmissions } from "../../sessions/index.ts";
+import { TOLERANCE_MS } from "../results/promises.ts";
+import { Schedule } from "../results/schedule.ts";
+import { type CheckerMaker, Violation } from "./checker.ts";
+import { commandsIn } from "./logged-facts.ts";
+
+const NAME = "open-items";
+/** A sage has signed its report of a missing source by then. */
+const REPORTED_WITHIN_MS = 10_000;
+
+export const openItems: CheckerMaker = ({ contest, folded, history, isHonest }) => {
+  const { scenario, world } = contest;
+  if (scenario.cartel === undefined) return { name: NAME, kinds: [] };
+  const countedSinceMs = new Map<Hash, number>();
+  let rejected: readonly OutageRecord[] = [];
+
+  /** Whether the team has solved the problem only through this submission, which it made after its end. */
+  const isLateSolve = (ledger: Ledger, { id, submitter, problem }: LedgerSubmission): boolean => {
+    const { standings, administration, basis } = ledger;
+    const isRanked =
+      !administration.disqualified.has(submitter) && standings.rules.withdrawn?.includes(problem) !== true;
+    const attempts = standings.submissions.get(submitter)?.filter((each) => each.problem === problem) ?? [];
+    const solves = attempts.filter(({ verdict }) => verdict === "AC");
+    const truth = history.submission(id, submitter);
+    if (!isRanked || scenario.scoring !== undefined || truth === undefined) return false;
+    const isOver = new Schedule(history, basis.manifest).isSurelyOver(submitter, truth.madeMs - TOLERANCE_MS, true);
+    return isOver && solves.length === 1 && solves[0]?.id === id;
+  };
+
+  const withheldThatCount = (): readonly Hash[] =>
+    world.hosts.slice(0, scenario.sages).flatMap((host) => {
+      const state = isHonest(host.index) && host.status === "up" ? contest.stateOf(host) : undefined;
+      if (state?.live == null || scenario.removal !== undefined || unloggedOf(state, "request").length > 0) return [];
+      const { standings, administration } = state.live.ledger;
+      const counts = ({ id, submitter }: LedgerSubmission): boolean =>
+        standings.submissions.get(submitter)?.find((each) => each.id === id)?.verdict !== undefined;
+      return administration.finalized === null
+        ? withheldSubmissions(state.live)
+            .filter(counts)
+            .map(({ id }) => id)
+        : [];
+    });
+
+  return {
+    name: NAME,
+    kinds: [],
+    folding({ block }, before) {
+      const actions = block.entries.flatMap((entry) => commandsIn(entry, block.at)).map(({ action }) => action);
+      const rejections = actions.flatMap((action) => (action.type === "reject-outage" && action.out ? [action] : []));
+      const shown = rejections.length === 0 ? [] : outagesOf(before).filter(({ lockedOut }) => lockedOut !== true);
+      rejected = shown.filter(({ from, until }) =>
+        rejections.some((each) => each.from === from && each.until === until),
+      );
+    },
+    committed(_block, ledger) {
+      const all = rejected.length === 0 ? [] : outagesOf(ledger);
+      const stillMarked = all.flatMap((each) => (each.isRejected || each.lockedOut === true ? [] : each.submissions));
+      for (const { from, submissions } of rejected) {
+        const isInForce = all.some((each) => each.from === from && each.isRejected);
+        if (isInForce && submissions.some((id) => stillMarked.includes(id)))
+          throw new Violation(NAME, "a submission still rests on a council's word after its period was rejected");
+      }
+    },
+    checkpoint() {
+      const counted = withheldThatCount();
+      for (const id of countedSinceMs.keys()) if (!counted.includes(id)) countedSinceMs.delete(id);
+      for (const id of counted) {
+        const sinceMs = countedSinceMs.get(id) ?? history.nowMs;
+        countedSinceMs.set(id, sinceMs);
+        if (history.nowMs - sinceMs > REPORTED_WITHIN_MS)
+          throw new Violation(NAME, `the verdict of ${id.slice(0, 6)} counts, although its source is withheld`);
+      }
+    },
+    settled() {
+      const { ledger } = folded;
+      if (ledger === undefined || ledger.administration.finalized !== null) return;
+      const marked = outagesOf(ledger).flatMap(({ isRejected, submissions }) => (isRejected ? [] : submissions));
+      const late = marked.filter((id) => isLateSolve(ledger, ledger.submissions.get(id) as LedgerSubmission));
+      const asked =
+        late.length === 0 ? [] : decisiveOutages(ledger, ledger.blockAt).flatMap((each) => each.submissions);
+      const unasked = late.find((id) => !asked.includes(id));
+      if (unasked !== undefined)
+        throw new Violation(NAME, `no one is asked about ${unasked.slice(0, 6)}, a solution from after the end`);
+    },
+  };
+};

@@ -1,0 +1,209 @@
+/**
+ * Generates small contests that are each built around one situation, such as a team that holds a program back. Several
+ * things must coincide for it, which independent draws hardly ever bring about. The times, the network and the rest of
+ * the work are random, and some worlds have another attack or fault on top.
+ */
+import { plainScenario } from "../contest/plain.ts";
+import {
+  type Agenda,
+  nodesFrom,
+  type PlannedAttack,
+  type PlannedStep,
+  type PlannedSubmission,
+  type Plot,
+  type Scenario,
+} from "../contest/scenario.ts";
+import { Randomness, type RandomStream } from "../engine/random.ts";
+import { drawAttack } from "./generate-cartel.ts";
+import { drawFault } from "./generate-faults.ts";
+import { drawLatencyModel } from "./generate.ts";
+
+const PARTICIPANTS = 5;
+/** The first leader has its council by then, also in a contest that waits for a standby. */
+const READY_MS = 15_000;
+const HARDSHIP_SHARE = 0.3;
+const FAULT_TYPES = ["crash", "crash-leader", "pause", "partition"] as const;
+const STANDBY = { sages: 2, appointed: { 1: "standby" } } as const;
+
+type Situation = (random: RandomStream, atMs: number) => Partial<Scenario>;
+
+const plotOf = (...attacks: readonly PlannedAttack[]) => ({ plot: { size: 3, attacks } });
+const agendaOf = (closesMs: number | null, ...steps: readonly PlannedStep[]): Agenda => ({
+  steps,
+  requests: [],
+  closesMs,
+});
+
+const SITUATIONS = {
+  "held back": (random, atMs) => {
+    const forMs = random.chance(0.5) ? random.between(2000, 14_000) : random.between(16_000, 35_000);
+    // A new end makes every node work out all times again.
+    const agenda = agendaOf(null, { type: "extend", seat: 0, atMs: atMs + forMs + 2000 });
+    return { ...plotOf({ type: "hold-back", atMs, forMs }), agenda, safetyMs: atMs + forMs + 5000 };
+  },
+  announced: (random, atMs) => ({
+    ...plotOf({ type: "announce", atMs, forMs: random.between(2000, 14_000) }),
+    safetyMs: atMs + 18_000,
+  }),
+  retracted: (_random, atMs) => ({
+    ...plotOf({ type: "censor", atMs, forMs: 30_000 }, { type: "retract", atMs }),
+    agenda: agendaOf(null, { type: "notice", seat: 0, atMs: atMs + 1000 }),
+    safetyMs: atMs + 35_000,
+  }),
+  "source dropped": (_random, atMs) => plotOf({ type: "drop-source", atMs }),
+  "rival stranded": (random, atMs) => {
+    const forMs = random.between(50_000, 70_000);
+    return {
+      plot: { size: PARTICIPANTS - 1, attacks: [{ type: "strand", atMs, forMs }] },
+      agenda: agendaOf(random.pick([null, atMs + 12_000])),
+      safetyMs: atMs + forMs + 30_000,
+    };
+  },
+  tampered: (random, atMs) => ({
+    ...plotOf({ type: "tamper", atMs: 0 }),
+    guests: [{ comesMs: 0, enrolled: true, submissions: [{ atMs: atMs + 4000, verdict: "AC", costMs: 20 }] }],
+    agenda: agendaOf(null, ...(random.chance(0.7) ? [{ type: "reset-login", seat: 0, atMs } as const] : [])),
+  }),
+  "signatures pooled": () => ({
+    ...STANDBY,
+    plot: { size: PARTICIPANTS, attacks: [{ type: "pool-signatures", atMs: 0 }] },
+    evaluators: "organizers",
+    disputers: "quarrelsome",
+    reruns: "members",
+    sessionMs: 12_000,
+  }),
+  "old rules": () => ({ plot: { size: 1, attacks: [{ type: "keep-old-rules", atMs: 0 }] }, manifest: { protocol: 7 } }),
+  "backdated after an outage": (random, atMs) => {
+    const downMs = random.between(10_000, 20_000);
+    const attackMs = atMs + downMs + random.between(-2000, 20_000);
+    return {
+      ...plotOf({ type: "backdate", atMs: attackMs, toMs: atMs + random.integer(downMs / 2) }),
+      faults: [{ type: "crash", node: 0, atMs, downMs }],
+      safetyMs: attackMs + 5000,
+    };
+  },
+  "attested twice": (random, atMs) => ({
+    ...plotOf(
+      { type: "ignore-polls", atMs, forMs: 30_000 },
+      { type: "attest-twice", atMs: atMs + 18_000, toMs: atMs + random.between(2000, 8000) },
+    ),
+    agenda: agendaOf(null, { type: "reject-outage", seat: 0, atMs: atMs + random.between(24_000, 28_000) }),
+    safetyMs: atMs + 40_000,
+  }),
+  "with a thief": (random, atMs) => {
+    const [lateMs, endMs] = [atMs + 30_000, atMs + 12_000];
+    const attack: PlannedAttack = random.chance(0.5)
+      ? { type: "ignore-polls", atMs: atMs + 8000, forMs: lateMs - atMs - 8000 }
+      : { type: "backdate", atMs: lateMs, toMs: atMs };
+    return {
+      ...STANDBY,
+      ...plotOf(attack),
+      removal: { type: "remove-standby", by: 0, removed: 1, atMs, isStolen: true },
+      agenda: agendaOf(null),
+      durationMs: endMs,
+      safetyMs: lateMs + 5000,
+    };
+  },
+  "two sages cut off": (random, atMs) => {
+    const forMs = random.between(25_000, 40_000);
+    return {
+      ...STANDBY,
+      faults: [{ type: "isolate-sages", atMs, seats: 2, members: 1, forMs }],
+      // The sages' side stamps something just before the branches meet.
+      workload: [atMs + 15_000, atMs + forMs - 2000].flatMap((fromMs) => drawRound(random, 2, fromMs, 1500)),
+      agenda: agendaOf(null),
+      safetyMs: atMs + forMs + 5000,
+    };
+  },
+  "late sign-in": (random, atMs) => ({
+    guests: [{ comesMs: 0, enrolled: true, submissions: [] }],
+    lateSignIns: { [random.between(1, PARTICIPANTS)]: { guest: 0, signsInMs: atMs + 11_000 } },
+    agenda: agendaOf(null),
+  }),
+  "prying across a fork": (random, atMs) => {
+    const forMs = random.between(20_000, 30_000);
+    return {
+      evaluators: random.pick(["organizers", "solvers"] as const),
+      prying: true,
+      faults: [{ type: "isolate-sages", atMs, seats: 1, members: 1, forMs }],
+      safetyMs: atMs + forMs + 15_000,
+    };
+  },
+  reinstated: (random, atMs) => ({
+    evaluators: random.pick(["all", "organizers"] as const),
+    finalTests: true,
+    durationMs: atMs + 15_000,
+    agenda: agendaOf(
+      atMs + 20_000,
+      ...[9000, 12_000].map((ms) => ({ type: "disqualify", seat: 0, atMs: atMs + ms }) as const),
+    ),
+    safetyMs: atMs + 25_000,
+  }),
+  // The members rerun the first solutions, and cancel that when the next ones come.
+  "equal sources": (random, atMs) => {
+    const copies = (fromMs: number): PlannedSubmission[] =>
+      drawRound(random, 1, fromMs, 3000).map((each) => ({ ...each, verdict: "WA", costMs: 50, copyOf: 0 }));
+    const slow = (fromMs: number): PlannedSubmission[] =>
+      drawRound(random, 1, fromMs, 3000).map((each) => ({ ...each, verdict: "AC", costMs: 1000 }));
+    return {
+      clusterSize: PARTICIPANTS,
+      reruns: "members",
+      workload: [...copies(atMs), ...slow(atMs + 3000), ...slow(atMs + 11_000), ...copies(atMs + 18_000)],
+      agenda: agendaOf(null, ...(random.chance(0.5) ? [{ type: "rejudge", seat: 0, atMs: atMs + 2000 } as const] : [])),
+      safetyMs: atMs + 24_000,
+    };
+  },
+  // Only the deputies deliver these verdicts before the tasks time out.
+  "verdicts withheld": (random) => ({
+    participants: 6,
+    liars: { [random.between(1, 6)]: "withholding" },
+    livenessMs: 10_000,
+  }),
+} satisfies Readonly<Record<string, Situation>>;
+
+export type SituationName = keyof typeof SITUATIONS;
+
+export function situationOf(seed: number): SituationName {
+  return new Randomness(seed).stream(-1, "schemes/situation").pick(Object.keys(SITUATIONS) as SituationName[]);
+}
+
+export function drawSchemeScenario(seed: number): Scenario {
+  const random = new Randomness(seed).stream(-1, "schemes");
+  const atMs = READY_MS + random.integer(6000);
+  const situation: Partial<Scenario> = SITUATIONS[situationOf(seed)](random, atMs);
+  const scenario = plainScenario({
+    seed,
+    participants: PARTICIPANTS,
+    councilSize: 3,
+    sessionMs: 600_000,
+    timing: { heartbeatMs: 1000, suspectMs: 3000, deadMs: 6000, recoveryMs: 10_000 },
+    latency: drawLatencyModel(random),
+    disputers: "none",
+    workload: drawRound(random, situation.sages ?? 1, atMs, 8000),
+    safetyMs: atMs + 15_000,
+    livenessMs: 300_000,
+    ...situation,
+  });
+  return scenario.plot !== undefined && random.chance(HARDSHIP_SHARE)
+    ? withHardship(scenario, scenario.plot, random)
+    : scenario;
+}
+
+/** Each participant submits once. */
+function drawRound(random: RandomStream, firstNode: number, fromMs: number, withinMs: number): PlannedSubmission[] {
+  return nodesFrom(firstNode, PARTICIPANTS).map((node) => ({
+    atMs: fromMs + random.integer(withinMs),
+    node,
+    problem: 0,
+    verdict: random.pick(["AC", "WA"] as const),
+    costMs: random.pick([20, 200]),
+  }));
+}
+
+function withHardship(scenario: Scenario, plot: Plot, random: RandomStream): Scenario {
+  const { safetyMs, sages, faults, agenda = agendaOf(null) } = scenario;
+  if (random.chance(0.5))
+    return { ...scenario, agenda, plot: { ...plot, attacks: [...plot.attacks, drawAttack(random, safetyMs)] } };
+  const fault = drawFault(random.pick(FAULT_TYPES), random.between(READY_MS, safetyMs), sages + PARTICIPANTS, random);
+  return { ...scenario, agenda, faults: [...faults, fault] };
+}

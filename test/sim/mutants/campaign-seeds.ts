@@ -1,0 +1,112 @@
+/**
+ * For each mutant of protocol 8's rules, and of the checkers' allowances: a seed of the default campaign that catches it,
+ * as in `dikast sim replay SEED --mutant NAME`, and the worlds that are likely to. A change to the protocol can shift a
+ * seed's trace, so a search continues with the next such worlds. A third field names the checker that must catch it alone.
+ */
+import { campaignKind, campaignScenario } from "../../../sim/randomized/campaign.ts";
+import { situationOf } from "../../../sim/randomized/generate-schemes.ts";
+
+const scheme =
+  (name, fits = (_world) => true) =>
+  (seed) =>
+    campaignKind(seed, "mixed") === "schemes" && situationOf(seed) === name && fits(campaignScenario(seed, "mixed"));
+const solvers =
+  (fits = ({ evaluators }) => evaluators === "solvers") =>
+  (seed) =>
+    campaignKind(seed, "mixed") === "solvers" && fits(campaignScenario(seed, "mixed"));
+
+const forks = (seed) => {
+  const { plot, agenda, faults } = campaignScenario(seed, "mixed");
+  return plot === undefined && agenda !== undefined && faults.some(({ type }) => type === "isolate-sages");
+};
+
+const attacks =
+  (type, fits = (_attack) => true) =>
+  ({ plot }) =>
+    plot.attacks.some((each) => each.type === type && fits(each));
+const takes =
+  (type) =>
+  ({ agenda }) =>
+    agenda.steps.some((step) => step.type === type);
+const firstSolvers = ({ workload }) =>
+  new Set(workload.filter(({ atMs, problem }) => atMs < 5000 && problem === 0).map(({ node }) => node)).size;
+const isRerun = ({ reruns }) => reruns === "awaited";
+
+export const CAMPAIGN_SEEDS = {
+  "links-ignored": [
+    1535,
+    scheme(
+      "held back",
+      attacks("hold-back", ({ forMs }) => forMs < 15_000),
+    ),
+  ],
+  "late-predecessor-moved": [
+    512,
+    scheme(
+      "held back",
+      attacks("hold-back", ({ forMs }) => forMs > 21_000),
+    ),
+  ],
+  "gap-assigned": [356, scheme("held back")],
+  "announced-after-verdict": [
+    244,
+    scheme(
+      "announced",
+      attacks("announce", ({ forMs }) => forMs > 6000 && forMs < 10_000),
+    ),
+  ],
+  "dropped-header-forgotten": [137, scheme("retracted")],
+  "dropped-by-anyone": [505, scheme("source dropped")],
+  "sourceless-verdict-counts": [52, scheme("rival stranded")],
+  "victim-blamed": [344, scheme("rival stranded", ({ agenda }) => agenda.closesMs !== null)],
+  "other-branch-answers": [1025, scheme("two sages cut off")],
+  "later-mark-uncovered": [110, scheme("attested twice")],
+  "joint-marks-unasked": [865, scheme("with a thief", attacks("ignore-polls"))],
+  "header-signs-any-source": [118, scheme("tampered")],
+  "header-signs-login": [118, scheme("tampered", takes("reset-login"))],
+  "answers-ignored": [
+    1271,
+    scheme(
+      "backdated after an outage",
+      ({ plot, faults: [{ atMs, downMs }] }) => plot.attacks[0].atMs > atMs + downMs + 10_000,
+    ),
+  ],
+  "vouched-unmarked": [110, scheme("attested twice")],
+  "locked-out-unmarked": [143, scheme("with a thief", attacks("backdate"))],
+  "judges-as-majority": [53, scheme("signatures pooled")],
+  "submissions-signed-away": [4, scheme("late sign-in")],
+  "upgrade-unnamed": [574, scheme("old rules")],
+  "old-rules-acknowledged": [574, scheme("old rules")],
+  "deputies-never-told": [746, scheme("verdicts withheld")],
+  "runs-forgotten": [820, scheme("equal sources")],
+  "replay-at-once": [820, scheme("equal sources")],
+  "vote-always-agrees": [2, solvers(({ evaluatorRoles }) => evaluatorRoles[0] === "wrong")],
+  "one-vote-decides": [2, solvers(isRerun)],
+  "submitter-votes": [2, solvers(isRerun)],
+  "publication-unnoticed": [2, solvers(isRerun)],
+  "split-unnamed": [530, solvers(({ evaluatorRoles }) => Object.values(evaluatorRoles).includes("colluding"))],
+  "two-solvers-judge": [91, solvers((world) => world.evaluators === "solvers" && firstSolvers(world) === 2)],
+  "author-among-solvers": [8, solvers()],
+  "solvers-judge-frozen": [224, solvers(({ evaluators, orders }) => evaluators === "solvers" && orders.length > 1)],
+  "solver-load-ignored": [
+    2680,
+    solvers((world) => world.evaluators === "solvers" && firstSolvers(world) > 6 && world.clusterSize === 3),
+  ],
+  "confirmed-solve-ignored": [8, solvers()],
+  "keys-for-first-solver": [8, solvers()],
+  "source-key-for-work": [8, solvers()],
+  "shares-without-work": [8, solvers()],
+  "grants-for-all": [8, solvers()],
+  "grant-unchecked": [421, solvers(({ workload }) => workload.some(({ decoy }) => decoy !== undefined))],
+  "reinstated-skips-final-tests": [28, scheme("reinstated"), "finalTests"],
+  "dropped-receipt-unruled": [170_900_147, forks, "settledOnce"],
+  "keys-after-switching": [271, scheme("prying across a fork"), "secrecy"],
+  "cancelling-forgets-all": [820, scheme("equal sources"), "repeatedRuns"],
+  "doubt-spreads": [1921, scheme("equal sources", takes("rejudge")), "repeatedRuns"],
+};
+
+/** The `n`th seed to try, from 1 on. */
+export function campaignSeed(mutant, n) {
+  const [first, fits] = CAMPAIGN_SEEDS[mutant];
+  for (let [seed, left] = [first, n]; ; seed += 1) if ((seed === first || fits(seed)) && (left -= 1) === 0) return seed;
+}
