@@ -18,7 +18,7 @@ import { openArrival } from "./gaps.ts";
 import { isInOwnLog, isMerging, otherOrganizers } from "./reports.ts";
 import { hasSignedOff } from "./signing-off.ts";
 import { HEARD_WITHIN_MS, latelyMs, machineDoubt, needsAllSubmissions } from "./reach.ts";
-import { doubtsAboutEnd } from "./unheard-council.ts";
+import { doubtsAboutEnd, doubtsAboutReclaim } from "./unheard-council.ts";
 
 /** Why this machine must not take the step on its own. Only answers to what it has asked since `since` count. */
 export function doubtsAbout(m: Machine, live: Live, step: GuardedStep, since: number): readonly ReasonToWait[] {
@@ -53,10 +53,14 @@ function predecessorsWithUnloggedFacts(m: Machine, { facts, basis }: Ledger): re
   );
 }
 
-/** A later finalization can include any submission, so contestants who are out of reach hold back only the keys. */
+/**
+ * A later finalization can include any submission, so contestants who are out of reach hold back only the keys, unless
+ * a machine may have taken its seat back among them.
+ */
 function localDoubts(m: Machine, live: Live, step: GuardedStep, since: number): readonly ReasonToWait[] {
-  const mayLackWork = needsAllSubmissions(step) && !isSettled(live.ledger);
-  return [...ownDoubts(m, live), ...(mayLackWork ? doubtsAboutEnd(m, live, m.now - since) : [])];
+  if (isSettled(live.ledger)) return [];
+  const doubtsAboutCouncil = needsAllSubmissions(step) ? doubtsAboutEnd : doubtsAboutReclaim;
+  return [...ownDoubts(m, live), ...doubtsAboutCouncil(m, live, m.now - since)];
 }
 
 /** What is known without asking, for a warning in advance. */

@@ -42,6 +42,20 @@ export function doubtsAboutEnd(m: Machine, live: Live, withinMs: number): readon
   return catchUp.target > chain.committed.head.index ? [{ type: "merging" }] : [];
 }
 
+/**
+ * A laptop that has handed its seat over is not asked, because it is usually off. But suppose that it loses touch with
+ * its successor, takes the seat back, and extends the contest in the hall. The successor can learn of that only from
+ * the hall's council.
+ */
+export function doubtsAboutReclaim(m: Machine, live: Live, withinMs: number): readonly ReasonToWait[] {
+  const { seats } = m.joining;
+  if (seats?.formerHolders().some((node) => seats.mayReclaim(node)) !== true) return [];
+  const end = endOf(withOvertime(live.ledger.administration.timeline));
+  if (end !== null && m.now >= end) return doubtsAboutEnd(m, live, withinMs);
+  const unheard = replacedCouncil(live.ledger, () => false) ?? silentCouncil(m, live, withinMs);
+  return unheard === undefined ? [] : [{ type: "council", ...unheard }];
+}
+
 /** Undefined unless the silent members of the present council could have logged something on their own. */
 export function silentCouncil(m: Machine, { ledger, chain }: Live, withinMs: number): UnheardCouncil | undefined {
   const { council, administration } = ledger;

@@ -340,4 +340,11 @@ export const FIXES = {
     fixed: "m.now - (leading?.inFlight?.since ?? m.now) > ATTEST_AFTER_MS",
     undone: "false",
   },
+  "seed-71200250": {
+    situation: "a machine reclaims its seat while its successor is cut off",
+    breaks: "15-guarded-steps",
+    file: "sessions/guard/unheard-council.ts",
+    fixed: "seats.mayReclaim(node)",
+    undone: "false",
+  },
 };
