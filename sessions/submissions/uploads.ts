@@ -104,7 +104,7 @@ export function completeUpload(m: Machine, live: Live, fact: SubmissionFact | un
   for (const { id, datedAt } of uploads.slice(0, uploads.indexOf(upload)))
     at = Math.max(at, 1 + (datedAt ?? live.ledger.submissions.get(id)?.at ?? m.now));
   if (upload.datedAt === undefined && hasSeenLaterVerdict(live, fact, at)) {
-    // The header's time is lost for good, because a machine dates a submission again when it gets a copy or the receipt.
+    // This must last, because a machine dates a submission again when it gets a copy or the receipt.
     upload.localMs = m.clock.localMs;
     at = m.now;
   }

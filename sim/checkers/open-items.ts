@@ -1,7 +1,7 @@
 /**
- * Where no machine can know the truth, a person decides (results.md, rule 4, and protocol.md §7). The organizer is asked
- * about a marked time that gives a late solution a place on the scoreboard, and one decision rejects all of a period's
- * marked times. A verdict whose source is withheld does not count meanwhile.
+ * Where no machine can know the truth, a person decides (results.md, rule 4, and protocol.md §7). The organizer is
+ * asked about a marked time that gives a late solution a place on the scoreboard, and one decision rejects all of a
+ * period's marked times. A verdict whose source is withheld does not count meanwhile.
  */
 import { decisiveOutages } from "../../protocol/ledger/facts/decisive-outages.ts";
 import { type OutageRecord, outagesOf } from "../../protocol/ledger/facts/reports.ts";

@@ -144,7 +144,7 @@ export type PlannedAttack = { readonly atMs: number } & (Attack | Scheme);
 
 /** An attack of several steps (byzantine/schemes.ts). */
 export type Scheme =
-  /** A member sends a wrong program that names its solution, and that only after `forMs`. The leader assigns it at once. */
+  /** A member's wrong program names a solution that comes only after `forMs`. The leader assigns it at once. */
   | { readonly type: "hold-back"; readonly forMs: number }
   /** A member announces its solution, and sends the source only `forMs` later, when another program has failed. */
   | { readonly type: "announce"; readonly forMs: number }

@@ -50,7 +50,7 @@ export function drawSolversScenario(seed: number): Scenario {
   });
 }
 
-/** Members who lie in the reruns of the organizer's verdicts, and so split some of the votes. */
+/** Members who report false reruns of the organizer's verdicts, and so split some of the votes. */
 function drawDissenters(seed: number, nodes: readonly number[]): readonly number[] {
   const random = new Randomness(seed).stream(-1, "solvers/dissenters");
   return random.chance(DISSENT_SHARE) ? nodes.slice(0, random.between(1, 2)) : [];

@@ -1,7 +1,8 @@
 /**
- * For each mutant of protocol 8's rules, and of the checkers' allowances: a seed of the default campaign that catches it,
- * as in `dikast sim replay SEED --mutant NAME`, and the worlds that are likely to. A change to the protocol can shift a
- * seed's trace, so a search continues with the next such worlds. A third field names the checker that must catch it alone.
+ * For each mutant of protocol 8's rules, and of the checkers' allowances: a seed of the default campaign that catches
+ * it, as in `dikast sim replay SEED --mutant NAME`, and the worlds that are likely to. A change to the protocol can
+ * shift a seed's trace, so a search continues with the next such worlds. A third field names the checker that must
+ * catch it alone.
  */
 import { campaignKind, campaignScenario } from "../../../sim/randomized/campaign.ts";
 import { situationOf } from "../../../sim/randomized/generate-schemes.ts";
