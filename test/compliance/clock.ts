@@ -47,7 +47,7 @@ export function clockCompliance(name) {
     assert.deepEqual([timer.hasRef(), timer.unref().hasRef(), timer.ref().hasRef()], [true, false, true]);
   });
 
-  test(`clock ${name}: an interval repeats until it is cleared, even by itself`, async () => {
+  test(`clock ${name}: an interval repeats until it is cleared, even in its own callback`, async () => {
     let count = 0;
     await new Promise((resolve) => {
       const timer = clock.setInterval(() => (count += 1) === 3 && resolve(clearInterval(timer)), 2);
