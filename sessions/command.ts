@@ -17,6 +17,7 @@ import { onAdministrationCommand } from "./administration/command.ts";
 import { requestCheckpoint } from "./guests/checkpoints.ts";
 import { carryGuests } from "./guests/carrying.ts";
 import { serveGuests } from "./guests/hosts.ts";
+import { passGrants } from "./secrecy/grants.ts";
 import { presentForGuest } from "./guests/presenting.ts";
 import { beginHandOver } from "./stopping/hand-over.ts";
 import { registerGuest } from "./guests/registering.ts";
@@ -117,6 +118,9 @@ export function onCommand(m: Machine, request: string, command: ParticipantComma
       takeSourceBack(m, command.message);
       presentForGuest(m, request, command.message);
       return;
+    case "pass-grants":
+      passGrants(m, command.guest, command.submission, command.grants);
+      return reply(m, request, { type: "serving" }, true);
     case "return-receipt":
       return reply(m, request, takeBack(m, command), true);
     // The next two commands are the owner's decisions about a node that has lost data.

@@ -11,6 +11,7 @@
 import type { ErrorDetails } from "../protocol/model/error-details.ts";
 import type { KeyAgreement } from "../protocol/model/secrecy.ts";
 import type { TeamProof } from "../protocol/model/messages/mandates.ts";
+import type { GuestGrant } from "../protocol/model/messages/secrecy.ts";
 import type { Board } from "../protocol/contest/index.ts";
 import type { Hash, Language, NodeId, Rejection, SignedMessage, SourceFile } from "../protocol/model/index.ts";
 import type { HandOverOutcome } from "./stopping/state.ts";
@@ -75,6 +76,13 @@ export type ParticipantCommand =
    * harmless.
    */
   | { readonly type: "present"; readonly message: SignedMessage }
+  /** Sends a guest's encrypted grants to the solvers that judge its submission. Reply: `serving`. */
+  | {
+      readonly type: "pass-grants";
+      readonly guest: NodeId;
+      readonly submission: Hash;
+      readonly grants: readonly GuestGrant[];
+    }
   /** The time on a guest's own clock. Reply: `clock-noted`. */
   | { readonly type: "guest-clock"; readonly guest: NodeId; readonly at: number }
   /** The organizer says which time is right: this machine's, or the one in use. Reply: `clock-noted` or `failed`. */

@@ -61,7 +61,7 @@ export function frameIn(bytes: Uint8Array): Frame | undefined {
 // biome-ignore format: grouped by purpose
 export const CARRIED_OPERATIONS: ReadonlySet<string> = new Set([
   "invitation", "handshake", "enter", "hosts", "events", "poll", "echo", "carriers", "open-channel",
-  "present", "give-back",
+  "present", "give-back", "pass-grants",
   "status", "life", "submissions", "submission", "verdict-proof", "log", "clarifications",
   "standings", "board", "board-part", "board-filters",
 ]);

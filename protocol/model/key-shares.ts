@@ -1,5 +1,5 @@
 /**
- * Shamir's secret sharing for the key of a problem's tests. Any three shares give the key, and two reveal nothing.
+ * Shamir's secret sharing for the key of a problem's tests. Any two shares give the key, and one reveals nothing.
  * The polynomial follows from the key, so all trusted judges deal the same shares without talking to each other.
  */
 import { etc } from "@noble/secp256k1";
@@ -8,7 +8,8 @@ import { hashOfText } from "./hashing.ts";
 import type { NodeId } from "./ids.ts";
 import { deriveKey } from "./secrecy.ts";
 
-export const SHARES_NEEDED = 3;
+/** A majority of the smallest cluster, so that it can begin while one member is absent. */
+const SHARES_NEEDED = 2;
 export const SHARE_BYTES = 33;
 const KEY_BYTES = 32;
 /** The smallest prime above every key. */

@@ -165,6 +165,11 @@ export function channelKeyOf(shared: Uint8Array, contest: ContestId, problem: st
   return deriveKey(shared, "channel", `${contest}/${problem}/${submitter}`);
 }
 
+/** Encrypts keys, shares or grants on their way between the two keys that have this shared secret. */
+export function parcelKeyOf(shared: Uint8Array, contest: ContestId, nonce: Uint8Array): Uint8Array {
+  return deriveKey(shared, "keys", `${contest}/${toHex(nonce)}`);
+}
+
 /** Callers derive a new key for each plaintext, so the nonce can be constant. */
 const NONCE = new Uint8Array(24);
 

@@ -1,28 +1,20 @@
 /** What keys, shares and grants have in common: who is given work, whom to ask, and the encryption on the way. */
-import { codec, type NodeId, PANEL, toHex } from "../../protocol/model/index.ts";
-import { decryptOnce, deriveKey, encryptOnce } from "../../protocol/model/secrecy.ts";
+import { codec, type NodeId } from "../../protocol/model/index.ts";
+import { PARCEL_NONCE_BYTES, type Parcel } from "../../protocol/model/messages/secrecy.ts";
+import { decryptOnce, encryptOnce, parcelKeyOf } from "../../protocol/model/secrecy.ts";
+import { assignedSolvers } from "../../protocol/ledger/secrecy/grants.ts";
 import { trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
-import { isSolver } from "../../protocol/ledger/secrecy/solvers.ts";
-import { currentRevision } from "../../protocol/ledger/secrecy/tests.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
-import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Machine } from "../state.ts";
 import { agreementOf } from "./keyring.ts";
 
-const NONCE_BYTES = 16;
-
-export interface Parcel {
-  readonly nonce: Uint8Array;
-  readonly box: Uint8Array;
-}
-
 /** Encrypts keys between this node and a peer. */
 export function deliveryKeyOf(m: Machine, peer: NodeId, nonce: Uint8Array): Uint8Array {
-  return deriveKey(agreementOf(m).own(peer), "keys", `${m.contest}/${toHex(nonce)}`);
+  return parcelKeyOf(agreementOf(m).own(peer), m.contest, nonce);
 }
 
 export function parcelFor(m: Machine, peer: NodeId, plain: Uint8Array): Parcel {
-  const nonce = m.config.secretBytes(NONCE_BYTES);
+  const nonce = m.config.secretBytes(PARCEL_NONCE_BYTES);
   return { nonce, box: encryptOnce(deliveryKeyOf(m, peer, nonce), plain) };
 }
 
@@ -33,20 +25,6 @@ export function openParcel(m: Machine, peer: NodeId, { nonce, box }: Parcel): Ui
 export function decodeParcel<T>(m: Machine, peer: NodeId, parcel: Parcel, shape: codec.Shape<T>): T | undefined {
   const plain = openParcel(m, peer, parcel);
   return plain && codec.decode(shape, plain, plain.length);
-}
-
-/**
- * The solvers that the log wants to judge this submission now. One whose solve has been taken back since, or was on
- * tests that have been replaced, is competing again.
- */
-export function assignedSolvers(ledger: Ledger, submission: LedgerSubmission): readonly NodeId[] {
-  const { id, problem, assignments, sealed, validFrom } = submission;
-  if (sealed === true || !ledger.pending.has(id)) return [];
-  const current = currentRevision(ledger, problem);
-  const members = assignments
-    .slice(validFrom)
-    .flatMap(({ cluster, jury, revision }) => (cluster === PANEL && revision === current ? (jury ?? []) : []));
-  return [...new Set(members)].filter((node) => isSolver(ledger, node, problem));
 }
 
 /** The solvers that judge a submission of this problem together with `node`. Undefined if it has no such work. */

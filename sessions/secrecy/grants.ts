@@ -2,6 +2,7 @@
  * A solver has no source key. It gets a grant for each source that the log assigns to it (`protocol/model/grants.ts`).
  * A node that has the submission in its outbox sends the grant unasked, if it can derive it: the submitter's own node,
  * or a trusted judge that hosts a guest. A solver that still lacks it asks the submitter and the trusted judges.
+ * At any other host, a guest encrypts its grants itself.
  */
 import {
   type BodyOf,
@@ -11,18 +12,26 @@ import {
   sourceBytesOf,
   type Submission,
 } from "../../protocol/model/index.ts";
-import { channelByGrant, oneTimeSecretOf } from "../../protocol/model/grants.ts";
+import { unlessMalformed } from "../../protocol/model/decoding.ts";
+import { channelByGrant } from "../../protocol/model/grants.ts";
 import { hasMatchingHeader, idOfHeader, SOURCE_BYTES_MAX } from "../../protocol/model/messages/evaluation.ts";
-import { type Grant, grants, GRANTS_ASKED_MAX, GRANTS_SENT_MAX } from "../../protocol/model/messages/secrecy.ts";
-import { channelKeyOf, keyIndexOf, reportKeyOf, sourceKeysOf } from "../../protocol/model/secrecy.ts";
+import {
+  type Grant,
+  grants,
+  GRANTS_ASKED_MAX,
+  GRANTS_SENT_MAX,
+  type GuestGrant,
+} from "../../protocol/model/messages/secrecy.ts";
+import { channelKeyOf, keyIndexOf, sourceKeysOf } from "../../protocol/model/secrecy.ts";
 import { contestantOf, nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
+import { assignedSolvers, grantOf } from "../../protocol/ledger/secrecy/grants.ts";
 import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import { send } from "../effects.ts";
 import { ACCEPT, ignore, reject, type Validity } from "../routing.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
-import { assignedSolvers, decodeParcel, parcelFor, trustedToAsk } from "./delivery.ts";
+import { decodeParcel, parcelFor, trustedToAsk } from "./delivery.ts";
 import { agreementOf, channelFor, entryOf } from "./keyring.ts";
 import type { CheckedGrant } from "./state.ts";
 
@@ -32,15 +41,8 @@ const OFFERS_MAX = 8192;
 const TRUSTED_JUDGE = "judge";
 
 /** Undefined if this node cannot derive it. */
-function grantOf(m: Machine, logged: LedgerSubmission, body: Submission): Grant | undefined {
-  if (body.oneTimeKey === undefined || body.problem !== logged.problem) return undefined;
-  // The receipt names a later source key if the problem has moved on while the submission was on its way.
-  const [sealedFor, reportedFor] = [keyIndexOf(body) ?? 0, logged.keyIndex ?? 0];
-  const channel = granterChannel(m, logged, sealedFor);
-  const reported = sealedFor === reportedFor ? channel : granterChannel(m, logged, reportedFor);
-  if (channel === undefined || reported === undefined) return undefined;
-  const secret = oneTimeSecretOf(channel, body.nonce);
-  return { submission: logged.id, secret, reportKey: reportKeyOf(reported, logged.id) };
+function ownGrantOf(m: Machine, logged: LedgerSubmission, body: Submission): Grant | undefined {
+  return grantOf(logged, body, (keyIndex) => granterChannel(m, logged, keyIndex));
 }
 
 function granterChannel(m: Machine, logged: LedgerSubmission, keyIndex: number): Uint8Array | undefined {
@@ -64,10 +66,21 @@ export function offerGrants(m: Machine, { ledger }: Live, assigned: readonly Led
   for (const logged of assigned) {
     const body = m.outbox.get(logged.id)?.submission;
     const solvers = body === undefined ? [] : assignedSolvers(ledger, logged);
-    const grant = body !== undefined && solvers.length > 0 ? grantOf(m, logged, body) : undefined;
+    const grant = body !== undefined && solvers.length > 0 ? ownGrantOf(m, logged, body) : undefined;
     if (grant !== undefined) for (const solver of solvers) listIn(due, solver).push(grant);
   }
   for (const [solver, all] of due) sendGrants(m, solver, all);
+}
+
+/** This host cannot read them. It sends each of the solvers that its own log names one at most. */
+export function passGrants(m: Machine, guest: NodeId, submission: Hash, given: readonly GuestGrant[]): void {
+  const ledger = m.live?.ledger;
+  const logged = ledger?.submissions.get(submission);
+  if (ledger === undefined || logged?.submitter !== guest) return;
+  for (const solver of assignedSolvers(ledger, logged)) {
+    const parcel = given.find(({ to }) => to === solver)?.parcel;
+    if (parcel !== undefined) send(m, solver, "grants", parcel);
+  }
 }
 
 /**
@@ -79,7 +92,7 @@ export function onGrantRequest(m: Machine, live: Live, asked: BodyOf<"grant-requ
   const due = asked.submissions.flatMap((body) => {
     const logged = body.header && ledger.submissions.get(idOfHeader(body.header));
     if (logged === undefined || !assignedSolvers(ledger, logged).includes(signer)) return [];
-    return (hasMatchingHeader(body, logged.submitter) && grantOf(m, logged, body)) || [];
+    return (hasMatchingHeader(body, logged.submitter) && ownGrantOf(m, logged, body)) || [];
   });
   sendGrants(m, signer, due);
   return due.length === 0 ? ignore("not-entitled") : ACCEPT;
@@ -114,12 +127,14 @@ function inMessages(all: readonly Submission[]): readonly (readonly Submission[]
   return messages;
 }
 
-/** A report key cannot be checked, so only the team itself and the trusted judges are believed. */
+/** A report key cannot be checked, so only the team, its one-time key and the trusted judges are believed. */
 export function onGrants(m: Machine, { ledger }: Live, parcel: BodyOf<"grants">, signer: NodeId): Validity {
   if (ledger.secrecy.solves.size === 0) return ignore("no-solvers");
-  const offered = decodeParcel(m, signer, parcel, grants);
+  const sender = parcel.from ?? signer;
+  // Unlike a signer's id, `from` need not be a point of the curve.
+  const offered = unlessMalformed(() => decodeParcel(m, sender, parcel, grants));
   if (offered === undefined) return reject("malformed");
-  const giver = isTrustedJudge(ledger, signer) ? TRUSTED_JUDGE : contestantOf(ledger, signer);
+  const giver = isTrustedJudge(ledger, sender) ? TRUSTED_JUDGE : contestantOf(ledger, sender);
   for (const grant of offered) keepNewest(m.secrets.offers, `${grant.submission}/${giver}`, grant, OFFERS_MAX);
   return ACCEPT;
 }
@@ -128,7 +143,7 @@ export function onGrants(m: Machine, { ledger }: Live, parcel: BodyOf<"grants">,
 export function grantFor(m: Machine, id: Hash, submitter: NodeId, body: Submission): CheckedGrant | undefined {
   const { offers, grants: checked } = m.secrets;
   const named = sourceKeysOf(entryOf(m, body.problem))[keyIndexOf(body) ?? 0];
-  for (const giver of [TRUSTED_JUDGE, submitter]) {
+  for (const giver of [TRUSTED_JUDGE, submitter, body.oneTimeKey]) {
     const offer = offers.get(`${id}/${giver}`);
     offers.delete(`${id}/${giver}`);
     if (offer === undefined || named === undefined || checked.has(id)) continue;

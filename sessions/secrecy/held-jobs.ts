@@ -1,9 +1,9 @@
 /** A solver's job waits outside the queue until its grant and the key of the tests are here. It takes no slot. */
 import { PANEL, type TaskId } from "../../protocol/model/index.ts";
+import { assignedSolvers } from "../../protocol/ledger/secrecy/grants.ts";
 import { testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import { isBusy, setTimer } from "../effects.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
-import { assignedSolvers } from "./delivery.ts";
 import { grantFor, requestGrants } from "./grants.ts";
 import { requestKeys } from "./key-exchange.ts";
 import { testsKeyFor } from "./keyring.ts";

@@ -1,13 +1,14 @@
 /**
  * A solver gets the tests only when it is given work, and the organizer's machines may be off by then. So a trusted
- * judge deals each new solver a share of their key, and solvers show their shares to one that the log has given work.
+ * judge deals each solver a share of their key, and solvers show their shares to one that the log has given work. Two
+ * shares give the key, so none is dealt before the problem has enough solvers to be given work.
  */
 import { type BodyOf, codec, type Hash, hashOf, type NodeId, STORED } from "../../protocol/model/index.ts";
-import { keyFromShares, type Share, shareOf, SHARES_NEEDED } from "../../protocol/model/key-shares.ts";
+import { keyFromShares, type Share, shareOf } from "../../protocol/model/key-shares.ts";
 import { type KeyShare, keyShare, keyShares } from "../../protocol/model/messages/secrecy.ts";
 import { contestantOf, nodeOf } from "../../protocol/ledger/clusters/mandates.ts";
 import { isTrustedJudge } from "../../protocol/ledger/secrecy/judges.ts";
-import { isSolver } from "../../protocol/ledger/secrecy/solvers.ts";
+import { isSolver, SOLVERS_MIN } from "../../protocol/ledger/secrecy/solvers.ts";
 import { testsAt } from "../../protocol/ledger/secrecy/tests.ts";
 import type { Ledger, LedgerChange } from "../../protocol/ledger/state.ts";
 import { notify, send, store } from "../effects.ts";
@@ -16,12 +17,23 @@ import type { Live, Machine } from "../state.ts";
 import { decodeParcel, parcelFor, workmatesOf } from "./delivery.ts";
 import { keepKey, testsKeyFor } from "./keyring.ts";
 
-/** For each key. A new share is tried with every pair of the others, which is 120 pairs at most. */
+/** For each key. A new share is tried with each of the others. */
 const SHARES_KEPT_MAX = 16;
 
 /** The problems whose tests the solvers have, or could put together. */
 export function problemsSharedWithSolvers({ secrecy }: Ledger): readonly string[] {
-  return [...secrecy.solves].flatMap(([problem, solves]) => (solves.size >= SHARES_NEEDED ? [problem] : []));
+  return [...secrecy.solves].flatMap(([problem, solves]) => (solves.size >= SOLVERS_MIN ? [problem] : []));
+}
+
+/** The first solvers that are enough to judge, or none. */
+function firstCluster(ledger: Ledger, problem: string): readonly NodeId[] {
+  const nodes: NodeId[] = [];
+  for (const contestant of ledger.secrecy.solves.get(problem)?.keys() ?? []) {
+    const node = nodeOf(ledger, contestant);
+    if (isSolver(ledger, node, problem)) nodes.push(node);
+    if (nodes.length === SOLVERS_MIN) return nodes;
+  }
+  return [];
 }
 
 function ownShare(m: Machine, ledger: Ledger, keyHash: Hash): Uint8Array | undefined {
@@ -31,7 +43,8 @@ function ownShare(m: Machine, ledger: Ledger, keyHash: Hash): Uint8Array | undef
 export function lacksShare(m: Machine, { ledger }: Live, problem: string): boolean {
   const { secretTests } = testsAt(ledger, problem);
   if (secretTests === undefined || !isSolver(ledger, m.self, problem)) return false;
-  return (testsKeyFor(m, problem, secretTests) ?? ownShare(m, ledger, secretTests.keyHash)) === undefined;
+  const held = testsKeyFor(m, problem, secretTests) ?? ownShare(m, ledger, secretTests.keyHash);
+  return held === undefined && firstCluster(ledger, problem).length > 0;
 }
 
 /** What this node may tell `node`: a trusted judge deals a solver its share, and a solver shows its own. */
@@ -40,6 +53,7 @@ export function shareDueTo(m: Machine, { ledger }: Live, node: NodeId, problem: 
   if (secretTests === undefined || !isSolver(ledger, node, problem)) return undefined;
   const { keyHash } = secretTests;
   if (isTrustedJudge(ledger, m.self)) {
+    if (firstCluster(ledger, problem).length === 0) return undefined;
     const [key, holder] = [testsKeyFor(m, problem, secretTests), contestantOf(ledger, node)];
     return key && { problem, keyHash, holder, value: shareOf(key, holder) };
   }
@@ -62,10 +76,12 @@ export function dealShares(m: Machine, live: Live, changes: readonly LedgerChang
   for (const id of changes.flatMap((change) => signedBy(m.self, change))) {
     const { submitter, problem } = ledger.submissions.get(id) ?? {};
     if (problem === undefined || submitter === undefined) continue;
-    const solver = nodeOf(ledger, submitter);
-    const isNew = ledger.secrecy.solves.get(problem)?.get(submitter)?.submission === id;
-    const share = isNew ? shareDueTo(m, live, solver, problem) : undefined;
-    if (share !== undefined) sendShares(m, solver, [share]);
+    if (ledger.secrecy.solves.get(problem)?.get(submitter)?.submission !== id) continue;
+    const [added, first] = [nodeOf(ledger, submitter), firstCluster(ledger, problem)];
+    for (const solver of first.includes(added) ? first : [added]) {
+      const share = shareDueTo(m, live, solver, problem);
+      if (share !== undefined) sendShares(m, solver, [share]);
+    }
   }
 }
 
@@ -111,14 +127,9 @@ function take(m: Machine, { ledger }: Live, share: KeyShare): void {
   notify(m, { type: "keys-received" });
 }
 
-/** Some of the shares may be wrong, and the hash that the log names tells which three are right. */
+/** Some of the shares may be wrong, and the hash that the log names tells which two are right. */
 function keyWith(added: Share, known: readonly Share[], keyHash: Hash): Uint8Array | undefined {
-  for (const [index, first] of known.entries())
-    for (const second of known.slice(index + 1)) {
-      const key = keyFromShares([added, first, second]);
-      if (hashOf(key) === keyHash) return key;
-    }
-  return undefined;
+  return known.map((other) => keyFromShares([added, other])).find((key) => hashOf(key) === keyHash);
 }
 
 function sharesFor({ secrets }: Machine, keyHash: Hash): Map<NodeId, Uint8Array> {

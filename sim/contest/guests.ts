@@ -21,6 +21,7 @@ import {
 import {
   type ContestId,
   countersign,
+  decodeBody,
   encodeBody,
   type Hash,
   hashOf,
@@ -31,6 +32,7 @@ import {
   signMessage,
   submissionIdOf,
 } from "../../protocol/model/index.ts";
+import { guestGrantsOf } from "../../protocol/ledger/secrecy/grants.ts";
 import type { Ledger } from "../../protocol/ledger/state.ts";
 import { start } from "../../protocol/model/messages/jury.ts";
 import type { IdealKeys } from "../crypto/ideal.ts";
@@ -50,6 +52,7 @@ import {
   type PlannedSubmission,
   type Scenario,
 } from "./scenario.ts";
+import { channelIn, idealAgreement } from "./secrets.ts";
 import { signProgram } from "./signed-submission.ts";
 
 /** What guests need of a contest. */
@@ -71,6 +74,7 @@ const POLL_INTERVAL_MICROS = 500_000;
 const DEVICE_STRIDE = 3;
 /** How long a browser waits for a receipt before it also uses its channels. */
 const CONFIRMATION_MICROS = 3_000_000;
+const GRANT_INTERVAL_MICROS = 2_000_000;
 /** The address that hosts announce for their page. Nothing connects to it. */
 const PAGE = "http://192.0.2.1:8080";
 
@@ -193,6 +197,7 @@ class Browser {
    * The host and incarnation that has been given its unlogged submissions. If empty, the next poll presents them again.
    */
   #servedBy = "";
+  #grantsAt = 0;
 
   constructor(
     simulation: GuestWorld,
@@ -215,6 +220,7 @@ class Browser {
   poll(): void {
     const { world } = this.#simulation;
     world.after(POLL_INTERVAL_MICROS, () => this.poll());
+    this.#giveGrants();
     const host = world.hosts[this.#hosts[this.#hostIndex] ?? 0];
     const state = this.#stateAt(host);
     if (host === undefined || state === undefined) {
@@ -254,6 +260,29 @@ class Browser {
       for (const [id, message] of this.#copies)
         if (!state.live.ledger.submissions.has(id)) this.#unlogged.set(id, message);
     for (const message of this.#unlogged.values()) this.#present(host, message);
+  }
+
+  /** At a contestant's node, a browser itself gives the solvers the keys of its sources. */
+  #giveGrants(): void {
+    const { world, scenario, contest } = this.#simulation;
+    if (scenario.evaluators !== "solvers" || world.now < this.#grantsAt) return;
+    this.#grantsAt = world.now + GRANT_INTERVAL_MICROS;
+    const paths = [this.#hosts[this.#hostIndex] ?? 0, ...this.#carriers];
+    const node = paths.find((each) => this.#stateAt(world.hosts[each])?.live != null);
+    const ledger = this.#stateAt(world.hosts[node ?? -1])?.live?.ledger;
+    if (node === undefined || ledger === undefined || isSage(scenario, node)) return;
+    const guest = this.#signer.id;
+    for (const [submission, message] of this.#copies) {
+      const logged = ledger.pending.get(submission);
+      const body = logged && decodeBody("submission", message.body);
+      if (logged === undefined || body === undefined) continue;
+      const grants = guestGrantsOf(ledger, logged, body, {
+        curve: idealAgreement(guest),
+        channelFor: (index) => channelIn(scenario, contest, body.problem, guest, index, body.login?.key),
+        secretBytes: (length) => new Uint8Array(length),
+      });
+      if (grants.length > 0) world.command(node, { type: "pass-grants", guest, submission, grants } as never);
+    }
   }
 
   /** A damaged disk can keep a receipt and lose its source. A real browser returns the sources that its host wants. */

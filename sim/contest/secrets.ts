@@ -87,7 +87,7 @@ export function agreementIn(scenario: Scenario, node: number, self: NodeId): Key
 
 function plainOf(contest: ContestId, from: NodeId, to: NodeId, { body }: SignedMessage): Uint8Array {
   const sent = codec.decode(parcel, body, body.length);
-  const key = sent && deriveKey(sharedBy(from, to), "keys", `${contest}/${toHex(sent.nonce)}`);
+  const key = sent && deriveKey(sharedBy(sent.from ?? from, to), "keys", `${contest}/${toHex(sent.nonce)}`);
   return (sent && key && decryptOnce(key, sent.box)) ?? new Uint8Array();
 }
 

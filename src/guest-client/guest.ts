@@ -16,6 +16,7 @@ import { Decrypter } from "./decrypting.ts";
 import { DraftSaver } from "./draft-saving.ts";
 import { ProblemFiles } from "./files.ts";
 import { type Credentials, findContests } from "./finding.ts";
+import { Granter } from "./granting.ts";
 import { HostConnection } from "./host.ts";
 import { reportNow, type WorkReport } from "./host-watch.ts";
 import { Hosts } from "./hosts.ts";
@@ -82,6 +83,7 @@ function assemble({
     decrypter,
     statements,
     pacing,
+    granter: new Granter(hosts, store, verdicts),
     isPaged,
     verdicts: checks ? verdicts : undefined,
   };

@@ -9,12 +9,14 @@ import type { GuestReplyOf } from "../api/operations/guests.ts";
 import { auditCommitted, beginLogAudit, type LogAudit } from "../../protocol/ledger/audit.ts";
 import { judgesOf } from "../../protocol/ledger/clusters/history.ts";
 import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
-import { decode } from "../../protocol/model/codec.ts";
-import type { Hash, NodeId, Statement } from "../../protocol/model/index.ts";
+import { guestGrantsOf, type GuestKeys } from "../../protocol/ledger/secrecy/grants.ts";
+import { decode, encode } from "../../protocol/model/codec.ts";
+import type { Hash, NodeId, Statement, Submission } from "../../protocol/model/index.ts";
 import { type Committed, committed, LOG_RANGE_BYTES_MAX } from "../../protocol/model/messages/log.ts";
 import { MEMBER_LIST_BYTES_MAX, memberListCertificate } from "../../protocol/model/messages/member-list.ts";
+import { GUEST_GRANTS_MAX, parcel } from "../../protocol/model/messages/secrecy.ts";
 import { nobleVerifier, type Verifier } from "../../protocol/model/signing.ts";
-import { fromBase64 } from "../../protocol/model/base64.ts";
+import { fromBase64, toBase64 } from "../../protocol/model/base64.ts";
 import { type Contest, seatsOf } from "./host.ts";
 import { certificatesIn } from "../../protocol/model/messages/confirmation.ts";
 
@@ -25,6 +27,11 @@ export interface Checked {
   readonly of: number;
   /** Why verification failed, or null if it succeeded. */
   readonly fault: string | null;
+}
+
+interface EncodedGrant {
+  readonly to: NodeId;
+  readonly parcel: string;
 }
 
 export type ReadLog = (from: number) => Promise<GuestReplyOf<"log">>;
@@ -92,6 +99,23 @@ export class LogChecker {
       this.#fault === null && this.#isOwn(submission) && this.#audit?.ledger.submissions.has(submission) === true;
     if (!isLogged()) await this.#readLock.withLock(async () => await this.#follow());
     return isLogged();
+  }
+
+  /**
+   * Reads the log to its end, and returns the grants for the solvers that it assigns a submission to. Every signature
+   * is verified from now on, because a dishonest council could otherwise invent a solver. @throws NodeError
+   */
+  async grantsFor(submission: Hash, body: Submission, keys: readonly GuestKeys[]): Promise<EncodedGrant[]> {
+    return await this.#readLock.withLock(async () => {
+      if (this.#isThrifty) this.#audit = undefined;
+      this.#isThrifty = false;
+      await this.#follow();
+      const ledger = this.#fault === null ? this.#audit?.ledger : undefined;
+      const logged = ledger?.submissions.get(submission);
+      if (ledger === undefined || logged === undefined) return [];
+      const due = keys.flatMap((each) => guestGrantsOf(ledger, logged, body, each)).slice(-GUEST_GRANTS_MAX);
+      return due.map((each) => ({ to: each.to, parcel: toBase64(encode(parcel, each.parcel)) }));
+    });
   }
 
   /** The result in the part of the log that {@link check} has read. */

@@ -1,6 +1,7 @@
 /** The parts of a guest's client that its requests and its events both use. */
 import type { Account } from "./account.ts";
 import type { Decrypter } from "./decrypting.ts";
+import type { Granter } from "./granting.ts";
 import type { Hosts } from "./hosts.ts";
 import type { GuestOutbox } from "./outbox.ts";
 import type { Pacing } from "./pacing.ts";
@@ -18,5 +19,6 @@ export interface GuestParts {
   readonly pacing: Pacing;
   /** Undefined if verdicts are not verified. */
   readonly verdicts: CheckedVerdicts | undefined;
+  readonly granter: Granter;
   readonly isPaged: boolean;
 }

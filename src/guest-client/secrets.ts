@@ -15,7 +15,8 @@ import {
   sourceKeysOf,
 } from "../../protocol/model/secrecy.ts";
 import { NodeError, type ReplyOf } from "./transport.ts";
-import type { GuestKey } from "./key.ts";
+import { type GuestKey, secretBytes } from "./key.ts";
+import type { GuestKeys } from "../../protocol/ledger/secrecy/grants.ts";
 import { type JudgedSubmission, withOverride } from "../../protocol/contest/index.ts";
 import { openRuling } from "../../protocol/model/sealed-ruling.ts";
 import { previewOfAnswers } from "../../protocol/model/answers.ts";
@@ -77,6 +78,17 @@ export function sealedSubmission(context: SecretContext, plain: Submission, keyI
   const channel = channelOf(context, problem.id, id, key.readingSecrets[0]);
   const owner = { contest, problem: problem.id, submitter: key.signer.id };
   return { ...plain, ...sealSource(keyAgreement(key.secret), owner, channel, { id, index }, plain) };
+}
+
+/** One for each of the guest's keys, since the submission may be older than the login. */
+export function grantingKeysOf(context: SecretContext, problem: string): readonly GuestKeys[] {
+  const { key, manifest } = context;
+  const named = sourceKeysOf(manifest.problems.find(({ id }) => id === problem));
+  return key.readingSecrets.map((secret) => ({
+    curve: keyAgreement(key.secret),
+    channelFor: (index) => named[index] && channelOf(context, problem, named[index].id, secret),
+    secretBytes,
+  }));
 }
 
 /** Fills in the frozen verdict and the sample results, which the host passes on encrypted. */

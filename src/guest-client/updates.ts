@@ -14,7 +14,7 @@ export function takeStatus({ outbox, store }: GuestParts, status: Status, host: 
 
 /** A submission with a receipt need not be sent any longer, and a verdict is verified. A carrier must prove both. */
 export function takeSubmission(
-  { store, account, verdicts }: GuestParts,
+  { store, account, verdicts, granter }: GuestParts,
   view: SubmissionView,
   host: HostConnection,
   voucher?: IssuedVoucher<string>,
@@ -29,4 +29,5 @@ export function takeSubmission(
   else if (receivedAt !== null && store.unlogged().some(({ id }) => id === submission))
     verdicts?.proveReceipt(submission, confirm);
   verdicts?.handle(view);
+  granter.handle(view);
 }

@@ -68,6 +68,11 @@ export class CheckedVerdicts {
     return await this.#checkLock.withLock(async () => await (await this.#log()).hasReceipt(submission));
   }
 
+  /** @throws NodeError */
+  async grantsFor(...request: Parameters<LogChecker["grantsFor"]>): ReturnType<LogChecker["grantsFor"]> {
+    return await this.#checkLock.withLock(async () => await (await this.#log()).grantsFor(...request));
+  }
+
   /** The code comes from the page's own host, so it must be here before that host fails. */
   async prepareForOutage(): Promise<void> {
     await Promise.all([import("./log-checker.ts"), import("./proof-checker.ts")]);

@@ -21,11 +21,11 @@ import { hiddenFrom } from "../administration/hidden-from.ts";
 import { majorityOf } from "../certificates/quorum.ts";
 import { hasFallback } from "../clusters/attendance.ts";
 import { CLUSTER_SIZE_MIN, type ClusterMap } from "../clusters/cluster-map.ts";
-import { judgesOf, type MapHistory, mapOf } from "../clusters/history.ts";
+import { judgesOf, type MapHistory, mapOf, teamOf } from "../clusters/history.ts";
 import { sessionStart } from "../clusters/session-clock.ts";
 import { electorate } from "../disputes/quarantine.ts";
 import { keepsSecrets } from "../secrecy/judges.ts";
-import { isSolver, SOLVERS_MIN } from "../secrecy/solvers.ts";
+import { isSolver, SOLVERS_MIN, solversOf } from "../secrecy/solvers.ts";
 import { currentRevision } from "../secrecy/tests.ts";
 import type { Ledger, Work } from "../state.ts";
 import type { Choice, LedgerSubmission } from "../submission.ts";
@@ -117,7 +117,17 @@ export function juryOf(ledger: Ledger, task: Placed, cluster: number): readonly 
   const members = ledger.scheduler.solvers.get(problem)?.map.clusters[cluster];
   if (members === undefined) return undefined;
   const jury = presentJudges(ledger, members, task).filter((member) => isSolver(ledger, member, problem));
-  return jury.length >= Math.max(SOLVERS_MIN, majorityOf(members.length)) ? jury : undefined;
+  if (jury.length < majorityOf(members.length)) return undefined;
+  if (jury.length === SOLVERS_MIN - 1) jury.push(...absentSolvers(ledger, task).slice(0, 1));
+  return jury.length >= SOLVERS_MIN ? jury : undefined;
+}
+
+/** If one of only three solvers has left, the other two are still their majority. */
+function absentSolvers(ledger: Ledger, task: Placed): readonly NodeId[] {
+  const { attendance, quarantine, maps } = ledger;
+  return solversOf(ledger, task.problem ?? "")
+    .filter((node) => attendance.absent.has(node) && !quarantine.suspended.has(node))
+    .filter((node) => teamOf(maps, node) !== task.submitter && hasLanguage(ledger, node, task));
 }
 
 function placeAmong(ledger: Ledger, candidates: Candidates, task: Placed, at: number, declined: boolean): Placement {

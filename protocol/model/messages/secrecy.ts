@@ -14,6 +14,7 @@ import {
   struct,
   text,
 } from "../codec.ts";
+import type { NodeId } from "../ids.ts";
 import { SHARE_BYTES } from "../key-shares.ts";
 import { LANGUAGES } from "../language.ts";
 import { AUTHORITIES_MAX } from "./authority.ts";
@@ -90,6 +91,22 @@ export const grants = list(grant, GRANTS_SENT_MAX, 1);
 export const GRANTS_ASKED_MAX = 64;
 export const grantRequest = struct({ submissions: list(submission, GRANTS_ASKED_MAX, 1) });
 
+export const PARCEL_NONCE_BYTES = 16;
 export const PARCEL_BYTES_MAX = 32 * 1024;
 /** {@link keyShares} or {@link grants}, encrypted for the receiver. */
-export const parcel = struct({ nonce: bytes(16, 16), box: bytes(PARCEL_BYTES_MAX - 64) });
+export const parcel = struct({
+  nonce: bytes(PARCEL_NONCE_BYTES, PARCEL_NONCE_BYTES),
+  box: bytes(PARCEL_BYTES_MAX - 128),
+  /** In a guest's grant, which its host passes on: the source's one-time key, which takes the sender's place. */
+  from: optional(nodeId),
+});
+export type Parcel = ShapeOf<typeof parcel>;
+
+/** A guest's grant for one solver. */
+export interface GuestGrant {
+  readonly to: NodeId;
+  readonly parcel: Parcel;
+}
+/** A cluster has fewer members, even with those of earlier attempts. */
+export const GUEST_GRANTS_MAX = 256;
+export const GUEST_GRANT_BYTES_MAX = 512;

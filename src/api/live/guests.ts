@@ -21,6 +21,8 @@ import {
 } from "../../../protocol/model/index.ts";
 import { needsConfirmedAddress } from "../../../protocol/model/account.ts";
 import { START_KIND } from "../../../protocol/model/messages/jury.ts";
+import { decode } from "../../../protocol/model/codec.ts";
+import { GUEST_GRANT_BYTES_MAX, parcel } from "../../../protocol/model/messages/secrecy.ts";
 import { ApiError, malformed } from "../client/errors.ts";
 import { carrierCountOf, offeredCarriers, passOffer } from "../handlers/carriers.ts";
 import { authorOf, draftsOf, earlierSecretsOf, saveDrafts } from "../handlers/guest-drafts.ts";
@@ -226,6 +228,14 @@ export const GUEST_HANDLERS: Handlers<typeof GUEST_OPERATIONS, Context & Hosting
       sealed === null ? undefined : signedBy(guest, unseal(node, sealed)),
     );
     return await askMachine<"taken-back">(context, { type: "return-receipt", guest, receipt, submission, start });
+  },
+  "pass-grants": async (context, { submission, grants: encoded }) => {
+    const grants = encoded.map(({ to, parcel: bytes }) => {
+      const decoded = decode(parcel, bytes, GUEST_GRANT_BYTES_MAX);
+      if (decoded === undefined) throw malformed("a grant is malformed");
+      return { to, parcel: decoded };
+    });
+    await askMachine(context, { type: "pass-grants", guest: context.caller, submission, grants });
   },
   "sealed-try": async ({ node, caller, signal, emit, queueRun }, { sealed }) => {
     const request = parseRequest(testRunRequest, JSON.parse(new TextDecoder().decode(unseal(node, sealed))));

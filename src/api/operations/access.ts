@@ -83,6 +83,7 @@ export const OPERATION_ACCESS: ReadonlyMap<string, Access> = new Map(
     "compare-copies": { needs: "key", purpose: "overview" },
     "give-back": { needs: "key", purpose: "overview" },
     present: { needs: "key", purpose: "work" },
+    "pass-grants": OVERVIEW,
 
     // A page that is refused here must still find another host.
     hosts: { needs: "membership" },

@@ -21,9 +21,10 @@ import type { LogReply } from "../handlers/guests.ts";
 import type { MachineReply, Sent } from "../handlers/machine.ts";
 import type { GuestHost, LoginRefusal, OwnGrade, TestRunProgress, TestRunResult } from "../views/index.ts";
 import { type Contracts, typed, type TypesOf } from "./operation.ts";
-import { base64, hash, integer, ofSubmission, problem, text } from "./schemas.ts";
+import { base64, hash, integer, nodeId, ofSubmission, problem, text } from "./schemas.ts";
 import type { IssuedVoucher } from "../../../sessions/index.ts";
 import { COPIES_MAX } from "../../../protocol/model/messages/guests.ts";
+import { GUEST_GRANTS_MAX } from "../../../protocol/model/messages/secrecy.ts";
 import type { VerdictProofReply } from "../handlers/verdict-proof.ts";
 
 export type { GuestHost, OwnGrade };
@@ -240,6 +241,16 @@ export const GUEST_OPERATIONS = {
   "give-back": {
     request: v.object({ receipt: base64, submission: v.nullable(base64), start: v.nullable(base64) }),
     reply: typed<MachineReply<"taken-back">>(),
+    allow: ["guest"],
+    when: "online",
+    isLarge: true,
+  },
+  /** Sends the key of the caller's source to the solvers that judge it. Each parcel is encrypted for one of them. */
+  "pass-grants": {
+    request: v.object({
+      submission: hash,
+      grants: v.pipe(v.array(v.object({ to: nodeId, parcel: base64 })), v.maxLength(GUEST_GRANTS_MAX)),
+    }),
     allow: ["guest"],
     when: "online",
     isLarge: true,

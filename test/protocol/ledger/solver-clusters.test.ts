@@ -74,13 +74,22 @@ test("solvers' clusters: a new solver keeps the load of their tasks, and a new s
   assert.deepEqual(clustersOf(log).flat().toSorted(), before.flat().toSorted());
 });
 
-test("solvers' clusters: an absent member gets no task, and two are too few", () => {
+test("solvers' clusters: an absent member gets no task, and a minority is too few", () => {
   const log = withSolvers(4);
   const juries = MEMBERS.slice(0, 2).map(({ id }) => {
     log.ledger.attendance.absent.set(id, 0);
     return lastOf(assigned(log)).jury?.toSorted();
   });
   assert.deepEqual(juries, [idsOf(MEMBERS.slice(1, 4)).toSorted(), undefined]);
+});
+
+test("solvers' clusters: one of only three is absent: the other two are their majority, and one alone is not", () => {
+  const log = withSolvers(3);
+  const juries = MEMBERS.slice(0, 2).map(({ id }) => {
+    log.ledger.attendance.absent.set(id, 0);
+    return lastOf(assigned(log)).jury?.toSorted();
+  });
+  assert.deepEqual(juries, [idsOf(MEMBERS.slice(0, 3)).toSorted(), undefined]);
 });
 
 test("solvers' clusters: only a minority has the language: the author cannot choose these few as her judges", () => {

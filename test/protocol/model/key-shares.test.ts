@@ -10,10 +10,10 @@ import { secretKeyFor } from "../../support/keys.ts";
 
 const filled = (byte) => new Uint8Array(32).fill(byte);
 
-test("shares: any three give the key, also the smallest and the largest, and two do not", () => {
+test("shares: any two give the key, also the smallest and the largest, and one does not", () => {
   assert.ok(checkPrimeSync(2n ** 256n + 297n));
   for (const key of [filled(0), filled(255), secretKeyFor("tests")]) {
-    const shares = ["ann", "bob", "cat", "dan"].map((holder) => [holder, shareOf(key, holder)]);
+    const shares = ["ann", "bob", "cat"].map((holder) => [holder, shareOf(key, holder)]);
     for (const left of shares) assert.deepEqual(keyFromShares(shares.filter((share) => share !== left)), key);
     assert.notDeepEqual(keyFromShares(shares.slice(2)), key);
   }

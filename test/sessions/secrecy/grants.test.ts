@@ -1,13 +1,14 @@
 /** What a solver is given, and when: a share on solving, and the tests and one source's grant with its work. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { codec, hashOf, PANEL } from "../../../protocol/model/index.ts";
+import { codec, hashOf, nodeIdOfPublicKey, PANEL } from "../../../protocol/model/index.ts";
 import { grants, keyShares } from "../../../protocol/model/messages/secrecy.ts";
 import { openDetail, sealProgram, testsKeyOf } from "../../../protocol/model/secrecy.ts";
 import { signSubmission } from "../../../protocol/model/submission-header.ts";
+import { guestGrantsOf } from "../../../protocol/ledger/secrecy/grants.ts";
 import { applyUpgrade } from "../../../protocol/ledger/upgrade.ts";
 import { parcelFor } from "../../../sessions/secrecy/delivery.ts";
-import { offerGrants, onGrantRequest, onGrants } from "../../../sessions/secrecy/grants.ts";
+import { offerGrants, onGrantRequest, onGrants, passGrants } from "../../../sessions/secrecy/grants.ts";
 import { holdForKeys, releaseHeldJobs, tickHeldJobs } from "../../../sessions/secrecy/held-jobs.ts";
 import {
   evaluationOf,
@@ -18,7 +19,7 @@ import {
   sealOwnSubmission,
 } from "../../../sessions/secrecy/judging.ts";
 import { onKeyRequest, onKeys, requestKeys, restoreKey } from "../../../sessions/secrecy/key-exchange.ts";
-import { channelFor, holdRootKeys, keepKey } from "../../../sessions/secrecy/keyring.ts";
+import { agreementOf, channelFor, holdRootKeys, keepKey } from "../../../sessions/secrecy/keyring.ts";
 import { dealShares, onShares } from "../../../sessions/secrecy/shares.ts";
 import { outboxItem } from "../../../sessions/submissions/state.ts";
 import {
@@ -120,9 +121,9 @@ test("shares: solvers without work get one each, and nothing from each other", (
 
 test("shares: the judge that makes a solver deals its share unasked", () => {
   const { at, log, solves, settle } = round();
-  const changes = [solves[0], log.judged(EVE, "WA")].map((submission) => ({ type: "settled", submission }));
+  const changes = [solves[3], log.judged(EVE, "WA")].map((submission) => ({ type: "settled", submission }));
   for (const { m, live } of [SAGE, BOB].map(at)) dealShares(m, live, changes);
-  assert.deepEqual([settle(), requestKeys(at(ANN).m, at(ANN).live)], [["shares"], false]);
+  assert.deepEqual([settle(), requestKeys(at(DAN).m, at(DAN).live)], [["shares"], false]);
 });
 
 test("shares: a cluster that is given work gets the tests while the sage is off, also after a restart", () => {
@@ -152,10 +153,10 @@ test("shares: another solver makes up for a wrong one, and a liar cannot speak f
   }));
   onShares(at(ANN).m, at(ANN).live, parcelFor(at(CAT).m, ANN.id, codec.encode(keyShares, lies)), CAT.id);
   ask(ANN);
-  settle(SAGE, DAN);
+  settle(SAGE, BOB, DAN);
   assert.equal(hasTests(ANN), false);
   for (let turn = 0; turn < 3; turn += 1) ask(ANN);
-  settle(SAGE);
+  settle(SAGE, BOB);
   assert.equal(hasTests(ANN), true);
 });
 
@@ -272,6 +273,25 @@ test("grants: a solver encrypts a guest's report for the guest, and says nothing
   const report = (signer) => protectDetail(at(signer).m, at(signer).live, logged, detail);
   assert.equal(openDetail(channelFor(at(EVE).m, logged), logged.id, report(ANN).sealed).compileLog, "int secret");
   assert.deepEqual(report(DAN), { ...detail, compileLog: "" });
+});
+
+test("grants: a guest's host passes them on to the assigned solvers, and no one else can use them", () => {
+  const { at, settle, assign, run } = withTests();
+  const task = assign();
+  const { logged, job } = task;
+  const { m, live } = at(EVE);
+  const keys = { curve: agreementOf(m), channelFor: () => channelFor(m, logged), secretBytes: m.config.secretBytes };
+  const given = guestGrantsOf(live.ledger, logged, job.submission, keys);
+  assert.deepEqual(guestGrantsOf(live.ledger, logged, job.submission, { ...keys, channelFor: () => keyOf(1) }), []);
+  const host = at(DAN);
+  const offCurve = nodeIdOfPublicKey(Uint8Array.of(2, ...new Uint8Array(32).fill(255)));
+  for (const parcel of [...given.map((each) => each.parcel), { ...given[0].parcel, from: offCurve }])
+    assert.equal(onGrants(host.m, host.live, parcel, EVE.id).code, "malformed");
+  passGrants(host.m, GUS.id, logged.id, given);
+  assert.deepEqual(settle(), [], "it is another guest's");
+  passGrants(host.m, EVE.id, logged.id, [...given, ...given, { ...given[0], to: EVE.id }]);
+  assert.equal(settle().length, 3);
+  assert.deepEqual([run(ANN, task), run(DAN, task)], [run(SAGE, task), ABSTAINS]);
 });
 
 test("grants: a contest that continues from protocol 7 moves to a new source key, and old digests keep theirs", () => {

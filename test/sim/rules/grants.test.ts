@@ -39,3 +39,45 @@ test("grants: the sage gives the grant if the submitter's node has stopped after
   wait(s, 4);
   assert.deepEqual([verdictOf(s, id), s.ledger(1).submissions.get(id).verdict.statement.cluster], ["WA", PANEL]);
 });
+
+test("grants: two solvers get no share, because two shares give the key", () => {
+  const s = begin({ participants: 5, councilSize: 3, evaluators: "solvers" });
+  const sharesAt = () => SOLVERS.map((node) => s.state(node).secrets.shares.size);
+  for (const node of SOLVERS.slice(0, 2)) s.submit(node, "AC");
+  wait(s, 10);
+  assert.deepEqual(sharesAt(), [0, 0, 0]);
+  s.submit(SOLVERS[2], "AC");
+  wait(s, 1);
+  assert.deepEqual(sharesAt(), [1, 1, 1]);
+});
+
+for (const [when, seconds] of [
+  ["has just failed", 0],
+  ["is logged as absent", 40],
+])
+  test(`grants: the sage is off, and one of three solvers ${when}: the other two judge the first task`, () => {
+    const s = solved({ participants: 6, councilSize: 5 });
+    s.world.crash(SAGE);
+    wait(s, 30);
+    const leader = s.contest.nodeOf.get(s.state(RIVAL).live.leader.leader);
+    const absent = SOLVERS.find((node) => node !== leader);
+    s.world.crash(absent);
+    wait(s, seconds);
+    assert.equal(s.ledger(RIVAL).attendance.absent.has(s.id(absent)), seconds > 0);
+    const id = s.submit(RIVAL, "WA");
+    wait(s, seconds > 0 ? 1 : 5);
+    const { verdict, cluster } = s.ledger(RIVAL).submissions.get(id).verdict?.statement ?? {};
+    assert.deepEqual([verdict, cluster], ["WA", PANEL]);
+  });
+
+test("grants: the sage is off: a browser reaches a contestant's node, and gives the solvers the grant itself", () => {
+  const guests = [{ comesMs: 0, submissions: [{ atMs: 60_000, verdict: "WA", costMs: 50 }] }];
+  const s = solved({ guests, contestantsHost: false });
+  s.until(40);
+  s.world.crash(SAGE);
+  s.until(68);
+  const [{ submission }] = s.contest.guests.signed;
+  const { verdict, cluster } = s.ledger(RIVAL).submissions.get(submission).verdict?.statement ?? {};
+  assert.deepEqual([verdict, cluster], ["WA", PANEL]);
+  assert.equal(s.state(RIVAL).secrets.grants.size + s.state(RIVAL).secrets.offers.size, 0);
+});

@@ -31,7 +31,9 @@ const ENTRANCE = [
 const OVERVIEW = [
   ...names("node status life problems rules board standings board-part board-filters peers submissions disputable"),
   ...names("practice classroom sealed-grades own-drafts compare-copies give-back sealed-source result-notes"),
-  ...names("result-check ghost-board season solutions-state upsolved usage venue practice-attempts practice-list"),
+  ...names(
+    "pass-grants result-check ghost-board season solutions-state upsolved usage venue practice-attempts practice-list",
+  ),
 ];
 const PROBLEMS = [
   ...names("problem-page statement file run-kit sealed-try present submission test-detail failed-test clarifications"),

@@ -29,7 +29,7 @@ const RIGHTS = {
   visitor: `account enter helper invitation login sealed-call take-secret`,
   "guest organizer": `board-filters board-part`,
   guest: `carriers compare-copies deliver give-back hosts log own-drafts present register run-kit
-    leave-secret open-channel save-drafts sealed-grades sealed-source sealed-try verdict-proof`,
+    leave-secret open-channel pass-grants save-drafts sealed-grades sealed-source sealed-try verdict-proof`,
   "guest helper:jury owner": `clarifications life node problems rules status`,
   "guest owner": `board classroom disputable disputes failed-test network peers practice problem-page proof result-notes
     result-check standings submission submissions test-detail ghost-board
@@ -129,7 +129,7 @@ const IN_AN_EXAM = {
   // These lead to other hosts.
   "a pupil anywhere": "hosts carriers open-channel",
   // These show times and the caller's own results.
-  "a pupil in the room, even if absent": `board board-filters board-part classroom disputable life node own-drafts peers
+  "a pupil in the room, even if absent": `board board-filters board-part classroom disputable life node own-drafts pass-grants peers
     practice problems result-notes rules sealed-grades sealed-source standings status submissions result-check ghost-board
     season solutions-state upsolved usage venue practice-attempts practice-list`,
   // These give the problems away, or work on them.
@@ -189,7 +189,7 @@ const readsDuringFreeze = (submission, team) => ({
  * a freeze restricts only what nodes show, and the log has every verdict. `../ghosts/round.test.ts` freezes ghosts.
  */
 const UNAFFECTED_BY_FREEZE = `account classroom compare-copies deliver enter failed-test file give-back hosts invitation log login
-  network node own-drafts practice present problem-page problems register rules run-kit save-drafts sealed-grades
+  network node own-drafts pass-grants practice present problem-page problems register rules run-kit save-drafts sealed-grades
   sealed-source sealed-try statement test-detail verdict-proof carriers open-channel
   ghost-board season solution solutions venue leave-secret take-secret
   practice-attempts practice-list practice-page practice-submit`;

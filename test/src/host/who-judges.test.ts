@@ -11,7 +11,7 @@ const GUESTS = "127.0.0.1:8181";
 const NAMES = ["ada", "bo", "cy", "di", "ed", "flo"];
 
 /** Two problems for the fake sandbox replace the sample. With `hasRoster`, the nodes sign in as teams. */
-async function begin(t, hasRoster = false, { signsIn = hasRoster, names = NAMES } = {}) {
+async function begin(t, hasRoster = false, { signsIn = hasRoster, names = NAMES, argsOf = () => [] } = {}) {
   const world = await openWorld(t);
   const [laptop, ...nodes] = ["laptop", ...names].map((name) => world.machine(name));
   assert.equal((await run("contest", "new", world.at("round"))).code, 0);
@@ -25,7 +25,7 @@ async function begin(t, hasRoster = false, { signsIn = hasRoster, names = NAMES 
   const { contest, invite } = await laptop.start(["sage", "--contest", world.at("round"), "--guests", GUESTS]);
   const ids = [];
   for (const node of nodes) {
-    await node.start(["join", invite, ...(hasRoster ? [] : ["--name", node.name])]);
+    await node.start(["join", invite, ...(hasRoster ? [] : ["--name", node.name]), ...argsOf(node)]);
     // After signing in, the status names the team.
     ids.push((await node.call(contest, "status")).status.node);
     const login = signsIn && (await node.command(["login", node.name], `pear-${node.name}-7\n`));
@@ -105,6 +105,25 @@ test("a default round: a guest submits after the third solve: the solvers decide
   const guest = await guestAt(`http://${GUESTS}`, contest, newStorage());
   await guest.register("Gus", parseInvite(invite).token);
   assertBySolvers(await signersOf(guest.call, problems[0], "AC"), NAMES.slice(0, 3));
+});
+
+test("a default round: the laptop is off, and a rival hosts a guest: the solvers decide", async (t) => {
+  const rivals = "127.0.0.1:8182";
+  const argsOf = ({ name }) => (name === "di" ? ["--guests", rivals] : []);
+  const round = await begin(t, false, { names: NAMES.slice(0, 4), argsOf });
+  const { world, laptop, nodes, contest, invite, problems, signersOf, submit } = round;
+  const guest = await guestAt(`http://${rivals}`, contest, newStorage());
+  await guest.register("Gus", parseInvite(invite).token);
+  for (const node of nodes.slice(0, 3)) await submit(node, problems[0], "AC");
+  await world.pass(500);
+  await laptop.kill();
+  t.after(
+    guest.listen(
+      () => {},
+      () => {},
+    ),
+  );
+  assertBySolvers(await signersOf(guest.call, problems[0], "WA"), NAMES.slice(0, 3));
 });
 
 test("reruns: `dikast web` starts between finalizing and unfreezing: it keeps the round online until they are done", async (t) => {

@@ -76,6 +76,7 @@ function operationRequests({ submission, team, sealed }) {
     "leave-secret": { secret: "0".repeat(64) },
     log: { from: 0 },
     "open-channel": { offer: "" },
+    "pass-grants": { submission, grants: [] },
     "save-drafts": { drafts: [] },
     standings: {},
     submissions: { of: team },

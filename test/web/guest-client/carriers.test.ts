@@ -63,7 +63,11 @@ test("carriers: a refusal or an unproven receipt leaves the submission in the ou
   await wait(1);
   let prove;
   const verdicts = { handle() {}, proveReceipt: (_id, onProven) => (prove = onProven) };
-  takeSubmission({ store, verdicts, account: { keeper: { compare() {} } } }, { submission, receivedAt: 1 }, carrier);
+  takeSubmission(
+    { store, verdicts, granter: { handle() {} }, account: { keeper: { compare() {} } } },
+    { submission, receivedAt: 1 },
+    carrier,
+  );
   assert.deepEqual(
     store.unlogged().map(({ view }) => view.refusal),
     [null],
