@@ -46,6 +46,8 @@ export function noteAnswer({ stamping: { contact } }: Machine, live: Live, poll:
   });
   const needed = majorityOf(poll.council.length);
   if (live.forks.replay !== null || complete.length < needed) return;
+  // A leader that is cut off with a minority may hold a block, which this majority will commit when it is back.
+  if (!poll.isLed) return;
   if (complete.length === needed && needed < poll.council.length) {
     const { narrow } = contact;
     const from = narrow !== null && narrow.until === last?.at ? narrow.from : (last?.at ?? 0);

@@ -22,7 +22,17 @@ export function sendPoll(m: Machine, live: Live, nextAt: number): Poll {
   askTime(m, asked);
   if (asked.has(m.self)) reportSightings(m, live, m.self, m.clock.localMs);
   const { index } = live.chain.committed.head;
-  return { at: m.now, nextAt, question, council, leader, index, answered: new Set([m.self]), reported: new Map() };
+  return {
+    at: m.now,
+    nextAt,
+    question,
+    council,
+    leader,
+    index,
+    answered: new Set([m.self]),
+    reported: new Map(),
+    isLed: false,
+  };
 }
 
 export function answerPoll(m: Machine, question: number, sage: NodeId): void {
@@ -46,7 +56,9 @@ export function onSightings(m: Machine, live: Live, body: BodyOf<"sightings">, s
   const { poll } = m.stamping.contact;
   if (poll === null || body.poll === null || String(body.poll.question) !== poll.question) return ACCEPT;
   // A council that has been replaced cannot say what its successor has logged.
-  if (body.poll.council.join() === poll.council.join()) poll.reported.set(signer, body.poll.index);
+  if (body.poll.council.join() !== poll.council.join()) return ACCEPT;
+  poll.reported.set(signer, body.poll.index);
+  poll.isLed ||= body.poll.unled !== true;
   return ACCEPT;
 }
 

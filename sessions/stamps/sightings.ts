@@ -12,7 +12,9 @@ import { decodeBody, type Hash, type NodeId, requestIdOf } from "../../protocol/
 import { SIGHTED_MAX } from "../../protocol/model/messages/sightings.ts";
 import { COUNCIL_LEAD_MS } from "../../protocol/result/times.ts";
 import { send } from "../effects.ts";
+import { isHeardWithin } from "../liveness/dead-nodes.ts";
 import type { Live, Machine } from "../state.ts";
+import { IN_FLIGHT_MS } from "./outages.ts";
 import { isBeingStamped, type Sighting } from "./state.ts";
 
 /** A committed fact is reported for this long. A machine that has missed that must read the block. */
@@ -27,7 +29,9 @@ const KEPT_PER_MEMBER_MAX = 256;
 /** Answers a poll with everything that could still get an earlier time than now through this node. */
 export function reportSightings(m: Machine, live: Live, sage: NodeId, question: number): void {
   const facts = [...new Set(unstampedFacts(m, live))];
-  const poll = { question, council: councilToPoll(live), index: live.chain.committed.head.index };
+  const isLed = live.leader !== null && isHeardWithin(m, live.leader.leader, IN_FLIGHT_MS);
+  const { index } = live.chain.committed.head;
+  const poll = { question, council: councilToPoll(live), index, ...(!isLed && { unled: true as const }) };
   // A list that is cut short proves nothing about what it leaves out.
   send(m, sage, "sightings", { facts: facts.slice(0, SIGHTED_MAX), poll: facts.length > SIGHTED_MAX ? null : poll });
 }

@@ -58,6 +58,8 @@ export interface Poll {
   readonly answered: Set<NodeId>;
   /** The nodes that have also listed the facts on their way, with their last committed blocks. */
   readonly reported: Map<NodeId, number>;
+  /** Whether one of those leads, or hears the leader. */
+  isLed: boolean;
 }
 
 /** See `contact.ts`. */

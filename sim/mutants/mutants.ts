@@ -21,6 +21,7 @@ import { RESULT_MUTANTS } from "./results.ts";
 import { SCORE_MUTANTS } from "./scores.ts";
 import { STOPPING_MUTANTS } from "./stopping.ts";
 import { SECRECY_MUTANTS } from "./secrecy.ts";
+import { RULE_MUTANTS } from "./rules.ts";
 import { SOLVER_MUTANTS } from "./solvers.ts";
 import { FEEDBACK_MUTANTS } from "./feedback.ts";
 import { UPGRADE_MUTANTS } from "./upgrade.ts";
@@ -239,6 +240,7 @@ export const MUTANTS: readonly Mutant[] = [
     "last !== undefined) sendAssignment(m, live, submission);",
   ),
   ...SECRECY_MUTANTS.map((mutant) => singleEdit(...mutant)),
+  ...RULE_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...SOLVER_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...PROOF_MUTANTS.map((mutant) => singleEdit(...mutant)),
   ...FEEDBACK_MUTANTS.map((mutant) => singleEdit(...mutant)),

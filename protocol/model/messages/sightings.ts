@@ -1,5 +1,5 @@
 /** What a node tells an organizer's machine about submissions and starts that are still on their way to it. */
-import { hash, integer, list, nodeId, nullable, struct } from "../codec.ts";
+import { hash, integer, list, literal, nodeId, nullable, optional, struct } from "../codec.ts";
 import { COUNCIL_MAX } from "./log.ts";
 import { INSTANT_MAX } from "./manifest.ts";
 
@@ -17,6 +17,8 @@ export const sightings = struct({
       /** The sender's council and last committed block. */
       council: list(nodeId, COUNCIL_MAX),
       index: integer(-1, Number.MAX_SAFE_INTEGER),
+      /** The sender does not hear a leader. */
+      unled: optional(literal(true)),
     }),
   ),
 });

@@ -66,23 +66,67 @@ test("late receipts: the sage stalls for 5.5 s at any point between two polls: a
   }
 });
 
-test("late receipts: the leader ignores the sage and dates a receipt nine seconds back: it gets only the usual five", () => {
-  const s = begin(SMALL);
+/** The leader makes a solution now, and logs it with an earlier time. */
+function backdate(s, atMs) {
   const leader = s.leader();
-  const outbound = (effects) => effects.filter(({ type, to }) => type !== "send" || to !== s.id(0));
-  s.world.hosts[leader].interceptors = [{ name: "shunning", outbound }];
-  s.until(50);
-  const at = EPOCH_MS + 41_000;
+  const at = EPOCH_MS + atMs;
   const program = { problem: "p0", language: "cpp", filename: "a.cpp", companions: [], nonce: new Uint8Array(16) };
   const message = s.sign(leader, "submission", { ...program, source: new TextEncoder().encode("// AC 50 0"), at });
   const id = submissionIdOf(message);
   const submission = decodeBody("submission", message.body);
   s.state(leader).live.leading.queue.push({ type: "receipt", id, message, submission, at });
   s.submit(bystander(s));
+  return id;
+}
+
+test("late receipts: the leader ignores the sage and dates a receipt nine seconds back: it gets only the usual five", () => {
+  const s = begin(SMALL);
+  const leader = s.leader();
+  const outbound = (effects) => effects.filter(({ type, to }) => type !== "send" || to !== s.id(0));
+  s.world.hosts[leader].interceptors = [{ name: "shunning", outbound }];
+  s.until(50);
+  const id = backdate(s, 41_000);
   s.until(60);
   assert.match(s.describe(id), /^AC at 4[5-7] s$/);
   assert.deepEqual(outagesOf(s.ledger()), []);
 });
+
+test("late receipts: the leader is cut off with a minority, and commits its last block afterwards: the time stays", () => {
+  const s = begin({ ...SMALL, clusterSize: 5 });
+  const majority = s.far.filter((node) => node !== s.leader()).slice(0, 2);
+  const submitter = bystander(s);
+  s.until(50);
+  s.cutUntil(70, [0, ...majority]);
+  s.until(50.5);
+  const id = s.submit(submitter);
+  s.world.runWhile(() => !s.ledger(submitter).submissions.has(id), 100e6, 1e3);
+  assert.match(s.describe(id, submitter), /at 51 s$/);
+  s.until(110);
+  assert.equal(s.describe(id, submitter), "AC at 51 s");
+  assert.deepEqual(
+    outagesOf(s.ledger()).flatMap(({ submissions }) => submissions),
+    [id],
+  );
+});
+
+for (const [backMs, isMarked] of [
+  [4000, false],
+  [9000, true],
+])
+  test(`late receipts: the council only ignores the polls, and dates a receipt ${backMs} ms back: marked: ${isMarked}`, () => {
+    const s = begin(SMALL);
+    const leader = s.leader();
+    const outbound = (effects) => effects.filter(({ message }) => message?.kind !== "sightings");
+    for (const node of [leader, ...s.far]) s.world.hosts[node].interceptors = [{ name: "ignoring", outbound }];
+    s.until(50);
+    const id = backdate(s, 50_000 - backMs);
+    s.until(60);
+    assert.equal(s.describe(id), `AC at ${50 - backMs / 1000} s`);
+    assert.equal(
+      outagesOf(s.ledger()).some(({ submissions }) => submissions.includes(id)),
+      isMarked,
+    );
+  });
 
 test("late receipts: an old block hides below a fresh one: the council takes it only from an earlier term", () => {
   const s = begin(SMALL);

@@ -15,7 +15,7 @@ import { worldFor } from "./hunting-grounds.ts";
 
 const HUNT = path.join(import.meta.dirname, "hunt.ts");
 /** These tests have scenarios of their own for some mutants. */
-const OTHER_TESTS = ["secrecy", "guard", "incarnations"]
+const OTHER_TESTS = ["secrecy", "guard", "incarnations", "rules"]
   .map((name) => readFileSync(path.join(import.meta.dirname, `${name}.long.test.ts`), "utf8"))
   .join();
 /** See organized-cases.ts, campaign-seeds.ts and ../results/exemptions.ts. */
