@@ -5,7 +5,19 @@ import { decisiveOutages } from "../../../protocol/ledger/facts/decisive-outages
 import { supposing } from "../../../protocol/ledger/supposing.ts";
 import { submissionIdOf } from "../../../protocol/model/index.ts";
 import { signSubmission } from "../../../protocol/model/submission-header.ts";
-import { ANN, contest, MINUTE, minute, newLog, problemsWith, rulesWith, SAGE, sign, STANDBY } from "./support/log.ts";
+import {
+  ANN,
+  BOB,
+  contest,
+  MINUTE,
+  minute,
+  newLog,
+  problemsWith,
+  rulesWith,
+  SAGE,
+  sign,
+  STANDBY,
+} from "./support/log.ts";
 
 const SECOND = 1 / 60;
 
@@ -43,7 +55,8 @@ function presigned(log, minutes, previous) {
 }
 
 /** The number of submissions in each outage that the organizer is asked about. */
-const asked = (log) => decisiveOutages(log.ledger, log.now).map(({ submissions }) => submissions.length);
+const asked = (log, stake = "score") =>
+  decisiveOutages(log.ledger, log.now, stake).map(({ submissions }) => submissions.length);
 
 test("marked times: they change no score: no one is asked", () => {
   const log = newLog();
@@ -58,7 +71,7 @@ test("marked times: one outage changes a score and another does not: only the fi
   backdated(log.at(15), "AC", 10);
   backdated(log.at(30), "WA", 20, { problem: "b" });
   assert.deepEqual(
-    decisiveOutages(log.ledger, log.now).map(({ from }) => from),
+    decisiveOutages(log.ledger, log.now, "score").map(({ from }) => from),
     [minute(10)],
   );
 });
@@ -118,7 +131,26 @@ test("marked times: a better answer to an optimization problem comes after the e
   });
   seen(log.at(10), "AC", {}, valued(1_000_000));
   backdated(log.at(70), "AC", 59, {}, valued(9_000_000));
-  assert.deepEqual(asked(log), [1]);
+  assert.deepEqual(asked(log, "rank"), [1]);
+});
+
+for (const [what, bobsMinute, expected] of [
+  ["stays behind Bob", 5, []],
+  ["passes Bob", 15, [1]],
+  ["ties with Bob", 10, [1]],
+] as const)
+  test(`marked times: in a ranking, Ann gains ten minutes and ${what}: asked about ${expected.length}`, () => {
+    const log = newLog();
+    stamp(log, log.at(bobsMinute).judged(BOB, "AC").id);
+    backdated(log.at(20), "AC", 10);
+    assert.deepEqual([asked(log, "rank"), asked(log, "score")], [expected, [1]]);
+  });
+
+test("marked times: in a ranking, rejecting all keeps the order, but only Ann may have lied: the organizer is asked", () => {
+  const log = newLog();
+  backdated(log.at(30), "AC", 10);
+  vouch(log, log.at(35).judged(BOB, "AC", { at: minute(15) }).id, 15);
+  assert.deepEqual(asked(log, "rank"), [2]);
 });
 
 test("supposing: a solution was overtaken by the next attempt: it keeps its place", () => {

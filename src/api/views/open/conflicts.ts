@@ -179,7 +179,8 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
   const unanswered = review.outages.filter(
     (each) => !each.isRejected && !lookup.isClosed(idOf({ kind: "vouched-times", subject: subjectOf(each) })),
   );
-  const decisive = unanswered.length === 0 ? [] : decisiveOutages(ledger, situation.state.now);
+  const stake = situation.isClass || situation.givesGrades ? "score" : "rank";
+  const decisive = unanswered.length === 0 ? [] : decisiveOutages(ledger, situation.state.now, stake);
   const vouched = unanswered
     .filter(({ machine, from }) => decisive.some((each) => each.machine === machine && each.from === from))
     .map(
