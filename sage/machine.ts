@@ -137,6 +137,7 @@ export function restoreSage(config: SageConfig, records: Iterable<StoredRecord>)
     stopped: new Set(),
     carriers: new Map(),
     reservedNames: new Map(),
+    memberNames: new Map(),
     closed: false,
     decidedStart: null,
     guestSeenAt: Number.NEGATIVE_INFINITY,

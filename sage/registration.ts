@@ -54,7 +54,7 @@ import {
 import { statementKeyOf } from "../protocol/model/secrecy.ts";
 import { withholdsStatements } from "../protocol/model/messages/manifest.ts";
 import { refusalOf, refuse, type Refused, removedReason } from "./refusals.ts";
-import { reservationRefusal } from "./reserved-names.ts";
+import { reservationRefusal, withMemberName } from "./reserved-names.ts";
 
 export { LOGIN_DROPPED, nameConflict, newcomerRefusal, refusalOf, refuse, type Refused } from "./refusals.ts";
 
@@ -76,7 +76,8 @@ function withContestProfile(s: Sage, request: Register): Register {
 
 export function onRegister(s: Sage, original: Register, node: NodeId): void {
   const previous = s.admitted.get(node);
-  const request = withChosenDivision(s.divisionChoices, withContestProfile(s, original), previous?.admission);
+  const named = withMemberName(s, withContestProfile(s, original), node);
+  const request = withChosenDivision(s.divisionChoices, named, previous?.admission);
   s.heardAt.set(node, s.now);
   if (!isSage(s)) {
     // Another node holds this seat now. The newcomer is told which, and asks there.

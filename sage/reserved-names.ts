@@ -5,7 +5,8 @@
  * `s` is the state of a sage, which is one of the organizer's machines. A name's `lookAlikeKeys` are shared by the
  * names that look like it, so those are kept free too.
  */
-import { lookAlikeKeys, type NodeId } from "../protocol/model/index.ts";
+import { generatedNameOf } from "../protocol/model/display-name.ts";
+import { lookAlikeKeys, type NodeId, type Register } from "../protocol/model/index.ts";
 import { refuse, type Refused } from "./refusals.ts";
 import type { Sage } from "./state.ts";
 import type { ReservedName } from "./types.ts";
@@ -13,8 +14,19 @@ import type { ReservedName } from "./types.ts";
 /** Replaces the earlier reservations. A node that has one of the names already keeps it. */
 export function reserveNames(s: Sage, names: readonly ReservedName[]): void {
   s.reservedNames.clear();
-  for (const { name, nodes } of names)
+  s.memberNames.clear();
+  for (const { name, nodes } of names) {
     for (const key of lookAlikeKeys(name)) s.reservedNames.set(key, [...(s.reservedNames.get(key) ?? []), ...nodes]);
+    for (const node of nodes) s.memberNames.set(node, name);
+  }
+}
+
+/** A member who joins without choosing a name gets the one that the club knows, unless another node has it. */
+export function withMemberName(s: Sage, request: Register, node: NodeId): Register {
+  const name = s.memberNames.get(node);
+  if (name === undefined || request.displayName !== generatedNameOf(node)) return request;
+  const isFree = lookAlikeKeys(name).every((key) => (s.names.get(key) ?? node) === node);
+  return isFree ? { ...request, displayName: name } : request;
 }
 
 /** Refuses a name that is reserved for other nodes, unless this node has it already. */

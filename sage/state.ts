@@ -92,6 +92,8 @@ export interface Sage {
   readonly names: Map<string, NodeId>;
   /** The nodes for which a name is kept, by the same keys. Its node keeps this current. */
   readonly reservedNames: Map<string, readonly NodeId[]>;
+  /** The same names, by node. */
+  readonly memberNames: Map<NodeId, string>;
   /** The addresses of registered nodes, and when each was last heard. */
   readonly addresses: Map<NodeId, readonly string[]>;
   readonly heardAt: Map<NodeId, Instant>;

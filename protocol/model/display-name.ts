@@ -19,3 +19,8 @@ export function readDisplayName(text: string): string | undefined {
     ? name
     : undefined;
 }
+
+/** The name of a node whose owner has chosen none. */
+export function generatedNameOf(node: string): string {
+  return `node ${node.slice(-6)}`;
+}

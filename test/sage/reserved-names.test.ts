@@ -25,3 +25,10 @@ test("reserved names: a node that has the name already keeps it, and a withdrawn
   sage.register(cyd, { displayName: "Eve" });
   assert.deepEqual(namesAt(sage), ["Bob", "Eve"]);
 });
+
+test("reserved names: a member's node that joins without a name gets hers, unless another of her nodes has it", () => {
+  const sage = new LoneSage();
+  sage.command({ type: "reserve-names", names: [{ name: "Bea", nodes: [bea.id, cyd.id] }] });
+  for (const node of [bea, bea, cyd]) sage.register(node, { displayName: `node ${node.id.slice(-6)}` });
+  assert.deepEqual(namesAt(sage), ["Bea", `node ${cyd.id.slice(-6)}`]);
+});

@@ -41,6 +41,7 @@ import { testTiming } from "./test-timing.ts";
 import { ProblemLibrary, type ProblemStatus } from "./problem-library.ts";
 import { ADDRESSES_MAX } from "../../../protocol/model/messages/registration.ts";
 import { recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
+import { generatedNameOf } from "../../../protocol/model/display-name.ts";
 import { isJudgeToken, keyAgreement } from "../../../protocol/model/secrecy.ts";
 import { languageProfilesOf } from "../../../protocol/model/judge-profile.ts";
 
@@ -126,7 +127,7 @@ export async function startNode(options: NodeOptions): Promise<RunningNode> {
     secretBytes: (length) => new Uint8Array(randomBytes(length)),
     keyAgreement: keyAgreement(secretKey, fastSharedPoint),
     role,
-    displayName: settings.name === "" ? `node ${signer.id.slice(-6)}` : settings.name,
+    displayName: settings.name === "" ? generatedNameOf(signer.id) : settings.name,
     isNameChosen: settings.name !== "",
     token: options.token,
     region: settings.region,
