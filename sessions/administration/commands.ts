@@ -241,6 +241,8 @@ export interface AdministrationView {
     readonly claimedAt: Instant;
     readonly receivedAt: Instant;
     readonly practice: boolean;
+    /** The results were finalized with this claim in the log. */
+    readonly wasPassedOver?: true;
   }[];
   /** At an organizer: what this contest would refuse, so that the page does not offer it. */
   readonly refuses?: Readonly<Record<"extensions" | "extraTime", boolean>>;

@@ -45,6 +45,7 @@ import { readsAsOrganizer } from "./reading.ts";
 import { hiddenFrom, unfinished } from "../../protocol/ledger/administration/orders.ts";
 import { changedBy } from "../../protocol/ledger/administration/rejudging.ts";
 import type { LoggedQuestion, Rejudging } from "../../protocol/ledger/administration/state.ts";
+import { wasLoggedBeforeFinalizing } from "../../protocol/ledger/administration/caveats.ts";
 import { timeToAccept } from "../../protocol/ledger/attestation.ts";
 import { readableLedger, readableRejudging } from "../secrecy/readable.ts";
 import { unheardResume } from "./unheard-resume.ts";
@@ -278,6 +279,14 @@ function delayedOf(ledger: Ledger): NonNullable<AdministrationView["delayed"]> {
     const claimedAt = logged && timeToAccept(ledger, logged);
     if (logged === undefined || claimedAt === undefined) return [];
     const { submitter, problem, at, practice } = logged;
-    return [{ submission: id, displayName: nameOf(ledger, submitter), problem, claimedAt, receivedAt: at, practice }];
+    const claim = {
+      submission: id,
+      displayName: nameOf(ledger, submitter),
+      problem,
+      claimedAt,
+      receivedAt: at,
+      practice,
+    };
+    return [wasLoggedBeforeFinalizing(ledger, logged) ? { ...claim, wasPassedOver: true as const } : claim];
   });
 }

@@ -75,8 +75,8 @@ async function finalize(options: FinalizeOptions): Promise<void> {
 
 /** The claims that an earlier finalization passed over stay as they are. */
 async function acceptTimes(options: SharedOptions): Promise<void> {
-  const { delayed = [], finalized } = (await ask(options, { type: "life" })).life;
-  const undecided = delayed.filter(({ receivedAt }) => receivedAt > (finalized?.at ?? 0));
+  const { delayed = [] } = (await ask(options, { type: "life" })).life;
+  const undecided = delayed.filter(({ wasPassedOver }) => wasPassedOver !== true);
   for (const { submission, displayName, claimedAt: at } of undecided) {
     const done = `submission ${submission.slice(0, 8)} of ${printable(displayName)} counts at ${formatTime(at)}`;
     await sendAdminCommand(options, { type: "accept-time", submission, at, reason: "" }, done);

@@ -30,10 +30,15 @@ export function unacceptedClaims(ledger: Ledger): readonly LedgerSubmission[] {
 
 /** Those that the organizer could not know of when finalizing. They can still be included. */
 export const claimsSinceFinalizing = rule((ledger: Ledger): readonly LedgerSubmission[] => {
-  const { finalized } = ledger.administration;
-  if (finalized === null) return [];
-  return unacceptedClaims(ledger).filter(({ at }) => at > finalized.at);
+  if (ledger.administration.finalized === null) return [];
+  return unacceptedClaims(ledger).filter((each) => !wasLoggedBeforeFinalizing(ledger, each));
 });
+
+/** The log's order decides, because correcting a clock can move the submission's own time across the finalization. */
+export function wasLoggedBeforeFinalizing({ administration, facts }: Ledger, logged: LedgerSubmission): boolean {
+  const { finalized } = administration;
+  return finalized !== null && logged.loggedAt <= finalized.at && logged.block < (facts.final?.block ?? Infinity);
+}
 
 /** Verdicts that count and come from tests that have been replaced since. An override is the jury's last word. */
 export function outdatedVerdicts(ledger: Ledger): readonly OutdatedVerdicts[] {

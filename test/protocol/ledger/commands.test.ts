@@ -687,7 +687,7 @@ test("delayed submissions: a claim that missed the end is listed, and after fina
     assert.deepEqual(claimsSinceFinalizing(log.ledger), []);
     log.submit(GUS, { at: minute(58) });
     log.at(66).submit(GUS, { at: minute(59) });
-    assert.equal(claimsSinceFinalizing(log.ledger).length, 1);
+    assert.equal(claimsSinceFinalizing(log.ledger).length, 2);
   }
 });
 

@@ -164,10 +164,9 @@ describe("the organizer's review", () => {
     assert.deepEqual([report.final, report.asOf], [true, Date.parse(feed.at(-1).data.finalized)]);
     assert.match(report.remarks.join("\n"), /revised .*: 1 submission added, 1 decision added/);
 
-    // `--accept-times` takes what arrived after the last finalization, by the clock that is set back below.
-    await w.world.pass(2000);
     await offline.context().setOffline(false);
     await w.judged(3);
+    // This can move the work to before the last finalization.
     await w.correctClock(laptop, -1000);
     assert.match((await laptop.ok("decide")).stdout, /Offline: points 0 → 1/);
     await command(laptop, "contest", "finalize", "--accept-times");
