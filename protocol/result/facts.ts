@@ -26,6 +26,8 @@ export interface SubmissionFact extends SignedByTeam {
 /** A team opens its individual window. */
 export interface StartFact extends SignedByTeam {
   readonly type: "start";
+  /** The contest's start in the team's room. */
+  readonly startsAt?: number;
 }
 
 export type TeamFact = SubmissionFact | StartFact;

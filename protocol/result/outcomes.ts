@@ -56,7 +56,7 @@ export function isOpenFor({ decided, timeline }: Omit<Rules, "manifest">, fact: 
 export function outcomeOf(rules: Rules, timed: Timed<SubmissionFact>, earlier: readonly Outcome[]): Outcome {
   const { fact, time, ownTime } = timed;
   // No two submissions of a team have the same time, so no tie is left to the order in which they were logged.
-  const at = Math.max(time.at, rules.timeline.startsAt, (earlier.at(-1)?.at ?? 0) + 1);
+  const at = Math.max(time.at, earliestTimeOf(rules.timeline, fact.team), (earlier.at(-1)?.at ?? 0) + 1);
   const status = statusOf(rules, timed, earlier);
   if (status !== "counts") return { fact, time, at: at as Instant, status, ...(ownTime && { ownTime }) };
   const allowedAt = Math.max(at, endOfInterval(rules.manifest, earlier));
@@ -65,12 +65,16 @@ export function outcomeOf(rules: Rules, timed: Timed<SubmissionFact>, earlier: r
   return ownTime === undefined ? outcome : { ...outcome, ownTime };
 }
 
+function earliestTimeOf({ startsAt, starts }: Timeline, team: NodeId): number {
+  return Math.min(startsAt, starts?.[team] ?? startsAt);
+}
+
 function statusOf(rules: Rules, { fact, time }: Timed<SubmissionFact>, earlier: readonly Outcome[]): Status {
   const { manifest, decided, timeline } = rules;
   if (actionInForce(decided, "dismiss", fact.id) !== undefined) return "dismissed";
   // A cut-off room cannot know that the contest was ended or a login was reset. What it was told has to stay true.
   if (!time.wasOpen) {
-    const at = Math.max(time.at, timeline.startsAt);
+    const at = Math.max(time.at, earliestTimeOf(timeline, fact.team));
     if (!isLoginValid(decided, fact.team, fact.login, at)) return "old-login";
     if (isOverAt(rules, fact.team, at)) return "practice";
     if (isBeforeWindow(timeline, fact.team, at)) return "not-started";
@@ -97,7 +101,7 @@ function endOfInterval({ rules }: Manifest, earlier: readonly Outcome[]): number
 
 /** A window opens at the team's first start, and each restart allows one more that was signed after it. */
 export function windowsOf(decided: Decided, team: NodeId, starts: readonly Timed<StartFact>[]): readonly Instant[] {
-  const { startsAt, restarts } = decided.timeline;
+  const { restarts } = decided.timeline;
   const [first, ...others] = starts
     .filter(({ fact, time }) => time.wasOpen || isLoginValid(decided, team, fact.login, time.at))
     .sort(compareTimed);
@@ -105,7 +109,15 @@ export function windowsOf(decided: Decided, team: NodeId, starts: readonly Timed
   const later = (restarts?.[team] ?? []).flatMap(
     (restartedAt) => others.find(({ fact, time }) => Math.min(fact.signedAt, time.at) > restartedAt) ?? [],
   );
-  return [...new Set([first, ...later].map(({ time }) => Math.max(time.at, startsAt) as Instant))];
+  return [...new Set([first, ...later].map(({ fact, time }) => openingOf(decided.timeline, fact, time.at)))];
+}
+
+/**
+ * Suppose that the lab starts the contest at 10:00 and the hall at 10:05, and the hall's start prevails. Ann's window
+ * from 10:01 must not begin again at 10:05, so her Start names the start that it is counted from.
+ */
+export function openingOf({ startsAt }: Timeline, fact: StartFact, at: number): Instant {
+  return Math.max(at, Math.min(startsAt, fact.startsAt ?? startsAt)) as Instant;
 }
 
 /** The timeline with these teams' windows, each in order. */

@@ -37,7 +37,9 @@ export function findingsIn(message: SignedMessage): FindingsFact | undefined {
 export function startIn(message: SignedMessage): StartFact | undefined {
   const start = message.kind === START_KIND ? decodeBody(START_KIND, message.body) : undefined;
   if (start === undefined) return undefined;
-  return { type: "start", id: requestIdOf(message), team: message.signer, signedAt: start.at, login: start.login?.key };
+  const { at: signedAt, login, startsAt } = start;
+  const fact = { id: requestIdOf(message), team: message.signer, signedAt, login: login?.key };
+  return { type: "start", ...fact, ...(startsAt !== undefined && { startsAt }) };
 }
 
 export function submissionIn(header: SignedMessage): SubmissionFact | undefined {

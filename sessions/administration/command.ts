@@ -182,7 +182,10 @@ function ask(
 function start(m: Machine, live: Live, request: string, reply: Reply): void {
   const fault = validateStart(live.ledger, m.self, m.now) ?? (isFull(m) ? "too-many" : undefined);
   if (fault !== undefined) reply(faulty(live.ledger, fault, m.now), true);
-  else reply({ type: "sent", id: submitRequest(m, signed(m, START_KIND, { at: m.now }), request) }, false);
+  else {
+    const message = signed(m, START_KIND, { at: m.now, startsAt: live.basis.startsAt });
+    reply({ type: "sent", id: submitRequest(m, message, request) }, false);
+  }
 }
 
 /** Issues the commands that the guard has released. The log may have grown meanwhile, so each is checked again. */

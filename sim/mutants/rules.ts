@@ -37,4 +37,11 @@ export const RULE_MUTANTS: readonly (readonly [string, string, string, string, s
     "if (!poll.isLed) return;",
     "",
   ],
+  [
+    "window-runs-again",
+    "a window from before the prevailing start opens with that start",
+    "protocol/result/outcomes.ts",
+    "fact.startsAt ?? startsAt",
+    "startsAt",
+  ],
 ];

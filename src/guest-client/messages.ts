@@ -147,8 +147,9 @@ export function unsentQuestionIn({ id, message, view }: Unlogged, key: GuestKey)
   return { id, at: body.at, problem: body.problem, text };
 }
 
-export function startOf({ key, contest, at }: SigningContext): SignedMessage {
-  return signMessage(key.signer, contest, START_KIND, countersigned({ key, contest }, start, { at }));
+export function startOf({ key, contest, at }: SigningContext, startsAt?: number): SignedMessage {
+  const body = { at, ...(startsAt !== undefined && { startsAt }) };
+  return signMessage(key.signer, contest, START_KIND, countersigned({ key, contest }, start, body));
 }
 
 export function disputeOf({ key, contest, at }: SigningContext, view: SubmissionView, reason: string): SignedMessage {

@@ -93,6 +93,8 @@ export class GuestOutbox {
   #undelivered: { readonly wording: string; readonly message: SignedMessage } | undefined;
   /** When the guest's time ends, according to the last status. */
   #endsAt: number | null | undefined;
+  /** The contest's start by the same status, until the guest's own window opens. */
+  #startsAt: number | undefined;
   /** Each `…Due` flag is set while its timer runs. A resend goes to another host, and a retry to the same busy one. */
   #isResendDue = false;
   /** This and `#busyRetries` count the attempts in a row, to lengthen the waits. */
@@ -242,7 +244,7 @@ export class GuestOutbox {
   /** It is not stored: a start that was sent again hours later would run down the guest's time unnoticed. */
   async start(onProgress: OnProgress, stop?: AbortSignal): Promise<unknown> {
     return await this.#hosts.ask(
-      async (host) => await present(host, startOf(this.contextAt(host)), onProgress, stop),
+      async (host) => await present(host, startOf(this.contextAt(host), this.#startsAt), onProgress, stop),
       stop,
     );
   }
@@ -477,6 +479,7 @@ export class GuestOutbox {
       // An earlier end may come before the next retry.
       if (this.#isRetryDue && event.status.endsAt !== this.#endsAt) void this.#presentMissing(host);
       this.#endsAt = event.status.endsAt;
+      this.#startsAt = event.status.startsAt ?? undefined;
     }
 
     // This event also comes when someone else's submission gets its attested time, which is often in a rush.

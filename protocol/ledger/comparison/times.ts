@@ -4,7 +4,15 @@ import type { Hash, Instant, NodeId } from "../../model/index.ts";
 import { hasAuthority, newAuthority } from "../../result/authority.ts";
 import { type Decided, subjectOf } from "../../result/decisions.ts";
 import { outageKey, type SubmissionFact, type TeamFact } from "../../result/facts.ts";
-import { compareTimed, type Outcome, outcomeOf, type Timed, windowsOf, withWindows } from "../../result/outcomes.ts";
+import {
+  compareTimed,
+  openingOf,
+  type Outcome,
+  outcomeOf,
+  type Timed,
+  windowsOf,
+  withWindows,
+} from "../../result/outcomes.ts";
 import {
   type BelievedTime,
   believedTime,
@@ -244,7 +252,9 @@ export function windowDifferences(context: Context, team: NodeId, { windows }: C
   const official = [timeline.starts?.[team] ?? [], timeline.laterStarts?.[team] ?? []].flat();
   if (official.join() === windows.join()) return [];
   const starts = result.starts.get(team) ?? [];
-  const stamped = starts.flatMap((fact) => formerTimes(context, fact).map(({ at }) => Math.max(at, timeline.startsAt)));
+  const stamped: readonly number[] = starts.flatMap((fact) =>
+    formerTimes(context, fact).map(({ at }) => openingOf(timeline, fact, at)),
+  );
   const isCurrent = official.join() === (result.windows.get(team) ?? []).join();
   const isStamped = isCurrent || official.every((at) => stamped.includes(at));
   const isClose = (at: number, place: number): boolean => Math.abs(at - (windows[place] ?? 0)) <= COUNCIL_LEAD_MS;

@@ -81,8 +81,13 @@ export const juryActions = [
 
 /**
  * Signed by a contestant. The window opens at the time of the block that logs it. `at` only ties the message to a
- * restart, so that no one can open a team's new window with its old message.
+ * restart, so that no one can open a team's new window with its old message. Since protocol 8, `startsAt` is the
+ * contest's start as the team knew it.
  */
-export const start = struct({ at: integer(0, INSTANT_MAX), login: countersignature });
+export const start = struct({
+  at: integer(0, INSTANT_MAX),
+  startsAt: optional(integer(0, INSTANT_MAX)),
+  login: countersignature,
+});
 
 export const statementRequest = struct({ at: integer(0, INSTANT_MAX) });

@@ -125,6 +125,33 @@ for (const participants of [2, 8]) {
   });
 }
 
+test("standbys: the later of two starts prevails: a window from the other room keeps its times", () => {
+  const s = begin(
+    { sages: 2, participants: 2, durationMs: 400_000, evaluators: "organizers", manifest: { windowMs: 120_000 } },
+    (early) => {
+      early.cutUntil(150, [1, 3]);
+      early.until(5);
+      early.command(0, { type: "open-contest", inMs: 1000 });
+    },
+  );
+  s.until(45);
+  s.command(2, { type: "start" });
+  s.until(50);
+  const id = s.submit(2);
+  s.until(55);
+  s.command(1, { type: "open-contest", inMs: 1000 });
+  s.until(100);
+  s.command(3, { type: "start" });
+  s.until(102);
+  for (const verdict of ["WA", "WA", "AC"]) s.submit(3, verdict);
+  s.until(240);
+  const { startsAt, starts } = s.ledger().administration.timeline;
+  assert.ok(s.seconds(startsAt) > 60);
+  assert.deepEqual([s.seconds(starts[s.id(2)]), s.describe(id)], [45, "AC at 50 s"]);
+  finalize(s, 1);
+  assert.equal(s.describe(id), "AC at 50 s");
+});
+
 for (const sageMajority of [false, true]) {
   test(`sages: one of two dies with sage_majority ${sageMajority}: the other ${sageMajority ? "waits" : "continues"}`, () => {
     const s = begin({ sages: 2, participants: 1, manifest: { sageMajority } });

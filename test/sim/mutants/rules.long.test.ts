@@ -11,6 +11,7 @@ for (const [mutant, file, name] of [
   ["shares-for-two", "rules/grants", "two solvers get no share"],
   ["absent-solver-blocks", "rules/grants", "one of three solvers is logged as absent"],
   ["answer-without-leader", "forks/late-receipts", "the leader is cut off with a minority"],
+  ["window-runs-again", "forks/standbys", "the later of two starts prevails"],
 ])
   test(`mutant ${mutant}: the test "${name}" catches it`, () => {
     const script = `await (await import("${WORKER}")).applyMutant("${mutant}");

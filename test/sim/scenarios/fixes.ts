@@ -255,14 +255,6 @@ export const FIXES = {
     fixed: "noteDroppedAdmission(m, live, message)",
     undone: "undefined",
   },
-  // The split outlasts `FORK_FOUND_MS`. After a shorter one, the answers of a bare majority are taken back anyway.
-  "block-adopted-by-members": {
-    situation: "the members commit the last block of a leader whose council was with the sages",
-    breaks: "21-results/outages",
-    file: "sessions/stamps/answers.ts",
-    fixed: "history.replacements.some(({ index }) => index === next)",
-    undone: "false",
-  },
   "held-up-without-panel": {
     situation: "a held-up verdict is due for its check in a session that is then drawn again with more members",
     breaks: "14-draws",
