@@ -127,7 +127,7 @@ for (const participants of [2, 8]) {
 
 test("standbys: the later of two starts prevails: a window from the other room keeps its times", () => {
   const s = begin(
-    { sages: 2, participants: 2, durationMs: 400_000, evaluators: "organizers", manifest: { windowMs: 120_000 } },
+    { sages: 2, participants: 2, durationMs: 360_000, evaluators: "organizers", manifest: { windowMs: 120_000 } },
     (early) => {
       early.cutUntil(150, [1, 3]);
       early.until(5);
