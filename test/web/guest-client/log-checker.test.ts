@@ -119,3 +119,20 @@ test("a log in which a vote was changed, or a block left out, is invalid", async
     assert.match(found?.fault ?? "valid", /the log is invalid/);
   }
 });
+
+test("a forged signature on a rival's block: the guest's own verdict stands, but she grants nothing", async () => {
+  const rivals = contest.taken[1].submission;
+  const forged = groups.map((group) => {
+    if (!hasVerdict(group, rivals)) return group;
+    const body = codec.decode(committed, group, 1 << 24);
+    const acks = body.acks.map((ack) => ({ ...ack, signature: ack.signature.toReversed() }));
+    return codec.encode(committed, { ...body, acks });
+  });
+  const whole = async (from) => {
+    const { roster } = await reader(forged)(from);
+    return { type: "log", roster, groups: from === 0 ? forged.map(base64) : [], isCut: false };
+  };
+  const checker = new LogChecker(told, state.self, whole);
+  assert.equal((await checker.check(submission)).fault, null);
+  assert.deepEqual([await checker.grantsFor(submission, {}, []), checker.isInvalid], [[], true]);
+});
