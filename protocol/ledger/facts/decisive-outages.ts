@@ -1,6 +1,5 @@
 /** Which marked times the organizer is asked about before finalizing. */
-import { rankingOf } from "../../contest/index.ts";
-import { compareRows, orderOf, type UnrankedRow } from "../../contest/rows.ts";
+import { compareRows, orderOf, rankingOf, type UnrankedRow } from "../../contest/index.ts";
 import type { Action, NodeId } from "../../model/index.ts";
 import { INSTANT_MAX } from "../../model/messages/manifest.ts";
 import { changesScore, scoreAfter } from "../claims.ts";

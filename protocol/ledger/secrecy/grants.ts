@@ -44,8 +44,9 @@ export interface GuestKeys {
 }
 
 /**
- * What a guest hands to a host that may be its rival. Each parcel is between one solver and the source's one-time key.
- * The guest's own key would not do, because after a reset a thief has that. Empty if these keys did not seal the source.
+ * What a guest hands to a host that may be its rival. Each is encrypted between one solver and the source's one-time
+ * key. The guest's own key would not do, because after a reset a thief has that. Empty if the source is not encrypted
+ * with these keys.
  */
 export function guestGrantsOf(
   ledger: Ledger,

@@ -245,7 +245,7 @@ export const GUEST_OPERATIONS = {
     when: "online",
     isLarge: true,
   },
-  /** Sends the key of the caller's source to the solvers that judge it. Each parcel is encrypted for one of them. */
+  /** Sends the key of the caller's source to the solvers that judge it. Each copy is encrypted for one of them. */
   "pass-grants": {
     request: v.object({
       submission: hash,

@@ -109,6 +109,8 @@ test("late receipts: the leader is cut off with a minority, and commits its last
   );
 });
 
+const IGNORING = { name: "ignoring", outbound: (all) => all.filter(({ message }) => message?.kind !== "sightings") };
+
 for (const [backMs, isMarked] of [
   [4000, false],
   [9000, true],
@@ -116,8 +118,7 @@ for (const [backMs, isMarked] of [
   test(`late receipts: the council only ignores the polls, and dates a receipt ${backMs} ms back: marked: ${isMarked}`, () => {
     const s = begin(SMALL);
     const leader = s.leader();
-    const outbound = (effects) => effects.filter(({ message }) => message?.kind !== "sightings");
-    for (const node of [leader, ...s.far]) s.world.hosts[node].interceptors = [{ name: "ignoring", outbound }];
+    for (const node of [leader, ...s.far]) s.world.hosts[node].interceptors = [IGNORING];
     s.until(50);
     const id = backdate(s, 50_000 - backMs);
     s.until(60);
