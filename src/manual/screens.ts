@@ -10,7 +10,7 @@ const CONTESTANT = {
   submissions: "participants.md#finding-a-mistake",
   board: "../reference/scoring.md",
   rules: "../reference/scoring.md",
-  network: "participants.md#disputing-a-verdict",
+  network: "participants.md#the-network",
   account: "participants.md#guests-keep-your-password",
   practice: "practice.md",
 };
