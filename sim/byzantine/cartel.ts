@@ -11,6 +11,7 @@ import {
   type LogEntry,
   submissionIdOf,
   termOfCertificate,
+  unreachable,
 } from "../../protocol/model/index.ts";
 import { idOfHeader } from "../../protocol/model/messages/evaluation.ts";
 import { readingBatches } from "../contest/batches.ts";
@@ -132,8 +133,18 @@ class Cartel {
         return (this.#ignoresRemovals = true);
       case "backdate-commands":
         return (this.#backdatesCommands = true);
-      default:
+      case "hold-back":
+      case "announce":
+      case "attest-twice":
+      case "retract":
+      case "drop-source":
+      case "strand":
+      case "tamper":
+      case "pool-signatures":
+      case "keep-old-rules":
         return this.#schemes.carryOut(attack);
+      default:
+        return unreachable(attack);
     }
   }
 

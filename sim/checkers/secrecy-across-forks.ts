@@ -42,7 +42,10 @@ export const secrecyAcrossForks: CheckerMaker = ({ contest, isHonest }): Checker
       return isDue ? undefined : "the grant for a source that is not assigned to it";
     }
     if (message.kind === "shares") {
-      const isDue = sharesIn(contest.contest, from, to, message).every(
+      const shares = sharesIn(contest.contest, from, to, message);
+      if (shares.some(({ problem }) => (ledger.secrecy.solves.get(problem)?.size ?? 0) < 3))
+        return "a share before the problem had three solvers";
+      const isDue = shares.every(
         ({ holder, problem }) => holder === teamOf(ledger.maps, to) || work.some((each) => each.problem === problem),
       );
       return isDue ? undefined : "another solver's share before it was given work";

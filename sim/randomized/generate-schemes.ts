@@ -23,6 +23,9 @@ const PARTICIPANTS = 5;
 const READY_MS = 15_000;
 const HARDSHIP_SHARE = 0.3;
 const FAULT_TYPES = ["crash", "crash-leader", "pause", "partition"] as const;
+/** Slow heartbeats keep a seed cheap. */
+const TIMING = { heartbeatMs: 1000, suspectMs: 3000, deadMs: 6000, recoveryMs: 10_000 };
+const FOR_GOOD_MS = 3_600_000;
 const STANDBY = { sages: 2, appointed: { 1: "standby" } } as const;
 
 type Situation = (random: RandomStream, atMs: number) => Partial<Scenario>;
@@ -115,6 +118,36 @@ const SITUATIONS = {
       safetyMs: atMs + forMs + 5000,
     };
   },
+  "leader cut off": (random, atMs) => ({
+    participants: 6,
+    clusterSize: 5,
+    timing: { ...TIMING, recoveryMs: 60_000 },
+    faults: [
+      { type: "isolate-sages", atMs, seats: 1, members: 0, withCouncil: true, forMs: random.between(12_000, 25_000) },
+    ],
+    workload: drawRound(random, 1, atMs - 100, 1000),
+    safetyMs: atMs + 35_000,
+  }),
+  // The sage and often one of the three solvers are gone for good before the first task.
+  "solvers alone": (random, atMs) => {
+    const leftDown = random.chance(0.6) ? [0, random.between(1, 3)] : [0];
+    const workMs = atMs + random.pick([12_000, 45_000]);
+    const solves = nodesFrom(1, 3).map(
+      (node) => ({ atMs: atMs + 1500 * node, node, problem: 0, verdict: "AC", costMs: 20 }) as const,
+    );
+    return {
+      participants: 6,
+      councilSize: 5,
+      evaluators: "solvers",
+      prying: true,
+      workload: [...solves, ...drawRound(random, 2, workMs, 4000).filter(({ node }) => node > 3)],
+      guests: [{ comesMs: 0, submissions: [{ atMs: workMs, verdict: "WA", costMs: 20 }] }],
+      faults: leftDown.map((node) => ({ type: "crash", node, atMs: atMs + 10_000, downMs: FOR_GOOD_MS })),
+      leftDown,
+      safetyMs: workMs + 10_000,
+      livenessMs: 120_000,
+    };
+  },
   "late sign-in": (random, atMs) => ({
     guests: [{ comesMs: 0, enrolled: true, submissions: [] }],
     lateSignIns: { [random.between(1, PARTICIPANTS)]: { guest: 0, signsInMs: atMs + 11_000 } },
@@ -163,8 +196,12 @@ const SITUATIONS = {
 
 export type SituationName = keyof typeof SITUATIONS;
 
+/** Each situation draws its own lot, so a new one leaves most seeds as they were. */
 export function situationOf(seed: number): SituationName {
-  return new Randomness(seed).stream(-1, "schemes/situation").pick(Object.keys(SITUATIONS) as SituationName[]);
+  const randomness = new Randomness(seed);
+  const names = Object.keys(SITUATIONS) as SituationName[];
+  const lots = names.map((name) => randomness.stream(-1, `schemes/${name}`).fraction());
+  return names[lots.indexOf(Math.max(...lots))] as SituationName;
 }
 
 export function drawSchemeScenario(seed: number): Scenario {
@@ -176,7 +213,7 @@ export function drawSchemeScenario(seed: number): Scenario {
     participants: PARTICIPANTS,
     councilSize: 3,
     sessionMs: 600_000,
-    timing: { heartbeatMs: 1000, suspectMs: 3000, deadMs: 6000, recoveryMs: 10_000 },
+    timing: TIMING,
     latency: drawLatencyModel(random),
     disputers: "none",
     workload: drawRound(random, situation.sages ?? 1, atMs, 8000),

@@ -118,7 +118,8 @@ function run(drawn: Scenario, options: RunOptions): RunResult {
     contest.begin();
     injector.schedule(scenario.faults);
     // The contest opens when all have registered: a node that has not must come back.
-    const maySleep = (node: number): boolean => scenario.joining === "given" || admitted.has(node);
+    const maySleep = (node: number): boolean =>
+      scenario.joining === "given" || node < scenario.sages || admitted.has(node);
     play(referee, () => injector.heal(scenario.leftDown.filter(maySleep), contest.mishap.victim));
   } catch (error) {
     failure = { ...explain(error), atMs: Math.round(world.now / 1000) };
