@@ -1,12 +1,10 @@
 /**
  * The commands that a sage takes from its own node, and its replies.
  *
- * A sage is one of the organizer's machines, and `s` is its state. Its seat is its right to sign for the contest. It
- * can transfer the seat to another machine, or reclaim it from one that is lost.
+ * `s` is the sage's state. A sage can transfer its seat to another machine, or reclaim it from one that is lost.
  *
- * An admission is a sage's signed record that a node or a guest (who takes part from a browser) has registered. To
- * enroll a team is to admit it on the organizer's word. A sage "listens" while it waits to hear of a member list that
- * may exist already.
+ * An admission is a sage's signed record that a node or a guest has registered. To enroll a team is to admit it on the
+ * organizer's word. A sage "listens" while it waits to hear of a member list that may exist already.
  */
 import { type Admission, divisionAmong } from "../protocol/model/messages/registration.ts";
 import { type Instant, type NodeId, unreachable } from "../protocol/model/index.ts";

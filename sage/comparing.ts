@@ -1,6 +1,6 @@
 /**
- * Before the start, the sages regularly repair what was lost between them. A sage is one of the organizer's machines,
- * and `s` is its state. An admission is a sage's signed record that a node has registered, and a removal takes it back.
+ * Before the start, the sages regularly repair what was lost between them. `s` is the sage's state. An admission is a
+ * sage's signed record that a node has registered, and a removal takes it back.
  *
  * A short list of these records is sent whole. A long one is divided into buckets by the hash of each node's id. A sage
  * then sends a summary, with one checksum for each bucket, and gets back the records of the buckets that differ.

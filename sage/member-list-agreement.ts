@@ -5,10 +5,8 @@
  * A promise closes the sage's registration, and only then shows its reveal: its share of the randomness that draws the
  * first clusters. So no node can register an id that fits a known draw (protocol.md §2, §3).
  *
- * A sage is one of the organizer's machines, and `s` is its state. Its seat is its right to sign for the contest. A
- * seat can be transferred, and reclaimed from a holder that is lost. A sage "listens" while it waits to hear of a list
- * that may exist already. Messages call the member list `roster`. An admission is a sage's signed record that a node
- * has registered. A standby is a further machine that can act for a seat.
+ * `s` is the sage's state. A sage "listens" while it waits to hear of a list that may exist already. Messages call the
+ * member list `roster`. An admission is a sage's signed record that a node has registered.
  */
 import {
   BALLOTS_MAX,

@@ -1,8 +1,8 @@
 /**
  * Why a registration is refused, as a stable code and a sentence for the person who tried.
  *
- * A sage is one of the organizer's machines, and `s` is its state. `s.roster` is the signed member list. A guest takes
- * part from a browser, so the sentences for guests name no commands.
+ * `s` is the sage's state. `s.roster` is the signed member list. The sentences for guests name no commands, because a
+ * browser cannot run them.
  */
 import {
   hashOf,

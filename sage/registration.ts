@@ -3,10 +3,8 @@
  * The sages exchange their admissions and removals, so that any of them can propose the member list. Repeating a
  * message changes nothing.
  *
- * A sage is one of the organizer's machines, and `s` is its state. Its seat is its right to sign for the contest. A
- * guest takes part from a browser. An enrolled team is one that the organizer has listed on the roster, and that is
- * admitted as a guest without asking. The field `s.roster` is something else: the signed member list. A judge profile
- * is a hash of everything in the sandbox that can affect a verdict.
+ * `s` is the sage's state. An enrolled team is one that the organizer has listed on the roster, and that is admitted as
+ * a guest without asking. The field `s.roster` is something else: the signed member list.
  */
 import {
   ADDRESSES_MAX,

@@ -1,9 +1,9 @@
 /**
- * Names that only certain nodes may register with. A club is a lasting list of people. Its members who have a node of
- * their own register themselves, so their names must be kept free for them until then.
+ * Names that only certain nodes may register with. A club's members who have a node of their own register themselves,
+ * so their names must be kept free for them until then.
  *
- * `s` is the state of a sage, which is one of the organizer's machines. A name's `lookAlikeKeys` are shared by the
- * names that look like it, so those are kept free too.
+ * `s` is the sage's state. A name's `lookAlikeKeys` are shared by the names that look like it, so those are kept free
+ * too.
  */
 import { generatedNameOf } from "../protocol/model/display-name.ts";
 import { lookAlikeKeys, type NodeId, type Register } from "../protocol/model/index.ts";

@@ -1,10 +1,9 @@
 /**
  * The state of one sage, called `s` everywhere, and the helpers through which it emits effects.
  *
- * A sage is one of the organizer's machines. It admits nodes and guests (who take part from a browser), and agrees with
- * the other sages on the member list, which fields call `roster`. Its seat is its right to sign for the contest. A
- * reveal is its share of the randomness that draws a session's clusters. An admission is a sage's signed record that a
- * node has registered. "Its node" is the program that runs this state machine.
+ * Fields call the member list `roster`. A reveal is a sage's share of the randomness that draws a session's clusters.
+ * An admission is a sage's signed record that a node has registered. "Its node" is the program that runs this state
+ * machine.
  */
 import type {
   Admission,

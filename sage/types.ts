@@ -1,9 +1,7 @@
 /**
  * The configuration, commands, replies and notices of a sage's state machine.
  *
- * A sage is one of the organizer's machines. It admits nodes and guests (who take part from a browser), signs the
- * member list, and releases the problems' keys at the start. Its seat is its right to do so, which it can transfer. For
- * each session it reveals one link of a hash chain, whose tip is in the manifest, as randomness for the draw of
+ * For each session a sage reveals one link of a hash chain, whose tip is in the manifest, as randomness for the draw of
  * clusters.
  */
 import type {

@@ -4,7 +4,6 @@
  * `m` is this node's whole state. `request` identifies the caller, and every reply carries it. The last argument of
  * `reply` says whether that reply is the final one. An organizer's command has the released type `order`.
  *
- * A sage is an organizer's machine. A guest is a contestant in a browser, and a host is a node that serves guests.
  * `live` is the part of the state that exists once the member list is known. `commands.ts` describes each command.
  */
 import { setSlots } from "./evaluation/evaluator.ts";

@@ -1,10 +1,6 @@
 /**
  * The commands that a person or a tool sends to its own node, and the replies, which are JSON except for bytes.
  *
- * A sage is an organizer's machine. A guest is a contestant in a browser, and a host is a node that serves guests. The
- * member list is fixed at the contest's start. A team's mandate is its right to judge and vote, which one of its nodes
- * holds at a time.
- *
  * A receipt is a sage's signed statement that it had a guest's submission, which the browser keeps in case the log is
  * lost. The final tests are secret tests that run after the end.
  */

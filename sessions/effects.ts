@@ -3,9 +3,8 @@
  * once. Each adds an effect to the current step, and the driver carries the effects out in order.
  *
  * `m` is this node's whole state. A busy node collects its messages for a short time, a cycle, and sends them as one
- * batch. A message that is covered has no signature of its own, because the batch's stands for it. A guest is a
- * contestant in a browser. It is reached through hosts, which serve its page, and carriers, which only pass its
- * messages on.
+ * batch. A message that is covered has no signature of its own, because the batch's stands for it. A guest is reached
+ * through hosts, which serve its page, and carriers, which only pass its messages on.
  */
 import {
   type BodyOf,

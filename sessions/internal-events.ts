@@ -2,14 +2,12 @@
  * Dispatches the events with which a node's modules inform each other. They are handled in the step that raised them,
  * and within one event the order of the calls matters.
  *
- * `m` is this node's whole state, and `live` is the part that exists once the member list is known. The central leader
- * orders the log for a term, the council commits its blocks, and a cluster is a group of judges with a leader of its
- * own. A sage is an organizer's machine, and its seat is its authority, which a transfer passes on. A branch is one
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A branch is one
  * side of a forked log.
  *
- * A session is a period of the contest with its own clusters. A certificate is the votes that elected a leader. The
- * tail is the blocks that are stored but not committed, and a body is a submission's source. The lobby holds what was
- * announced and asked before the start. A fact is a signed statement that waits for the log.
+ * A certificate is the votes that elected a leader. The tail is the blocks that are stored but not committed, and a
+ * body is a submission's source. The lobby holds what was announced and asked before the start. A fact is a signed
+ * statement that waits for the log.
  */
 import { type LeaderCertificate, type NodeId, termOfCertificate, unreachable } from "../protocol/model/index.ts";
 import { notify, setTimer } from "./effects.ts";

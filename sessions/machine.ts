@@ -3,11 +3,10 @@
  * timer or a user's command, and carries out the effects that come back. This file only dispatches.
  *
  * `m` is this node's whole state. `m.live` is null until the member list is known, which happens at the contest's
- * start. A sage is an organizer's machine. A message's validity says whether it was accepted, ignored, or rejected as
- * its sender's fault.
+ * start. A message's validity says whether it was accepted, ignored, or rejected as its sender's fault.
  *
- * The manifest is the contest's signed rules. The lobby holds announcements and questions from before the start. A
- * repair is the catching up of a node that has lost data, during which it ignores some kinds of message.
+ * The lobby holds announcements and questions from before the start. A repair is the catching up of a node that has
+ * lost data, during which it ignores some kinds of message.
  */
 import { setConnected } from "./liveness/state.ts";
 import {

@@ -2,14 +2,9 @@
  * The events that a node reports to its user, its pages and its log, as plain data that can be written as JSON
  * (`notify` effects).
  *
- * A sage is an organizer's machine, and its seat is its authority. A guest is a contestant in a browser, and a host
- * serves guests. The contest is divided into sessions, each with its own clusters of judges, or evaluators. The central
- * leader orders the log, and the council commits it. A receipt is the entry that records a submission.
- *
- * A term is one central leader's time in office, and a round is one attempt to elect a leader. A scope is where an
- * election takes place. A standby is a spare sage. A fact is something signed that the log must get, such as a
- * submission or a command. `attempt` numbers the times that a submission was assigned, and `index` is a block's place
- * in the log. A dispute panel is the judges that run a disputed submission again.
+ * A round is one attempt to elect a leader. A scope is where an election takes place. A fact is something signed that
+ * the log must get, such as a submission or a command. `attempt` numbers the times that a submission was assigned, and
+ * `index` is a block's place in the log.
  */
 import type { Outcome } from "../protocol/ledger/disputes/state.ts";
 import type { Action, Hash, Instant, NodeId, Offence, Verdict } from "../protocol/model/index.ts";

@@ -2,8 +2,7 @@
  * The organizers' views of the contest, as plain data: the audit log of their commands, and the members with their
  * machines. The log and these views spell a command `order`.
  *
- * `m` is this node's whole state. The ledger is the contest's state as the log gives it. A guest is a contestant in a
- * browser. A team's mandate is its right to judge and vote, which one node holds at a time.
+ * `m` is this node's whole state.
  */
 import { elapsedMs } from "../protocol/contest/index.ts";
 import { declineMessageId } from "../protocol/ledger/administration/announced.ts";

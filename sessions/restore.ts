@@ -4,7 +4,7 @@
  *
  * `live` is the part of the state that exists once the member list is known. A body is a submission with its source,
  * and the tail is the uncommitted blocks. A stray is a stored block that cannot be linked to the log, which shows that
- * data was lost. The repair then keeps the node from voting until it has caught up. A sage is an organizer's machine.
+ * data was lost. The repair then keeps the node from voting until it has caught up.
  */
 import {
   decodeMessage,

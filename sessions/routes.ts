@@ -6,11 +6,9 @@
  * only once the member list is known. `members`, `participants` and `evaluators` also limit the signers.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known. `signer` wrote the
- * message, and `from` delivered it. A sage is an organizer's machine. A guest is a contestant in a browser.
+ * message, and `from` delivered it.
  *
- * The council is the few members that acknowledge the log's blocks, and a cluster is a group of judges, or evaluators.
- * A host is a node that serves guests. After a fork of the log, the branch that has lost is called dropped. The ledger
- * is the contest's state as the log gives it.
+ * After a fork of the log, the branch that has lost is called dropped.
  */
 import {
   ACK_KIND,

@@ -3,13 +3,8 @@
  * has an owner, which is a folder or a file of sessions/. Other modules read the field, and change it only through the
  * owner's functions. `npm run check` enforces that (scripts/state-owners.ts).
  *
- * The manifest is the contest's signed rules, and a sage is an organizer's machine. The contest is divided into
- * sessions. In each, the members are drawn into clusters, which judge, and elect a central leader, which orders the log
- * for a term. A small council commits its blocks, and folding them gives the ledger, the contest's state. A fork is a
- * log that has continued in two branches.
- *
  * A fact is something signed that the log must get, such as a submission or a command. A body is a submission with its
- * source. A task is one attempt to judge it, and a deputy sends a task's verdict if the cluster's leader does not.
+ * source. A task is one attempt to judge it.
  */
 import type { LineReport } from "../protocol/model/machine.ts";
 import type { Council } from "../protocol/ledger/attestation.ts";

@@ -1,13 +1,10 @@
 /**
  * Builds the read-only views of a node that `views.ts` declares: its status, the scoreboard, its peers and submissions.
  *
- * `m` is this node's whole state, and `live` is the part that exists once the member list is known. The ledger is the
- * contest's state as the log gives it. A session is a period of the contest with its own clusters of judges. A sage is
- * an organizer's machine, and a standby is a spare one.
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  *
- * The central leader orders the log, and the council commits its blocks. The outbox holds the submissions that have no
- * verdict yet. From the freeze on, the public scoreboard hides new results. `isClosed` means that the viewer has not
- * pressed Start yet, in a contest where each team has its own time.
+ * The outbox holds the submissions that have no verdict yet. From the freeze on, the public scoreboard hides new
+ * results. `isClosed` means that the viewer has not pressed Start yet, in a contest where each team has its own time.
  */
 import {
   type Board,

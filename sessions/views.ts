@@ -1,13 +1,9 @@
 /**
  * The types of a node's read-only views, for pages, commands and tools. All are plain data that can be written as JSON.
  *
- * The manifest is the contest's signed rules, and a sage is an organizer's machine. A session is a period of the
- * contest with its own clusters of judges, or evaluators. The central leader orders the log, and the council commits
- * it. A receipt is the entry that records a submission. A guest is a contestant in a browser, served by a host.
- *
  * An attempt is one assignment of a submission to a cluster. The outbox holds this node's submissions until they are
- * settled. A juror is a node that only judges, and the jury is the people who rule on submissions. Scores whose names
- * end in `Micros` are in millionths, and a cost is a run's executed instructions at fixed prices.
+ * settled. Scores whose names end in `Micros` are in millionths, and a cost is a run's executed instructions at fixed
+ * prices.
  */
 import type { Hash, Instant, Language, NodeId, TestResult, Verdict } from "../protocol/model/index.ts";
 import type { NodeRole } from "./config.ts";

@@ -1,8 +1,8 @@
 /**
  * The layout around every view: navigation, clock, settings and connection banners.
  *
- * The same page serves a node's owner, a guest (a contestant in a browser), and with `import.meta.site` a static
- * website. `hello` is the node's first event, which says what kind of page this is. A sage is an organizer's node.
+ * The same page serves a node's owner, a guest, and with `import.meta.site` a static website. `hello` is the node's
+ * first event, which says what kind of page this is.
  *
  * `route` has the segments of the view's path. In a *class*, the organizer is a teacher, and some tabs have other
  * names.

@@ -1,14 +1,10 @@
 /**
- * The fold of the committed log: it applies each block to the ledger, which is the contest's state according to the
- * log. Equal logs give equal ledgers. Nothing that a leader writes is believed before its certificate is checked
- * (protocol.md §6.7).
+ * The fold of the committed log: it applies each block to the ledger. Equal logs give equal ledgers. Nothing that a
+ * leader writes is believed before its certificate is checked (protocol.md §6.7).
  *
  * - A void entry is an invalid one. It stays in the log, and every node skips it for the same reason.
- * - The central leader signs the blocks of its term, and the council is the few members that acknowledge them.
- * - A session is a period with its own clusters, the groups of members that judge. A draw chooses them at random.
  * - A fact is a signed statement that the result depends on, such as a submission or an organizer's decision.
- * - A sage is one of the organizer's machines. A dead letter is a submission that no one could judge.
- * - An assignment gives a submission to a cluster. A biased one names another cluster than the rules give.
+ * - A biased assignment names another cluster than the rules give.
  *
  * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.
  */

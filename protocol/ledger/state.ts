@@ -2,10 +2,8 @@
  * The ledger, which is the contest's state according to the committed log, and the changes that entries make to it.
  * `fold.ts` applies the entries.
  *
- * - A member is a machine that takes part. A guest takes part from a browser. A sage is an organizer's machine.
- * - The central leader signs the blocks of its term, and the council is the few members that acknowledge them.
- * - For each session, a draw divides the members into clusters, which judge. The sages' reveals are its randomness.
- * - A receipt records that a submission has arrived. A dead letter is a submission that no one could judge.
+ * - A member is a machine that takes part.
+ * - The sages' reveals are the randomness for each session's draw of clusters.
  * - A void entry is an invalid one, which every node skips.
  */
 import { scorePrecisionOf, versionOf } from "../model/messages/manifest.ts";

@@ -3,7 +3,7 @@
  * (docs/internals/people.md). Both begin with a `link` that the organizer's machine mails to the address.
  *
  * A request is encrypted for the organizers, and its reply is encrypted with `replyKey`, so a contestant's node that
- * passes them on can read neither. A sage is one of the organizer's machines.
+ * passes them on can read neither.
  */
 import { bytes, list, literal, type ShapeOf, struct, text, union } from "./codec.ts";
 import type { Manifest } from "./messages/manifest.ts";

@@ -1,12 +1,6 @@
 /**
  * The differences between versions of the protocol. A contest keeps the version of its manifest, so a rule that changed
  * keeps its old behavior for older contests (`rulebook.ts`).
- *
- * A sage is one of the organizer's machines, and holds a seat. The council is the few members that acknowledge the
- * log's blocks, and a cluster is a group that judges. A fork is a log with two branches, of which one loses. A mandate
- * is the right of one of a team's nodes to vote and judge for it. A guest takes part from a browser, through a host.
- * The beacon is the random value that draws a session's clusters. To attest a submission is to sign when one first had
- * it. A profile is a hash of everything in the sandbox that can affect a verdict.
  */
 
 /** The protocol version of new contests. */

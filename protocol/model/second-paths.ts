@@ -1,9 +1,9 @@
 /**
  * What guests' pages have found out about their paths to other machines, and how the organizer is told.
  *
- * A guest takes part from a browser. Its second path is a way to keep submitting if the machine that serves it fails:
- * another machine's web address, or a channel, which is a WebRTC connection to a node. To open a channel, a browser
- * learns its public address from a STUN server.
+ * A second path lets a guest keep submitting if the machine that serves her fails. It is another machine's web address,
+ * or a channel, which is a WebRTC connection to a node. To open a channel, a browser learns its public address from a
+ * STUN server.
  */
 
 /** A page reports this many of the latest periods in which it has worked through contestants' nodes. */

@@ -7,12 +7,11 @@
  * that reveals a secret until this node's log is known to be current. The lobby takes questions and some commands
  * before the start.
  *
- * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A sage is an
- * organizer's machine. `request` identifies the caller that waits for the replies, and the last reply is `final`.
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. `request`
+ * identifies the caller that waits for the replies, and the last reply is `final`.
  *
- * The ledger is the contest's state as the log gives it. A fact is a signed statement that counts wherever it is in the
- * log, and a late fact arrives after the results were finalized. A confirmation is an organizer's rerun of a verdict.
- * `faulty` makes the error reply for a code.
+ * A fact is a signed statement that counts wherever it is in the log, and a late fact arrives after the results were
+ * finalized. `faulty` makes the error reply for a code.
  */
 import { isOver, isOverForAll, printFlagOf } from "../../protocol/contest/index.ts";
 import { answerable } from "../../protocol/ledger/administration/comments.ts";

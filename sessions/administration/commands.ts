@@ -2,9 +2,8 @@
  * The commands with which a user administers a contest or asks about its administration, and their replies. All are
  * plain data that can be written as JSON.
  *
- * A sage is an organizer's machine. A rejudging runs submissions again, and changes no verdict until it is applied. A
- * dead letter is a submission that no one could judge. In a fork, two parts of a contest continue the log separately,
- * and a merge carries the events of one into the other. Fields that end in `Micros` count millionths of a point.
+ * A rejudging runs submissions again, and changes no verdict until it is applied. Fields that end in `Micros` count
+ * millionths of a point.
  *
  * The freeze hides the latest submissions from the public scoreboard. Practice is a submission after the team's end,
  * which does not count. A window is a team's individual contest time. In a view, `by` is the node that signed the

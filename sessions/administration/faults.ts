@@ -1,7 +1,6 @@
 /**
  * The error replies to the commands with which organizers run a contest, and with which contestants ask and start. Each
- * code has the sentence that a user reads. A sage is an organizer's machine, a dead letter is a submission that no one
- * could judge, and the ledger is the contest's state as the log gives it.
+ * code has the sentence that a user reads.
  */
 import type { ErrorDetails } from "../../protocol/model/error-details.ts";
 import type { Action } from "../../protocol/model/index.ts";

@@ -2,13 +2,12 @@
  * How a node reacts when the log commits an organizer's command, a contestant's question, or a transfer of a sage's
  * authority. It answers the local caller that was waiting, notifies its user, and starts any work that follows.
  *
- * The log's spelling of a command is `order`. One that turns out invalid is void. A sage is an organizer's machine, and
- * collects every submission's source. The lobby holds what was announced before the start. `m` is this node's whole
- * state, and `live` is the part that exists once the member list is known.
+ * The log's spelling of a command is `order`. One that turns out invalid is void. A sage collects every submission's
+ * source. The lobby holds what was announced before the start. `m` is this node's whole state, and `live` is the part
+ * that exists once the member list is known.
  *
- * A fault is the reason why a command is void, and `concludeWith` sends the caller its final reply. A seat is a sage's
- * authority. A dead letter is a submission that no one could judge, and practice is one that came after the team's end.
- * A submission in the phase `accepted` is logged, but has no judges yet.
+ * A fault is the reason why a command is void, and `concludeWith` sends the caller its final reply. Practice is a
+ * submission that came after the team's end. A submission in the phase `accepted` is logged, but has no judges yet.
  */
 import { AUTHORITY_BYTES_MAX, authority, codec, type SignedMessage } from "../../protocol/model/index.ts";
 import { settleDetail } from "../submissions/details.ts";

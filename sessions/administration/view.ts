@@ -2,9 +2,8 @@
  * Builds the views of the contest's state, its clarifications and its rejudgings, for pages and commands. They only
  * read, and leave out what this node's user may not see, such as verdicts behind the scoreboard's freeze.
  *
- * `m` is this node's whole state, and `live` is the part that exists once the member list is known. The ledger is the
- * contest's state as the log gives it. A rejudging runs submissions again, and changes no verdict until it is applied.
- * A dead letter is a submission that no one could judge. A sage is an organizer's machine.
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A rejudging runs
+ * submissions again, and changes no verdict until it is applied.
  *
  * Practice is a submission after the team's end. The standings are the state from which a scoreboard is computed, and
  * an entry is what one submission contributes to them. The `readable…` functions decrypt the verdicts that this node

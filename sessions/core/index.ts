@@ -4,12 +4,12 @@
  * `roster`). Both stand behind one `step`.
  *
  * Messages of a kind in `SAGE_KINDS`, and timers and records named `sage/…`, go to the sage, and everything else goes
- * to the session machine. Whatever the sage publishes, the session machine of the same node receives too. A seat is a
- * sage's authority, and a transfer moves it to another machine. A guest is a contestant in a browser.
+ * to the session machine. Whatever the sage publishes, the session machine of the same node receives too. A transfer
+ * moves a seat to another machine.
  *
  * Both machines are pure: a step takes an event and returns effects, such as messages to send, which the driver carries
- * out. For a message it also returns a validity, which says whether the message was accepted. The manifest is the
- * contest's signed rules, and `participant.live` is null until the member list is known.
+ * out. For a message it also returns a validity, which says whether the message was accepted. `participant.live` is
+ * null until the member list is known.
  */
 import { awaitsOwnAdmission } from "../index.ts";
 import {

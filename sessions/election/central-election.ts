@@ -1,7 +1,7 @@
 /**
- * A candidate's side of the election of the central leader, which orders the log (protocol.md §4, central scope). The
- * candidates are the leaders of the clusters (groups of judges), those of the first few clusters before the others. The
- * voters are the council, the nodes that commit blocks. A term is a session of the contest and a round within it.
+ * A candidate's side of the election of the central leader (protocol.md §4, central scope). The candidates are the
+ * leaders of the clusters, those of the first few clusters before the others. The voters are the council. A term is a
+ * session of the contest and a round within it.
  *
  * A vote is also the `Sealed` promise of §5: it reports the voter's head, its last block, and the voter stops
  * acknowledging lower terms. The winner continues from the highest head among its votes, so any candidate may win.
@@ -13,7 +13,7 @@
  * `live.promised` is the highest term that this node has promised, or −1. A certificate is the winner's votes, and a
  * tenure is one node's unbroken time as leader in a session. A vote is `dropped` if its voter has given up a block that
  * it once acknowledged, and then counts only with evidence of a lie. A node that has lost data is behind its fence
- * until its log has passed every term in which it may have signed something. A sage is an organizer's machine.
+ * until its log has passed every term in which it may have signed something.
  */
 import { isClockUnchecked } from "../clock/doubt.ts";
 import { askTime } from "../liveness/clock.ts";

@@ -1,11 +1,10 @@
 /**
- * What the candidates and the voters share in the election of the central leader, which orders the log (protocol.md §4,
- * central scope; §5 `Sealed`). The candidates are the leaders of clusters (groups of judges), and the voters are the
- * council, the nodes that commit blocks. A term is a session of the contest and a round within it. A recovery replaces
- * a council that has lost its majority.
+ * What the candidates and the voters share in the election of the central leader (protocol.md §4, central scope; §5
+ * `Sealed`). The candidates are the leaders of clusters, and the voters are the council. A term is a session of the
+ * contest and a round within it. A recovery replaces a council that has lost its majority.
  *
- * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A sage is an
- * organizer's machine. To stand is to be a candidate.
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known. To stand is to be a
+ * candidate.
  */
 import { isBehindFence } from "../repair/fence.ts";
 import {

@@ -8,8 +8,7 @@
  * the member list is known.
  *
  * A slot is room for one running job. An idle run is background work in a free slot, which gives way to tasks. A
- * revision is a version of a problem's tests. A sage is an organizer's machine, and collects every source. In a contest
- * that keeps its tests secret, a solver is a participant that may judge a problem because it has solved it.
+ * revision is a version of a problem's tests. A sage collects every source.
  */
 import {
   type Assignment,
@@ -429,6 +428,6 @@ export function sendDetail(
   const body = protectDetail(m, live, logged, detail);
   if (body.sealed === undefined) send(m, logged.submitter, "detail", body);
   else sendSealedDetail(m, logged.submitter, samplesOf(detail), body);
-  // A guest is a contestant in a browser. The node that serves her may not be known here yet, so a copy is kept.
+  // The node that serves a guest may not be known here yet, so a copy is kept.
   if (live.ledger.maps.guests.has(logged.submitter)) keepForUnheardHosts(m, body);
 }

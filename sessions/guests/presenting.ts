@@ -1,14 +1,14 @@
 /**
- * A host presents its guests' messages to the contest (guests.md, "Guests"). A guest is a contestant in a browser, who
- * signs there: a submission, a question, a dispute, or the start of her own time. The host stores the message before it
- * acknowledges it, and resends it until the log has it, like one of its own. If two hosts present the same message, it
- * counts once. A guest with a team's login signs with that login too, which is the countersignature.
+ * A host presents its guests' messages to the contest (guests.md, "Guests"). A guest signs them in her browser: a
+ * submission, a question, a dispute, or the start of her own time. The host stores the message before it acknowledges
+ * it, and resends it until the log has it, like one of its own. If two hosts present the same message, it counts once.
+ * A guest with a team's login signs with that login too, which is the countersignature.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  *
- * The ledger is the contest's state as the log gives it, and the lobby stands in for it before the start. The outbox
- * holds the submissions that have no verdict yet. Questions, disputes and starts are called requests, and `m.requests`
- * has those that are not logged yet. `faulty` makes the error reply for a code.
+ * The lobby stands in for the ledger before the start. The outbox holds the submissions that have no verdict yet.
+ * Questions, disputes and starts are called requests, and `m.requests` has those that are not logged yet. `faulty`
+ * makes the error reply for a code.
  */
 import {
   DISPUTE_KIND,

@@ -3,10 +3,8 @@
  * receives. The organizer's machines can compute the padding themselves, so a busy one asks judges to leave it out
  * (load.md, "Batches"). A machine of 0.10.0 never asks, and ignores the request.
  *
- * A guest is a contestant in a browser, and a host is a node that serves guests. A report (`Detail`) has a submission's
- * test results, and its padding hides its length. A batch is many messages that are sent as one. A sage is an
- * organizer's machine: it holds a seat, and has the root keys from which the padding is computed. `m` is this node's
- * whole state.
+ * A report (`Detail`) has a submission's test results, and its padding hides its length. A batch is many messages that
+ * are sent as one. A sage has the root keys from which the padding is computed. `m` is this node's whole state.
  */
 import type { NodeId } from "../../protocol/model/index.ts";
 import { type Detail, trimmedDetail } from "../../protocol/model/secrecy.ts";

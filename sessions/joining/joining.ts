@@ -2,16 +2,14 @@
  * Joining a contest (protocol.md §2): the node registers until it is admitted, and then polls until it has the member
  * list. It stores what it learns. `routes.ts` handles the replies.
  *
- * A sage is an organizer's machine. The manifest is the contest's signed rules, and lists the sages' seats. A transfer
- * moves a seat to another machine, and a reclaim takes it back. The member list, spelled `roster` in messages, names
- * everyone who was admitted before the start. A node whose owner signs in as a team registers with that team's proof,
- * and claims its mandate: the right to judge and vote for it.
+ * The manifest lists the sages' seats. A transfer moves a seat to another machine, and a reclaim takes it back. The
+ * member list is spelled `roster` in messages. A node whose owner signs in as a team registers with that team's proof,
+ * and claims its mandate.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  *
- * An admission is a sage's signed acceptance of a registration. A standby is a machine that shares a seat, ready to
- * take over. An observer only follows the contest, and a juror judges without submitting. In the code, a transfer's
- * message is called an `authority`, and `seats.chain` lists all of them.
+ * An admission is a sage's signed acceptance of a registration. In the code, a transfer's message is called an
+ * `authority`, and `seats.chain` lists all of them.
  */
 import {
   admission,

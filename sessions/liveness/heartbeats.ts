@@ -1,16 +1,13 @@
 /**
  * Heartbeats, failure detection and rejoining (protocol.md §8).
  *
- * Each cluster (a group of judges) has a leader, and the central leader orders the log. Leaders send heartbeats, and
- * members answer with echoes. A silent member is first suspected, and then taken for dead. A node that hears no leader
- * says `hello` to a peer, whose `bearings` name the leaders and the head, the last committed block. A cluster without
- * work rests, with fewer heartbeats.
+ * Cluster leaders and the central leader send heartbeats, and members answer with echoes. A silent member is first
+ * suspected, and then taken for dead. A node that hears no leader says `hello` to a peer, whose `bearings` name the
+ * leaders and the head, the last committed block. A cluster without work rests, with fewer heartbeats.
  *
- * `m` is this node's whole state, and `live` is the part that exists once the member list is known. A sage is an
- * organizer's machine.
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  *
- * The council commits the log's blocks. Clusters are drawn again for each session, a period of the contest, and a
- * `view` is this node's knowledge of one session. The leaders of the first few clusters are the first candidates for
+ * A `view` is this node's knowledge of one session. The leaders of the first few clusters are the first candidates for
  * central leader. A heartbeat or an echo whose `cluster` is null is the central leader's. A crowd is a contest that is
  * too large for every node to connect to every other.
  */

@@ -8,14 +8,13 @@
  * A sage signs one statement per head, and another only after four times the timeout. The log would fork if the earlier
  * council had only been unreachable for the sages all that time.
  *
- * The council is the nodes that commit blocks, and the head is the last committed block. A sage is an organizer's
- * machine, and holds a seat. If the sages are gone too, the members can sign a recovery themselves (`byMembers`). In
- * `live.recovery`, `signed` is this sage's latest statement, and `known` is the latest complete recovery. `m` is this
- * node's whole state, and `live` is the part that exists once the member list is known.
+ * The head is the last committed block. If the sages are gone too, the members can sign a recovery themselves
+ * (`byMembers`). In `live.recovery`, `signed` is this sage's latest statement, and `known` is the latest complete
+ * recovery. `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  *
  * A statement names the new council and its `base`, the head from which that continues. A recovery is a statement with
  * enough signatures, and is in force while its base is the head. Its `attempt` orders it among the others. One that
- * `overrules` replaces a council that is reachable but does not do its job. A term is one leader's time in office.
+ * `overrules` replaces a council that is reachable but does not do its job.
  */
 import { isByRemovedSages } from "../../protocol/ledger/log-rules.ts";
 import {

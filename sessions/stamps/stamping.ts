@@ -1,7 +1,7 @@
 /**
- * What a sage (an organizer's machine) signs about the facts that it sees: submissions, and teams' starts
- * (docs/internals/results.md). A stamp says when its signer had a fact. The council, the nodes that commit the log,
- * stamps facts too. A mark is a sage's logged stamp on one fact, and the book holds all logged facts and stamps.
+ * What a sage signs about the facts that it sees: submissions, and teams' starts (docs/internals/results.md). A stamp
+ * says when its signer had a fact. The council stamps facts too. A mark is a sage's logged stamp on one fact, and the
+ * book holds all logged facts and stamps.
  *
  * A sage stamps each fact with its own time. If it sees one late, it passes the council's time on as that council's
  * word, but never one before the council's last answer that lacked the fact (`answers.ts`).

@@ -3,14 +3,13 @@
  * without a receipt signs the time, stores both, and delivers them itself: the submitter may leave, and cannot take an
  * attested submission back.
  *
- * That signature is an attestation, and its signer an attestor. A sage is an organizer's machine. The council is the
- * group of nodes that commit the log, and a receipt is the entry that records a submission. One sage's attestation is a
- * proof of the time, and so are those of a majority of the council. To offer is to send what this node holds to the
- * central leader. A stamp is a sage's lasting record of the time.
+ * That signature is an attestation, and its signer an attestor. One sage's attestation is a proof of the time, and so
+ * are those of a majority of the council. To offer is to send what this node holds to the central leader. A stamp is a
+ * sage's lasting record of the time.
  *
- * The sages are the holders of the contest's `seats`. A cut-off council is one that was replaced during an outage, and
- * kept attesting on its side of the split. A sweep is one pass over all that this node holds. A guest is a contestant
- * in a browser, and its host's window limits how many guests' submissions are on their way at once.
+ * `seats` says who the sages are. A cut-off council is one that was replaced during an outage, and kept attesting on
+ * its side of the split. A sweep is one pass over all that this node holds. A host's window limits how many guests'
+ * submissions are on their way at once.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  */

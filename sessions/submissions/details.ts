@@ -1,7 +1,7 @@
 /**
- * The details of this node's submissions, and of those of its guests (contestants in browsers): each test's result and
- * the compiler's output. The log has only the verdict, so a judge, or evaluator, sends these in a report. A report
- * counts only if its judge has signed the verdict, and one that comes before the verdict is buffered as early.
+ * The details of this node's submissions, and of those of its guests: each test's result and the compiler's output. The
+ * log has only the verdict, so a judge, or evaluator, sends these in a report. A report counts only if its judge has
+ * signed the verdict, and one that comes before the verdict is buffered as early.
  *
  * Memory holds the recent details, and the driver stores them all. `m` is this node's whole state. A rejudging runs
  * submissions again, and changes no verdict until it is applied.

@@ -1,11 +1,10 @@
 /**
- * The central leader, which orders the log, receives a submission. It refuses it with a reason, or queues a receipt:
- * the log entry that records the submission and its time (protocol.md §6.2).
+ * The central leader receives a submission. It refuses it with a reason, or queues a receipt: the log entry that
+ * records the submission and its time (protocol.md §6.2).
  *
- * If the receipt has to wait, a council member or a sage (an organizer's machine) attests the submission: it signs when
- * it had it, so that the delay costs the team nothing. A guest is a contestant in a browser, whose submissions a host
- * passes on. `m` is this node's whole state, and `live` is the part that exists once the member list is known. `signer`
- * wrote the message, and `from` delivered it.
+ * If the receipt has to wait, a council member or a sage attests the submission: it signs when it had it, so that the
+ * delay costs the team nothing. A guest's submissions come through a host. `m` is this node's whole state, and `live`
+ * is the part that exists once the member list is known. `signer` wrote the message, and `from` delivered it.
  */
 import {
   type Hash,

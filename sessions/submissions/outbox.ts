@@ -1,12 +1,11 @@
 /**
- * The outbox holds this node's submissions, and those of the guests (contestants in browsers) that it hosts. Each is
- * stored before it is sent, resent to the central leader until the log has its receipt, and kept until the verdict
- * (protocol.md §6.1).
+ * The outbox holds this node's submissions, and those of the guests that it hosts. Each is stored before it is sent,
+ * resent to the central leader until the log has its receipt, and kept until the verdict (protocol.md §6.1).
  *
  * If the receipt is slow, the outbox asks for an attestation, or proof: a signed statement of when the submission
- * existed. One sage (an organizer's machine) can give it, and so can a majority of the council that commits the log. A
- * header is a short message that reserves the time of a long submission. A host's window limits how many of its guests'
- * submissions are on their way at once. A sweep is one pass over the outbox, and `line` is this node's uplink.
+ * existed. One sage can give it, and so can a majority of the council. A header is a short message that reserves the
+ * time of a long submission. A host's window limits how many of its guests' submissions are on their way at once. A
+ * sweep is one pass over the outbox, and `line` is this node's uplink.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  */

@@ -2,10 +2,9 @@
  * Builds the view of one submission from the log, the outbox of unsettled submissions, and the judges' reports on its
  * tests. It leaves out what the viewer may not see.
  *
- * `m` is this node's whole state. For a guest, a contestant in a browser, `m` is its host's state with the guest as
- * `m.self`. Sealed means encrypted, so that the host cannot read it. A receipt is the log entry that records a
- * submission. The council, which commits the log, and the sages (the organizer's machines) each stamp the time at which
- * they had it. An attestation is such a signed time for a submission that has no receipt yet.
+ * `m` is this node's whole state. For a guest, `m` is its host's state with the guest as `m.self`. Sealed means
+ * encrypted, so that the host cannot read it. The council and the sages each stamp the time at which they had a
+ * submission.
  *
  * `logged` is the submission as the log has it, `item` is its entry in the outbox, and `m.line` is this node's uplink.
  */

@@ -2,16 +2,12 @@
  * Invariant 7: with a majority of the council and of each cluster connected and no more faults, every election ends and
  * every task settles.
  *
- * The council is the few members that acknowledge the log's blocks, and a cluster is a group that judges. Each function
- * here describes the first thing that is still unsettled, or returns undefined.
+ * Each function here describes the first thing that is still unsettled, or returns undefined.
  *
  * In an organized contest, simulated organizers follow an agenda of commands, so a submission may rightly be refused.
  * `excuses(name, condition)` says whether a named exemption applies, and counts its use.
  *
- * A host is a simulated machine, and a sage is one of the organizer's. A guest is a contestant in a browser. A receipt
- * is a submission's entry in the log, and a dead letter is a submission that no cluster could judge. A fact is
- * something signed that the log must get. A session is a period with its own clusters, which are drawn from a random
- * beacon. A dispute is heard by a panel of other judges.
+ * A host is a simulated machine. A fact is something signed that the log must get.
  */
 import {
   holdsDroppedFacts,

@@ -3,12 +3,10 @@
  * and dispute.
  *
  * A node is one identity, known by its index, and a host is the simulated machine that runs it. A twin is a node that
- * runs on two hosts. A liar is a node whose messages are altered. A sage is one of the organizer's machines. The
- * world's time is virtual, and in microseconds.
+ * runs on two hosts. A liar is a node whose messages are altered. The world's time is virtual, and in microseconds.
  *
- * A guest is a contestant in a browser. A mishap is the planned failure of one machine, and an agenda is the
- * organizers' planned commands. A cartel is a group of cheaters who hold the leader's office. A node folds the log into
- * a ledger, which is the contest's state. Faults stop at the scenario's `safetyMs`.
+ * A mishap is the planned failure of one machine, and an agenda is the organizers' planned commands. A cartel is a
+ * group of cheaters who hold the leader's office. Faults stop at the scenario's `safetyMs`.
  */
 import type { Notice, ParticipantReply, ParticipantState } from "../../sessions/index.ts";
 import { testsIdAt } from "../../protocol/ledger/secrecy/tests.ts";

@@ -1,9 +1,8 @@
 /**
- * Builds a simulated contest's manifest (its signed rules) from the scenario, and the member list if that gives one.
+ * Builds a simulated contest's manifest from the scenario, and the member list if that gives one.
  *
- * Nodes are numbered: first the sages (the organizer's machines), then the participants, then the jurors, who only
- * judge. Each sage has a secret from which it makes a hash chain. It reveals one link per session, as randomness for
- * the beacon that draws the clusters.
+ * Nodes are numbered: first the sages, then the participants, then the jurors. Each sage has a secret from which it
+ * makes a hash chain. It reveals one link per session, as randomness for the beacon that draws the clusters.
  */
 import { tipOf } from "../../sage/index.ts";
 import {

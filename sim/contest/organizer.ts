@@ -2,13 +2,11 @@
  * The people who organize a simulated contest. They import the roster, follow the scenario's agenda of commands, and
  * finalize the contest.
  *
- * - A sage is one of their machines, and its seat is its right to give commands. The council acknowledges the log.
  * - The guard refuses an irreversible command while a machine is cut off from the others. A person can overrule it.
  * - A mishap is the planned failure of one machine, such as a damaged disk or a wrong clock.
  * - Faults stop at the scenario's `safetyMs`. After that the organizers bring the contest to a state in which it may
  *   end.
- * - The roster is the list of teams with logins. The ledger is the contest's state as the log gives it.
- * - Final tests replace the pretests after the end. A dead letter is a submission that no cluster could judge.
+ * - Final tests replace the pretests after the end.
  * - Work that arrives after a finalization can be included by another one.
  * - `mayLackHelp` says that no other machine may be there to repair the one that has the mishap.
  */

@@ -3,11 +3,8 @@
  * catches nothing is broken. A mutant is a replacement in source files, made while they are loaded, so the production
  * code has no hooks for it. A mutant that no longer fits its file is an error.
  *
- * This file is their table, and the files beside it hold the rows of single features. In the descriptions, a sage is an
- * organizer's machine, the council acknowledges the log's blocks, and a cluster is a group of evaluators.
- * The central leader writes the log, and each cluster has a leader too. To stand is to be a candidate. A task is a
- * submission to be judged, a receipt is its entry in the log, and a panel judges a disputed verdict again. After a
- * fork, the losing branch's facts are merged into the log. A draw assigns the nodes to clusters, by a random beacon.
+ * This file is their table, and the files beside it hold the rows of single features. In the descriptions, to stand is
+ * to be a candidate, and a task is a submission to be judged.
  */
 
 import { CONFIRMATION_MUTANTS } from "./confirmation.ts";

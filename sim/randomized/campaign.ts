@@ -2,11 +2,11 @@
  * Turns a seed of `dikast sim test` into a scenario, also called a world: first it draws the kind of world, then the
  * world itself, and then optional rules and hardships on top.
  *
- * Give a new decision its own named stream of the seed's randomness, so that it does not change the worlds of
- * recorded seeds. A sage is one of the organizer's machines, and an agenda is the organizers' planned commands.
+ * Give a new decision its own named stream of the seed's randomness, so that it does not change the worlds of recorded
+ * seeds. An agenda is the organizers' planned commands.
  *
- * A mishap is the planned failure of one machine, and a plot is the plan of a cartel of cheaters. The council is the
- * few members that commit the log. A stream's first argument is a node's index, or -1 for the whole world.
+ * A mishap is the planned failure of one machine, and a plot is the plan of a cartel of cheaters. A stream's first
+ * argument is a node's index, or -1 for the whole world.
  */
 import { DEFAULT_TIMING } from "../../sessions/index.ts";
 import { assignsByLoad, type Scenario } from "../contest/scenario.ts";

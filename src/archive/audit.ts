@@ -2,7 +2,7 @@
  * Audits an archive offline (protocol.md §10). It trusts only the contest's id, checks the records in file order, and
  * stops at the first failed check. Each part vouches for the next:
  *
- * 1. The contest's id is the hash of the manifest, which has the rules and names the sages (the organizers' nodes).
+ * 1. The contest's id is the hash of the manifest, which has the rules and names the sages.
  * 2. The `seats` record has the signed transfers of a sage's authority to other machines.
  * 3. The sages sign the member list, whose record is spelled `roster`, and the keys that decrypt the problems.
  * 4. The members sign the log. Folding it gives the `ledger`, with all verdicts and the scoreboard.

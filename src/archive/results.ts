@@ -1,11 +1,9 @@
 /**
- * Grades and combined standings as spreadsheets, from a running contest or from archives. An archive is a contest's
- * signed record, which may be handed out. Names, marks and the class list are private, so they are added from `home`,
- * the data directory, if the contest was hosted there. A platform is a learning system such as Moodle.
+ * Grades and combined standings as spreadsheets, from a running contest or from archives. An archive may be handed out.
+ * Names, marks and the class list are private, so they are added from `home`, the data directory, if the contest was
+ * hosted there. A platform is a learning system such as Moodle.
  *
- * A mark is the points that a teacher gives by hand, and `micros` are millionths of a point. The `registry` has the
- * data directory's classes and people. The ledger is the contest's state, as computed from its log. A sage is an
- * organizer's node.
+ * `micros` are millionths of a point. The `registry` has the data directory's classes and people.
  */
 import { addExternalIds } from "../../protocol/contest/export/index.ts";
 import { roundedPoints } from "../../protocol/contest/index.ts";

@@ -2,8 +2,7 @@
  * Delivers everything that waits in a browser, in every contest, no matter who is signed in. It is all signed, so the
  * courier enters each host with a throwaway key and learns nothing about the results.
  *
- * - A guest is a contestant in a browser, and a host is a node that serves guests. To enter a host is to open a
- *   session.
+ * - To enter a host is to open a session.
  * - `memory` is the browser's storage, which all guests at this computer share.
  * - An unlogged message is a submission, question or dispute that the contest's log does not have yet. Only a
  *   submission has a `view`, which is its row in the author's list.

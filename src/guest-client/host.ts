@@ -1,10 +1,10 @@
 /**
- * A guest's session with one host. A guest is a contestant in a browser, and a host is a node that serves guests.
+ * A guest's session with one host.
  *
- * To enter, the browser fetches the host's invitation, which has the contest's signed rules (the manifest) and the
- * other hosts. It gives the host a secret, which encrypts all further calls. It then signs an entry with the guest's
- * key, and so has a session. `authorities` are the signed transfers that say which machines are the organizer's nodes
- * (the sages) now. Behind a load balancer, a guest's home is the machine that has her session.
+ * To enter, the browser fetches the host's invitation, which has the manifest and the other hosts. It gives the host a
+ * secret, which encrypts all further calls. It then signs an entry with the guest's key, and so has a session.
+ * `authorities` are the signed transfers that say which machines are the sages now. Behind a load balancer, a guest's
+ * home is the machine that has her session.
  */
 import { currentTime, setTimeout, timeoutSignal } from "../../system/clock/index.ts";
 import type { GuestOperations, GuestReplyOf, GuestRequestOf } from "../api/operations/guests.ts";

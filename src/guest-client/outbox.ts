@@ -1,6 +1,6 @@
 /**
  * Stores a guest's signed messages until the contest's log has them, and sends them to every host that the guest
- * enters. A guest is a contestant in a browser, and a host is a node that serves guests.
+ * enters.
  *
  * - To present a message is to hand it to a host, in an encrypted call. The host takes it to the log.
  * - A receipt proves that a submission has arrived, and when. To give one back restores it in a log that has lost it.
@@ -8,8 +8,7 @@
  * - A spare path is a WebRTC channel to another machine, and to spread is to send by all of them. A carrier is a
  *   contestant's machine at the end of one. It may be a rival, so neither its acceptance nor its refusal is final.
  *
- * A sage is an organizer's node. A busy host refuses a message for now. A full one (`DIKAST_HOST_BUSY`) has no room for
- * any submission.
+ * A busy host refuses a message for now. A full one (`DIKAST_HOST_BUSY`) has no room for any submission.
  */
 import { currentTime } from "../../system/clock/index.ts";
 import { FETCH_ERRORS, logRoutine } from "../../system/errors/index.ts";

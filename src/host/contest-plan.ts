@@ -1,8 +1,7 @@
 /**
  * What a command says about a contest that this process is to run, and what it gets back once the contest is served.
  *
- * A sage is an organizer's node, and a guest is a contestant in a browser. In a hand-over, a node that stops passes its
- * work to others.
+ * In a hand-over, a node that stops passes its work to others.
  */
 import type { PracticeHub } from "../classroom/practice/index.ts";
 import type { Sandbox } from "../../sandbox/index.ts";

@@ -2,9 +2,8 @@
  * Starts one contest of this process: locks its folder, opens its store, starts its node, and then its servers. Each
  * part is recorded in `parts` as soon as it is open, so that it is closed even if a later step fails.
  *
- * `plan` is what the command has asked for, and `shared` is what the process's contests have in common. A guest is a
- * contestant in a browser. A contest in the room answers only the local network. The membership records how this node
- * has joined, so that it can resume.
+ * `plan` is what the command has asked for, and `shared` is what the process's contests have in common. A contest in
+ * the room answers only the local network. The membership records how this node has joined, so that it can resume.
  */
 import { flushCompileCache } from "node:module";
 import process from "node:process";

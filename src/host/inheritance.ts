@@ -1,9 +1,7 @@
 /**
  * What the organizer has set up for a contest passes to the contest that replaces it before the start.
  *
- * A contest's rules are signed, so changing them makes a new contest, the successor. The desk is the private store that
- * the organizer's machines share beside the log. A standby is a second machine of the organizer's, which can take over.
- * The recovery key is a printed secret with which an empty machine can do that too.
+ * A contest's rules are signed, so changing them makes a new contest, the successor.
  */
 import { ApiError } from "../api/client/index.ts";
 import { equalBytes, openManifest, type Signer } from "../../protocol/model/index.ts";

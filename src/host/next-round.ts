@@ -1,9 +1,8 @@
 /**
  * "Next round": makes a finished contest the first round of a club, unless it has one, and drafts the next.
  *
- * A club is a lasting list of people, and its contests are its rounds. The `registry` stores it as a kind of class, and
- * says which class each contest belongs to. A draft is a contest's folder whose registration has not opened. A sage is
- * an organizer's node.
+ * The `registry` stores a club as a kind of class, and says which class each contest belongs to. A draft is a contest's
+ * folder whose registration has not opened.
  */
 import { ApiError } from "../api/client/index.ts";
 import { presetIn } from "../api/service/index.ts";

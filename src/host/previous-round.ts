@@ -1,8 +1,7 @@
 /**
  * What a club's new round takes over from its last one, apart from the members.
  *
- * A club is a lasting list of people, and its contests are its rounds. The registry in `root`, the data directory,
- * stores it as a kind of class. A standby is a second machine of the organizer's, which can take over.
+ * The registry in `root`, the data directory, stores a club as a kind of class.
  */
 import { ApiError } from "../api/client/index.ts";
 import { classNamed, readRegistry } from "../classroom/store/index.ts";

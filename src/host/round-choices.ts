@@ -1,10 +1,9 @@
 /**
- * What the organizer has switched on in a club's round stays on in its next one: balloons, printing, mail and the
- * STUN server.
+ * What the organizer has switched on in a club's round stays on in its next one: balloons, printing, mail and the STUN
+ * server.
  *
- * A club is a lasting list of people, and its contests are its rounds. The desk is the private store that the
- * organizer's machines share beside the log. It notes that the switches were copied, so that
- * happens only once. `venue` has the switches for balloons and printing.
+ * The desk notes that the switches were copied, so that happens only once. `venue` has the switches for balloons and
+ * printing.
  */
 import { presetIn } from "../api/service/index.ts";
 import type { ClassHost } from "../classroom/operations/contests.ts";

@@ -1,10 +1,9 @@
 /**
- * The form in which a guest (a contestant in a browser) enters a name, or a login if the contest has a roster. Joining
- * by name may need the contest's token. That is either in the link, or is fetched for the short entry code that the
- * organizer shows.
+ * The form in which a guest enters a name, or a login if the contest has a roster. Joining by name may need the
+ * contest's token. That is either in the link, or is fetched for the short entry code that the organizer shows.
  *
- * A host is a node that serves guests, and a sage is an organizer's node. `registered` remembers the key and the
- * contest of this browser's last registration. `guest.isReset` is true after the organizers have reset its login.
+ * `registered` remembers the key and the contest of this browser's last registration. `guest.isReset` is true after the
+ * organizers have reset its login.
  */
 import { signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";

@@ -8,7 +8,7 @@ import { ORGANIZER_LISTS } from "../../src/api/views/index.ts";
 import { KnownReplies } from "../../src/guest-client/replies.ts";
 import { isAtOwnNode, ownNode, type Transport, useTransport } from "../node.ts";
 
-/** Calling it twice does no harm. It does nothing on the page of a guest (browser only), which gets patches already. */
+/** Calling it twice does no harm. It does nothing on a guest's page, which gets patches already. */
 export function askForPatches(): void {
   if (!isAtOwnNode()) return;
   const replies = new KnownReplies();

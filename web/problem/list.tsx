@@ -3,7 +3,7 @@
  *
  * In a small contest the page computes the scoreboard from its `fold`, which has all teams and submissions. In a large
  * one it is paged, and the host sends only totals. In a class, the teacher's grade takes precedence over the
- * scoreboard. Micros are millionths of a point, and a sage is an organizer's node.
+ * scoreboard. Micros are millionths of a point.
  *
  * A *cell* is a team's result on one problem. `ioi` rules give points, and the others count solved problems. A
  * *relative* problem's points depend on the best value of any team. A *sealed* problem is downloaded, but still

@@ -2,7 +2,7 @@
  * Notifies the user of verdicts, answers, announcements, updated tests, and the start and end. Every tab shows a toast.
  * If the user turned on desktop notifications, one tab shows them.
  *
- * `hello` says what kind of page this is, and a sage is an organizer's node. A notice is an event from the node.
+ * `hello` says what kind of page this is. A notice is an event from the node.
  *
  * A *dismissed* submission no longer counts, and a *moved* one counts at another time. A verdict is *corrected* if the
  * organizer's machine got another result, and has an `override` if the jury changed it.

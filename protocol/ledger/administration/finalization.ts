@@ -1,9 +1,8 @@
 /**
  * What the organizer's command `finalize` depends on: the work that must be done first, and the hashes that it signs.
  *
- * A dead letter is a submission that no one could judge. A sage is one of the organizer's machines. A sealed verdict is
- * one that is encrypted during the freeze. A fact is a signed statement that the result depends on, such as a
- * submission. A merge carries the facts of a forked log's losing branch into the winning one.
+ * A sealed verdict is one that is encrypted during the freeze. A fact is a signed statement that the result depends on,
+ * such as a submission.
  */
 import { isOverForAll, newStandings, signedBoardOf, type Board } from "../../contest/index.ts";
 import { type Hash, hashOf, hashOfText, toHex } from "../../model/index.ts";

@@ -4,7 +4,6 @@
  *
  * - The log's format calls a command an `order`. Its `action` says what to do.
  * - A decision is a command that affects the result. It is validated here before it is sent, but `facts/` folds it.
- * - A dead letter is a submission that no one could judge. A sage is one of the organizer's machines.
  *
  * A function in `rule(…)` is one that contests of an older protocol replace. Read `rule(f)` as `f`.
  */

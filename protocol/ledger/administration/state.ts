@@ -1,8 +1,7 @@
 /**
  * The administrative state in the log: the organizer's commands, questions, pauses, the freeze, rejudgings and the end.
  *
- * A sage is one of the organizer's machines, and its seat is its right to sign commands, which it can transfer. A dead
- * letter is a submission that no one could judge. In the records below, `by` is the signer and `at` the time.
+ * In the records below, `by` is the signer and `at` the time.
  */
 import type { Timeline } from "../../contest/index.ts";
 import {

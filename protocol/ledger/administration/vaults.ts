@@ -1,7 +1,6 @@
 /**
  * Finds logins among the teams' entries. The index is built on first use, so only hosts of guests have one.
  *
- * - A guest takes part from a browser, and a host is a node that serves guests.
  * - An enrolled team is one from the organizer's roster. Its entry has a `login` only after its login has been reset.
  * - A vault holds a team's keys, encrypted with its password, so that the team can sign in while no organizer is
  *   online. Its locator is the hash under which it is looked up.

@@ -2,8 +2,8 @@
  * The names that members and guests have, so that admitting one more does not read them all. The index is built on
  * first use, because most contests admit no one after the start.
  *
- * A member is a machine that takes part, and a guest takes part from a browser. Names are compared by their `nameKey`,
- * which ignores letter case and character width.
+ * A member is a machine that takes part. Names are compared by their `nameKey`, which ignores letter case and character
+ * width.
  */
 import { distinctName, type ListedGuest, type ListedMember, nameKey, type NodeId } from "../../model/index.ts";
 

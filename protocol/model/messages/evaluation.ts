@@ -1,14 +1,13 @@
 /**
  * The messages on the way from a submission to its verdict (protocol.md §6).
  *
- * The submitter sends its program to the central leader, who logs a receipt and assigns a task to a cluster: a group of
- * members that judge together, with a leader of its own. Each member that runs the program is an evaluator. It first
- * sends a commitment, which is a hash of its result, and reveals the result only when the commitments are fixed, so
- * that it cannot copy another's. Equal results from a majority form the verdict's certificate. Each of these steps is
- * one message for all tasks that are ready for it, and an idle contest has batches of one.
+ * The submitter sends its program to the central leader, who logs a receipt and assigns a task to a cluster. Each
+ * member that runs the program is an evaluator. It first sends a commitment, which is a hash of its result, and reveals
+ * the result only when the commitments are fixed, so that it cannot copy another's. Equal results from a majority form
+ * the verdict's certificate. Each of these steps is one message for all tasks that are ready for it, and an idle
+ * contest has batches of one.
  *
- * A sage is one of the organizer's machines. At a secret level, only trusted judges and solvers see the tests. A deputy
- * sends the verdict if its cluster's leader does not. The council is the few members that acknowledge the log's blocks.
+ * At a secret level, only trusted judges and solvers see the tests.
  */
 import {
   bytes,

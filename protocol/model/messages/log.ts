@@ -1,12 +1,9 @@
 /**
  * The shapes of the contest's log (protocol.md §5): its blocks, their entries, and the messages that replicate them.
  *
- * - The central leader signs the blocks of its term. A block is committed when a majority of the council, a few of the
- *   members, has acknowledged it.
- * - For each session, a map divides the members into clusters, which judge the submissions.
- * - A sage is one of the organizer's machines, and its seat is its right to sign for the contest.
- * - A fork is a log that has grown two branches, as after a network split. One branch loses, and its blocks are
- *   dropped.
+ * - A block is signed by the central leader of its term, and is committed when a majority of the council has
+ *   acknowledged it.
+ * - After a fork, one branch loses, and its blocks are dropped.
  */
 import {
   boolean,

@@ -1,11 +1,8 @@
 /**
  * The contest manifest (protocol.md §2): everything that decides a contest, signed by its organizer.
  *
- * - A sage is one of the organizer's machines. It registers the members, and releases the problems' keys at the start.
- * - For each session, the members are drawn into clusters, which judge. The council is the few that replicate the log.
- * - A bundle is an archive of a problem's files. A sealed one is encrypted until the start.
+ * - A sealed bundle is encrypted until the start.
  * - A secret level is `evaluators: organizers` or `solvers`, under which other machines never see the hidden tests.
- * - A judge profile is a hash of everything in the sandbox that can affect a verdict.
  */
 import {
   boolean,

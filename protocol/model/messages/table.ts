@@ -1,18 +1,8 @@
 /**
  * Every kind of message: its shape, its largest body, how urgent it is at a busy node, who sends it and who acts upon
- * it. Routing, priorities and limits read this table.
- * How to add a kind: docs/ARCHITECTURE.md.
+ * it. Routing, priorities and limits read this table. How to add a kind: docs/ARCHITECTURE.md.
  *
- * The roles in the table:
- * - A sage is one of the organizer's machines. Its seat is its right to sign for the contest, which it can transfer.
- * - A member is a registered machine. A guest takes part from a browser, through a host.
- * - The central leader writes the log, and the council is the few members that acknowledge its blocks.
- * - A cluster is a group of members that judge together. Its leader collects the results of its evaluators, and a
- *   deputy sends the verdict if the leader does not.
- *
- * The terms in the descriptions:
- * - A fact is a signed statement that the result depends on. A receipt is the log's record of a submission.
- * - The beacon is the sages' randomness for drawing clusters. A mandate is one node's right to vote for its team.
+ * - A member is a registered machine. A fact is a signed statement that the result depends on.
  * - A branch is one side of a log that has forked. A node's line is its network connection.
  *
  * The kinds' names are sent, so they keep their first spellings: `roster` is the member list, and `order` a command.

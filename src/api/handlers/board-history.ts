@@ -1,8 +1,8 @@
 /**
  * Everyone's submissions, from which a guest's page computes the scoreboard of an earlier time.
  *
- * A guest is a contestant in a browser. In a large contest, all guests get one packed copy, which may be a minute old.
- * The ledger is the contest's state as the log gives it, and `hiddenFrom` is when the scoreboard's freeze began.
+ * In a large contest, all guests get one packed copy, which may be a minute old. `hiddenFrom` is when the scoreboard's
+ * freeze began.
  */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import { isClosed, seenBy, standingsChange, standingsView } from "../../../sessions/index.ts";

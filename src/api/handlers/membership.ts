@@ -1,9 +1,4 @@
-/**
- * Which contests only their members may read, and who those are.
- *
- * The manifest is the contest's signed rules. A guest is a contestant in a browser, and a host is a node that serves
- * guests. The roster is the teams that the organizer has imported.
- */
+/** Which contests only their members may read, and who those are. */
 import { guestNameOf } from "../../../sessions/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { needsMembership } from "../../node/readers/index.ts";

@@ -1,9 +1,9 @@
 /**
  * The contest's people, sorted by name. The list is built once, and then takes single arrivals and edits.
  *
- * Changes come from three places: a sage (an organizer's machine) admits someone, the log changes a team, or an
- * organizer edits a team's record in the desk, which is the organizers' private store. Two names look alike if they
- * share a key from `lookAlikeKeys`. Each such team's row names the other, so a change to one rebuilds the list.
+ * Changes come from three places: a sage admits someone, the log changes a team, or an organizer edits a team's record
+ * in the desk. Two names look alike if they share a key from `lookAlikeKeys`. Each such team's row names the other, so
+ * a change to one rebuilds the list.
  */
 import Mutex from "p-mutex";
 import { teamChangesIn } from "../../../protocol/contest/index.ts";

@@ -2,7 +2,7 @@
  * Searches the contest's people for the organizer's page.
  *
  * The listing has one entry for each person or team. An entry's `text` is what a search looks at, in lower case. A
- * guest is a contestant in a browser, and a member is a node. A grouping is a field such as category or room.
+ * member is a node. A grouping is a field such as category or room.
  */
 import type { NodeId } from "../../../protocol/model/index.ts";
 import { LIST_ROWS_MAX, type PeopleView, type PersonRow, type RosterTeam, type TeamGroupView } from "../views/index.ts";

@@ -1,7 +1,6 @@
 /**
  * Counts the guests whose pages have seen a path to another machine work. An announced address proves nothing.
  *
- * - A guest is a contestant in a browser, and a host is a node that serves guests at a web address.
  * - A channel is a WebRTC connection from a page to another machine, which is called a carrier.
  * - A guest has a second path if she could keep submitting without this machine: by a channel, or else at the spare
  *   address, which is another host's.

@@ -1,8 +1,4 @@
-/**
- * The STUN servers of a contest, through which a browser and a machine behind two routers find each other.
- *
- * The desk is the private store that the organizer's machines share beside the log.
- */
+/** The STUN servers of a contest, through which a browser and a machine behind two routers find each other. */
 import { SETTINGS } from "../../node/config/index.ts";
 import { PUBLIC_STUN } from "../../../protocol/model/if-stopped.ts";
 import { malformed } from "../client/errors.ts";

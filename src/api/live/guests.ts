@@ -1,5 +1,5 @@
 /**
- * Handlers for the operations that only guests use. A guest is a contestant in a browser, and this node is her host.
+ * Handlers for the operations that only guests use. This node is their host.
  *
  * - `caller` is the key that opened the session. `admit` throws if a guest's login may not be used from this device.
  * - A sealed request or reply is encrypted for its reader, because the connection may be plain HTTP.
@@ -7,8 +7,7 @@
  * - A carrier is another node that a browser can reach by a WebRTC channel if this one fails.
  * - A copy is a submission with its receipt, which the browser gives back if the log has lost it.
  *
- * A sage is an organizer's node. `askMachine` sends a command to the node's state machine. `operations/guests.ts`
- * describes each request and reply.
+ * `askMachine` sends a command to the node's state machine. `operations/guests.ts` describes each request and reply.
  */
 import { compareCopies, wantedSources, guestNameOf, type ParticipantCommand } from "../../../sessions/index.ts";
 import {

@@ -1,10 +1,9 @@
 /**
  * Handlers for running the contest: registration, admin commands, rejudging, authority and trusted judges.
  *
- * A sage is an organizer's node, and its authority can be handed over to another machine. `askMachine` sends a command
- * to the node's state machine. The operations `order` and `orders` and the field `wish` are released spellings of an
- * admin command. Doubts are the reasons to wait before a step that cannot be undone, which `force` or `despite`
- * overrule. A held command comes from a removed machine, and waits for the organizer's decision.
+ * `askMachine` sends a command to the node's state machine. The operations `order` and `orders` and the field `wish`
+ * are released spellings of an admin command. Doubts are the reasons to wait before a step that cannot be undone, which
+ * `force` or `despite` overrule. A held command comes from a removed machine, and waits for the organizer's decision.
  */
 import { currentTime } from "../../../system/clock/index.ts";
 import { type AdminCommand, judgesView, logOf, standingDoubts } from "../../../sessions/index.ts";

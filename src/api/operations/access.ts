@@ -2,8 +2,8 @@
  * What a visitor needs for each route, operation and event of the guests' address. Whatever has no row is denied, on
  * every host and over every transport. Reading needs what joining needs.
  *
- * A guest is a contestant in a browser, and a host is a node that serves guests. A browser gets a session by proving
- * that it has a key. An exam may tie a login to one device, which then has the team's place.
+ * A browser gets a session by proving that it has a key. An exam may tie a login to one device, which then has the
+ * team's place.
  */
 import type { StreamEvent } from "./types.ts";
 

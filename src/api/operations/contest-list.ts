@@ -1,8 +1,7 @@
 /**
  * The request and the reply of `POST /guest/contests`, which the guests' server answers for all its contests.
  *
- * A guest is a contestant in a browser. To a caller on another machine, the server names
- * only the contests that the caller knows or may join.
+ * To a caller on another machine, the server names only the contests that the caller knows or may join.
  */
 import * as v from "valibot";
 import { KNOWN_CONTESTS_MAX } from "../../../protocol/model/contest-path.ts";

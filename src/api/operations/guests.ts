@@ -1,11 +1,11 @@
 /**
- * The operations that only guests use (guests.md, "Guests"). A guest is a contestant whose browser signs, and a node,
- * its host, relays. Guests may also call every row of `table.ts` that allows them.
+ * The operations that only guests use (guests.md, "Guests"). Guests may also call every row of `table.ts` that allows
+ * them.
  *
  * - `allow` says who may call a row: any visitor, or only a guest with a session. `when` is what the node's state must
  *   be. `window-open` means that the caller's own time has started.
  * - `sealed` is base64, encrypted for a single reader: the host or the guest (`sealPayload`).
- * - A sage is an organizer's node. A channel is a WebRTC connection to another machine, which is called a carrier.
+ * - A channel is a WebRTC connection to another machine, which is called a carrier.
  * - A copy is a submission that the browser keeps with its receipt, in case the log loses it.
  *
  * `progress` is the type of the updates that may precede a reply, and `isLarge` lets a request carry source code.

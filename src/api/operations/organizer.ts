@@ -1,6 +1,5 @@
 /**
- * Operations for running the contest: registration, admin commands, rejudging, authority and trusted judges. A sage is
- * an organizer's node, and its authority is the right to act for the contest.
+ * Operations for running the contest: registration, admin commands, rejudging, authority and trusted judges.
  *
  * Each row is a contract (`operation.ts`): `allow` lists the roles that may call it, `when` is what the node's state
  * must be, and `invalidatedBy` lists the events after which a page reads it again. `MachineReply` is a reply of the

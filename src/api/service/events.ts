@@ -5,9 +5,8 @@
  *
  * Most data is not pushed. A trigger makes the replies of some operations stale, and pages then read those again.
  *
- * A guest is a contestant in a browser. A voucher is a signed copy of her receipt, which the browser keeps in case the
- * log is lost. A submission's details are its test results and compiler output, which an evaluator (a judge) sends
- * after the verdict. A summary is a submission's view without them.
+ * A submission's details are its test results and compiler output, which an evaluator (a judge) sends after the
+ * verdict. A summary is a submission's view without them.
  */
 import { currentTime, defer, monotonicTime, poll, setInterval } from "../../../system/clock/index.ts";
 import {

@@ -1,10 +1,9 @@
 /**
- * The organizer's other machines that were given the same address for guests, and so stand behind one load balancer.
- * A guest's session stays on one of them, her *home*, and each of her calls has that machine's tag.
+ * The organizer's other machines that were given the same address for guests, and so stand behind one load balancer. A
+ * guest's session stays on one of them, her *home*, and each of her calls has that machine's tag.
  *
- * A guest is a contestant in a browser. A request that reaches the wrong machine is passed to her home through a pipe,
- * which is a stream between the two nodes. A probe is an event that a page echoes, so that its host can measure the
- * link.
+ * A request that reaches the wrong machine is passed to the guest's home through a pipe, which is a stream between the
+ * two nodes. A probe is an event that a page echoes, so that its host can measure the link.
  */
 import type { Duplex } from "node:stream";
 import { hostsOf } from "../../../sessions/index.ts";

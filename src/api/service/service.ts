@@ -5,8 +5,8 @@
  * If the owner has signed in with a team's login, the team's operations go to a host as a guest's would, and the rest
  * stays here. `node.named` replaces the log's pseudonyms with the names that the viewer may know.
  *
- * A guest is a contestant in a browser, and a host is a node that serves guests. The role `socket` is a command on this
- * machine. An operation's `when` says whether it needs a running contest (`online`) or an undamaged log (`complete`).
+ * The role `socket` is a command on this machine. An operation's `when` says whether it needs a running contest
+ * (`online`) or an undamaged log (`complete`).
  */
 import { problemFile } from "../handlers/problem-page.ts";
 import { seenBy } from "../../../sessions/index.ts";

@@ -1,8 +1,8 @@
 /**
  * What the organizer's page reads: counts, and the rows that it shows.
  *
- * A guest is a contestant in a browser. During the freeze, the public scoreboard hides new verdicts. `elapsedMs` is a
- * time on the contest's clock. A team gets a balloon for each problem that it solves.
+ * During the freeze, the public scoreboard hides new verdicts. `elapsedMs` is a time on the contest's clock. A team
+ * gets a balloon for each problem that it solves.
  */
 import type { BoardPart, JudgedSubmission } from "../../../protocol/contest/index.ts";
 import type { Instant, NodeId } from "../../../protocol/model/index.ts";

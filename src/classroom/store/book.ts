@@ -3,10 +3,10 @@
  * summaries that the contests keep beside their stores, so no contest has to be opened.
  *
  * - The `registry` has all classes and people of a data directory, and says which class each contest belongs to.
- * - A person has a place in every class that she is or was in. A club is a class whose contests are ranked.
+ * - A person has a place in every class that she is or was in.
  * - A mover has left one class for another, and takes her grades with her.
  *
- * A mark is the points that a teacher gives by hand. A contest's summary is its `grades.json`.
+ * A contest's summary is its `grades.json`.
  */
 import * as v from "valibot";
 import { currentTime } from "../../../system/clock/index.ts";

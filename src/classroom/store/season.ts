@@ -1,9 +1,8 @@
 /**
  * A club's standings as its contestants see them. They come from the summaries that its rounds keep.
  *
- * A club is a lasting list of people, and its contests are its rounds. The `registry` has the data directory's people
- * and clubs. A grade book has a row for each person and a column for each round, and `best` is how many of a person's
- * rounds count.
+ * The `registry` has the data directory's people and clubs. A grade book has a row for each person and a column for
+ * each round, and `best` is how many of a person's rounds count.
  */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import type { Ratings, Season } from "../../api/views/index.ts";

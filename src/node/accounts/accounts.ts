@@ -6,8 +6,7 @@
  * - A grant is what a link allows. It is signed, and a reset's grant has a stamp that changes with the password.
  * - A box is a request that is encrypted for the organizer's machines. It has the key for the reply.
  * - A mailbox is an address in a form that its different spellings share. `client` is the browser's IP address.
- * - `machine` is the node's state machine. The desk is the private store that the organizer's machines share beside the
- *   log.
+ * - `machine` is the node's state machine.
  */
 import Mutex from "p-mutex";
 import { currentTime, delay, monotonicTime } from "../../../system/clock/index.ts";

@@ -4,7 +4,7 @@
  * A peer's `have` is the bitmap of its chunks.
  *
  * - Peers that have only a part are preferred, because everybody needs those that have it all.
- * - A sage (an organizer's node) is spared: it may decline a chunk that it has sent before, unless the request insists.
+ * - A sage is spared: it may decline a chunk that it has sent before, unless the request insists.
  * - A chunk is never fetched through a relay that has it, because the relay would carry it twice.
  * - If a peer takes much longer for a chunk than another would, that one is asked as well. This is a hedge, and the
  *   first copy counts.

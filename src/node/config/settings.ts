@@ -1,8 +1,7 @@
 /**
  * The settings of a node. This one table defines how each is read, and configuration.md is generated from it.
  *
- * A multiaddr is libp2p's form of an address, such as `/ip4/192.0.2.7/tcp/9000`. A sage is an organizer's node, and a
- * guest is a contestant in a browser.
+ * A multiaddr is libp2p's form of an address, such as `/ip4/192.0.2.7/tcp/9000`.
  */
 import { readDisplayName } from "../../../protocol/model/display-name.ts";
 import { expandHome } from "../../../system/platform/index.ts";

@@ -1,7 +1,6 @@
 /**
  * Keeps a map up to date with that of one other machine of the organizer, by fetching pages of its changes. The map is
- * either the desk, which is the organizers' private store, or says which guests (contestants in browsers) are online
- * there. In both, the last writer wins (LWW).
+ * either the desk, or says which guests are online there. In both, the last writer wins (LWW).
  */
 import type { ContestId, NodeId } from "../../../protocol/model/index.ts";
 import type { Libp2pHost } from "../network/host.ts";

@@ -1,6 +1,6 @@
 /**
- * Which guests (contestants in browsers) are online at the organizer's machines. Each machine writes its own guests
- * into a last-writer-wins map, which the others follow. It is never stored, and only arrivals and departures travel.
+ * Which guests are online at the organizer's machines. Each machine writes its own guests into a last-writer-wins map,
+ * which the others follow. It is never stored, and only arrivals and departures travel.
  */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import type { NodeId } from "../../../protocol/model/index.ts";

@@ -1,13 +1,11 @@
 /**
- * The escrow as a node without the recovery key stores it. The escrow is the contest's keys and logins, encrypted with
- * the organizer's recovery key, so that she can recover the contest from any node.
+ * The escrow as a node without the recovery key stores it.
  *
  * - It consists of records, each with a slot (its opaque name), a version and a `box` (its encrypted bytes). `keyId`
  *   names the key that opens them.
  * - The records are spread over buckets, whose digests show where two copies differ.
  * - A whole copy is the same in one box, as releases up to 0.10.0 delivered it.
- * - The copy comes from a sage (an organizer's node) or its standby. Neighbours, which are other nodes, can supply
- *   parts of it.
+ * - The copy comes from a sage or its standby. Neighbours, which are other nodes, can supply parts of it.
  */
 import type { Connection } from "@libp2p/interface";
 import Mutex from "p-mutex";

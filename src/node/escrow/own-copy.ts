@@ -1,7 +1,5 @@
 /**
- * The escrow on a machine that has the recovery key. The escrow is the contest's secrets, encrypted with that key and
- * handed to every node, so that the organizer can recover the contest from any of them. This copy is made from the desk
- * (the organizers' private map), and is not stored.
+ * The escrow on a machine that has the recovery key. This copy is made from the desk, and is not stored.
  *
  * - A note is an entry of the desk, such as a login. The head has everything else, such as the problems' keys.
  * - Sealing encrypts each of them into a record. The records are spread over buckets, whose digests show where two

@@ -1,7 +1,6 @@
 /**
- * A copy of the escrow, from which the organizer can recover a contest, as nodes hold it. It has one encrypted record
- * for each entry of the desk (the organizers' private map), and one, the head, for everything else. A node can replace
- * a record with a newer version of it, but cannot tell what it is about.
+ * A copy of the escrow, as nodes hold it. It has one encrypted record for each entry of the desk, and one, the head,
+ * for everything else. A node can replace a record with a newer version of it, but cannot tell what it is about.
  *
  * The journal says which records have changed. Buckets group the records, and their digests show where two copies
  * differ.

@@ -1,6 +1,6 @@
 /**
- * Reads a node's escrow with the recovery key (`secret`). The escrow is the contest's secrets, which every node stores
- * encrypted. Its notes are the entries of the desk (the organizers' private map), and its head is everything else.
+ * Reads a node's escrow with the recovery key (`secret`). The escrow's notes are the entries of the desk, and its head
+ * is everything else.
  *
  * A node holds it as single records, which are read in groups called buckets, or whole, in one `box`, as releases up to
  * 0.10.0 stored it. It may have both forms.

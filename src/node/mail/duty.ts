@@ -1,6 +1,6 @@
 /**
- * Decides which of the organizer's machines sends a queued email. They all have the queue, because it is on the desk
- * (their shared private map, whose revision counts its changes).
+ * Decides which of the organizer's machines sends a queued email. They all have the queue, because it is on the desk,
+ * whose revision counts its changes.
  *
  * A message's owner is the machine that has queued it. If the owner is gone, another machine takes over, and repeats
  * the messages of which it has not heard. So a sender may be only a few messages ahead of what the others know.

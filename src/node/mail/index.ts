@@ -1,6 +1,6 @@
 /**
- * Mail from the organizer to her contestants (docs/guides/mail.md). The queue is on the desk, the private map that all
- * of her machines share, so another machine can continue it.
+ * Mail from the organizer to her contestants (docs/guides/mail.md). The queue is on the desk, so another of her
+ * machines can continue it.
  *
  * ```ts
  * await mail.configure({ server: "smtp.example.org:587", from: "cup@example.org", username, password });

@@ -1,7 +1,7 @@
 /**
  * A contest's mail on one of the organizer's machines: the server, and the queue that is sent through it.
  *
- * - Both are kept on the desk, the private map that the organizer's machines share. The duty says which of them sends.
+ * - Both are kept on the desk. The duty says which machine sends.
  * - A mailing goes to many teams: their logins, their results, or an announcement.
  * - A single message goes to one address, such as a link that resets a password.
  * - An open item is something that the organizer is asked to look into, such as a refused message.

@@ -1,6 +1,5 @@
 /**
- * The emails that wait to be sent. They are on the desk, the private map that the organizer's machines share, and this
- * class is an index of those entries.
+ * The emails that wait to be sent. They are on the desk, and this class is an index of those entries.
  *
  * A mailing, which goes to many teams, is one entry and a cursor, however many recipients it has. Only single messages,
  * such as a reset link, and retries of a mailing's messages take an entry each, which is called a slot. The desk never

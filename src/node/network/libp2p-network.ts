@@ -1,8 +1,7 @@
 /**
  * The real network: puts the libp2p host, the peer manager, direct messages, gossip and discovery together.
  *
- * - The book has every known peer's addresses. A peer with `keep` is a sage (an organizer's node), and is always
- *   dialled.
+ * - The book has every known peer's addresses. A peer with `keep` is a sage, and is always dialled.
  * - Traversal gets through routers, by port mapping, hole punching or a relay.
  * - The DHT (distributed hash table) finds peers, and those who have a bundle of problem files.
  * - In a crowd there are too many peers to connect to all. A node then has a limited number of places for connections,

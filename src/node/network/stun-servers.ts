@@ -3,8 +3,8 @@
  * organizer has chosen, which a sage names to each node (`/dikast/stun/1`).
  *
  * A STUN server tells a machine the address from which its packets arrive. Two machines behind routers need that to
- * connect directly, which is called punching a hole. A sage is an organizer's node, and has `keep` in the address book.
- * A guest is a contestant in a browser, whose page opens a WebRTC channel to a node.
+ * connect directly, which is called punching a hole. A sage has `keep` in the address book. A guest's page opens a
+ * WebRTC channel to a node.
  */
 import { isIP } from "node:net";
 import { isDeepStrictEqual } from "node:util";

@@ -1,12 +1,10 @@
 /**
- * Turns a contest folder into what its sage (the organizer's node) serves: an encrypted bundle for each problem, their
- * keys, and the signed manifest with the rules. They are stored in the data directory, so a restarted sage serves the
- * same contest.
+ * Turns a contest folder into what its sage serves: an encrypted bundle for each problem, their keys, and the signed
+ * manifest with the rules. They are stored in the data directory, so a restarted sage serves the same contest.
  *
  * - The beacon is a hash chain whose tip is in the manifest. Revealing its links gives random values that no one can
  *   choose.
- * - A seat is one sage's authority, which can pass to another machine.
- * - The recovery key lets the organizer appoint such a machine: a standby, or a successor after a loss.
+ * - The recovery key lets the organizer appoint a standby, or a successor after a loss.
  */
 import { randomBytes } from "node:crypto";
 import * as v from "valibot";

@@ -1,5 +1,5 @@
 /**
- * `/dikast/bans/1`: a sage (an organizer's node) tells the readers that it is connected to whom it has banned.
+ * `/dikast/bans/1`: a sage tells the readers that it is connected to whom it has banned.
  *
  * A ban before the start leaves no trace in the log, and the banned node still has its admission and the invite's
  * token. The list has only ids, because a ban's reason is meant for that person alone.

@@ -2,8 +2,8 @@
  * `/dikast/pass/1`: a node shows its pass on each connection, and sends the contest only to readers.
  *
  * - A reader is a peer that may read a contest which not everyone may join.
- * - A pass has up to three proofs of that: of the invite's token, an admission that a sage (an organizer's node) has
- *   signed, and a team's login.
+ * - A pass has up to three proofs of that: of the invite's token, an admission that a sage has signed, and a team's
+ *   login.
  * - If this node cannot tell whether a peer is a reader, it asks the sages to vouch for it.
  */
 import type { Connection } from "@libp2p/interface";

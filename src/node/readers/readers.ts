@@ -1,9 +1,9 @@
 /**
  * Which peers may read a contest that not everyone may join (docs/internals/threat-model.md, "Who may read").
  *
- * A reader is a peer that takes part, a sage (an organizer's node), a trusted judge, a machine on the allow list, or a
- * peer that has shown a valid pass. A pass proves that the peer has the invite's token, an admission that a sage has
- * signed, or a team's login. `live.ledger` is the state that the log describes, and exists from the start.
+ * A reader is a peer that takes part, a sage, a trusted judge, a machine on the allow list, or a peer that has shown a
+ * valid pass. A pass proves that the peer has the invite's token, an admission that a sage has signed, or a team's
+ * login. `live.ledger` is the state that the log describes, and exists from the start.
  */
 import { currentTime } from "../../../system/clock/index.ts";
 import { openAdmission } from "../../../protocol/ledger/administration/late-admission.ts";

@@ -1,8 +1,8 @@
 /**
  * Peers just send nothing to a node that may not read, so the node itself tells its owner why.
  *
- * Only a contest that not everyone may join shuts nodes out. An observer is a node that just follows the contest, and a
- * sage is an organizer's node. `live` has the contest's log, and is null until this node has one.
+ * Only a contest that not everyone may join shuts nodes out. `live` has the contest's log, and is null until this node
+ * has one.
  */
 import { claimedExpiryOf } from "../../../sage/index.ts";
 import { takesPart } from "../../../protocol/ledger/clusters/history.ts";

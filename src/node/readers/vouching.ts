@@ -1,6 +1,6 @@
 /**
- * `/dikast/reader/1` asks a sage (an organizer's node) whether a peer may read a contest that not everyone may join. If
- * the sage says yes, it vouches for the peer.
+ * `/dikast/reader/1` asks a sage whether a peer may read a contest that not everyone may join. If the sage says yes, it
+ * vouches for the peer.
  *
  * A node cannot always tell on its own. Without the token from the invite, it cannot check an observer's proof of that
  * token.

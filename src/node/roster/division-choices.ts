@@ -1,7 +1,6 @@
 /**
  * The divisions from which people choose when they register. Only one of the organizer's machines has contest.yaml, so
- * the others get them from the desk, their shared private map. Each machine offers them to its sage, the state machine
- * that admits contestants.
+ * the others get them from the desk. Each machine offers them to its sage, the state machine that admits contestants.
  */
 import type { LwwMap } from "../desk/index.ts";
 import type { RosterNode } from "./publisher.ts";

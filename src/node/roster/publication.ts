@@ -1,7 +1,6 @@
 /**
- * Decides when the stored roster is published, and for which teams. It goes to three places: the admissions of the sage
- * (the organizer's node, which admits contestants), the contest's log, and a copy in `roster.csv`. `publisher.ts` works
- * out what the first two lack.
+ * Decides when the stored roster is published, and for which teams. It goes to three places: the admissions of the
+ * sage, the contest's log, and a copy in `roster.csv`. `publisher.ts` works out what the first two lack.
  *
  * Publishing all teams is slow in a large contest, so it happens only when the circumstances have changed. Otherwise
  * only the edited teams are published. Logging them all takes a minute, so edits have a queue of their own.

@@ -1,8 +1,7 @@
 /**
  * Reads a contest's teams from their three sources: the organizers' records, the sage's registrations and the log.
  *
- * A juror judges and does not compete. A guest is a contestant in a browser. A self-made login belongs to a team that
- * registered itself, and not to the organizers' list.
+ * A self-made login belongs to a team that registered itself, and not to the organizers' list.
  */
 import { type Team, teamDetailsOf } from "../../../protocol/contest/index.ts";
 import { describedTeamOf, describedTeamsOf } from "../../../protocol/ledger/administration/teams.ts";

@@ -1,6 +1,6 @@
 /**
  * The roster: the teams with logins, and the details of all teams. Edits run one at a time, and each is durable in the
- * store before `publication.ts` takes it to the sage (the organizer's node, which admits contestants) and to the log.
+ * store before `publication.ts` takes it to the sage and to the log.
  *
  * A team's id is its public key. A reset gives a team a new password, and takes the old key out of use. `ledger` is the
  * state that the log describes, and exists from the contest's start.

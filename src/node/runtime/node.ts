@@ -4,9 +4,7 @@
  * - The `machine` is the protocol's pure state machine. The driver feeds it events, and carries out its effects.
  * - A notice is an event that the machine or a part reports to listeners.
  * - The library has the problems' files, and packs have the compilers. A slot judges one submission at a time.
- * - A sage is an organizer's node, and `organized` has its keys. The escrow is an encrypted copy of those on other
- *   nodes, from which a successor can take the contest over.
- * - A guest is a contestant in a browser, whom this node may serve.
+ * - `organized` has a sage's keys.
  */
 import { trackWork } from "../../../system/clock/index.ts";
 import type { JudgeProfile } from "../../../sandbox/index.ts";

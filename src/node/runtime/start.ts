@@ -1,12 +1,11 @@
 /**
  * Puts a node together and starts it: the network, the state machine as it was stored, and the library of problems.
  *
- * Every node runs a participant's machine. A sage (an organizer's node) also runs a second one, and `organized` has its
- * keys. A bundle is a problem's encrypted package. A slot judges one submission at a time.
+ * Every node runs a participant's machine. A sage also runs a second one, and `organized` has its keys. A slot judges
+ * one submission at a time.
  *
- * A *standby* is a second sage, and a *seat* is a sage's authority, which can move to another machine. A *successor* is
- * a contest or a machine that continues an earlier one. A *juror* judges and does not submit, and an *observer* only
- * follows the contest. A *language pack* has a language's compiler and library.
+ * A *successor* is a contest or a machine that continues an earlier one. A *language pack* has a language's compiler
+ * and library.
  */
 import { randomBytes } from "node:crypto";
 import { mkdir } from "node:fs/promises";

@@ -1,12 +1,11 @@
 /**
- * Starts and stops the server for one contest's guests (contestants in a browser), as the command line or the stored
- * switch on the organizer's page says.
+ * Starts and stops the server for one contest's guests, as the command line or the stored switch on the organizer's
+ * page says.
  *
  * The organizer chooses where guests are: in the room, which is this network, or elsewhere, which needs a public
  * address or a port that the router forwards. The link's keeper asks the router, and tests the link from outside.
  *
- * The *service* answers the guests' operations, and a *host* is any node that serves guests. The *entry code* is a
- * short form of the registration token, for typing. A *club* is a lasting group, and its contests are *rounds*.
+ * The *service* answers the guests' operations.
  */
 import { createSecureContext } from "node:tls";
 import { delay, setInterval } from "../../../system/clock/index.ts";

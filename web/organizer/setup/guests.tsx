@@ -1,8 +1,8 @@
 /**
- * The link for guests (contestants in a browser), also for a projector or a poster, and the switch that turns it off.
- * `guests` is the node's reply about its server, and `link` says whether the link is ready and from where it works.
+ * The link for guests, also for a projector or a poster, and the switch that turns it off. `guests` is the node's reply
+ * about its server, and `link` says whether the link is ready and from where it works.
  *
- * The *entry code* is a short form of the token in the link, for typing. *Cards* are printed logins.
+ * *Cards* are printed logins.
  */
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
