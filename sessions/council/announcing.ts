@@ -21,7 +21,6 @@ import { trustedJudges } from "../../protocol/ledger/secrecy/judges.ts";
 import { signersOf } from "../../protocol/ledger/secrecy/route.ts";
 import { isSolver } from "../../protocol/ledger/secrecy/solvers.ts";
 import { taskId } from "../evaluation/task.ts";
-import { isSage } from "../joining/joining.ts";
 
 export const ANNOUNCE_TIMER = "leading/announce";
 /** The maximum number of blocks per announcement. A council member keeps up to 64 whose commit it has not seen. */
@@ -62,7 +61,7 @@ export function isBystander(m: Machine, live: Live): boolean {
   const { running, queue } = live.evaluator;
   const work = m.outbox.size + running.size + queue.size + live.tasks.size;
   // A sage that is no trusted judge still stamps what it sees.
-  return work === 0 && !isSage(m, m.self) && !closeFollowers(live).includes(m.self);
+  return work === 0 && m.joining.seats?.isHolder(m.self) !== true && !closeFollowers(live).includes(m.self);
 }
 
 /** Whether this bystander may be waiting for an entry that it has not folded yet. */

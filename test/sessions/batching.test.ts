@@ -84,10 +84,11 @@ test("batching: a rush: each step is one message for many tasks, and each result
   assert.equal(new Set(revealed).size, revealed.length);
 });
 
+const isStalled = ({ now }) => now > (FROM_MS + 2500) * 1000 && now < (FROM_MS + 5000) * 1000;
+const hasSubmissions = (message) => [message, ...partsOf(message)].some(({ kind }) => kind === "submission");
+
 test("batching: a rush of 50 a second, and then a leader that drops them: commitments and attestations share signatures", () => {
   const played = play(rush(200, 20), (contest) => {
-    const isStalled = ({ now }) => now > (FROM_MS + 2500) * 1000 && now < (FROM_MS + 5000) * 1000;
-    const hasSubmissions = (message) => [message, ...partsOf(message)].some(({ kind }) => kind === "submission");
     const inbound = (event) =>
       event.message && isStalled(contest.world) && hasSubmissions(event.message) ? undefined : event;
     leaderIn(contest).interceptors = [{ name: "stalling", inbound }];

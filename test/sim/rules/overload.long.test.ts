@@ -36,7 +36,8 @@ function rush(seconds, atSecond, options = {}) {
     });
   }
   s.until(20 + seconds + 1.5);
-  const { judged, submissions } = s.ledger(1);
+  // A node that has its own verdicts follows the others' in bulk.
+  const { judged, submissions } = s.ledger(leaderOf(s).index);
   assert.equal(judged, total);
   return { copies: copies / total, lostMs: Math.max(...[...made].map(([id, at]) => submissions.get(id).at - at)) };
 }

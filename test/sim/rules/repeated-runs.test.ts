@@ -241,7 +241,10 @@ test("memory: the sage confirms six copies with one run", () => {
 test("memory: it is full: the result that was used longest ago leaves the memory and the store", () => {
   const disk = new Map();
   const save = (memory) => {
-    for (const { key, value } of takeRunWrites(memory)) value ? disk.set(key, { key, value }) : disk.delete(key);
+    for (const { key, value } of takeRunWrites(memory)) {
+      if (value === undefined) disk.delete(key);
+      else disk.set(key, { key, value });
+    }
   };
   const run = { steps: [], end: { outcome: { result: { compileLog: "x".repeat(MEMORY_BYTES_MAX / 2.5) } } } };
   const [a, b, c] = ["a", "b", "c"].map(hashOfText);
