@@ -15,6 +15,10 @@ const HOUR_MS = 3_600_000;
 /** Node counts a timer from the start of the loop's turn, in whole milliseconds. */
 const ROUNDING_MS = 2;
 
+const read = () => [clock.currentTime(), clock.monotonicTime(), new Date().getTime(), 1000 * uptime()];
+/** Tests in a world must not sleep, so this calls Node's delay as a library would. */
+const asLibrary = async (...args) => await runInThisContext("(delay, args) => delay(...args)")(nodeDelay, args);
+
 export function clockCompliance(name) {
   test(`clock ${name}: timers fire later, by their times, and in their order if these are equal`, async () => {
     const fired = [];
@@ -65,7 +69,6 @@ export function clockCompliance(name) {
   });
 
   test(`clock ${name}: every reading of the time moves with the timers`, async () => {
-    const read = () => [clock.currentTime(), clock.monotonicTime(), new Date().getTime(), 1000 * uptime()];
     const before = read();
     await clock.delay(1).then(async () => await clock.delay(50));
     // The system may count its uptime in hundredths of a second, or in seconds.
@@ -85,8 +88,6 @@ export function clockCompliance(name) {
     assert.equal(signal.reason.name, "TimeoutError");
   });
 
-  // A world refuses Node's delay to tests, so it is called as a library would.
-  const asLibrary = async (...args) => await runInThisContext("(delay, args) => delay(...args)")(nodeDelay, args);
   for (const [whose, delay] of Object.entries({ "Node's": asLibrary, its: clock.delay }))
     test(`clock ${name}: ${whose} delay gives its value, leaves no listener, and a signal ends it`, async () => {
       const controller = new AbortController();
