@@ -1,12 +1,11 @@
 /**
- * The state machine of a sage, which is one of the organizer's machines. It registers the nodes, agrees with the other
- * sages on the member list, releases the problems' keys at the start, and reveals randomness for each session. This
- * entry point only dispatches events.
+ * The state machine of a sage. It registers the nodes, agrees with the other sages on the member list, releases the
+ * problems' keys at the start, and reveals randomness for each session. This entry point only dispatches events.
  *
- * `s` is the sage's state. Its seat is its right to sign for the contest, and `authorities` are the messages that
- * transfer seats. A sage "listens" while it waits to hear of a member list that may exist already. An admission is its
- * signed record that a node has registered. A ballot is one attempt to agree on the member list, which fields and
- * messages call `roster`, and `s.certificate` is the agreed list with its votes.
+ * `s` is the sage's state. `authorities` are the messages that transfer seats. A sage "listens" while it waits to hear
+ * of a member list that may exist already. An admission is its signed record that a node has registered. A ballot is
+ * one attempt to agree on the member list, which fields and messages call `roster`, and `s.certificate` is the agreed
+ * list with its votes.
  */
 import {
   contestIdOf,

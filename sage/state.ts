@@ -64,6 +64,10 @@ export interface Proposing {
   readonly votes: Map<NodeId, Uint8Array>;
 }
 
+/**
+ * A sage is an organizer's node. It admits nodes and guests, signs the member list, and releases the problems' keys at
+ * the start. Its seat is its right to do so, which it can transfer.
+ */
 export interface Sage {
   readonly config: SageConfig;
   readonly timing: SageTiming;

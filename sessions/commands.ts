@@ -1,8 +1,8 @@
 /**
  * The commands that a person or a tool sends to its own node, and the replies, which are JSON except for bytes.
  *
- * A receipt is a sage's signed statement that it had a guest's submission, which the browser keeps in case the log is
- * lost. The final tests are secret tests that run after the end.
+ * The `receipt` that a guest returns is a voucher, which her browser has kept in case the log is lost. The final tests
+ * are secret tests that run after the end.
  */
 import type { ErrorDetails } from "../protocol/model/error-details.ts";
 import type { KeyAgreement } from "../protocol/model/secrecy.ts";

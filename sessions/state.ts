@@ -155,7 +155,7 @@ export interface Machine {
   readonly guard: Guard;
   /** Set once this node has been asked to stop. @owner stopping/ */
   stopping: Stopping | null;
-  /** The contestants in browsers, and the nodes that serve them. @owner guests/ */
+  /** The guests and their hosts. @owner guests/ */
   readonly guests: Guests;
   /** How many submissions it judges at once: as registered, unless its user has changed that. @owner evaluation/ */
   slots: number;

@@ -47,8 +47,8 @@ const ClubBar = lazy(async () => (await import("./club/bar.tsx")).ClubBar, { isQ
 const seasonReply = resource("season", {});
 
 /**
- * Whether to load the bar of a club, which is a lasting group with a season's standings. A guest's page knows whether
- * there is one, but the contest can still be added to a club after its end. A node's page has to ask.
+ * Whether to load the club's bar. A guest's page knows whether there is a club, but the contest can still be added to a
+ * club after its end. A node's page has to ask.
  */
 const mayHaveClub = computed(() => {
   if (hello.value?.state !== "contest" || hello.value.organizes === true || isArchived.value) return false;

@@ -1,8 +1,7 @@
 /**
  * `dikast export`: writes the standings in other tools' formats, all submissions, or the archive.
  *
- * The *archive* is one file with the contest's signed log, from which anyone can verify the results. CLICS is the
- * ICPC's standard for contest systems, and a *sage* is an organizer's node.
+ * CLICS is the ICPC's standard for contest systems.
  */
 import path from "node:path";
 import process from "node:process";

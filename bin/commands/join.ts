@@ -1,9 +1,8 @@
 /**
- * `dikast join`: takes part in a contest. It turns the argument into an *invite*, the text that names the contest and
- * the addresses of its organizer's nodes (the *sages*). Then it runs this machine's node until it is stopped.
+ * `dikast join`: takes part in a contest. It turns the argument into an invite, and then runs this machine's node until
+ * it is stopped.
  *
- * A *link* is a web address from which the invite is fetched, and a *forum* is a page that lists contests. A *standby*
- * is a machine that takes over if the organizer's fails.
+ * A *link* is a web address from which the invite is fetched, and a *forum* is a page that lists contests.
  */
 import process from "node:process";
 import { createInterface } from "node:readline";

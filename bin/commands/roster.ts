@@ -1,7 +1,4 @@
-/**
- * The roster's commands in `dikast team`. The *roster* is the organizer's list of teams, with their logins,
- * members, categories and organizations. *Guests* are contestants who take part with only a browser.
- */
+/** The roster's commands in `dikast team`. */
 import path from "node:path";
 import { type Command, Option } from "commander";
 import { resetText } from "./roster/reset-all.ts";

@@ -1,7 +1,4 @@
-/**
- * `dikast sage`, also called `dikast host`: hosts a contest. A *sage* is an organizer's node, which holds the problems'
- * keys, registers the participants and starts the contest. This file only reads the options.
- */
+/** `dikast sage`, also called `dikast host`: hosts a contest. This file only reads the options. */
 import { existsSync } from "node:fs";
 import path from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";

@@ -50,8 +50,8 @@ async function overviewAt(api: ApiClient, isBrief = false): Promise<Overview> {
 }
 
 /**
- * The output of `--json`. A *sage* is an organizer's node, and `standbys` says what happens if this machine is lost.
- * `doubts` are what this machine has not heard from others, and `unknown` lists the parts that could not be fetched.
+ * The output of `--json`. `standbys` says what happens if this machine is lost. `doubts` are what this machine has not
+ * heard from others, and `unknown` lists the parts that could not be fetched.
  */
 function jsonOf(overview: Overview) {
   const { status, node, network, standbys, successors, forum, doubts, resources, unknown } = overview;

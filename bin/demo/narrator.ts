@@ -2,9 +2,6 @@
  * Prints what happens in the demo's network. Every node reports its events as *notices*, and each event is printed
  * once, however many nodes report it.
  *
- * The *sage* is the organizer's node. Time is divided into *sessions*. In each, the participants are drawn into
- * *clusters* that judge together, and elect a leader for each cluster and a central one.
- *
  * An election's `scope` is a cluster's number or "central", and a `round` is one attempt to elect its leader. With
  * `--once`, the demo runs a fixed script and exits. Without it, the demo is *live* and has a page.
  */

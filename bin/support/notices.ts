@@ -1,12 +1,4 @@
-/**
- * Turns *notices*, the events that a node reports, into lines for the terminal. The sentences use these terms: a *sage*
- * is an organizer's node, and a *standby* can take over from it. The *council* is the few nodes that sign the blocks of
- * the contest's log, and a *fork* is two versions of that log. In each *session*, the nodes are drawn into *clusters*
- * that judge together.
- *
- * A *receipt* is the log's record of a submission, and fixes its time. Until there is one, other machines can *attest*
- * when they first had the submission. A *guest* is a contestant with only a browser.
- */
+/** Turns *notices*, the events that a node reports, into lines for the terminal. */
 import { DISPUTE_PANEL, type NodeId, PANEL, TRUSTED } from "../../protocol/model/index.ts";
 import type { Notice } from "../../sessions/index.ts";
 import type { SageNotice } from "../../sage/index.ts";

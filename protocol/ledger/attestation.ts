@@ -51,6 +51,7 @@ export const timeOfSage = rule(({ basis }: Ledger, at: number): number => {
   return Math.max(at, basis.startsAt);
 });
 
+/** The small group of nodes that stores each block first. A block is committed once a majority has acknowledged it. */
 export type Council = Ledger["history"]["councils"][number];
 
 const COUNCIL_ATTESTS_MS = 600_000;

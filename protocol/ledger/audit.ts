@@ -2,9 +2,7 @@
  * Audits a log without trusting anyone (protocol.md §10). It checks every block, signature, certificate,
  * acknowledgement and assignment, and folds the valid ones with the same pure functions that nodes use.
  *
- * The council is the few members that acknowledge each block, and a term is one leader's time in office. A void entry
- * is an invalid one that every node skips, so it does not make the log invalid. A seat is the right of one of the
- * organizer's machines to sign for the contest.
+ * A void entry is an invalid one that every node skips, so it does not make the log invalid.
  */
 import { type Board, boardOf, isOverForAll, ownElapsedMs, signedBoardOf, type Timeline } from "../contest/index.ts";
 import {

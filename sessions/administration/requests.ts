@@ -1,15 +1,13 @@
 /**
  * Requests for an entry in the log: an organizer's commands, and contestants' questions and starts. Their author signs
- * them here, and `unlogged/` resends them until they are logged. The central leader, which orders the log, checks and
- * queues them here.
+ * them here, and `unlogged/` resends them until they are logged. The central leader checks and queues them here.
  *
  * A command's message and entry are spelled `order`. A fact is a signed statement that counts wherever it stands in the
  * log. A letter is a text that may be encrypted for its readers. `m` is this node's whole state, and `live` is the part
  * that exists once the member list is known.
  *
- * The council is the group of nodes that commits the leader's blocks. A branch is one side of a forked log, and a head
- * is the last block of a branch. A transfer moves the organizer's authority to another machine. A team with a login
- * countersigns its messages with that login.
+ * A branch is one side of a forked log, and a head is the last block of a branch. A transfer moves the organizer's
+ * authority to another machine. A team with a login countersigns its messages with that login.
  */
 import {
   type Action,

@@ -1,16 +1,13 @@
 /**
  * Builds a block from as much of the leader's queue as fits, with the resulting assignments (protocol.md §6.3).
  *
- * The central leader is the node that orders the contest's log. Its queue holds proposals: a receipt records a
- * submission and its time, an assignment names the cluster (a group of judges) that runs it, and a verdict settles it.
- * An attestation is signed proof that a submission existed before its receipt. A body is the submission itself, which
- * travels beside the block. The fold applies committed blocks to the ledger, the contest's state.
+ * The queue holds proposals: a receipt records a submission and its time, an assignment names the cluster that runs it,
+ * and a verdict settles it. A body is the submission itself, which travels beside the block.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  *
- * The council is the group of nodes that commits blocks. A map says who is in which cluster during a session, a period
- * of the contest. The freeze hides the latest verdicts, which must then be logged in encrypted form. An abstention is a
- * judge's signed statement that it cannot judge a submission.
+ * A map says who is in which cluster during a session. The freeze hides the latest verdicts, which must then be logged
+ * in encrypted form. An abstention is a judge's signed statement that it cannot judge a submission.
  */
 import {
   APPEND_BODIES_MAX,

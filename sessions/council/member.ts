@@ -1,11 +1,10 @@
 /**
- * A council member's side of committing a block (protocol.md §5). The council is a small group of nodes, and a block is
- * committed once a majority of them has acknowledged it. As in Raft, the leader of a term sends blocks in an `append`,
- * and a member that has promised a term takes nothing from a lower one.
+ * A council member's side of committing a block (protocol.md §5). A block is committed once a majority of the council
+ * has acknowledged it. As in Raft, the leader of a term sends blocks in an `append`, and a member that has promised a
+ * term takes nothing from a lower one.
  *
- * The tail is the blocks that are stored but not committed yet. A receipt is the entry that records a submission, and
- * its body is the submission itself. `m` is this node's whole state, and `live` is the part that exists once the member
- * list is known.
+ * The tail is the blocks that are stored but not committed yet. A receipt's body is the submission itself. `m` is this
+ * node's whole state, and `live` is the part that exists once the member list is known.
  *
  * A head is the last block of a log, and a branch is one side of a forked log. A block's `view` is the state after it:
  * its term, leader, head and councils. To `ignore` a message is harmless to its sender, and to `reject` it says that it

@@ -1,17 +1,17 @@
 /**
- * How a cluster's leader reaches a verdict (protocol.md §6.4–6.6). A cluster is a group of judges, or evaluators, and a
- * task is one attempt to judge a submission. `opening.ts` begins a task, and `asking.ts` chooses its judges.
+ * How a cluster's leader reaches a verdict (protocol.md §6.4–6.6). A task is one attempt to judge a submission.
+ * `opening.ts` begins a task, and `asking.ts` chooses its judges.
  *
- * So that no judge can copy another's result, each first sends only a commitment, which is a hash of its result.
- * The leader freezes the set of commitments, and the judges in that set reveal their results. A quorum of equal results
+ * So that no judge can copy another's result, each first sends only a commitment, which is a hash of its result. The
+ * leader freezes the set of commitments, and the judges in that set reveal their results. A quorum of equal results
  * makes the verdict certificate, which goes to the central leader for the log. A judge that cannot judge abstains. To
  * hedge is to ask a spare judge because one is slow.
  *
  * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  *
  * A `tally` is the leader's record of one task, and its electors are the judges whose results count. A judge is
- * outpaced if it takes much longer than the fastest, and hung if it has shown no work for too long. A deputy is a
- * member that sends the verdict if the leader does not. A judge on probation was quarantined, and must prove itself.
+ * outpaced if it takes much longer than the fastest, and hung if it has shown no work for too long. A judge on
+ * probation was quarantined, and must prove itself.
  */
 import {
   abstention,

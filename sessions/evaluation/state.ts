@@ -56,7 +56,7 @@ export interface SignedStatement {
   readonly signature: Uint8Array;
 }
 
-/** At a member that publishes the verdict if the cluster's leader does not (§6.6). */
+/** A task at a deputy, which is a member that publishes the verdict if the cluster's leader does not (§6.6). */
 export interface DeputyTask {
   readonly task: Task;
   readonly members: readonly NodeId[];

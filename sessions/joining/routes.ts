@@ -199,7 +199,7 @@ export const JOINING_ROUTES = {
       if (!revealFits(tip, body.session, body.preimage)) return reject("bad-reveal");
       if (m.live.reveals.size >= REVEALS_MAX) m.live.reveals.clear();
       m.live.reveals.set(`${body.session}/${body.sage}`, body);
-      // A member of the council, which commits the log's blocks, checks that the leader logs the reveal.
+      // A council member checks that the leader logs the reveal.
       watchRequest(m, m.live, message);
       return ACCEPT;
     },

@@ -4,9 +4,8 @@
  *
  * The head is the last committed block, and the tail is the uncommitted ones after it. A group is the blocks that one
  * message commits. In `live.catchUp`, `target` is the highest index that a peer has reported, `claimant` is a peer that
- * reported one, and `awaited` is the index for which the timer runs. A crowd is a very large contest, and the council
- * is the nodes that commit blocks. `m` is this node's whole state, and `live` is the part that exists once the member
- * list is known.
+ * reported one, and `awaited` is the index for which the timer runs. A crowd is a very large contest. `m` is this
+ * node's whole state, and `live` is the part that exists once the member list is known.
  *
  * `asked` is the peer whose reply is outstanding, and `attempts` counts the timeouts since the last progress. A line is
  * a node's uplink. A transfer is a signed change in which machines act for the organizer.

@@ -1,13 +1,12 @@
 /**
  * Every node follows the committed log (protocol.md §5). Blocks arrive in groups, each with the council's signatures
  * that commit it, by gossip or in a range that this node asked a peer for. They are verified, stored, and folded:
- * applied to the ledger, which is the contest's state. An entry that the fold ignores is void.
+ * applied to the ledger. An entry that the fold ignores is void.
  *
  * The head is the last committed block, and the tail is the stored blocks after it. `m` is this node's whole state, and
  * `live` is the part that exists once the member list is known.
  *
- * The council is the few members that acknowledge blocks, and a term is one leader's time in office. A recovery
- * replaces a lost council. A handler returns a validity: accept, ignore, or reject as the sender's fault.
+ * A recovery replaces a lost council. A handler returns a validity: accept, ignore, or reject as the sender's fault.
  */
 import { noticeOwnAck } from "../repair/noticing.ts";
 import {

@@ -1,10 +1,8 @@
 /**
  * Checks a new submission before it enters the outbox, so that its author learns at once if the contest would refuse
- * it. The submitter is this node, or a guest: a contestant in a browser that this node serves. The leader checks the
- * submission again when it arrives.
+ * it. The submitter is this node, or a guest that it hosts. The leader checks the submission again when it arrives.
  *
- * `m` is this node's whole state, and `live` is the part that exists once the member list is known. The ledger is the
- * contest's state as the log gives it.
+ * `m` is this node's whole state, and `live` is the part that exists once the member list is known.
  */
 import {
   COMPANIONS_MAX,

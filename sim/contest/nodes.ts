@@ -1,13 +1,10 @@
 /**
  * Boots the production state machines as nodes of the simulated world.
  *
- * Every node runs the participant's machine. A sage, which is one of the organizer's machines, runs the sage's machine
- * beside it. Its seat is its right to sign for the contest, and another node becomes a sage when it receives a seat. A
- * twin is a node that runs on two hosts at once, and an incarnation counts a host's restarts.
+ * Every node runs the participant's machine. A sage runs the sage's machine beside it. Another node becomes a sage when
+ * it receives a seat. A twin is a node that runs on two hosts at once, and an incarnation counts a host's restarts.
  *
- * The manifest is the contest's signed rules, and a ledger is its state as the log gives it. A `chain` is a sage's hash
- * chain, whose links make the beacon: the random number from which each session's clusters are drawn. A juror only
- * judges, and an observer is not on the member list.
+ * A `chain` is a sage's hash chain, whose links make the beacon. An observer is not on the member list.
  */
 import { beaconChain, type SageConfig } from "../../sage/index.ts";
 import {

@@ -326,7 +326,7 @@ export interface Scenario {
   readonly maybe: number;
   /** The nodes' submissions. */
   readonly workload: readonly PlannedSubmission[];
-  /** The guests, who take part from a browser through host nodes. */
+  /** The guests that the simulation plays. */
   readonly guests?: readonly PlannedGuest[];
   /**
    * Contestants' nodes serve guests too, as with `--guests`, and browsers are spread over all hosts. By default, as in

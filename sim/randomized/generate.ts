@@ -4,12 +4,10 @@
  *
  * The order of the draws within a named stream must not change, or recorded seeds would give other worlds.
  *
- * Sages are the organizer's machines, and jurors only judge. For each session, the members are drawn into clusters that
- * judge by majority. A plot is two evaluators who agree on false verdicts.
+ * A plot is two evaluators who agree on false verdicts.
  *
- * The council is the few members that commit the log, and a dispute panel judges a disputed verdict again. A liar is a
- * node whose messages are altered. Faults stop at `safetyMs`, and everything must then settle within `livenessMs`. A
- * value named `drawn…` is drawn even if it is then overridden, to keep the order of the draws.
+ * A liar is a node whose messages are altered. Faults stop at `safetyMs`, and everything must then settle within
+ * `livenessMs`. A value named `drawn…` is drawn even if it is then overridden, to keep the order of the draws.
  */
 import { DEFAULT_TIMING, type Timing } from "../../sessions/index.ts";
 import { LIAR_ROLES, type LiarRole } from "../byzantine/liar.ts";

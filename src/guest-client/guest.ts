@@ -1,6 +1,6 @@
 /**
- * Assembles the client of a guest, who is a contestant in a browser. It fails over to another host (a node that serves
- * guests) without losing anything that the guest signed. `interface.ts` describes each member of the result.
+ * Assembles a guest's client. It fails over to another host without losing anything that the guest signed.
+ * `interface.ts` describes each member of the result.
  *
  * A spare path is a WebRTC channel to another machine. A carrier is a contestant's machine at the end of one, which
  * passes messages on and is not trusted. Everything that a view shows is a signal.

@@ -36,7 +36,10 @@ export interface GuestOptions {
   readonly saved?: SavedConnection | undefined;
 }
 
-/** The same interface as a node's own page uses. `submit`, `ask` and `dispute` are signed in the browser. */
+/**
+ * A guest is a contestant in a browser, and her host is the node that serves her. Her page uses the same interface as a
+ * node's own page, but `submit`, `ask` and `dispute` are signed in the browser.
+ */
 export interface Guest extends Transport {
   readonly id: NodeId;
   /** The contest's name. Null until a host has answered. */

@@ -54,7 +54,7 @@ export interface Parts {
   stopTraces?: () => void;
   /** Serves helpers such as the jury. */
   helpers?: Helpers;
-  /** Serves contestants in browsers at a web address. */
+  /** Serves guests at a web address. */
   guests?: Guests;
   /** Serves browsers over WebRTC channels. */
   carrier?: Carrier;

@@ -1,4 +1,4 @@
-/** Serves guests: contestants who only open a link. */
+/** Serves the contest's guests. */
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { createSecureContext } from "node:tls";

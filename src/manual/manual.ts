@@ -27,7 +27,7 @@ const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
 const CONTENTS = "docs/contents.md";
 
-/** What contestants in a browser get. An anchor selects one section of a page. */
+/** What guests get. An anchor selects one section of a page. */
 const CONTESTANTS_PART = [
   "docs/guides/participants.md",
   "docs/guides/troubleshooting.md#competing",

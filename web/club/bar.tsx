@@ -1,9 +1,8 @@
 /**
  * The line under the header of a club's round. It leads to the standings, the member's rounds and the next round.
  *
- * A *club* is a lasting group of people, a *round* is one of its contests, and `season` has its standings.
- * `GUEST_CONTEST` is undefined on a node's own page, whose user must join the next round with its link. `data-leaves`
- * marks a link that loads another page.
+ * `season` has the club's standings. `GUEST_CONTEST` is undefined on a node's own page, whose user must join the next
+ * round with its link. `data-leaves` marks a link that loads another page.
  */
 import { useEffect } from "preact/hooks";
 import { contestPath } from "../../protocol/model/contest-path.ts";

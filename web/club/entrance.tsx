@@ -1,8 +1,7 @@
 /**
  * What the sign-in page of a club's round says. Last week's link must not be a dead end.
  *
- * A *club* is a lasting group of people, and a *round* is one of its contests. If this page's round (`GUEST_CONTEST`)
- * is finished, it links to the contests at this address that are not.
+ * If this page's round (`GUEST_CONTEST`) is finished, it links to the contests at this address that are not.
  */
 import { useEffect, useState } from "preact/hooks";
 import { contestPath } from "../../protocol/model/contest-path.ts";

@@ -1,7 +1,7 @@
 /**
  * The standings of the contest's club, and the way to its current round.
  *
- * A *club* is a lasting group of people, a *round* is one of its contests, and a *season* is its standings over them.
+ * A *season* is a club's standings over its rounds.
  */
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";

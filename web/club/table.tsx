@@ -1,9 +1,8 @@
 /**
  * A club's standings. In a browser, each round's name leads to that round.
  *
- * A *club* is a lasting group of people, and a *round* is one of its contests. In a `Season`, `best` is how many of a
- * member's rounds count (null for all), `count` is how many people are ranked, and `hiddenRounds` are still frozen.
- * Without `hasPoints`, the figures are numbers of solved problems.
+ * In a `Season`, `best` is how many of a member's rounds count (null for all), `count` is how many people are ranked,
+ * and `hiddenRounds` are still frozen. Without `hasPoints`, the figures are numbers of solved problems.
  */
 import { contestPath } from "../../protocol/model/contest-path.ts";
 import type { Season } from "../../src/api/views/index.ts";

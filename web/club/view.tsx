@@ -1,8 +1,7 @@
 /**
  * `/season`: the standings of the round's club. `/season/practice` has its problems for practice.
  *
- * A *club* is a lasting group of people, and a *round* is one of its contests. Only a *guest*, who takes part from a
- * browser alone, gets links to the other rounds and to her earlier programs.
+ * Only a guest gets links to the other rounds and to her earlier programs.
  */
 import { GUEST_CONTEST, urlAt } from "../base.ts";
 import { clubTexts } from "../texts/en/club.ts";

@@ -1,8 +1,7 @@
 /**
  * The club on the guests' home page: its standings, and its current round.
  *
- * A *guest* is a contestant in a browser, and the home page lists the contests at its address. A *club* is a lasting
- * group of people, a *round* is one of its contests, and a *season* is its standings over them.
+ * The home page lists the contests at its address. A *season* is a club's standings over its rounds.
  */
 import { signal } from "@preact/signals";
 import { contestPath } from "../../protocol/model/contest-path.ts";

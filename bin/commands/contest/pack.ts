@@ -1,7 +1,7 @@
 /**
  * `dikast contest pack DIR --out DIR|FILE`: encrypts a contest so that it can be handed around before its start. The
- * files of each problem become *bundles*, which are named by their hashes. A *sage* is the organizer's node that will
- * host the contest, and needs the key file.
+ * files of each problem become *bundles*, which are named by their hashes. The sage that will host the contest needs
+ * the key file.
  *
  * A problem's *sealed* bundle has its encrypted files. Its *open* bundle is a small public description of that one.
  */

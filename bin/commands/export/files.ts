@@ -1,7 +1,7 @@
 /**
  * Writes the whole contest for `dikast export`: as an archive, as a zip of submissions, or as an event feed or a
  * package of CLICS, the ICPC's standard for contest systems. A running node does the work. If it is stopped, its store
- * is read. A *sage* is an organizer's node, which has every source and every verdict.
+ * is read. A sage has every source and every verdict.
  */
 import path from "node:path";
 import { existsSync } from "node:fs";

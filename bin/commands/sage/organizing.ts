@@ -1,10 +1,9 @@
 /**
  * Turns the folder that `dikast sage` was given into a signed contest.
  *
- * A *sage* is an organizer's node. An *organized* contest is what it stores: the signed rules (the *manifest*) and the
- * problems' keys. With `--replace`, the new contest succeeds an `old` one, and may have been *staged*: prepared while
- * the old one still ran. The *roster* is the list of teams with logins, and a *class* is a lasting list of people from
- * which contests take their rosters. `root` is the data directory that holds all of this machine's contests.
+ * An *organized* contest is what a sage stores: the manifest and the problems' keys. With `--replace`, the new contest
+ * succeeds an `old` one, and may have been *staged*: prepared while the old one still ran. A contest may take its
+ * roster from a class. `root` is the data directory that holds all of this machine's contests.
  */
 import { existsSync } from "node:fs";
 import { readdir, rm } from "node:fs/promises";

@@ -1,13 +1,13 @@
 /**
- * How `dikast sage` creates, joins or resumes its contest, and what it prints. A *sage* is an organizer's node. The
- * host process runs the returned *plan*: it calls `prepare` before the node starts, and `onReady` once it listens.
+ * How `dikast sage` creates, joins or resumes its contest, and what it prints. The host process runs the returned
+ * *plan*: it calls `prepare` before the node starts, and `onReady` once it listens.
  *
  * An *organized* contest is what a sage stores: the signed manifest and the problems' keys. The `source` is the folder
- * that it was made from, and the `stamp` recognizes it after a move. A contest *in the room* can be reached only
- * from the local network.
+ * that it was made from, and the `stamp` recognizes it after a move. A contest *in the room* can be reached only from
+ * the local network.
  *
- * The *manifest* is the contest's signed rules. A *membership* is the data directory's record of a contest that this
- * machine takes part in. A sage's *card* has its id and addresses, for another organizer's contest.yaml.
+ * A *membership* is the data directory's record of a contest that this machine takes part in. A sage's *card* has its
+ * id and addresses, for another organizer's contest.yaml.
  */
 import { timeoutSignal } from "../../../system/clock/index.ts";
 import { inviteOf } from "../../../src/api/service/index.ts";

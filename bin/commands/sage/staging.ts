@@ -2,8 +2,7 @@
  * Prepares a contest's replacement while the contest still runs. Checking and packing can take minutes, and guests
  * would leave for the standby in that time.
  *
- * This is the first step of `dikast sage --replace`. *Guests* are contestants with only a browser, and a *standby* is a
- * machine that takes over when the organizer's node (the *sage*) stops.
+ * This is the first step of `dikast sage --replace`.
  */
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";

@@ -2,8 +2,8 @@
  * What a contestant's node prints: announcements and the contestant's own events. Leaders, votes and other people's
  * submissions appear only with `--verbose` and in the log.
  *
- * A *notice* is an event that the node reports. A *sage* is an organizer's node. A *dead letter* is a submission that
- * could not be judged. A submission has `claimedAt` if it arrived long after the time at which its author sent it.
+ * A *notice* is an event that the node reports. A submission has `claimedAt` if it arrived long after the time at which
+ * its author sent it.
  */
 import type { AdministrationReply, Notice, QuestionView, SubmissionView } from "../../../sessions/index.ts";
 import type { Hash } from "../../../protocol/model/index.ts";

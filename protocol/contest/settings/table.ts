@@ -9,9 +9,6 @@
  * - `example` is what the template shows instead of the default.
  * - `section`, `label`, `help` and `control` say where and how the form shows the setting.
  * - `remedy` tells the organizer what to do instead of editing the file once the contest is open.
- *
- * The *manifest* is the contest's rules, signed by its organizer. A *sage* is an organizer's node, and a *guest* is a
- * contestant with only a browser. In each *session*, the machines are drawn into *clusters* that judge together.
  */
 import { DEFAULT_CLUSTER_SIZE } from "../secrecy-advice.ts";
 import { JAVASCRIPT_TIME_FACTOR } from "../../model/problem.ts";

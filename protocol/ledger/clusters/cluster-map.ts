@@ -14,6 +14,7 @@ import {
 /** No cluster is smaller if there are enough nodes, because two of three can outvote one. */
 export const CLUSTER_SIZE_MIN = 3;
 
+/** One session's clusters. A cluster is a small group of judges, whose majority decides a verdict. */
 export interface ClusterMap {
   readonly beacon: Hash;
   /** Members of each cluster, in sortition order. */

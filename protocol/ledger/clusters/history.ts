@@ -3,7 +3,7 @@
  *
  * - A session is a period of the contest. Its map divides the members into clusters, the groups that judge together.
  * - The beacon is the session's random value, from which the map is drawn. It is a hash of the previous beacon and of
- *   the reveals: secret values to which the organizer's machines (sages) committed in the manifest.
+ *   the reveals: secret values to which the sages committed in the manifest.
  * - The inputs of a draw are the reveals and who is left out. The log records them, and an anchor keeps them here.
  * - `roster` is the member list that the sages signed at the start.
  */

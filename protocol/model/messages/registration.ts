@@ -61,7 +61,7 @@ export function divisionAmong(choices: readonly string[], name: string): string 
 
 export const ROLES = ["participant", "juror"] as const;
 export type Role = (typeof ROLES)[number];
-/** A guest takes part from a browser through a host node. It does not judge, vote or lead (guests.md, "Guests"). */
+/** A guest does not judge, vote or lead (guests.md, "Guests"). */
 export const REGISTERED_ROLES = [...ROLES, "guest"] as const;
 export type RegisteredRole = (typeof REGISTERED_ROLES)[number];
 

@@ -1,10 +1,6 @@
 /**
  * Defines what the API's handlers need from a running node, and builds the reply in which a node describes itself.
- * `organized` is set on a sage, which is an organizer's node. The manifest has the contest's signed rules, and is null
- * until this node has received them.
- *
- * The roster is the teams with logins. Guests are contestants in browsers, and a receipt is a submission's entry in the
- * log. A judge's profile is the hash of everything that determines a run, such as its compilers.
+ * `organized` is set on a sage. The manifest is null until this node has received it.
  */
 import { mandateStatus, type SubmissionView } from "../../../sessions/index.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";

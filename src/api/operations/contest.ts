@@ -3,7 +3,7 @@
  * type, and a `MachineReply` comes from the node's state machine.
  *
  * - `allow` lists who may call. The `owner` runs the node, and is an `organizer` if it may give admin commands.
- *   `socket` is a command on this machine, a `guest` is a contestant in a browser, and `helper:jury` has a jury link.
+ *   `socket` is a command on this machine, and `helper:jury` has a jury link.
  * - `invalidatedBy` lists the events after which open pages read it again. With `isCached`, all guests share one reply
  *   until then.
  * - `when` is a precondition: the contest is running (`online`), or the caller's time has begun (`window-open`).

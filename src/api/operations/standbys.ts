@@ -10,6 +10,7 @@ import { nodeId, text } from "./schemas.ts";
 import type { OrganizerView } from "../views/index.ts";
 import type { Board } from "../../../protocol/contest/index.ts";
 
+/** One of the organizer's machines. A standby is a second sage, which continues if the main one fails. */
 export interface StandbyView extends SageMachine {
   readonly node: NodeId;
   /** A partner holds a seat of its own, so it cannot be removed. */

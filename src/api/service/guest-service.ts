@@ -1,6 +1,6 @@
 /**
- * A live contest for guests, who take part from a browser alone. Each guest's state here is bounded, and the guest
- * loses nothing if this node fails, because the browser fails over to another host (a node that serves guests).
+ * A live contest for guests. Each guest's state here is bounded, and the guest loses nothing if this node fails,
+ * because the browser fails over to another host.
  *
  * - A session is what a browser gets for proving that it has a guest's key. Its `origin` is its device and IP address.
  * - The gate decides from which devices and networks a login may be used, as in an exam.

@@ -23,7 +23,10 @@ export const CLASS_PEOPLE_MAX = ROSTER_TEAMS_MAX;
 /** A person's whole record must fit into one entry of the organizers' shared map. */
 export const PERSON_CHARACTERS_MAX = 2_900;
 
-/** Organizers' machines exchange it through its contests (`mergedClass`). */
+/**
+ * A class or a club is a lasting list of people, and a club's contests are its rounds. Organizers' machines exchange
+ * this record through those contests (`mergedClass`).
+ */
 export interface ClassRecord extends Revised {
   readonly name: string;
   /** A class has grades, and its contests log pseudonyms. A club has standings, and its contests log names. */

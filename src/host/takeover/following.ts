@@ -1,10 +1,9 @@
 /**
  * Makes a standby the standby of the contest that has replaced its own. The recovery key stands in for an invite.
  *
- * A standby is a second machine of the organizer's, which can take over from the sage, her main one. Changing the rules
- * before the start replaces a contest with a new one, which has the same recovery secret. The escrow is a contest's
- * keys and logins, encrypted so that the recovery secret opens them. Its notes name the standbys that may follow.
- * `organized` is what an organizer's machine stores about its contest.
+ * Changing the rules before the start replaces a contest with a new one, which has the same recovery secret. That
+ * secret opens the escrow, whose notes name the standbys that may follow. `organized` is what an organizer's machine
+ * stores about its contest.
  */
 import { timeoutSignal } from "../../../system/clock/index.ts";
 import { type ContestId, InvariantError, type NodeId } from "../../../protocol/model/index.ts";

@@ -1,8 +1,8 @@
 /**
  * `/dikast/desk/1`: one of the organizer's machines asks another for the changes of a map.
  *
- * - There are two such maps, in which the last writer wins (LWW). `desk` is the organizers' private store, with logins
- *   and marks. `online` says which contestants in browsers are online at a machine.
+ * - There are two such maps, in which the last writer wins (LWW): `desk`, and `online`, which says which guests are
+ *   online at a machine.
  * - A map's revision counts its changes. It begins again at each start of the process, and the `run` is a random id
  *   that tells these starts apart.
  * - The keys are spread over buckets. A summary has a digest of each, and so shows where two maps differ.

@@ -35,6 +35,10 @@ import {
 /** 48 bits tell the few writers of one record apart. */
 const WRITER_CHARACTERS = 12;
 
+/**
+ * The desk is the organizers' private store beside the log, with logins, marks and devices. It is one such map, and
+ * `presence.ts` keeps another.
+ */
 export class LwwMap {
   /** Differs after each restart, when the revisions begin again. It also names this copy in the records' histories. */
   readonly run = randomBytes(8).toString("hex");

@@ -2,8 +2,7 @@
  * `/dikast/guests/1`: a byte stream on which one of the organizer's machines passes guests' HTTP requests to another.
  * It uses the nodes' own connection, so it needs no further port, and Noise says who is at the other end.
  *
- * Guests are contestants in browsers, and a host is a machine that serves their pages. Such a stream is called a pipe.
- * Noise is the handshake that encrypts and authenticates libp2p's connections.
+ * Such a stream is called a pipe. Noise is the handshake that encrypts and authenticates libp2p's connections.
  */
 import { Duplex } from "node:stream";
 import type { Connection, Stream } from "@libp2p/interface";

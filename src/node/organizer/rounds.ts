@@ -1,6 +1,6 @@
 /**
- * How a standby (a spare machine of the organizer) finds a club's next round, which is a contest of its own. `secret`
- * is a round's recovery key, with which a machine can take that contest over.
+ * How a standby finds a club's next round, which is a contest of its own. `secret` is a round's recovery key, with
+ * which a machine can take that contest over.
  *
  * The next round's key follows from the last one's, so the standby needs no new invite. It is another key all the same,
  * because a recovery finds its contest by the key.

@@ -2,9 +2,8 @@
  * The solutions that an organizer publishes with the final results. Her decision is on the desk. The machine that has
  * the contest's folder copies the editorials and reference solutions into its store, and the others fetch them.
  *
- * The *desk* is the private store that the organizer's machines share. A problem's *materials* are its editorial and
- * reference solutions, and a *program* is a contestant's accepted submission. The *ledger* is the contest's state as
- * the log gives it. A *standby* is a second machine of the organizer.
+ * A problem's *materials* are its editorial and reference solutions, and a *program* is a contestant's accepted
+ * submission.
  */
 import { monotonicTime } from "../../../system/clock/index.ts";
 import { logFailure } from "../../../system/errors/index.ts";

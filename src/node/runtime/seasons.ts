@@ -1,8 +1,8 @@
 /**
  * `/dikast/season/1`: a contestant's node has no registry, so it asks the organizers for a club's standings.
  *
- * A *club* is a lasting group of people, a *round* is one of its contests, and a *season* is its standings over those
- * rounds. The *registry*, on the organizer's machine, stores clubs and their results.
+ * A *season* is a club's standings over its rounds. The *registry*, on the organizer's machine, stores clubs and their
+ * results.
  */
 import { jsonIn } from "../../../protocol/model/decoding.ts";
 import { codec, type ContestId, type NodeId } from "../../../protocol/model/index.ts";

@@ -1,8 +1,7 @@
 /**
  * What a node has still to do before it is at rest. Heartbeats never end, and do not count.
  *
- * Only tests ask. The *driver* feeds messages to the node's state machine, a *bundle* is an encrypted problem package,
- * and the *desk* is the private store that the organizer's machines share.
+ * Only tests ask. The *driver* feeds messages to the node's state machine.
  */
 import type { Status } from "../../../sessions/index.ts";
 import type { WorkReport } from "../../../system/clock/index.ts";

@@ -2,8 +2,8 @@
  * Passes a request that the load balancer has brought to the wrong machine on to the guest's home. That machine treats
  * it as if the balancer had chosen it: it applies its own rights and limits, and sees the same client.
  *
- * A *guest* is a contestant in a browser. *Partners* are the organizer's machines behind one balancer, and a guest's
- * *home* is the one that has her session. A *pipe* is a stream between two partners, which carries plain HTTP.
+ * *Partners* are the organizer's machines behind one balancer, and a guest's *home* is the one that has her session. A
+ * *pipe* is a stream between two partners, which carries plain HTTP.
  */
 import type { Agent, IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http";
 import process from "node:process";

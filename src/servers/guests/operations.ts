@@ -1,10 +1,10 @@
 /**
- * Answers what a page sends to `/guest/`: operations, its event stream, and the requests that keep that going.
+ * Answers what a guest's page sends to `/guest/`: operations, its event stream, and the requests that keep that going.
  *
- * The pages are those of *guests*, the contestants in a browser. `admission` applies the rate limits. A *line* is the
- * uplink or the local network, on which replies wait in *lanes* by priority. `turns` lets only a few requests run in
- * each turn of the event loop. *Partners* are the machines behind one load balancer, and a session's *home* is the one
- * that issued it. Calls are encrypted with the secret of an *epoch*. A contest's `link` lets nodes join here.
+ * `admission` applies the rate limits. A *line* is the uplink or the local network, on which replies wait in *lanes* by
+ * priority. `turns` lets only a few requests run in each turn of the event loop. *Partners* are the machines behind one
+ * load balancer, and a session's *home* is the one that issued it. Calls are encrypted with the secret of an *epoch*. A
+ * contest's `link` lets nodes join here.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import * as v from "valibot";

@@ -1,7 +1,7 @@
 /**
- * The HTTP server for guests: contestants who open a link. It shares no cookie, token or session with the owner's page.
- * A guest is identified by what the browser signed, which `GuestService` checks. This file admits a request and finds
- * its contest. `operations.ts` answers what goes to `/guest/`, and `reads.ts` the rest.
+ * The HTTP server for guests. It shares no cookie, token or session with the owner's page. A guest is identified by
+ * what the browser signed, which `GuestService` checks. This file admits a request and finds its contest.
+ * `operations.ts` answers what goes to `/guest/`, and `reads.ts` the rest.
  *
  * - `POST /guest/handshake` takes a secret, with which the page encrypts its calls (`epochs.ts`).
  * - `POST /guest/OPERATION` is such a call. `problem-file` gets a picture, and `entry-code` the registration token.
@@ -13,12 +13,12 @@
  * - `POST /guest/contests` lists the contests at this address, for the page at `/home`.
  *
  * `src/api/operations/access.ts` says what each of these needs, and `reach.ts` which contests a request can reach.
- * Behind a load balancer, `forwarding.ts` brings a request to the machine that has its session.
- * Those machines are partners, the one with the session is its home, and a pipe is the stream between two of them.
- * A request names its contest with a path such as `/c/5f0c19a2e7b4`, or with `?contest=ID`.
+ * Behind a load balancer, `forwarding.ts` brings a request to the machine that has its session. Those machines are
+ * partners, the one with the session is its home, and a pipe is the stream between two of them. A request names its
+ * contest with a path such as `/c/5f0c19a2e7b4`, or with `?contest=ID`.
  *
  * `Admission` applies the rate limits, `Lines` queues responses by priority, and `Turns` spreads requests over turns of
- * the event loop. A contest's `link` lets nodes join here, and a *standby* is a second machine of its organizer.
+ * the event loop. A contest's `link` lets nodes join here.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";

@@ -1,10 +1,6 @@
 /**
  * The dashboard's first tab: pending requests and warnings, and below them the state of the contest or of the class.
- * `life` has the contest's timeline, and is null before the start. `nodes` are the machines that run dikast, and guests
- * are the contestants in browsers.
- *
- * A *sage* is an organizer's node, and a *standby* is a second one that can take over. A *cluster* is a group of
- * judges. *Confirmations* are second judgings of verdicts by the organizer's machines, which may correct them.
+ * `life` has the contest's timeline, and is null before the start.
  */
 import type { ComponentChildren } from "preact";
 import { connectionTexts } from "../../texts/en/connections.ts";

@@ -1,8 +1,4 @@
-/**
- * Tells a standby's owner what this computer is for, and what must stay running.
- *
- * A *standby* is a second computer of the organizer, which continues the contest if the first one fails.
- */
+/** Tells a standby's owner what this computer is for, and what must stay running. */
 import { dashboardTexts } from "../../texts/en/organizer/dashboard.ts";
 import { useStandbys } from "../setup/standby-step.tsx";
 
