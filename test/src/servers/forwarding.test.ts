@@ -1,4 +1,4 @@
-/** What a guests' server does with the requests of a partner. `one-address.long.test.ts` has real machines. */
+/** What a guests' server does with the requests of a partner. `one-address.test.ts` has whole machines. */
 import assert from "node:assert/strict";
 import { request } from "node:http";
 import { duplexPair } from "node:stream";

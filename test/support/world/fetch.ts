@@ -5,13 +5,14 @@
 import { request } from "node:http";
 import { connect } from "node:net";
 import { pipeline } from "node:stream";
+import { connect as secure } from "node:tls";
 import { createGunzip } from "node:zlib";
 
 const WITHOUT_BODY = new Set([204, 205, 304]);
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 
 export async function fetchOverHttp(address, options = {}) {
-  const { method = "GET", signal, redirect = "follow" } = options;
+  const { method = "GET", signal, redirect = "follow", ignoresCertificate = false } = options;
   const url = new URL(address);
   const isPlain = options.body == null || typeof options.body === "string";
   // A form's type names the boundary between its parts.
@@ -25,8 +26,12 @@ export async function fetchOverHttp(address, options = {}) {
   signal?.throwIfAborted();
 
   const { promise, resolve, reject } = Promise.withResolvers();
-  const createConnection = () => connect(Number(url.port), url.hostname.replace(/^\[|\]$/g, ""));
-  const asking = request(url, { method, headers, createConnection }, resolve);
+  const host = url.hostname.replace(/^\[|\]$/g, "");
+  const createConnection = () => {
+    const socket = connect(Number(url.port), host);
+    return url.protocol === "https:" ? secure({ socket, host, rejectUnauthorized: !ignoresCertificate }) : socket;
+  };
+  const asking = request(url, { protocol: "http:", method, headers, createConnection }, resolve);
   let stream = asking;
   const abort = () => stream.destroy(signal.reason);
   signal?.addEventListener("abort", abort, { once: true });

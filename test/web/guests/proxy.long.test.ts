@@ -4,15 +4,19 @@ import { execFileSync, spawn } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test, type TestContext } from "node:test";
+import { machineTagOf } from "../../../protocol/model/contest-path.ts";
 import { freePort } from "../../support/ports.ts";
 import { certificateWarning } from "../../../src/servers/guests/addresses.ts";
 import { temporaryDirectory } from "../../support/directories.ts";
 import { eventually } from "../../support/eventually.ts";
+import { repeats } from "../../support/forms.ts";
+import { writeTree } from "../../support/trees.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
 import { User } from "../organizer/user.ts";
 import { openContest } from "../organizer/dashboard/steps.ts";
 import { ANSWERS_REQUEST_BYTES_MAX } from "../../../src/servers/http/request-body.ts";
-import { enter, storageOf, write } from "./actions.ts";
+import { enter, PHONE, storageOf, write } from "./actions.ts";
+import { fleetAt, LONG_MS } from "./fleet.ts";
 import { RIGHT, Room } from "./room.ts";
 
 const NGINX = "/usr/sbin/nginx";
@@ -78,6 +82,70 @@ test("guests behind nginx with TLS and a sub-path compete, fail over and sign ou
   await organizer.page.getByRole("button", { name: "Sign out", exact: true }).click();
   await organizer.page.getByRole("button", { name: "Sign out and erase" }).click();
   await organizer.page.getByRole("heading", { name: "This browser is not signed in" }).waitFor();
+});
+
+test("one address: a browser behind nginx outlasts its home", {
+  skip: SKIP || repeats("test/web/guests/one-address.test.ts").skip,
+}, async (t) => {
+  const [port, ...ports] = [await freePort(), await freePort(), await freePort(), await freePort()];
+  const { at, link, machines, organize } = await fleetAt(t, `http://127.0.0.1:${port}`, ports);
+  const example = readFileSync(new URL("../../../examples/fleet/nginx.conf", import.meta.url), "utf8");
+  const upstream = `upstream dikast { ${ports.map((own) => `server 127.0.0.1:${own};`).join(" ")} }`;
+  await writeTree(at("nginx"), {
+    "nginx.conf": example
+      .replace(/resolver .*;/, upstream)
+      .replace("guests:8080", "dikast")
+      .replace(/listen \d+;/, `listen 127.0.0.1:${port};`)
+      .replaceAll("/tmp/", `${at("nginx")}/`),
+  });
+  const nginx = spawn(NGINX, ["-c", at("nginx/nginx.conf"), "-e", at("nginx/errors"), "-g", "daemon off;"]);
+  t.after(() => nginx.kill());
+  await eventually("nginx answers", async () => (await fetch(link).catch(() => undefined))?.ok);
+
+  const browser = await startBrowser();
+  t.after(async () => await browser.close());
+  const context = await browser.newContext(PHONE);
+  context.setDefaultTimeout(LONG_MS);
+  // Without channels, the page depends on the address alone.
+  await context.addInitScript(() => delete globalThis.RTCPeerConnection);
+  const ada = await context.newPage();
+  const refused = [];
+  let session;
+  ada.on("response", (response) => {
+    session = response.request().headers()["x-dikast"] ?? session;
+    // She is refused until she has joined, as at a single host.
+    if (response.status() >= 400 && response.status() !== 403) refused.push(`${response.status()} ${response.url()}`);
+  });
+  await ada.goto(link);
+  await enter(ada, "Ada");
+  await ada.getByText("The problems will appear here when the contest starts.").waitFor();
+  await ada.reload();
+  await ada.getByText("The problems will appear here when the contest starts.").waitFor();
+  await organize("contest", "start");
+
+  await ada.getByRole("link", { name: "Sum" }).click();
+  await ada.getByText("Add two numbers.").waitFor();
+  await ada.getByLabel("Language", { exact: true }).selectOption("python3");
+  const submit = async (count) => {
+    await write(ada, `# @FAKE@ sum\n# ${count}\n`);
+    await ada.getByRole("button", { name: "Submit", exact: true }).click();
+    await ada.getByRole("tab", { name: /Submissions/ }).click();
+    await ada
+      .locator(".mine")
+      .getByText("Accepted")
+      .nth(count - 1)
+      .waitFor();
+  };
+  await submit(1);
+  assert.deepEqual(refused, []);
+
+  const home = machines.find(({ node }) => session.startsWith(machineTagOf(node)));
+  home.running.process.kill("SIGKILL");
+  await home.running.ended;
+  await ada.reload();
+  await ada.getByText("Add two numbers.").waitFor();
+  await submit(2);
+  assert.equal(new URL(ada.url()).origin, new URL(link).origin);
 });
 
 /** The second server removes the sub-path and rewrites the Host header. Returns the certificate. */

@@ -40,10 +40,12 @@ class Profile {
   #routes = [];
   #line = new AbortController();
   #locale;
+  #ignoresCertificate;
   #events = new EventEmitter();
   #exposed = {};
 
-  constructor({ locale = "en-US" }) {
+  constructor({ locale = "en-US", ignoreHTTPSErrors = false }) {
+    this.#ignoresCertificate = ignoreHTTPSErrors;
     this.#locale = locale;
   }
 
@@ -52,7 +54,7 @@ class Profile {
   exposeFunction = async (name, work) => void (this.#exposed[name] = work);
   setDefaultTimeout = (ms) => void (this.limitMs = ms);
   addInitScript = async (script) => void this.scripts.push(script);
-  route = async (pattern, handle) => void this.#routes.unshift({ pattern, handle });
+  route = async (pattern, handle, { times = Infinity } = {}) => void this.#routes.unshift({ pattern, handle, times });
   unrouteAll = async () => void (this.#routes = []);
 
   async newPage() {
@@ -79,6 +81,8 @@ class Profile {
     if (!this.#storages.has(origin)) this.#storages.set(origin, new Storage());
     Object.defineProperty(window, "localStorage", { value: this.#storages.get(origin) });
     Object.defineProperties(window.navigator, {
+      // happy-dom has null, which no browser has.
+      locks: { value: undefined },
       language: { value: this.#locale },
       languages: { value: [this.#locale] },
       onLine: { get: () => !this.#line.signal.aborted },
@@ -97,9 +101,10 @@ class Profile {
     const request = { url: () => url.href, method: () => init.method ?? "GET", postData: () => init.body ?? null };
     tab.emit("request", request);
     const signal = AbortSignal.any([init.signal, this.#line.signal]);
-    const pass = async () => await fetch(url, { ...init, signal });
-    const route = this.#routes.find(({ pattern }) => pattern.test(url.href));
-    const response = await (route === undefined ? pass() : answerOf(route.handle, pass));
+    const pass = async () => await fetch(url, { ...init, signal, ignoresCertificate: this.#ignoresCertificate });
+    const route = this.#routes.find(({ pattern, times }) => times > 0 && pattern.test(url.href));
+    if (route !== undefined) route.times -= 1;
+    const response = await (route === undefined ? pass() : answerOf(route.handle, request, pass, signal));
     if (request.method() === "POST" && tab.hasListener("requestfinished")) {
       const text = response.clone().text();
       const finished = {
@@ -111,17 +116,20 @@ class Profile {
         () => {},
       );
     }
-    tab.emit("response", request);
+    tab.emit("response", { url: request.url, ok: () => response.ok, request: () => request });
     return response;
   }
 }
 
-function answerOf(handle, pass) {
+function answerOf(handle, request, pass, signal) {
   return new Promise((resolve, reject) => {
+    signal.addEventListener("abort", () => reject(signal.reason));
     handle({
+      request: () => request,
       continue: async () => resolve(pass()),
       abort: async () => reject(new TypeError("Failed to fetch")),
-      fulfill: async ({ status, body }) => resolve(new Response(body, { status })),
+      fulfill: async ({ status, body, json }) =>
+        resolve(json === undefined ? new Response(body, { status }) : Response.json(json, { status })),
     });
   });
 }

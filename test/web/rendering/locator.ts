@@ -71,12 +71,17 @@ function fill(element, text) {
   element.addEventListener("blur", () => fire(element, "change"), { once: true });
 }
 
+const innerTextOf = (element) =>
+  shownText(element)
+    .replaceAll(/\s*\n\s*/g, "\n")
+    .trim();
+
 const isEnabled = (input) => !input.disabled;
 
-const isOption = (wanted) => (option) =>
+const isOption = (wanted) => (option, index) =>
   typeof wanted === "string"
     ? [option.value, option.textContent].includes(wanted)
-    : option.textContent === wanted.label;
+    : option.textContent === wanted.label || index === wanted.index;
 
 /** A page finds its elements in the same ways. */
 export class Finder {
@@ -117,11 +122,12 @@ export class Locator extends Finder {
     return this.#refined(what, (all) => [...new Set(all.flatMap(find))]);
   }
 
-  filter({ hasText, hasNotText }) {
-    const isMeant = ({ textContent }) =>
-      (hasText === undefined || matches(textContent, hasText)) &&
-      (hasNotText === undefined || !matches(textContent, hasNotText));
-    return (hasText ?? hasNotText) === undefined
+  filter({ has, hasText, hasNotText }) {
+    const isMeant = (element) =>
+      (has === undefined || has.#find().some((each) => element.contains(each))) &&
+      (hasText === undefined || matches(element.textContent, hasText)) &&
+      (hasNotText === undefined || !matches(element.textContent, hasNotText));
+    return (has ?? hasText ?? hasNotText) === undefined
       ? this
       : this.#refined(`with ${hasText}`, (all) => all.filter(isMeant));
   }
@@ -142,14 +148,16 @@ export class Locator extends Finder {
   textContent = async () => (await this.#one()).textContent;
   evaluateAll = async (work) => work(await this.#now());
   inputValue = async () => (await this.#one()).value;
+  isChecked = async () => (await this.#one()).checked;
+  innerHTML = async () => (await this.#one()).innerHTML;
   isDisabled = async () => (await this.#one()).disabled;
   getAttribute = async (name) => (await this.#one()).getAttribute(name);
-  innerText = async () =>
-    shownText(await this.#one())
-      .replaceAll(/\s*\n\s*/g, "\n")
-      .trim();
+  innerText = async () => innerTextOf(await this.#one());
+  allInnerTexts = async () => (await this.#now()).map(innerTextOf);
 
   click = async () => await this.#act(click);
+  dblclick = async () => await this.#act((element) => [element, element].forEach(click));
+  pressSequentially = async (text) => await this.#act((editor) => paste(editor, text));
   check = async () => await this.#act((box) => box.checked || click(box));
   uncheck = async () => await this.#act((box) => box.checked && click(box));
   fill = async (text) => await this.#act((field) => fill(field, text));

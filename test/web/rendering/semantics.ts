@@ -26,7 +26,8 @@ const IMPLICIT_ROLES = {
   table: "table",
   textbox: `textarea, input${NOT_TEXT.map((type) => `:not([type=${type}])`).join("")}`,
 };
-const NAMED_BY_CONTENT = "a, button, td, th, tr, h1, h2, h3, h4, option, [role=tab], [role=row], [role=cell]";
+const NAMED_BY_CONTENT =
+  "a, button, td, th, tr, h1, h2, h3, h4, option, [role=tab], [role=row], [role=cell], [role=columnheader]";
 const BLOCKS =
   /^(?:article|br|d[dlt]|details|div|fieldset|form|h\d|header|legend|li|main|nav|p|pre|section|summary|tr)$/;
 const CONTROLS = "a[href], button, select, textarea, input:not([type=hidden]), progress, dialog";

@@ -59,7 +59,8 @@ export class Tab extends Finder {
   once = (type, listener) => this.#events.once(type, listener);
   emit = (type, event) => this.#events.emit(type, event);
   hasListener = (type) => this.#events.listenerCount(type) > 0;
-  route = async (pattern, handle) => await this.#context.route(pattern, handle);
+  route = async (...rule) => await this.#context.route(...rule);
+  unrouteAll = async () => await this.#context.unrouteAll();
   setDefaultTimeout = (ms) => this.#context.setDefaultTimeout(ms);
   addInitScript = async (script) => void this.#scripts.push(script);
   content = async () => await this.until("it has loaded", () => this.#window.document.documentElement.outerHTML);
@@ -86,13 +87,17 @@ export class Tab extends Finder {
     return await runIn(this.#window, code, argument);
   }
 
+  async waitForFunction(code, argument) {
+    await this.until(String(code), () => runIn(this.#window, code, argument));
+  }
+
   async goto(address) {
-    await this.#navigate(address);
+    await this.#navigate(address, { type: "navigate", referrer: "" });
     await this.pause();
   }
 
   async reload() {
-    await this.#load(this.url());
+    await this.#load(this.url(), { type: "reload", referrer: "" });
     await this.pause();
   }
 
@@ -108,15 +113,16 @@ export class Tab extends Finder {
     await this.until(`the address is ${wanted}`, isThere);
   }
 
-  async waitForEvent(type, isMeant = () => true) {
+  async waitForEvent(type, isMeant = () => true, limitMs = this.#context.limitMs) {
     const seen = [];
     const note = (event) => isMeant(event) && seen.push(event);
     this.#events.on(type, note);
-    await this.until(`there is a ${type}`, () => seen.length > 0).finally(() => this.#events.off(type, note));
+    await this.until(`there is a ${type}`, () => seen.length > 0, limitMs).finally(() => this.#events.off(type, note));
     return seen[0];
   }
 
-  waitForRequest = async (pattern) => await this.waitForEvent("request", (request) => pattern.test(request.url()));
+  waitForRequest = async (pattern, { timeout } = {}) =>
+    await this.waitForEvent("request", (request) => pattern.test(request.url()), timeout);
   waitForResponse = async (pattern) => await this.waitForEvent("response", (reply) => pattern.test(reply.url()));
 
   async close({ runBeforeUnload = false } = {}) {
@@ -135,13 +141,14 @@ export class Tab extends Finder {
     await this.pause();
   }
 
-  async #navigate(address) {
-    if (!address.includes("#") || withoutHash(address) !== withoutHash(this.url())) return await this.#load(address);
+  async #navigate(address, arrival) {
+    if (!address.includes("#") || withoutHash(address) !== withoutHash(this.url()))
+      return await this.#load(address, arrival);
     this.#window.history.pushState(null, "", address);
     this.#window.dispatchEvent(new this.#window.Event("hashchange"));
   }
 
-  #load(address) {
+  #load(address, arrival) {
     this.#loads += 1;
     const loaded = this.#loading.then(async () => {
       if (this.#window !== undefined) {
@@ -156,7 +163,7 @@ export class Tab extends Finder {
       this.#opened = await openWindow(address, {
         cookies: this.#context.serverCookies,
         send: async (url, init) => await this.#context.send(this, url, init),
-        prepare: (window) => this.#prepare(window),
+        prepare: (window) => this.#prepare(window, arrival),
       });
       this.emit("load");
     });
@@ -164,16 +171,23 @@ export class Tab extends Finder {
     return loaded;
   }
 
-  #prepare(window) {
+  #prepare(window, { type, referrer }) {
     this.#window = window;
     const { document, history, location } = window;
     if (!this.#sessions.has(location.origin)) this.#sessions.set(location.origin, new Storage());
     define(window, "sessionStorage", this.#sessions.get(location.origin));
     this.#context.prepare(window);
+    define(document, "referrer", referrer);
+    const navigation = { type, name: location.href };
+    const getEntriesByType = (kind) => (kind === "navigation" ? [navigation] : []);
+    define(window, "performance", { now: () => performance.now(), getEntriesByType });
 
     const report = (error) => void (this.#window === window && this.#context.errors.push(error));
     window.addEventListener("error", ({ error }) => report(error));
-    const leave = (address) => void this.#navigate(new URL(address, location.href).href).catch(() => {});
+    const leave = (address) =>
+      void this.#navigate(new URL(address, location.href).href, { type: "navigate", referrer: location.href }).catch(
+        () => {},
+      );
     Object.assign(location, { assign: leave, replace: leave, reload: () => void this.reload().catch(() => {}) });
     Object.assign(window, { open: leave, confirm: (text) => this.#ask(text), print() {}, reportError: report });
     define(window, "console", { ...console, warn() {}, error: (...parts) => report(new Error(parts.join(" "))) });

@@ -11,15 +11,15 @@ import type { Page } from "playwright-core";
 import { run } from "../../support/in-process.ts";
 import { writeTree } from "../../support/trees.ts";
 import { repeats } from "../../support/forms.ts";
-import { NO_BROWSER } from "../browser.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 import { write } from "../guests/actions.ts";
 import { readGuide } from "./guide.ts";
 import { downloadedRows, inspect, openLaptop, submit } from "./setup/laptop.ts";
 import { User } from "./user.ts";
 
-const skip = NO_BROWSER || (!existsSync("/usr/bin/openssl") && "there is no openssl to make a certificate");
-const RIGHT = "print(2 * int(input()))\n";
-const HALF = "print(2 * abs(int(input())))\n";
+const skip = !existsSync("/usr/bin/openssl") && "there is no openssl to make a certificate";
+const RIGHT = "# @FAKE@ when 1: print 2\n# @FAKE@ when 7: print 14\n# @FAKE@ when -4: print -8\n";
+const HALF = RIGHT.replace("-8", "8");
 const PROBLEM = {
   "statement.md": "# Doubling\n\nRead $n$, and print $2n$.\n",
   ...Object.fromEntries(
@@ -58,7 +58,7 @@ async function lessonIn(page: Page) {
     const card = (name: string) => page.locator(".login-cards article").filter({ hasText: name }).locator("dd");
     return await Promise.all(pupils.map(async (name) => await card(name).allTextContents()));
   };
-  /** Drops the steps that classroom.long.test.ts takes, up to the named one. */
+  /** Drops the steps that classroom.test.ts takes, up to the named one. */
   const skipTo = (name: string) => void names.splice(0, names.indexOf(name));
   return { page, next, names, button, confirm, tab, create, importList, printCards, skipTo };
 }
@@ -72,7 +72,8 @@ async function signIn(page: Page, [, username, password]: readonly string[], lab
 }
 
 test("homework for one class runs during the lesson of another, and each gets its own grades", { skip }, async (t) => {
-  const { at, command, commandOn, stop, newPage } = await openLaptop(t);
+  const { browser } = await openWorldWithPages(t);
+  const { at, command, commandOn, stop, newPage } = await openLaptop(t, browser);
   await writeTree(at("doubling"), PROBLEM);
   await writeFile(at("9b.csv"), "Last name;First name\nAlpha;Zoë\nBeta;Mei\nGamma;Ada\n");
   await writeFile(at("9c.csv"), "Name\nTom\nIda\nBen\n");
@@ -157,7 +158,7 @@ test("homework for one class runs during the lesson of another, and each gets it
     assert.deepEqual(guide.names, [], "the test has done every step of the homework");
   });
 
-  const inChinese = repeats("test/web/workspace-views.long.test.ts");
+  const inChinese = repeats("test/web/views.long.test.ts");
   await t.test("the checker's explanation and a refusal have their parameters in Chinese", inChinese, async () => {
     const mei = await signIn(await atHome("zh-CN"), cards9b[1], ["用户名", "密码", "登录"]);
     await mei.getByRole("button", { name: "开始", exact: true }).waitFor();
@@ -165,7 +166,7 @@ test("homework for one class runs during the lesson of another, and each gets it
     await mei.getByRole("button", { name: "开始", exact: true }).click();
     await mei.getByRole("link", { name: "Doubling" }).click();
     await mei.getByLabel("语言", { exact: true }).selectOption("python3");
-    await write(mei, "print(3)\n");
+    await write(mei, "# @FAKE@ print 3\n");
     await mei.getByRole("button", { name: "运行", exact: true }).click();
     await mei.getByText('第 1 行：期望 "2"，实际为 "3"。').waitFor();
     await write(mei, `#${"x".repeat(140_000)}`);
@@ -175,7 +176,7 @@ test("homework for one class runs during the lesson of another, and each gets it
 
   const asLesson = repeats(
     "test/web/organizer/setup/classroom.long.test.ts",
-    "test/web/organizer/exam.long.test.ts",
+    "test/web/organizer/exam.test.ts",
     "test/web/guests/guests.test.ts",
   );
   await t.test("the lesson of 9c runs in a second tab", asLesson, async (lessonTest) => {
@@ -216,7 +217,7 @@ test("homework for one class runs during the lesson of another, and each gets it
     await lessonTest.test("when the laptop fails, the lesson's pupils switch to the second host", async () => {
       await stop("data", "SIGKILL");
       await ida.waitForURL(({ origin }) => !card[0].startsWith(origin));
-      await ida.getByText("print(2 * int(input()))").first().waitFor();
+      await ida.getByText("print -8").first().waitFor();
     });
 
     await lessonTest.test("after a restart, each class has its own grades in the order of its list", async () => {

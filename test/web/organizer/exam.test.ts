@@ -1,38 +1,28 @@
-/** Follows docs/guides/classroom.md#exams in Chromium, with the real command. `SCREENSHOTS=FOLDER` keeps pictures. */
+/** Follows docs/guides/classroom.md#exams. */
 import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
 import { contestPath } from "../../../protocol/model/contest-path.ts";
-import { command, contestFolder, freePort, Machine, until } from "../../src/host/machine.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { command, contestFolder, until } from "../../src/host/machine.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
+import { press, RIGHT } from "./school.ts";
 import { submit } from "./setup/laptop.ts";
 
-const RIGHT = "# @FAKE@ sum\n";
-const press = async (within, name) => await within.getByRole("button", { name, exact: true }).first().click();
-
-async function look(page, name) {
-  if (process.env.SCREENSHOTS) await page.screenshot({ path: path.join(process.env.SCREENSHOTS, `${name}.png`) });
-}
-
 async function confirm(page, name) {
-  await look(page, name);
   await press(page.getByRole("dialog"), name);
 }
 
-test("an exam: a forgotten problem, closed homework, a later sitting and weights", { skip: NO_BROWSER }, async (t) => {
-  const browser = await startBrowser();
-  t.after(async () => await Promise.all([browser.close(), teacher.kill()]));
-  const directory = await temporaryDirectory(t);
-  const teacher = new Machine(path.join(directory, "teacher"));
-  const guests = `127.0.0.1:${await freePort()}`;
+test("an exam: a forgotten problem, closed homework, a later sitting and weights", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const teacher = world.machine("teacher");
+  const guests = "127.0.0.1:8080";
   await teacher.start(["web", "--guests", guests], "page");
   const home = async (name, request) => await teacher.ask(null, name, request);
   await home("create-class", { name: "9A", kind: "class" });
   for (const name of ["ada", "ben"])
     await home("add-person", { class: "9A", name, username: name, password: "pear-lamp-7" });
-  const problem = path.join(await contestFolder(path.join(directory, "source"), "Source"), "sum");
+  const problem = path.join(await contestFolder(world.at("source"), "Source"), "sum");
   const inviteWith = async (id) => {
     const { folder, name } = (await home("making", {})).making;
     await cp(problem, path.join(folder, id), { recursive: true });
@@ -48,12 +38,8 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
     await home("set-setting", { key: "class", value: "9A" });
     return await inviteWith("sum");
   };
-  const faults = [];
   const open = async (address) => {
-    const context = await browser.newContext({ viewport: { width: 1100, height: 700 }, reducedMotion: "reduce" });
-    context.setDefaultTimeout(60_000);
-    context.on("weberror", (error) => faults.push(String(error.error())));
-    const opened = await context.newPage();
+    const opened = await browser.newPage();
     await opened.goto(address);
     return opened;
   };
@@ -86,7 +72,6 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
   await Promise.all([teacher.open(homework), teacher.open(exam)]);
   const phone = await pupilAt(homework, "ada");
   await phone.getByText("closed while you take an exam").waitFor();
-  await look(phone, "closed");
   await ada.locator(".problem-list").getByText("Sum").first().waitFor();
   await submit(ada, RIGHT);
   await ada.locator('a[href$="/problems"]').first().click();
@@ -97,7 +82,6 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
   await ada.getByText("Withdrawn, does not count").waitFor();
   await ada.getByText("Problem B was withdrawn").waitFor();
   assert.doesNotMatch(await ada.locator("main").innerText(), /\/[12]00/);
-  await look(ada, "submitted");
 
   await teacher.end(exam);
   await until("the hidden tests start", async () => await teacher.call(exam, "run-final-tests", { problem: "A" }));
@@ -116,10 +100,8 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
   await page.getByRole("row", { name: "ben" }).getByText("submitted").waitFor();
   await page.getByText("Extra time is still running for ben").waitFor();
   assert.equal(await page.getByRole("button", { name: /End now|Change end time/ }).count(), 0);
-  await look(page, "grades");
   await press(page, "Weights");
   await page.getByLabel("The whole assignment").fill("3");
-  await look(page, "weights");
   await press(page.getByRole("dialog"), "Save");
   await page.getByRole("dialog").waitFor({ state: "hidden" });
   await command(teacher, "contest", "withdraw", "B", "--undo", "--contest", exam);
@@ -136,5 +118,4 @@ test("an exam: a forgotten problem, closed homework, a later sitting and weights
     ["ada", 300, 450, "not-due"],
     ["ben", 0, 0, "not-due", "pending"],
   ]);
-  assert.deepEqual(faults, []);
 });

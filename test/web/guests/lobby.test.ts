@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { NO_BROWSER, savedPath, startBrowser } from "../browser.ts";
+import { settled } from "../../support/settled.ts";
+import { savedPath } from "../browser.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 import { enter, newPage } from "./actions.ts";
 import { Room } from "./room.ts";
 
@@ -11,20 +13,15 @@ const files = {
   "contest/sum/attachments/my hint.txt": "Use a loop.",
 };
 
-test("guests: one has waited in the lobby: the statement and its picture need no request", {
-  skip: NO_BROWSER,
-}, async (t) => {
-  const [room, browser] = await Promise.all([
-    Room.open({ machines: 0, files, yaml: "evaluators: organizers\n" }),
-    startBrowser(),
-  ]);
-  t.after(async () => await Promise.all([browser.close(), room.close()]));
+test("guests: one has waited in the lobby: the statement and its picture need no request", async (t) => {
+  const { browser } = await openWorldWithPages(t);
+  const room = await Room.open({ machines: 0, files, yaml: "evaluators: organizers\n" });
+  t.after(async () => await room.close());
   const page = await newPage(browser);
   const asked = [];
-  const showsPicture = async () =>
-    await page.locator(".prose img[src]").evaluate(async (picture) => await picture.decode());
+  const showsPicture = async () => await page.locator('.prose img[src^="data:image/svg+xml"]').waitFor();
   const firstAnswer = Promise.withResolvers();
-  await page.route("**/guest/**", async (route) => await firstAnswer.promise.then(async () => await route.abort()));
+  await page.route(/\/guest\//, async (route) => await firstAnswer.promise.then(async () => await route.abort()));
   await page.goto(await room.serveGuests("sage"));
   await page.getByText("Connecting to the contest").waitFor();
   const outage = page.getByText("Cannot reach the contest.");
@@ -32,10 +29,8 @@ test("guests: one has waited in the lobby: the statement and its picture need no
   firstAnswer.resolve();
   await outage.waitFor();
   await page.unrouteAll();
-  await Promise.all([
-    page.waitForEvent("requestfinished", (each) => each.url().includes(".pictures")),
-    enter(page, "Ada"),
-  ]);
+  await Promise.all([page.waitForResponse(/\.pictures/), enter(page, "Ada")]);
+  await settled(page);
   page.on("request", (request) => asked.push(request.url()));
   await room.service("sage").ask("open-contest", { inMs: 0 });
   await page.getByRole("link", { name: "Sum" }).click();
@@ -45,19 +40,21 @@ test("guests: one has waited in the lobby: the statement and its picture need no
     [],
   );
   const nextAnswer = Promise.withResolvers();
-  await page.route("**/guest/**", async (route) => await nextAnswer.promise.then(async () => await route.continue()));
+  await page.route(/\/guest\//, async (route) => await nextAnswer.promise.then(async () => await route.continue()));
   await page.reload();
   await page.getByText("Connecting to the contest").waitFor();
   assert.equal(await outage.count(), 0, "nor is it lost for a guest who returns");
   nextAnswer.resolve();
   await showsPicture();
 
-  // The route has switched the browser's cache off, so the picture came in an encrypted call, as an attachment does.
-  assert.ok(asked.some((url) => url.includes("/guest/problem-file")));
   const [saved] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("link", { name: "my hint" }).click(),
   ]);
+  assert.ok(
+    asked.some((url) => url.includes("/guest/problem-file")),
+    "an attachment comes in an encrypted call",
+  );
   assert.deepEqual(
     [saved.suggestedFilename(), await readFile(await savedPath(saved), "utf8")],
     ["my hint.txt", "Use a loop."],
