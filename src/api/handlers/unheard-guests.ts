@@ -45,29 +45,64 @@ function ownEndOf({ administration: { timeline } }: Ledger, team: NodeId): numbe
   return endOf(ownTimeline(timeline, team)) ?? Number.POSITIVE_INFINITY;
 }
 
+/** What a report means for the stored visit. */
+interface Facts {
+  /** When the browser had last heard from this host. */
+  readonly browserHeardAt: number;
+  /** The contact to store. Its `heardAt` is when the report arrived here. */
+  readonly contact: Contact;
+  readonly hasLeft: boolean;
+  /** It is the first report since the team's end with nothing left to deliver. */
+  readonly isNewlyDone: boolean;
+  readonly predatesOutage: boolean;
+  /** A pupil is at work, and her stored contact is out of date. */
+  readonly isContactDue: boolean;
+}
+
+function factsOf(node: ServiceNode, team: NodeId, visit: Visit, report: Report, endsAt: number): Facts {
+  const { hasUndelivered, heardAt: browserHeardAt, isLeaving, hasEdits } = report;
+  const arrivedAt = node.stateNow().now;
+  const hadEdits = hasUndelivered || hasEdits;
+  const contact = { heardAt: arrivedAt, ...(hadEdits !== undefined && { hadEdits }) };
+  // A host that wakes up finds old requests in its sockets, so the time of arrival would prove nothing.
+  const isDone = !hasUndelivered && browserHeardAt >= endsAt;
+  const isPupilAtWork = hasEdits !== undefined && arrivedAt < endsAt;
+  return {
+    browserHeardAt,
+    contact,
+    hasLeft: isLeaving && !hasUndelivered,
+    isNewlyDone: isDone && (visit.doneAt ?? 0) < endsAt,
+    predatesOutage: browserHeardAt < lastOutageEnd(node),
+    isContactDue: isPupilAtWork && isWorthStoring(contact, visit.contact) && !wasJustWritten(node, team),
+  };
+}
+
+function changeOf(visit: Visit, facts: Facts): Partial<Visit> | undefined {
+  const { hasLeft } = facts;
+  if (facts.isNewlyDone) return { doneAt: facts.browserHeardAt, hasLeft };
+  // This matters after the end too, because the contest may be reopened.
+  if (hasLeft !== (visit.hasLeft === true)) return { hasLeft };
+  // An old request would overwrite what a standby has recorded since.
+  if (facts.predatesOutage) return undefined;
+  return facts.isContactDue ? { contact: facts.contact } : undefined;
+}
+
+/** Devices that no longer have a visit are forgotten, which bounds the map. */
+function rememberContact(node: ServiceNode, team: NodeId, device: string, contact: Contact): void {
+  const byDevice = new Map(visitsOf(node, team).map((visit) => [visit.device, contactOf(node, team, visit)]));
+  contacts.set(node, (contacts.get(node) ?? new Map()).set(team, byDevice.set(device, contact)));
+}
+
 /** It never rejects, because the browser's next request tries again. */
 export async function noteReport(node: ServiceNode, team: NodeId, device: string, report: Report): Promise<void> {
   const ledger = node.state.live?.ledger;
-  const visits = visitsOf(node, team);
-  const visit = visits.find((each) => each.device === device);
+  const visit = visitsOf(node, team).find((each) => each.device === device);
   if (ledger === undefined || visit === undefined) return;
-  const endsAt = ownEndOf(ledger, team);
-  const { hasUndelivered, heardAt, isLeaving, hasEdits } = report;
-  const hadEdits = hasUndelivered || hasEdits;
-  const contact = { heardAt: node.stateNow().now, ...(hadEdits !== undefined && { hadEdits }) };
-  const own = new Map(visits.map((each) => [each.device, contactOf(node, team, each)]));
-  contacts.set(node, (contacts.get(node) ?? new Map()).set(team, own.set(device, contact)));
-  const isPupilAtWork = hasEdits !== undefined && contact.heardAt < endsAt;
-  const hasLeft = isLeaving && !hasUndelivered;
-  // A host that wakes up finds old requests in its sockets, so the time of arrival would prove nothing.
-  const isDone = !hasUndelivered && heardAt >= endsAt;
-  // Whether it has left matters even after it was done, because the contest may be reopened.
-  if (isDone && (visit.doneAt ?? 0) < endsAt) await amendVisit(node, team, { ...visit, doneAt: heardAt, hasLeft });
-  else if (hasLeft !== (visit.hasLeft === true)) await amendVisit(node, team, { ...visit, hasLeft });
-  else if (isPupilAtWork && isWorthStoring(contact, visit.contact) && !wasJustWritten(node, team)) {
-    // An old request would overwrite what a standby has recorded since.
-    if (heardAt >= lastOutageEnd(node)) await amendVisit(node, team, { ...visit, contact });
-  }
+
+  const facts = factsOf(node, team, visit, report, ownEndOf(ledger, team));
+  rememberContact(node, team, device, facts.contact);
+  const change = changeOf(visit, facts);
+  if (change !== undefined) await amendVisit(node, team, { ...visit, ...change });
 }
 
 /** No host takes what an old login has signed, so its devices are not awaited once the team has used the new one. */
