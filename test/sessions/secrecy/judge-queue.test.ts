@@ -429,13 +429,13 @@ test("duties: they are looked at when a block concerns this node, and on a chang
   assert.deepEqual(duties(m, live).includes(true), false);
 });
 
-test("duties: a solver asks for its share with the block that logs its solve", () => {
+test("duties: a solver asks for its share with the block that logs the third solve", () => {
   const { m, log, take } = loggedNode(ANN, { ...secretLevel("solvers"), clusterSize: 1 });
   const asks = MEMBERS.slice(0, 3).map((team) => {
     onSecrecyEvent(m, block({ type: "settled", submission: log.judged(team, "AC") }));
     return take("send").some(({ message }) => message.kind === "key-request");
   });
-  assert.deepEqual(asks, [true, false, false]);
+  assert.deepEqual(asks, [false, false, true]);
 });
 
 test("duties: the leader hands out a task with the block that assigns it", () => {

@@ -273,7 +273,7 @@ test("keys: a node asks a sage first, and then also other judges in turn", () =>
   const { m, live, log, sent } = loggedNode(ANN, secretLevel("solvers"));
   assert.equal(requestKeys(m, live), false);
   log.order(trust(JUDGE));
-  log.judged(ANN, "AC");
+  for (const solver of [ANN, BOB, CAT]) log.judged(solver, "AC");
   const asked = () => requestKeys(m, live) && sent().map(({ to }) => to);
   assert.deepEqual([asked(), asked(), asked()], [[SAGE], [SAGE, JUDGE], [SAGE, JUDGE]].map(idsOf));
   assert.deepEqual(lockedProblems({ ...m, config: { ...m.config, capabilities: { slots: 0 } } }, live), []);
