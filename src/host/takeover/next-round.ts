@@ -1,12 +1,9 @@
 /**
  * Makes the standby of a finished round the standby of its club's next one.
  *
- * A club is a lasting list of people, and its contests are its rounds. A standby is a second machine of the
- * organizer's, which can take over from the sage, her main one.
- *
- * The escrow is a contest's keys and logins, encrypted so that the recovery secret opens them. The next round's secret
- * is derived from this one's, and so is an alias under which the standby can ask for the round without knowing its id.
- * `organized` is what an organizer's machine stores about its contest, and only a standby's has `nodeKeys`.
+ * The next round's recovery secret, which opens its escrow, is derived from this one's, and so is an alias under which
+ * the standby can ask for the round without knowing its id. `organized` is what an organizer's machine stores about its
+ * contest, and only a standby's has `nodeKeys`.
  */
 import * as v from "valibot";
 import { delay, timeoutSignal } from "../../../system/clock/index.ts";

@@ -1,12 +1,11 @@
 /**
- * Transfers, accepts and reclaims a sage's authority at a running node (protocol.md §2). A sage is an organizer's node.
- * The state machine does the signing, and secrets are sent through `src/node/sages`.
+ * Transfers, accepts and reclaims a sage's authority at a running node (protocol.md §2). The state machine does the
+ * signing, and secrets are sent through `src/node/sages`.
  *
- * - A seat is the authority of one sage of the manifest, and is named by that sage's id. Its holder has it now.
+ * - A seat is named by the id of its sage in the manifest. Its holder has it now.
  * - `seats.chain` has the signed transfers so far.
  * - The recovery key lets the organizer appoint and remove holders, such as a standby, without their consent.
  * - Credentials are what a holder needs to serve: the problems' keys, the token and the beacon's secret.
- * - The desk is the organizers' private store, with logins and marks.
  */
 import { randomBytes } from "node:crypto";
 import { currentTime, delay, monotonicTime } from "../../../system/clock/index.ts";

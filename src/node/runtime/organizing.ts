@@ -1,13 +1,13 @@
 /**
- * Assembles a node's services for organizers, and says which machines are theirs (the sages). Every node has these
- * services, because any may become a sage, and contestants' nodes pass logins on.
+ * Assembles a node's services for organizers, and says which machines are sages. Every node has these services, because
+ * any may become a sage, and contestants' nodes pass logins on.
  *
- * - The desk is a private map that the organizers' machines share, in which the last write wins (LWW).
- * - The roster has the teams with logins, and the class link ties it to a lasting list of people.
+ * - On the desk, the last write wins (LWW). A note is one of its entries.
+ * - The class link ties the roster to a lasting list of people.
  * - The venue has balloons and printing. Seasons are a club's standings over several rounds.
  * - `machine` is the node's state machine. Its notice `roster` and its `rosterCertificate` are about the member list
  *   that is signed at the start.
- * - A seat is one sage's authority, which can pass to another machine, its holder. A note is an entry of the desk.
+ * - A seat's holder is the machine that has it now.
  */
 import { hostname } from "node:os";
 import { logFailure, logRoutine, NETWORK_ERRORS } from "../../../system/errors/index.ts";
