@@ -13,7 +13,10 @@ import { cp } from "node:fs/promises";
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { drawPlan } from "./plan.ts";
-import { play, reportOf, shrink } from "./play.ts";
+
+// Otherwise the helpers would first bundle the program, which no world runs.
+process.env["DIKAST_TEST_QUICK"] = "1";
+const { play, reportOf, shrink } = await import("./play.ts");
 
 const TEXTS = ["from", "count", "seeds", "plan", "with", "seconds", "shrink", "keep"];
 const { values: options } = parseArgs({
@@ -44,6 +47,7 @@ for (const plan of plansIn(options)) {
   played += 1;
   outcomes.push(...result.outcomes);
   if (result.failure !== undefined || options.story) print(`${reportOf(plan, result)}\n`);
+  else print(`seed ${plan.seed} passes`);
   if (result.failure === undefined) continue;
   failures.push({ seed: plan.seed, kind: result.failure.kind });
   if (options.shrink === undefined) continue;

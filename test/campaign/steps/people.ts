@@ -1,6 +1,6 @@
 /** Imports and edits of people. A person is known by her username, which no step changes, or else by her name. */
 import { writeFile } from "node:fs/promises";
-import { NEWCOMER } from "../month.ts";
+import { NEWCOMER, Refusal } from "../month.ts";
 
 export const CLASS = "Tuesday";
 const NAMES = ["Ada", "Bob", "Cyd", "Dan", "Eve", "Fay", "Gus", "Hal"];
@@ -43,7 +43,8 @@ export async function personAt(month, machine, drawn) {
   // A machine can hear of a team before it has the login.
   const teams = [...(await month.teamsAt(machine)).values()].filter(({ username }) => username?.startsWith("user"));
   teams.sort((a, b) => numberOf(a) - numberOf(b));
-  return teams[drawn % 4 === 3 ? teams.length - 1 : (drawn % 4) >> 1];
+  if (teams.length === 0) throw new Refusal({ code: "no one", message: `${machine.name} lists no one with a login` });
+  return teams.at(drawn % 4 === 3 ? -1 : ((drawn % 4) >> 1) % teams.length);
 }
 
 export async function importList(month, machine, people) {

@@ -71,7 +71,7 @@ async function insist(month, act, { waitsMax = 10, hasMet = false } = {}) {
 }
 
 async function awaitPhase(month, machine, phase) {
-  const phaseAt = async () => (await month.readRound(machine, month.round, "status"))[0].status.phase;
+  const phaseAt = async () => (await machine.call(month.round.contest, "status")).status.phase;
   if (!(await month.within(300_000, async () => (await phaseAt()) === phase)))
     throw new Failure("lost phase", `${machine.name}: the round is ${await phaseAt()}, not ${phase}`);
   month.round.phase = phase;
