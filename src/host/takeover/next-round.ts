@@ -32,11 +32,20 @@ export async function followNextRound(node: RunningNode, signal: AbortSignal): P
   const { dataDirectory } = node.settings;
   for (;;) {
     await delay(PAUSE_MS[node.organizing.classLink.club ? "club" : "other"], undefined, { signal, ref: false });
-    const contest = isFinished(dataDirectory) && awaitsNextRound(node) ? await fetchNextRound(node) : undefined;
+    const contest = mayBeOver(node) && awaitsNextRound(node) ? await fetchNextRound(node) : undefined;
     if (contest === undefined) continue;
     await writeIn(dataDirectory, async () => await FOLLOWED_FILE.write(dataDirectory, { contest }));
     return contest;
   }
+}
+
+/** A standby that was off may have missed the end, or even the start, of a round that no one has open any more. */
+function mayBeOver(node: RunningNode): boolean {
+  if (isFinished(node.settings.dataDirectory)) return true;
+  const { organizing } = node;
+  const others = organizing.organizers().filter((id) => id !== node.id);
+  const isAlone = others.length > 0 && !node.peers().some(({ id, connected }) => connected && others.includes(id));
+  return isAlone && organizing.classLink.club !== undefined;
 }
 
 /** Undefined if there is none yet, or if the organizer's machine does not answer. */
