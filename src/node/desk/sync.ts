@@ -28,6 +28,8 @@ interface Peer {
   readonly desk: Follower;
   readonly online: Follower;
   hasAnswered: boolean;
+  /** The request in progress, which resolves with whether the machine has answered. */
+  asking?: Promise<boolean> | undefined;
   /** When to ask again for its desk, and for who is online. */
   dueMs: number;
   onlineDueMs: number;
@@ -82,6 +84,15 @@ export class LwwMapSync {
     if (this.#timer !== undefined) this.#schedule(0);
   }
 
+  /** Fetches what that machine's desk has now. Returns false if it does not answer. */
+  async catchUpWith(id: NodeId): Promise<boolean> {
+    if (!this.#options.others().includes(id)) return false;
+    const peer = this.#peerOf(id);
+    // The reply to a request that is already on its way may lack the latest changes.
+    await peer.asking;
+    return await this.#ask(peer);
+  }
+
   /** Synchronizes quickly until the returned function is called. */
   watch(): () => void {
     this.#watchers += 1;
@@ -99,8 +110,10 @@ export class LwwMapSync {
   }
 
   async #syncWithPeers(): Promise<void> {
+    const peers = this.#options.others().map((id) => this.#peerOf(id));
+    const due = peers.filter(({ asking, dueMs }) => asking === undefined && dueMs <= monotonicTime());
     // One unreachable machine does not stop the others from being asked.
-    await Promise.allSettled(this.#options.others().map(async (id) => await this.#ask(this.#peerOf(id))));
+    await Promise.allSettled(due.map(async (peer) => await this.#ask(peer)));
     this.#schedule();
   }
 
@@ -118,18 +131,21 @@ export class LwwMapSync {
     return peer;
   }
 
-  async #ask(peer: Peer): Promise<void> {
-    if (monotonicTime() < peer.dueMs) return;
-    // A page that opens starts another round at once, and two must not read from the same place.
-    peer.dueMs = Number.POSITIVE_INFINITY;
-    try {
-      if (!(await peer.desk.catchUp())) return;
-      peer.hasAnswered = true;
-      if (monotonicTime() < peer.onlineDueMs) return;
-      peer.onlineDueMs = monotonicTime() + ONLINE_INTERVAL_MS;
-      await peer.online.catchUp();
-    } finally {
+  /** Two requests must not read from the same place, so a second caller shares the first one's. */
+  async #ask(peer: Peer): Promise<boolean> {
+    peer.asking ??= this.#fetchFrom(peer).finally(() => {
+      peer.asking = undefined;
       peer.dueMs = peer.hasAnswered ? 0 : monotonicTime() + SILENT_MS;
-    }
+    });
+    return await peer.asking;
+  }
+
+  async #fetchFrom(peer: Peer): Promise<boolean> {
+    if (!(await peer.desk.catchUp())) return false;
+    peer.hasAnswered = true;
+    if (monotonicTime() < peer.onlineDueMs) return true;
+    peer.onlineDueMs = monotonicTime() + ONLINE_INTERVAL_MS;
+    await peer.online.catchUp();
+    return true;
   }
 }

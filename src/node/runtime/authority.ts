@@ -8,7 +8,7 @@
  * - Credentials are what a holder needs to serve: the problems' keys, the token and the beacon's secret.
  */
 import { randomBytes } from "node:crypto";
-import { currentTime, delay, monotonicTime } from "../../../system/clock/index.ts";
+import { currentTime, delay } from "../../../system/clock/index.ts";
 import { type SageConfig, type SageReply, signKeyReplacement, signStandby, signTakeover } from "../../../sage/index.ts";
 import { holdRecoverySecret } from "../../../sessions/index.ts";
 import {
@@ -16,7 +16,6 @@ import {
   authorities,
   codec,
   type ContestId,
-  type Hash,
   type LogHead,
   type NodeId,
   signMessage,
@@ -27,14 +26,18 @@ import type { OrganizedContest } from "../organizer/index.ts";
 import type { Libp2pHost } from "../network/host.ts";
 import {
   askForCredentials,
+  askForProgress,
   askForStatus,
   askToGiveBack,
   type Credentials,
   type MachineCondition,
+  type OtherMachine,
+  type Progress,
   type SageSource,
   type SageStatus,
 } from "../sages/index.ts";
 import type { Logger } from "./logging.ts";
+import { Readiness } from "./readiness.ts";
 import { type NodeMachine, SAGE_STARTED } from "../../../sessions/core/index.ts";
 import { speaksFor } from "../../../protocol/ledger/administration/authority.ts";
 import { RECOVERY_SECRET_BYTES, recoveryKeyFor } from "../../../protocol/model/recovery-key.ts";
@@ -67,6 +70,8 @@ export interface AuthorityOptions {
   /** Called when this node becomes a sage. */
   readonly onAttached: () => void;
   readonly desk: LwwMap;
+  /** Resolves with whether the desk now has everything from that machine's. */
+  readonly fetchDesk: (from: NodeId) => Promise<boolean>;
   /** What this machine reports about itself to the organizer's other machines. */
   readonly condition: () => MachineCondition;
   readonly publicName: () => string;
@@ -81,10 +86,6 @@ export type AuthorityReply =
 const HAND_OVER_MS_MAX = 20_000;
 /** A holder that is online answers within this time, which makes a forced reclaim unnecessary. */
 const ASKED_FIRST_MS = 5_000;
-/** A node that follows a busy log is always a few blocks behind. */
-const BLOCKS_BEHIND_MAX = 64;
-/** A submission's source code that this many requests have not found is not worth waiting for. */
-const SOURCE_ATTEMPTS = 12;
 const PAUSE_MS = 100;
 
 /**
@@ -98,14 +99,15 @@ export function speaksForContest(machine: Pick<NodeMachine, "manifest" | "seats"
 
 export class Authority implements SageSource {
   readonly #options: AuthorityOptions;
+  readonly #readiness: Readiness;
   #organized: OrganizedContest | undefined;
   #isTakingOver = false;
   #isReplacingKey = false;
-  readonly #startedMs = monotonicTime();
   #isStopped = false;
 
   constructor(options: AuthorityOptions, organized: OrganizedContest | undefined) {
     this.#options = options;
+    this.#readiness = new Readiness(options.signer.id, options.machine, options.fetchDesk);
     this.#organized = organized;
     if (organized?.recoverySecret !== undefined)
       holdRecoverySecret(options.machine.participant, organized.recoverySecret);
@@ -271,8 +273,16 @@ export class Authority implements SageSource {
 
   /** Undefined if that sage does not answer. */
   async statusOf(sage: NodeId): Promise<SageStatus | undefined> {
-    const { host, contest, signer } = this.#options;
-    return sage === signer.id ? await this.status() : await askForStatus(host, contest, sage);
+    const { host, contest, signer, machine } = this.#options;
+    if (sage !== signer.id) return await askForStatus(host, contest, sage, this.progressFor(sage) ?? undefined);
+    const others = (machine.seats()?.holders() ?? []).filter((id) => id !== sage);
+    const statuses = await Promise.all(
+      others.map(async (id) => {
+        const progress = await askForProgress(host, contest, id);
+        return progress && (await this.status({ id, progress }));
+      }),
+    );
+    return statuses.find((status) => status?.serves === false) ?? (await this.status());
   }
 
   /** Takes over any seats that were transferred to this node. Called at start-up and after each transfer. */
@@ -363,30 +373,20 @@ export class Authority implements SageSource {
     return speaksForContest(this.#options.machine, requester) ? this.#options.condition() : null;
   }
 
-  /** A standby is ready once the log names it and it has the earlier sources, for rejudging and the archive. */
-  #isCatchingUp(): boolean {
-    const { machine, signer } = this.#options;
-    const { live, now } = machine.participant;
-    // Only a machine that the recovery key has appointed, or that has replaced that key, has stored authorities.
-    if (this.#organized?.authorities === undefined) return false;
-    if (live === null) return monotonicTime() - this.#startedMs < ASKED_FIRST_MS;
-    if (now < live.basis.startsAt) return false;
-
-    // `catchUp.target` is how far the log is known to reach. `uncollected` has the submissions whose sources are
-    // missing here, and only those from before this process started are waited for.
-    const { catchUp, chain, ledger, uncollected } = live;
-    if (catchUp.target > chain.committed.head.index + BLOCKS_BEHIND_MAX) return true;
-    const startedAt = now - (monotonicTime() - this.#startedMs);
-    const isAwaited = ([id, attempts]: [Hash, number]): boolean =>
-      attempts <= SOURCE_ATTEMPTS && (ledger.submissions.get(id)?.at ?? now) < startedAt;
-    return !ledger.administration.seats.isHolder(signer.id) || [...uncollected].some(isAwaited);
+  progressFor(requester: NodeId): Progress | null {
+    return speaksForContest(this.#options.machine, requester) ? this.#readiness.progress() : null;
   }
 
-  async status(): Promise<{ readonly serves: boolean; readonly registered: number }> {
-    const { machine, hasBundles } = this.#options;
+  /** With `other`, this machine is ready only if it has what that one has. */
+  async status(other?: OtherMachine): Promise<SageStatus> {
+    const { machine, hasBundles, signer } = this.#options;
+    const isCompared = other !== undefined && [other.id, signer.id].every((id) => speaksForContest(machine, id));
+    const isBehind = isCompared && !(await this.#readiness.catchUpWith(other));
+    // Only a machine that the recovery key has appointed, or that has replaced that key, has stored authorities.
+    const isStarting = this.#organized?.authorities !== undefined && this.#readiness.isStarting();
     const sage = machine.sage();
     return {
-      serves: sage?.holdsSeat === true && !this.#isCatchingUp() && (await hasBundles()),
+      serves: sage?.holdsSeat === true && !isBehind && !isStarting && (await hasBundles()),
       registered: sage?.registered ?? 0,
     };
   }

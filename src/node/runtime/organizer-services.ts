@@ -83,6 +83,7 @@ export function organizerServices(
       sageConfig,
       hasBundles: async () => await problems.hasBundles(),
       desk: organizing.desk,
+      fetchDesk: async (from) => await organizing.deskSync.catchUpWith(from),
       publicName: () => (organizing.isOrganizer ? organizing.publicName() : ""),
       condition: () => ({
         disk: disk.level,

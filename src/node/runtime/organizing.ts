@@ -93,7 +93,7 @@ export class Organizing {
   readonly #options: OrganizingOptions;
   readonly #teams: TeamStore;
   readonly #carriedOver: CarriedOver;
-  readonly #deskSync: LwwMapSync;
+  readonly deskSync: LwwMapSync;
   readonly #seasonSharing: SeasonSharing;
   readonly #machines: OtherMachines;
   /** Other machines have no desk, so they ask the organizer's for their names. Empty if there is none. */
@@ -173,7 +173,7 @@ export class Organizing {
 
     const connected = (): readonly NodeId[] =>
       network.peers().flatMap((peer) => (peer.connected && peer.id !== network.id ? [peer.id] : []));
-    this.#deskSync = new LwwMapSync({
+    this.deskSync = new LwwMapSync({
       desk: this.desk,
       host: network.host,
       contest,
@@ -191,8 +191,8 @@ export class Organizing {
       store,
       connected,
       organizers: () => this.organizers(),
-      sharedRevision: () => this.#deskSync.sharedRevision(),
-      watch: () => this.#deskSync.watch(),
+      sharedRevision: () => this.deskSync.sharedRevision(),
+      watch: () => this.deskSync.watch(),
       onChanged: options.onNotesChanged,
     });
     this.accounts = new Accounts({
@@ -234,7 +234,7 @@ export class Organizing {
   }
 
   get presence(): Presence {
-    return this.#deskSync.presence;
+    return this.deskSync.presence;
   }
 
   /** The nodes that may issue admin commands, possibly including this one. */
@@ -283,12 +283,12 @@ export class Organizing {
     this.accounts.start();
     await this.seasons.serve();
     await this.ghosts.serve();
-    await this.#deskSync.serve((client) => speaksForContest(this.#options.machine, client));
-    this.#deskSync.start();
+    await this.deskSync.serve((client) => speaksForContest(this.#options.machine, client));
+    this.deskSync.start();
   }
 
   stop(): void {
-    this.#deskSync.stop();
+    this.deskSync.stop();
     this.roster.stop();
     this.accounts.stop();
     this.classLink.stop();
@@ -314,7 +314,7 @@ export class Organizing {
   onNotice(notice: { readonly type: string; readonly node?: NodeId }): void {
     if (notice.type === "desk-changed") this.#followDesk().catch(this.#options.onError);
     // If the log's author is lost now, this desk must not be older than the log, or its next edit would not count.
-    if (notice.type === "contest-changed") this.#deskSync.syncNow();
+    if (notice.type === "contest-changed") this.deskSync.syncNow();
     if (MAY_CARRY_OVER_AFTER.has(notice.type)) this.#carryOver(notice.type === "admitted" ? notice.node : undefined);
     this.roster.onNotice(notice);
     this.classLink.onNotice(notice);
@@ -386,7 +386,7 @@ export class Organizing {
   /** Fetches other organizers' changes immediately, until the returned function is called. */
   watch(): () => void {
     void this.introduce();
-    return this.#deskSync.watch();
+    return this.deskSync.watch();
   }
 
   /** The name that one of the organizer's machines has been given, if any. */

@@ -18,14 +18,32 @@ import { sendRequest, serveRequests } from "../network/requests.ts";
 
 export const SAGE_PROTOCOL = "/dikast/sage/1";
 const TIMEOUT_MS = 5_000;
-const QUESTION_BYTES_MAX = 256;
+const QUESTION_BYTES_MAX = 2_048;
 const ANSWER_BYTES_MAX = 1024 * 1024;
+/** A person makes only a few decisions in the seconds that they take to spread. */
+export const PROGRESS_FACTS_MAX = 32;
+
+const progress = codec.struct({
+  /** The last committed block, or null before the first. */
+  head: codec.nullable(codec.struct({ index: codec.integer(0, Number.MAX_SAFE_INTEGER), hash: codec.hash })),
+  /** Until there is a block: the latest decisions and questions. */
+  facts: codec.list(codec.hash, PROGRESS_FACTS_MAX),
+});
+/** How far a machine's copy of the contest has got. */
+export type Progress = codec.ShapeOf<typeof progress>;
+
+export interface OtherMachine {
+  readonly id: NodeId;
+  readonly progress: Progress;
+}
 
 const question = codec.struct({
   contest: codec.hash,
-  ask: codec.oneOf(["credentials", "give-back", "status", "condition", "name"]),
+  ask: codec.oneOf(["credentials", "give-back", "status", "condition", "name", "progress"]),
+  /** With `status`: the client's own. */
+  progress: codec.optional(progress),
 });
-type Ask = codec.ShapeOf<typeof question>["ask"];
+type Question = codec.ShapeOf<typeof question>;
 
 const credentials = codec.struct({
   manifest: signedMessage,
@@ -61,7 +79,9 @@ export interface SageSource {
   credentialsFor(client: NodeId): Credentials | null;
   /** Signs the client's seat back to it, if this node holds the seat. Returns all transfers so far, or null. */
   giveBackTo(client: NodeId): Promise<readonly SignedMessage[] | null>;
-  status(): Promise<SageStatus>;
+  status(other?: OtherMachine): Promise<SageStatus>;
+  /** Null unless the client speaks for the contest. */
+  progressFor(client: NodeId): Progress | null;
   /** Null unless the client speaks for the contest. */
   conditionFor(client: NodeId): MachineCondition | null;
   /** Empty unless this is an organizer's machine that has been given a name. */
@@ -74,12 +94,18 @@ const chainAnswer = codec.list(signedMessage, AUTHORITIES_MAX);
 
 export async function serveSages(host: Libp2pHost, contest: ContestId, source: SageSource): Promise<void> {
   await serveRequests(host, PROTOCOL, async (request, client) =>
-    request.contest === contest ? await answerTo(request.ask, client, source) : undefined,
+    request.contest === contest ? await answerTo(request, client, source) : undefined,
   );
 }
 
-async function answerTo(ask: Ask, client: NodeId, source: SageSource): Promise<Uint8Array | undefined> {
-  if (ask === "status") return codec.encode(status, await source.status());
+async function answerTo(asked: Question, client: NodeId, source: SageSource): Promise<Uint8Array | undefined> {
+  const { ask } = asked;
+  if (ask === "status")
+    return codec.encode(status, await source.status(asked.progress && { id: client, progress: asked.progress }));
+  if (ask === "progress") {
+    const own = source.progressFor(client);
+    return own === null ? undefined : codec.encode(progress, own);
+  }
   if (ask === "name") return codec.encode(nameAnswer, source.publicName());
   if (ask === "give-back") {
     const chain = await source.giveBackTo(client);
@@ -114,8 +140,17 @@ export async function askForStatus(
   host: Libp2pHost,
   contest: ContestId,
   sage: NodeId,
+  own?: Progress,
 ): Promise<SageStatus | undefined> {
-  return await ask(host, contest, sage, "status", status);
+  return await ask(host, contest, sage, "status", status, own);
+}
+
+export async function askForProgress(
+  host: Libp2pHost,
+  contest: ContestId,
+  sage: NodeId,
+): Promise<Progress | undefined> {
+  return await ask(host, contest, sage, "progress", progress);
 }
 
 export async function askForName(host: Libp2pHost, contest: ContestId, sage: NodeId): Promise<string | undefined> {
@@ -134,15 +169,16 @@ async function ask<T>(
   host: Libp2pHost,
   contest: ContestId,
   peer: NodeId,
-  what: Ask,
+  what: Question["ask"],
   shape: codec.Shape<T>,
+  own?: Progress,
 ): Promise<T | undefined> {
   const connection = bestConnection(host, peer);
   if (connection === undefined) return undefined;
   return await sendRequest(
     (...args) => connection.newStream(...args),
     PROTOCOL,
-    { contest, ask: what },
+    { contest, ask: what, ...(own && { progress: own }) },
     { shape, bytesMax: ANSWER_BYTES_MAX },
   );
 }

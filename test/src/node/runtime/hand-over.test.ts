@@ -100,6 +100,7 @@ function hall(t) {
         },
         sageConfig: ({ token }) => token,
         hasBundles: async () => own.hasBundles,
+        fetchDesk: async () => true,
         onAttached: () => own.events.push("is a sage"),
         condition: () => CONDITION,
         ...options,
