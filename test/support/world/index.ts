@@ -30,6 +30,7 @@ import { Clock, REAL } from "./clock.ts";
 import { currentWorld, setCurrentWorld } from "./current.ts";
 import { installFastCurve } from "./curve.ts";
 import { fetchOverHttp } from "./fetch.ts";
+import { installFiles } from "./files.ts";
 import { Patches } from "./patches.ts";
 import { installProcesses, WorldProcess } from "./processes.ts";
 import { installRandom, SEEDED_START_MS } from "./random.ts";
@@ -110,6 +111,7 @@ class World {
     this.#removeDirectory = removeDirectory;
     this.clock = new Clock(seed === undefined ? REAL.now() : SEEDED_START_MS);
     if (seed !== undefined) installRandom(this.#patches, seed);
+    if (seed !== undefined) installFiles(this.#patches);
     if (page !== undefined) this.#patches.setVariable("DIKAST_DEV_PAGE", page);
     setCurrentWorld(this);
     for (const part of [this.clock, this.sockets, this.#background]) part.install(this.#patches);
