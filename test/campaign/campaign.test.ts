@@ -24,23 +24,25 @@ for (const [seed, kinds] of MONTHS)
   });
 
 /** Orders that few seeds reach. A step is its kind, its machine, and a number that chooses among its variants. */
-const SITUATIONS = {
-  "a message is greylisted, and its sender crashes": ["mailing 0 0", "wait 0 1", "crash 0 1"],
-  "a standby misses a report, and the judge restarts": [
-    "start 0 0",
-    "meet 0 0",
-    "crash 1 1",
-    "submit 0 1",
-    "crash 0 1",
+const SITUATIONS = [
+  ["a message is greylisted, and its sender crashes", "mailing 0 0, wait 0 1, crash 0 1"],
+  ["a standby misses a report, and the judge restarts", "start 0 0, meet 0 0, crash 1 1, submit 0 1, crash 0 1"],
+  ["the laptop is lost as soon as its standby is ready", "wait 0 3, ranges 0 0, takeover 0 0"],
+  ["the laptop is lost as soon as a restarted standby is ready", "start 0 0, crash 1 1, notice 0 0, takeover 0 0"],
+  [
+    "a club's standby is off for a whole round",
+    "wait 0 2, crash 1 1, start 0 0, end 0 0, finalize 0 0, next-round 0 0, crash 0 0",
+    "club",
   ],
-};
+];
 
-for (const [name, lines] of Object.entries(SITUATIONS))
+for (const [name, lines, list = "roster"] of SITUATIONS)
   test(`campaign: ${name}: nothing that was saved is lost`, async () => {
     const steps = lines
+      .split(", ")
       .map((line) => line.split(" "))
       .map(([kind, at, what]) => ({ kind, at: Number(at), who: 0, what: Number(what) }));
-    const plan = { seed: 1, list: "roster", hasStandby: true, fields: [], steps };
+    const plan = { seed: 1, list, hasStandby: true, fields: [], steps };
     const result = await play(plan);
     assert.equal(result.failure, undefined, reportOf(plan, result));
     assert.deepEqual(

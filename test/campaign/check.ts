@@ -14,8 +14,7 @@ const GRACE_MS = 15_000;
 /** Turns every machine on, ends the split, and checks these rounds. @throws Failure */
 export async function meet(month, rounds = [month.round]) {
   month.say("the machines meet");
-  month.world.heal();
-  month.isSplit = false;
+  month.endSplit();
   for (const machine of month.machines) await month.turnOn(machine);
   month.noteContact();
   const { round, world } = month;
@@ -41,7 +40,8 @@ export async function meet(month, rounds = [month.round]) {
     ({ failures, views } = await lookAtAll(month, rounds));
   }
   if (failures.length > 0) throw new Failure(failures[0].kind, failures.map(({ message }) => message).join("\n"));
-  month.told.share((fact) => valueIn(views[0], fact));
+  const current = views.find((view) => view.round === round);
+  month.told.share((fact) => valueIn(current, fact));
 }
 
 async function lookAtAll(month, rounds) {
@@ -53,7 +53,7 @@ async function lookAtAll(month, rounds) {
     });
     failures.push(...found.map(({ kind, message }) => new Failure(kind, `${machine.name}: ${message}`)));
   }
-  return { failures: [...failures, ...disagreementsIn(month, views)], views };
+  return { failures: [...failures, ...rounds.flatMap((round) => disagreementsIn(round, views))], views };
 }
 
 async function settle(world, attempts = SETTLING_ATTEMPTS) {
@@ -74,37 +74,43 @@ async function isMailSent(month) {
 }
 
 async function lookAt(month, machine, rounds, views) {
-  const view = await viewOf(month, machine);
-  views.push(view);
-  const failures = [...(await checkFacts(month, machine, view)), ...(await checkGuests(month, machine, view))];
-  for (const { name, username } of view.teams.values())
-    if (!name.startsWith(NEWCOMER) && !month.told.has(username, "listing"))
-      failures.push(new Failure("unknown team", `no one has added ${name} as ${username}`));
-  for (const each of rounds.filter(({ hosts }) => hosts.has(machine)))
-    for (const check of [checkNotices, checkResults, checkMail]) failures.push(...(await check(month, machine, each)));
+  const failures = [];
+  for (const round of rounds.filter((each) => each === month.round || each.hosts.has(machine))) {
+    const view = await viewOf(month, machine, round);
+    views.push(view);
+    failures.push(...(await checkFacts(month, view)));
+    if (round === month.round) failures.push(...unknownTeamsIn(view), ...(await checkGuests(month, machine, view)));
+    for (const check of [checkNotices, checkResults, checkMail]) failures.push(...(await check(month, machine, round)));
+  }
   return failures;
+}
+
+function unknownTeamsIn({ round, teams }) {
+  return [...teams.values()]
+    .filter(({ name, username }) => !name.startsWith(NEWCOMER) && !round.told.has(username, "listing"))
+    .map(({ name, username }) => new Failure("unknown team", `no one has added ${name} as ${username}`));
 }
 
 /** The settings of a round that an organizer can correct, as one machine shows them. */
 export const SETTINGS = {
-  async ranges(month, machine) {
-    const [{ addresses }] = await month.readRound(machine, month.round, "team", "devices");
+  async ranges(month, machine, round = month.round) {
+    const [{ addresses }] = await month.readRound(machine, round, "team", "devices");
     return /10\.\d+\.0\.0\/16/.exec(addresses)?.[0] ?? "";
   },
-  async "mail rate"(month, machine) {
-    const [{ server }] = await month.readRound(machine, month.round, "mail", "status");
+  async "mail rate"(month, machine, round = month.round) {
+    const [{ server }] = await month.readRound(machine, round, "mail", "status");
     return server?.perMinute;
   },
 };
 
-async function viewOf(month, machine) {
+async function viewOf(month, machine, round) {
   const settings = {};
-  for (const { subject, field } of month.told.facts())
-    if (subject === "round") settings[field] = await SETTINGS[field](month, machine);
-  return { machine, settings, teams: await month.teamsAt(machine) };
+  for (const { subject, field } of round.told.facts())
+    if (subject === "round") settings[field] = await SETTINGS[field](month, machine, round);
+  return { machine, round, settings, teams: await month.teamsAt(machine, round) };
 }
 
-function valueIn({ teams, settings }, { subject, field }) {
+export function valueIn({ teams, settings }, { subject, field }) {
   if (subject === "round") return settings[field];
   return field === "listing" ? teams.has(subject) : (teams.get(subject)?.[field] ?? "");
 }
@@ -112,32 +118,32 @@ function valueIn({ teams, settings }, { subject, field }) {
 /** Someone who is not listed has no details. Whether she should be listed is a fact of its own. */
 const appliesIn = ({ teams }, { subject, field }) => subject === "round" || field === "listing" || teams.has(subject);
 
-async function checkFacts(month, machine, view) {
+async function checkFacts(month, view) {
   const failures = [];
-  for (const fact of month.told.facts().filter((each) => appliesIn(view, each))) {
+  for (const fact of view.round.told.facts().filter((each) => appliesIn(view, each))) {
     const { subject, field, writes } = fact;
     const shown = valueIn(view, fact);
     const outcome = judge(fact, shown);
     if (outcome === "kept") continue;
     const told = writes.map(({ value, machine: at }) => `${JSON.stringify(value)} at ${at.name}`).join(" and ");
-    const text = `the ${field} of ${subject} is ${JSON.stringify(shown)}, and was saved as ${told}`;
+    const text = `in ${view.round.name}, the ${field} of ${subject} is ${JSON.stringify(shown)}, and was saved as ${told}`;
     if (outcome === "lost") failures.push(new Failure(`lost ${field}`, text));
-    else if (!(await hasOpenItem(month, machine, view, fact)))
-      failures.push(new Failure(`silent conflict: ${field}`, text));
+    else if (!(await hasOpenItem(month, view, fact))) failures.push(new Failure(`silent conflict: ${field}`, text));
   }
   return failures;
 }
 
-async function hasOpenItem(month, machine, { teams }, { subject, writes }) {
-  const [{ items }] = await month.readRound(machine, month.round, "decide");
+async function hasOpenItem(month, { machine, round, teams }, { subject, writes }) {
+  const [{ items }] = await month.readRound(machine, round, "decide");
   const team = teams.get(subject);
   const clues = [team?.id, team?.name, ...writes.map(({ value }) => String(value))].filter(Boolean);
   const isAboutIt = (item) => clues.some((clue) => JSON.stringify(item).includes(clue));
   return items.some((item) => item.kind === "conflicts" && isAboutIt(item));
 }
 
-function disagreementsIn(month, views) {
-  return month.told
+function disagreementsIn(round, allViews) {
+  const views = allViews.filter((view) => view.round === round);
+  return round.told
     .facts()
     .filter((fact) => new Set(views.map((view) => valueIn(view, fact))).size > 1)
     .map((fact) => {
@@ -202,7 +208,9 @@ async function checkMail(month, machine, round) {
       return new Failure("lost mail", `${shown.sent} of "${subject}" were sent, and ${arrived.length} have arrived`);
     // The manual says that someone who is corrected during a mailing may miss it.
     const isUnchanged = ({ username, email }) =>
-      month.told.only(username, "email") === email && month.told.only(username, "listing")?.value === true;
+      [round.told, month.told].some(
+        (told) => told.only(username, "email") === email && told.only(username, "listing")?.value === true,
+      );
     return recipients
       .filter((each) => isUnchanged(each) && !arrived.includes(each.email.value))
       .map(({ email }) => new Failure("lost mail", `"${subject}" has not reached ${email.value}`));

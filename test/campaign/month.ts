@@ -3,7 +3,6 @@ import { delay } from "../../system/clock/index.ts";
 import { currentProcess } from "../support/world/current.ts";
 import { guestAt, newStorage } from "../src/host/machine.ts";
 import { MailServer } from "./mail-server.ts";
-import { Told } from "./told.ts";
 
 /** The product has broken a promise. Failures of one `kind` are counted together, and shrinking keeps the kind. */
 export class Failure extends Error {
@@ -33,7 +32,6 @@ const NO_ANSWER = { code: "no answer", message: "the guest has given up" };
 export const NEWCOMER = "Newcomer";
 
 export class Month {
-  told = new Told();
   mailServer = new MailServer();
   /** The organizer's machines. A replacement takes the place, and so the addresses, of the one that was lost. */
   places = [];
@@ -48,6 +46,11 @@ export class Month {
 
   get round() {
     return this.rounds.at(-1);
+  }
+
+  /** A round keeps its own facts. Those about a class's people pass to the next round. */
+  get told() {
+    return this.round.told;
   }
 
   get machines() {
@@ -103,8 +106,14 @@ export class Month {
     return started;
   }
 
+  endSplit() {
+    if (this.isSplit) this.say("the split ends");
+    this.isSplit = false;
+    this.world.heal();
+  }
+
   noteContact() {
-    if (!this.isSplit && this.machines.every((machine) => this.isOn(machine))) this.told.noteContact();
+    if (!this.isSplit && this.machines.every((machine) => this.isOn(machine))) this.round?.told.noteContact();
   }
 
   /** Runs a command that ends, and returns its lines. @throws Refusal */
@@ -135,9 +144,9 @@ export class Month {
     return await this.read(machine, [...args, "--contest", this.contestAt(machine, round)]);
   }
 
-  /** The current round's teams, by username. */
-  async teamsAt(machine) {
-    const [{ teams }] = await this.readRound(machine, this.round, "team", "list", "--passwords");
+  /** A round's teams, by username. */
+  async teamsAt(machine, round = this.round) {
+    const [{ teams }] = await this.readRound(machine, round, "team", "list", "--passwords");
     const named = teams.map((team) => (team.name.startsWith(NEWCOMER) ? { ...team, username: team.name } : team));
     return new Map(named.map((team) => [team.username, team]));
   }

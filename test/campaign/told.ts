@@ -32,8 +32,17 @@ export class Told {
     return writes.length === 1 ? writes[0] : undefined;
   }
 
-  forget(isMeant) {
-    for (const [key, fact] of this.#facts) if (isMeant(fact)) this.#facts.delete(key);
+  /** Moves these facts into a model of their own. */
+  take(isMeant) {
+    const taken = new Told();
+    for (const [key, fact] of this.#facts) if (isMeant(fact)) taken.#facts.set(key, fact);
+    for (const key of taken.#facts.keys()) this.#facts.delete(key);
+    return taken;
+  }
+
+  /** After a machine has gone back to an old backup. */
+  unshare() {
+    for (const { writes } of this.#facts.values()) for (const write of writes) write.isShared = false;
   }
 
   facts() {

@@ -9,6 +9,8 @@ import { Failure } from "../month.ts";
 const DAY_MS = 24 * 3_600_000;
 /** The manual says that a stick has a change after a few seconds. */
 const SAVING_MS = 15_000;
+/** A machine redials within about two minutes. */
+const READY_MS = 180_000;
 const WAITS_MS = [300, 1_000, 3_000, 11_000];
 
 /** Makes a new machine, or one from an earlier round, a standby of the current one. */
@@ -16,18 +18,23 @@ export async function addStandby(month, existing) {
   const main = month.machines.find((each) => each !== existing);
   const place = 1 - main.place;
   const machine = existing ?? month.newMachine(`spare-${month.unique()}`, place);
+  month.endSplit();
   const { invite } = await month.runInRound(main, "standby", "invite");
   month.places[place] = machine;
   await month.start(machine, ["join", invite, "--name", machine.name]);
   month.round.hosts.add(machine);
-  await month.world.settled();
 }
 
 /** Waits until `other` says that `machine` is ready to continue alone. Returns the id of `other`. */
 async function awaitReady(month, machine, other) {
+  month.endSplit();
+  for (const each of [other, machine]) await month.turnOn(each);
   const listed = async () => (await month.readRound(other, month.round, "standby", "list"))[0].machines;
-  const isReady = async () => (await listed()).some(({ isSelf, state }) => !isSelf && state === "ready");
-  if (!(await month.within(60_000, isReady))) throw new Failure("a standby is never ready", machine.name);
+  const isReady = async () =>
+    other.known(month.round.contest) !== undefined &&
+    (await listed()).some(({ isSelf, state }) => !isSelf && state === "ready");
+  if (!(await month.within(READY_MS, isReady))) throw new Failure("a standby is never ready", machine.name);
+  month.say(`${other.name} says that ${machine.name} is ready`);
   return (await listed()).find(({ isSelf }) => isSelf).node;
 }
 
@@ -75,10 +82,10 @@ export const FAULT_STEPS = {
 
   split(month) {
     if (month.machines.length < 2) return "skipped";
-    month.isSplit = !month.isSplit;
-    month.say(month.isSplit ? "the network splits" : "the split ends");
-    if (month.isSplit) month.world.cutOff(month.machines[1]);
-    else month.world.heal();
+    if (month.isSplit) return month.endSplit();
+    month.say("the network splits");
+    month.isSplit = true;
+    month.world.cutOff(month.machines[1]);
   },
 
   async wait(month, { what }) {
@@ -127,11 +134,10 @@ export const LOSS_STEPS = {
       return;
     }
     const { machine, file, key } = month.oldBackup;
-    await meet(month);
     await awaitReady(month, month.machines[1 - machine.place], machine);
     await turnOff(month, machine, "SIGKILL");
     await restore(month, machine, file, key);
-    await meet(month);
+    month.told.unshare();
   },
 
   /** The first such step plugs a stick in. The second restores from it. */
@@ -192,7 +198,6 @@ export const LOSS_STEPS = {
   /** One of two machines is destroyed. The other continues, and gets a new standby. */
   async takeover(month, { at }) {
     if (month.machines.length < 2 || month.round.phase === "final") return "skipped";
-    await meet(month);
     const [lost, left] = [month.machines[at % 2], month.machines[1 - (at % 2)]];
     const id = await awaitReady(month, left, lost);
     await turnOff(month, lost, "SIGKILL");

@@ -2,8 +2,9 @@
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { contestFolder, programOf } from "../../src/host/machine.ts";
-import { meet, SETTINGS } from "../check.ts";
+import { meet, SETTINGS, valueIn } from "../check.ts";
 import { Failure, NEWCOMER, Refusal } from "../month.ts";
+import { Told } from "../told.ts";
 import { addStandby } from "./machines.ts";
 import { CLASS, importList, newPerson, noteAdded, personAt, ROUND_FIELDS } from "./people.ts";
 
@@ -13,7 +14,7 @@ const FIRST_RANGE = "10.0.0.0/16";
 /** How long a guest waits for her verdict. */
 const VERDICT_MS = 30_000;
 
-async function host(month, machine, folder, name) {
+async function host(month, machine, folder, name, told) {
   const { contest, guests } = await month.start(machine, ["sage", folder, "--lead", "0"]);
   const entryCode = guests[0].split("#token=")[1];
   const lists = { submissions: [], texts: [], mailings: [], newLogins: new Set() };
@@ -22,6 +23,7 @@ async function host(month, machine, folder, name) {
     contest,
     replaced: [],
     entryCode,
+    told,
     phase: "waiting",
     maker: machine,
     hosts: new Set([machine]),
@@ -45,12 +47,14 @@ export async function openFirstRound(month) {
     ...(list === "roster" ? [] : [`class: ${CLASS}`]),
   ];
   const folder = await contestFolder(month.world.at("round-1"), "Round 1", `${settings.join("\n")}\n`);
-  await host(month, laptop, folder, "Round 1");
+  await host(month, laptop, folder, "Round 1", new Told());
   if (list === "roster") await importList(month, laptop, people);
   for (const person of people) noteAdded(month, laptop, person);
   for (const { username, password } of (await month.teamsAt(laptop)).values())
     month.told.write(username, "password", password, { machine: laptop });
-  if (hasStandby) await addStandby(month);
+  if (!hasStandby) return;
+  await addStandby(month);
+  await month.world.settled();
 }
 
 /** The organizer tries again if she is told to. After another refusal she brings her machines together, once. */
@@ -85,6 +89,19 @@ async function folderOf(month) {
   return { machine: maker, folder: maker.known(contest).source };
 }
 
+/** A class's people last, wherever they were edited. A roster is copied as this machine has it. */
+async function factsForNextRound(month, machine) {
+  const { list } = month.plan;
+  const lasts = ({ subject, field }) =>
+    subject !== "round" && !ROUND_FIELDS.has(field) && (list === "club" || !subject.startsWith(NEWCOMER));
+  if (list !== "roster") return month.told.take(lasts);
+
+  const [copied, teams] = [new Told(), await month.teamsAt(machine)];
+  for (const fact of month.told.facts().filter(lasts))
+    copied.write(fact.subject, fact.field, valueIn({ teams }, fact), { machine });
+  return copied;
+}
+
 /** The steps that move a round on. Each does nothing in another phase. */
 export const PHASE_STEPS = {
   async start(month, { at }) {
@@ -104,7 +121,6 @@ export const PHASE_STEPS = {
 
   async finalize(month, { at }) {
     if (month.round.phase !== "ended") return "skipped";
-    await meet(month);
     const machine = await month.machineAt(at);
     await insist(month, async () => await month.runInRound(machine, "contest", "finalize", "--force"));
     month.round.phase = "final";
@@ -112,22 +128,19 @@ export const PHASE_STEPS = {
 
   async "next-round"(month) {
     if (month.round.phase !== "final") return "skipped";
-    await meet(month);
     const { machine, folder } = await folderOf(month);
     if (machine === undefined) return "skipped";
     // In a club, the standby follows without an invite, unless a machine was removed.
     const isFollowed = month.plan.list === "club" && !month.round.hasRemovedMachine;
     const number = month.rounds.length + 1;
     const [next, name] = [month.world.at(`round-${number}`), `Round ${number}`];
+    const told = await factsForNextRound(month, machine);
     await month.run(machine, ["contest", "copy", folder, next, "--name", name]);
-    await host(month, machine, next, name);
-    month.told.forget(({ subject, field }) => subject === "round" || ROUND_FIELDS.has(field));
-    if (month.plan.list !== "club") month.told.forget(({ subject }) => subject.startsWith(NEWCOMER));
+    await host(month, machine, next, name, told);
     const standby = month.machines.find((each) => each !== machine);
     if (standby === undefined) return;
     if (isFollowed) month.round.hosts.add(standby);
     else await addStandby(month, standby);
-    await meet(month);
   },
 };
 
