@@ -8,8 +8,8 @@ const SETTLING_ATTEMPTS = 3;
 const MAIL_MS = 100_000;
 /** A longer jump would count as sleep, after which the queue waits. */
 const JUMP_MS = 20_000;
-/** For what follows a timer, which `settled` does not wait for. */
-const GRACE_MS = 15_000;
+/** For what follows a timer, which `settled` does not wait for. A log that has lost its council has a minute. */
+const GRACES_MS = [15_000, 45_000];
 
 /** Turns every machine on, ends the split, and checks these rounds. @throws Failure */
 export async function meet(month, rounds = [month.round]) {
@@ -34,8 +34,10 @@ export async function meet(month, rounds = [month.round]) {
   }
 
   let { failures, views } = await lookAtAll(month, rounds);
-  if (failures.length > 0) {
-    await world.pass(GRACE_MS);
+  for (const graceMs of GRACES_MS) {
+    if (failures.length === 0) break;
+    month.say(`not yet: ${failures[0].message}`);
+    await world.pass(graceMs);
     await settle(world);
     ({ failures, views } = await lookAtAll(month, rounds));
   }
