@@ -7,6 +7,7 @@ import { logFailure } from "../../../system/errors/index.ts";
 import { hashIn } from "../../../protocol/ledger/forks.ts";
 import type { Hash, NodeId } from "../../../protocol/model/index.ts";
 import type { NodeMachine } from "../../../sessions/core/index.ts";
+import { holdsDroppedFacts, unloggedOf } from "../../../sessions/index.ts";
 import { type OtherMachine, type Progress, PROGRESS_FACTS_MAX } from "../sages/index.ts";
 
 /** A machine that is online tells of its log within this time. */
@@ -32,14 +33,18 @@ export class Readiness {
   }
 
   progress(): Progress {
-    const { live, lobby } = this.#machine.participant;
-    const head = live?.chain.committed.head;
-    if (head !== undefined && head.index >= 0) return { head: { index: head.index, hash: head.hash }, facts: [] };
-    return { head: null, facts: [...lobby.facts.keys()].slice(-PROGRESS_FACTS_MAX) };
+    const { participant } = this.#machine;
+    const { live, lobby } = participant;
+    if (live === null || live.chain.committed.head.index < 0)
+      return { head: null, facts: [...lobby.facts.keys()].slice(-PROGRESS_FACTS_MAX), hasUnlogged: false };
+    const { index, hash } = live.chain.committed.head;
+    const hasRequests = unloggedOf(participant, "request").some(({ isAutomatic }) => isAutomatic !== true);
+    return { head: { index, hash }, facts: [], hasUnlogged: hasRequests || holdsDroppedFacts(participant, live) };
   }
 
   /** Whether this machine soon has the other's desk and log. If not, fetching them continues afterwards. */
   async catchUpWith({ id, progress }: OtherMachine): Promise<boolean> {
+    if (progress.hasUnlogged) return false;
     const endMs = monotonicTime() + CATCH_UP_MS_MAX;
     const fetching = this.#fetchDesk(id).catch(logFailure("fetch another machine's desk"));
     if ((await Promise.race([fetching, delay(CATCH_UP_MS_MAX, false, { ref: false })])) !== true) return false;

@@ -28,6 +28,8 @@ const progress = codec.struct({
   head: codec.nullable(codec.struct({ index: codec.integer(0, Number.MAX_SAFE_INTEGER), hash: codec.hash })),
   /** Until there is a block: the latest decisions and questions. */
   facts: codec.list(codec.hash, PROGRESS_FACTS_MAX),
+  /** Whether a person's request, or the work of a dropped branch, still waits here for the log. */
+  hasUnlogged: codec.boolean,
 });
 /** How far a machine's copy of the contest has got. */
 export type Progress = codec.ShapeOf<typeof progress>;
