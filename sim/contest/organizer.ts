@@ -113,6 +113,8 @@ export class Organizer {
     if (scenario.ignoresWithheld !== true) this.#watchWithheld();
     if (scenario.mishap?.type === "wrong-clock" && mayLackHelp(scenario))
       world.at((scenario.safetyMs + REUNION_MS) * 1000, () => this.#startByOwnClock());
+    for (const [node, atMs] of Object.entries(scenario.openings ?? {}))
+      world.at(atMs * 1000, () => world.command(Number(node), { type: "open-contest", inMs: null } as SageCommand));
     if (scenario.agenda === undefined) return;
     world.at(ENROLL_MICROS, () => {
       const teams = this.#dueTeams();

@@ -253,6 +253,8 @@ export interface Scenario {
   readonly freezeMs?: number;
   /** The commands that the first sage gives, in this order. */
   readonly orders?: readonly PlannedAdminCommand[];
+  /** When each of these sages starts the contest by hand, by node index. */
+  readonly openings?: Readonly<Record<number, number>>;
   /** Present in organized contests, where `orders` is not used. */
   readonly agenda?: Agenda;
   /** Fields that replace those of the generated manifest. */

@@ -148,6 +148,21 @@ const SITUATIONS = {
       livenessMs: 120_000,
     };
   },
+  // Two rooms that have never met start the contest, and their teams open windows.
+  "two starts": (random, atMs) => {
+    const secondMs = atMs + 25_000;
+    const starts = nodesFrom(2, PARTICIPANTS).map((contestant) => ({ type: "start", contestant, atMs }) as const);
+    return {
+      sages: 2,
+      evaluators: "organizers",
+      manifest: { windowMs: 120_000 },
+      openings: { 0: 2000, 1: secondMs },
+      faults: [{ type: "partition", atMs: 0, side: [0, 2], oneWay: false, forMs: secondMs + 40_000 }],
+      workload: drawRound(random, 2, atMs + 10_000, 5000),
+      agenda: { steps: [], requests: starts, closesMs: null },
+      safetyMs: secondMs + 45_000,
+    };
+  },
   "late sign-in": (random, atMs) => ({
     guests: [{ comesMs: 0, enrolled: true, submissions: [] }],
     lateSignIns: { [random.between(1, PARTICIPANTS)]: { guest: 0, signsInMs: atMs + 11_000 } },

@@ -134,7 +134,8 @@ function* denied(evidence: Evidence, truth: TrueSubmission, ofTeam: readonly Tru
   );
   if (due === undefined || (wasBanned && truth.receipts.every(({ atMs }) => atMs > due.ms + TOLERANCE_MS))) return;
   if (mayBeRejected(history, due.ms) || correctedMs(history, truth).length > 0) return;
-  const startsMs = Math.max(...history.announcedStartsMs);
+  // The later of two starts may prevail, but a team's own window stays where it was.
+  const startsMs = shown.basis.manifest.windowMs === undefined ? Math.max(...history.announcedStartsMs) : 0;
   const latestMs =
     Math.max(due.ms, startsMs, resumedMs(history, due.ms)) + TOLERANCE_MS + rivals.length * rules.submissionIntervalMs;
   const atMs = found.at - EPOCH_MS;

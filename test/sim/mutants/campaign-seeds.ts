@@ -104,6 +104,7 @@ export const CAMPAIGN_SEEDS = {
   "shares-for-two": [28, scheme("solvers alone")],
   "absent-solver-blocks": [625, scheme("solvers alone", ({ leftDown }) => leftDown.length > 1)],
   "answer-without-leader": [799, scheme("leader cut off")],
+  "window-runs-again": [118, scheme("two starts")],
   "reinstated-skips-final-tests": [358, scheme("reinstated"), "finalTests"],
   "dropped-receipt-unruled": [170_900_147, forks, "settledOnce"],
   "keys-after-switching": [52, scheme("prying across a fork"), "secrecy"],
