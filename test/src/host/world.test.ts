@@ -4,6 +4,8 @@ import { execFile } from "node:child_process";
 import { stat, writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { promisify } from "node:util";
+import { withRegistryLocked } from "../../../src/classroom/store/index.ts";
+import { delay } from "../../../system/clock/index.ts";
 import { REAL } from "../../support/world/clock.ts";
 import { openWorld } from "../../support/world/index.ts";
 import { command, contestFolder, guestAt, newStorage, programOf } from "./machine.ts";
@@ -67,6 +69,13 @@ test("world: a step runs timers until its condition holds, and fails when none i
     /it rings twice: only once/,
   );
   assert.equal(Date.now(), rungAt);
+});
+
+test("world: a process that ends during an edit of its people blocks no other", async (t) => {
+  const world = await openWorld(t);
+  void world.on("laptop", async () => await withRegistryLocked(world.at("laptop"), () => delay(1000, process.exit())));
+  await world.pass(1);
+  assert.equal(await withRegistryLocked(world.at("spare"), async () => "edited"), "edited");
 });
 
 test("world: a machine is cut off, slowed down, stopped, killed and restarted, and a week passes", async (t) => {

@@ -1,6 +1,7 @@
 /** A `dikast` process inside the test's. Its code finds its own id, environment, streams and signals on `process`. */
 import { EventEmitter } from "node:events";
 import { PassThrough, Writable } from "node:stream";
+import Mutex from "p-mutex";
 import { runCommand } from "../../../bin/program.ts";
 import { workReports } from "../probe.cjs";
 import { currentProcess, runningProcess } from "./current.ts";
@@ -12,6 +13,9 @@ const WORK = Symbol.for("dikast.work");
 const PROCESS_WIDE = Symbol.for("dikast.process-wide");
 
 const { PersistentStore } = await import(new URL("store.js", import.meta.resolve("@libp2p/peer-store")).href);
+
+const { lock, unlock, isLocked } = Object.getOwnPropertyDescriptors(Mutex.prototype);
+const MUTEX = { lock, unlock, isLocked };
 
 let nextPid = FIRST_PID;
 
@@ -118,6 +122,19 @@ export function installProcesses(patches, processes) {
     patches.wrap(PersistentStore.prototype, name, (call, peer, ...args) =>
       call(`${ofWorld}/${process.pid}/${peer}`, ...args),
     );
+
+  // So would a mutex in a module's variable, and in every later test too.
+  const mutexes = new WeakMap();
+  const ownMutex = (mutex) => {
+    const byProcess = mutexes.get(mutex) ?? mutexes.set(mutex, new Map()).get(mutex);
+    return byProcess.get(process.pid) ?? byProcess.set(process.pid, new Mutex()).get(process.pid);
+  };
+  for (const [name, { value, get }] of Object.entries(MUTEX)) {
+    const own = function () {
+      return (value ?? get).call(ownMutex(this));
+    };
+    patches.define(Mutex.prototype, name, get ? { get: own } : { value: own });
+  }
 
   for (const name of ["on", "once", "off", "removeListener", "emit"])
     patches.wrap(process, name, (shared, event, ...args) => {
