@@ -10,6 +10,7 @@ import { endCycle } from "./batching/cycle.ts";
 import { onClockTimer } from "./clock/checking.ts";
 import { CLOCK_TIMER } from "./clock/state.ts";
 import { CONFIRMATION_TIMER, onConfirmationTimer } from "./confirmation/duties.ts";
+import { reportMissingSources } from "./confirmation/rulings.ts";
 import { ANNOUNCE_TIMER, announcePending } from "./council/announcing.ts";
 import { CENSORSHIP_TIMER, onCensorshipTimer } from "./council/censorship.ts";
 import { APPEND_TIMER, BATCH_TIMER, onAppendTimer, onPrepareTimer, PREPARE_TIMER, pump } from "./council/leading.ts";
@@ -100,7 +101,11 @@ const LIVE_HANDLERS: Readonly<Record<string, TimerHandler>> = {
   [CENSORSHIP_TIMER]: onCensorshipTimer,
   [UNLOGGED_TIMER]: deliverFacts,
   [BACKGROUND_TIMER]: pumpBackground,
-  [COLLECT_TIMER]: onCollectTimer,
+  [COLLECT_TIMER](m, live) {
+    onCollectTimer(m, live);
+    // The last unanswered request makes a source withheld, and a quiet log brings no other occasion to say so.
+    reportMissingSources(m, live);
+  },
   [SHORTAGE_TIMER](m, live) {
     onShortageTimer(m, live);
     resendOldAssignments(m, live);

@@ -339,4 +339,11 @@ export const FIXES = {
     fixed: "seats.mayReclaim(node)",
     undone: "false",
   },
+  "withheld-in-quiet-log": {
+    situation: "a source turns out to be withheld while nothing else is logged",
+    breaks: "open-items",
+    file: "sessions/timer.ts",
+    fixed: "reportMissingSources(m, live)",
+    undone: "undefined",
+  },
 };
