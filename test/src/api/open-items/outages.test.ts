@@ -71,22 +71,22 @@ test("outage: it is accepted after the end: the contest stays over, and a claim 
 test("outage: a script answers its parts by their kinds: each does what it did alone", async (t) => {
   const { exam, ann, decisions, rankOf, end } = await afterOutage(t);
   await exam.answer("lost-time", "decline");
+  assert.ok((await exam.kinds()).includes("vouched-times"));
   await exam.answer("claimed-times", "accept");
   assert.deepEqual([rankOf(ann), exam.s.end()], [1, end]);
-  assert.deepEqual(
-    (await decisions()).map(({ kind }) => kind),
-    ["vouched-times"],
-  );
+  assert.deepEqual(await decisions(), [], "the node is third now, whichever time counts");
 });
 
-test("outage: a time that only the council has seen changes a score: finalizing waits until it is rejected", async (t) => {
+test("outage: a time that only the council has seen changes a rank: finalizing waits until it is rejected", async (t) => {
   const exam = await openExam(t, { ...PUBLIC_ROUND, pupils: 0, participants: 3, durationMs: 200_000 });
   exam.s.world.crash(0);
   exam.wait(20);
   const id = exam.s.submit(1);
   exam.wait(100);
   await exam.restart();
-  exam.wait(120);
+  exam.wait(10);
+  exam.s.submit(2);
+  exam.wait(110);
   const sentAt = exam.s.ledger().submissions.get(id).at;
   assert.deepEqual(await exam.kinds(), ["vouched-times"]);
   await assert.rejects(exam.finalize(), /contestants' machines timed 1 submission/);
@@ -120,6 +120,7 @@ test("lock-out: a team has only that machine's attestation: it counts and is lis
   const [sentAt, backAt] = [exam.now(), s.world.now / 1e6 + 90];
   s.cutUntil(backAt, [1, team]);
   const id = s.submit(team);
+  s.submit(s.leader());
   exam.wait(8);
   s.world.crash(1);
   const key = recoveryKeyOf(s.contest.scenario, s.contest.keys.signer);
