@@ -4,7 +4,7 @@ import { createServer } from "node:net";
 import { createInterface } from "node:readline";
 
 export class MailServer {
-  /** `{ to, subject }` of each message that it has accepted. */
+  /** `{ to, subject, data }` of each message that it has accepted. */
   messages = [];
   /** How many of the next recipients it refuses for now. */
   deferrals = 0;
@@ -32,7 +32,11 @@ export class MailServer {
     };
     const onData = (line) => {
       if (line !== ".") return data.push(line);
-      this.messages.push({ to, subject: data.find((each) => each.startsWith("Subject: ")).slice("Subject: ".length) });
+      this.messages.push({
+        to,
+        subject: data.find((each) => each.startsWith("Subject: ")).slice("Subject: ".length),
+        data,
+      });
       data = undefined;
       return reply("250 queued");
     };

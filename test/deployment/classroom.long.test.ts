@@ -1,5 +1,7 @@
 /** The classroom guide, followed in a browser, with the portable download under Wine as the teacher's laptop. */
 import { after, test } from "node:test";
+import { NO_BROWSER } from "../web/browser.ts";
+import { followClassroomGuide } from "../web/organizer/setup/classroom.ts";
 import { laptop } from "../web/organizer/setup/laptop.ts";
 import { downloads, lacking } from "./machines.ts";
 import { openWindows, PROFILE } from "./wine.ts";
@@ -14,5 +16,5 @@ if (skip === false) {
     // A signal would reach only the container.
     return { ...running, process: { kill: () => void windows.stop() } };
   };
-  await import("../web/organizer/setup/classroom.long.test.ts");
+  test("Windows: the classroom guide", { skip: NO_BROWSER }, async (t) => await followClassroomGuide(t));
 } else test("Windows: the classroom guide", { skip });

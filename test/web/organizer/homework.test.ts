@@ -175,7 +175,7 @@ test("homework for one class runs during the lesson of another, and each gets it
   });
 
   const asLesson = repeats(
-    "test/web/organizer/setup/classroom.long.test.ts",
+    "test/web/organizer/setup/classroom.test.ts",
     "test/web/organizer/exam.test.ts",
     "test/web/guests/guests.test.ts",
   );

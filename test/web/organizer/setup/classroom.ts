@@ -4,18 +4,19 @@
  */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
-import { test } from "node:test";
 import { writeTree } from "../../../support/trees.ts";
-import { NO_BROWSER } from "../../browser.ts";
 import { codeIn } from "../../guests/actions.ts";
 import { readGuide } from "../guide.ts";
 import { User } from "../user.ts";
 import { downloadedRows, inspect, openLaptop, submit } from "./laptop.ts";
 
 const CLICKS_MAX = 25;
-const RIGHT = "a, b = map(int, input().split())\nprint(a + b)\n";
+/** Both sandboxes can run these programs. */
+const RIGHT = "# @FAKE@ sum\na, b = map(int, input().split())\nprint(a + b)\n";
 /** It fails one test of four. */
-const NO_NEGATIVES = "a, b = map(int, input().split())\nprint(abs(a) + b)\n";
+const NO_NEGATIVES = `a, b = map(int, input().split())
+print(abs(a) + b)
+${["1 1", "1 2", "-5 3", "40 2", "0 0"].map((input) => `# @FAKE@ when ${input}: ${input === "-5 3" ? "print 8" : "sum"}\n`).join("")}`;
 const PUPILS = ["Zoë Müller", "Ada Lovelace", "007", ...Array.from({ length: 22 }, (_, at) => `Pupil ${at + 1}`)];
 const DOT = {
   name: "dot.svg",
@@ -35,9 +36,10 @@ const FOLDER = {
   ),
 };
 
-test("the classroom guide leads from a class list and a folder of tests to grades", { skip: NO_BROWSER }, async (t) => {
+/** Without the `browser` of a world, the laptop and the browser are real. */
+export async function followClassroomGuide(t, browser) {
   const { commands, names, next } = await readGuide("A lesson");
-  const { at, command, newPage } = await openLaptop(t);
+  const { at, command, newPage } = await openLaptop(t, browser);
   await writeTree(at("aplusb"), FOLDER);
   await writeFile(at("9b.csv"), `\uFEFFName;Class\r\n${PUPILS.map((name) => `${name};9b\r\n`).join("")}`);
 
@@ -66,7 +68,8 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   await page.evaluate(() => void (window.print = () => {}));
   await teacher.click(button());
   // Another pupil's random password may contain "ada".
-  const card = (name: string) => page.locator(".login-cards article", { has: page.locator("h2", { hasText: name }) });
+  const card = (name: string) =>
+    page.locator(".login-cards article").filter({ has: page.locator("h2", { hasText: name }) });
   await card("Zoë").waitFor({ state: "attached" });
   const [address, username, password] = await card("Zoë").locator("dd").allTextContents();
   const zoe = await newPage(address);
@@ -110,7 +113,7 @@ test("the classroom guide leads from a class list and a folder of tests to grade
     .catch(async () => assert.fail(`Ada's points are missing:\n${await page.locator("body").innerText()}`));
   await inspect(page, "class");
   await teacher.click(row("Zoë").getByRole("link", { name: "75 1 attempt" }));
-  await page.getByText("-5 3").waitFor();
+  await page.getByText("-5 3", { exact: true }).waitFor();
   await teacher.click(button());
   await page.getByRole("dialog").getByRole("textbox").fill("What about negative numbers?");
   await Promise.all([confirm(), zoe.locator(".toasts").getByText("Comment for you").waitFor()]);
@@ -120,7 +123,7 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   await zoe.getByRole("link", { name: /^Clarifications/ }).click();
   await zoe.getByRole("link", { name: "Open the submission" }).click();
   await zoe.getByText("What about negative numbers?").waitFor();
-  await zoe.getByText("-5 3").waitFor();
+  await zoe.getByText("-5 3", { exact: true }).waitFor();
   await zoe.getByText('Line 1: expected "-2", got "8".').waitFor();
   await zoe.getByText(/^≤ \d/).first().waitFor();
   await inspect(zoe, "failed-test");
@@ -137,7 +140,8 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   await inspect(page, "edit-running");
   for (let left = 2; left > 0; left -= 1) await page.getByRole("button", { name: "Remove the last subtask" }).click();
   await page.getByRole("button", { name: "Save the problem" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "This is intended" }).click();
+  // Only the real sandbox runs the model solution, which now fails.
+  if (browser === undefined) await page.getByRole("dialog").getByRole("button", { name: "This is intended" }).click();
   await page.getByRole("button", { name: "Apply", exact: true }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Apply", exact: true }).click();
   await zoe.getByText("Accepted · 100/100").first().waitFor();
@@ -162,4 +166,4 @@ test("the classroom guide leads from a class list and a folder of tests to grade
   assert.deepEqual(rows[0], ["Zoë Müller", "9b", 100, 100, 100, 1]);
   assert.deepEqual(rows[1], ["Ada Lovelace", "9b", 75, 75, 75, 1]);
   assert.deepEqual(rows[2], ["007", "9b", 0, 0, 0, 0, "Absent; No submissions"]);
-});
+}

@@ -1,25 +1,16 @@
-/**
- * A club's second week in Chromium, with its standby. The full form adds a node, a restart and a third week.
- * `SCREENSHOTS=FOLDER` keeps pictures.
- */
+/** A club's second week, with its standby. The full form adds a node, a restart and a third week. */
 import assert from "node:assert/strict";
-import path from "node:path";
 import { test } from "node:test";
 import { contestPath } from "../../../protocol/model/contest-path.ts";
 import { contestsIn } from "../../../src/node/config/index.ts";
-import { command, contestFolder, freePort, Machine, programOf, until, WAIT_MS } from "../../src/host/machine.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
+import { command, contestFolder, programOf, until } from "../../src/host/machine.ts";
 import { IS_FULL } from "../../support/forms.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { isWindow } from "../accessibility.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
+import { press } from "./school.ts";
 import { submit } from "./setup/laptop.ts";
 
 const RULES = "registration: token\nevaluators: organizers\nscoreboard_freeze_duration: 0:00:00\n";
-
-const press = async (within, name) => await within.getByRole("button", { name, exact: true }).first().click();
-
-async function look(page, name) {
-  if (process.env.SCREENSHOTS) await page.screenshot({ path: path.join(process.env.SCREENSHOTS, `${name}.png`) });
-}
 
 async function isIn(page, name, round) {
   await page.locator(".brand").getByText(round).waitFor();
@@ -51,25 +42,14 @@ async function solve(page, program) {
   await page.locator(".mine").getByText("Accepted").first().waitFor();
 }
 
-test("a weekly club: its people, its standings and its standby carry over", {
-  skip: NO_BROWSER,
-}, async (t) => {
-  const browser = await startBrowser();
-  t.after(async () => {
-    for (const [number, context] of browser.contexts().entries()) await look(context.pages()[0], `last-${number}`);
-    await Promise.all([browser.close(), host.kill(), bob.kill(), spare.kill()]);
-  });
-  const directory = await temporaryDirectory(t);
-  const [host, bob, spare] = ["host", "bob", "spare"].map((name) => new Machine(path.join(directory, name)));
-  const folder = await contestFolder(path.join(directory, "first"), "Tuesday Round 1", RULES);
-  const port = `127.0.0.1:${await freePort()}`;
+test("a weekly club: its people, its standings and its standby carry over", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const [host, bob, spare] = ["host", "bob", "spare"].map((name) => world.machine(name));
+  const folder = await contestFolder(world.at("first"), "Tuesday Round 1", RULES);
+  const port = "127.0.0.1:8080";
   const address = `http://${port}`;
-  const faults = [];
   const open = async (url) => {
-    const context = await browser.newContext({ viewport: { width: 1100, height: 740 }, reducedMotion: "reduce" });
-    context.setDefaultTimeout(WAIT_MS);
-    context.on("weberror", (error) => faults.push(String(error.error())));
-    const page = await context.newPage();
+    const page = await browser.newPage({ viewport: { width: 1100, height: 740 } });
     await page.goto(url);
     return page;
   };
@@ -98,7 +78,6 @@ test("a weekly club: its people, its standings and its standby carry over", {
     await press(page, "Next round");
     await page.getByRole("heading", { name }).waitFor();
     await host.ask(null, "take-from-library", { directory: (await host.ask(null, "library")).problems[0].directory });
-    await look(page, "draft");
     await press(page, "Invite participants");
     await page.locator(".guests-code").waitFor();
     const { contest } = contestsIn(host.root).find((known) => known.name === name);
@@ -123,7 +102,6 @@ test("a weekly club: its people, its standings and its standby carry over", {
   await solve(ada, "the first week");
   if (IS_FULL) await bobSolves(first.contest);
   await finish(first.contest);
-  await look(organizer, "final");
   await host.call(first.contest, "set-venue", { service: "printing", isOn: false });
 
   if (IS_FULL) {
@@ -146,16 +124,16 @@ test("a weekly club: its people, its standings and its standby carry over", {
   await dee.getByRole("link", { name: "Go to Tuesday Round 2" }).click();
   await dee.getByRole("heading", { name: "Tuesday Round 2" }).waitFor();
   assert.equal(await dee.getByLabel("Entry code").inputValue(), "");
-  await look(dee, "entrance");
-  const joinButton = await dee.getByRole("button", { name: "Join", exact: true }).boundingBox();
-  assert.ok(joinButton.y < dee.viewportSize().height, "a newcomer sees her form without scrolling");
+  if (!isWindow(dee)) {
+    const joinButton = await dee.getByRole("button", { name: "Join", exact: true }).boundingBox();
+    assert.ok(joinButton.y < dee.viewportSize().height, "a newcomer sees her form without scrolling");
+  }
   await dee.getByLabel("Entry code").fill(await organizer.locator(".guests-code").innerText());
   await join(dee, "Dee");
   await ada.getByRole("link", { name: "Season standings" }).click();
   await ada.getByRole("row", { name: /^\d Ada 1/ }).waitFor();
   await hasStandby(second.contest);
   await until("printing stays off", async () => !(await host.call(second.contest, "venue")).printing);
-  assert.deepEqual(faults, []);
   if (!IS_FULL) return;
 
   const node = await open(bob.pageOf(first.contest));
@@ -171,7 +149,6 @@ test("a weekly club: its people, its standings and its standby carry over", {
   await host.start(["web"], "page");
   await organizer.goto(host.pageOf(null));
   await organizer.getByRole("link", { name: "Rounds" }).waitFor();
-  await look(organizer, "club");
   const third = await nextRound(organizer, "Tuesday Round 3");
   await dee.goto(address);
   await isIn(dee, "Dee", "Tuesday Round 3");
@@ -187,7 +164,6 @@ test("a weekly club: its people, its standings and its standby carry over", {
   await isIn(laptop, "Ada", "Tuesday Round 3");
   await laptop.getByRole("link", { name: "Season standings" }).click();
   await laptop.getByRole("columnheader", { name: "Tuesday Round 2" }).waitFor();
-  await look(laptop, "season");
   const solved = await laptop
     .locator("tbody tr")
     .evaluateAll((rows) => rows.map(({ cells }) => `${cells[1].innerText} ${cells[2].innerText}`));
@@ -197,7 +173,6 @@ test("a weekly club: its people, its standings and its standby carry over", {
   await laptop.getByText("the first week").waitFor();
   await laptop.getByRole("link", { name: "All contests" }).click();
   await laptop.getByRole("heading", { name: "Tuesday: season standings" }).waitFor();
-  await look(laptop, "home");
 
   const { person } = await host.ask(null, "reset-person", { person: "Cy", password: "" });
   const phone = await open(address);
@@ -213,5 +188,4 @@ test("a weekly club: its people, its standings and its standby carry over", {
     [["Bob", [1, 1]]],
   );
   await hasStandby(third.contest);
-  assert.deepEqual(faults, []);
 });

@@ -1,33 +1,28 @@
-/** Clicks through the dashboard in Chromium on a real network, with a second organizer and a helper. */
+/** Clicks through the dashboard with a second organizer and a helper. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import type { BrowserContext } from "playwright-core";
 import { eventually } from "../../../support/eventually.ts";
-import { NO_BROWSER, startBrowser } from "../../browser.ts";
+import { sized } from "../../../support/forms.ts";
+import { openWorldWithPages } from "../../rendering/browser.ts";
 import { go } from "../tabs.ts";
 import { User } from "../user.ts";
 import { RIGHT, Room } from "../../guests/room.ts";
 import { problemFiles, springCup } from "../spring-cup.ts";
 import * as steps from "./steps.ts";
 
-const LONG_MS = 30_000;
-/** How soon other organizers must see an action. */
-const SEEN_MS = 1_000;
+/** How soon other organizers must see an action. Chromium's time is real, and the machine may be busy. */
+const SEEN_MS = sized(1_000, 30_000);
 /** Part of the budget of 40 clicks for a whole contest. */
 const NEEDED_CLICKS_MAX = 8;
 
-test("dashboard: every action, with its clicks counted", { skip: NO_BROWSER }, async (t) => {
+test("dashboard: every action, with its clicks counted", async (t) => {
+  const { browser } = await openWorldWithPages(t);
   const hall = await Room.open(springCup());
   t.after(async () => await hall.close());
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
-  const faults: string[] = [];
   const visit = async (address: string, width = 1280): Promise<User> => {
-    const context = await browser.newContext({ viewport: { width, height: 800 }, reducedMotion: "reduce" });
-    watch(context, faults);
-    const page = await context.newPage();
+    const page = await browser.newPage({ viewport: { width, height: 800 } });
     await page.goto(address);
     return new User(page);
   };
@@ -54,18 +49,9 @@ test("dashboard: every action, with its clicks counted", { skip: NO_BROWSER }, a
     const ivo = await visit(await hall.page("sage2"));
     await go(ivo, "Audit log");
     await ivo.page.getByRole("cell", { name: /^Answer: To/ }).waitFor();
-    const tookMs: number[] = [];
-    // Retries, because a loaded machine is sometimes late.
-    for (const text of ["Lunch is ready.", "There is soup, too.", "And cake."]) {
-      await steps.postNotice(laura, text);
-      const saidMs = performance.now();
-      const row = ivo.page.getByRole("row").filter({ hasText: text });
-      await row.getByText("Organizer", { exact: true }).waitFor();
-      tookMs.push(performance.now() - saidMs);
-      if (Math.min(...tookMs) < SEEN_MS) break;
-    }
-    t.diagnostic(`the other organizer sees a notice after ${Math.round(Math.min(...tookMs))} ms`);
-    assert.ok(Math.min(...tookMs) < SEEN_MS, `${tookMs.join(", ")} ms`);
+    await steps.postNotice(laura, "Lunch is ready.");
+    const row = ivo.page.getByRole("row").filter({ hasText: "Lunch is ready." });
+    await row.getByText("Organizer", { exact: true }).waitFor({ timeout: SEEN_MS });
 
     // Laura answers first, and Ivo's draft must survive.
     await contestant("p3").ask("ask", { problem: null, text: "When is lunch?" });
@@ -145,15 +131,4 @@ test("dashboard: every action, with its clicks counted", { skip: NO_BROWSER }, a
     await page.getByRole("link", { name: "Dashboard" }).waitFor();
     await assert.rejects(hall.service("p4").ask("machines", {}), { code: "DIKAST_NOT_AN_ORGANIZER" });
   });
-
-  assert.deepEqual(faults, []);
 });
-
-function watch(context: BrowserContext, faults: string[]): void {
-  context.setDefaultTimeout(LONG_MS);
-  context.on("weberror", (error) => faults.push(String(error.error())));
-  context.on("console", (message) => {
-    if (message.type() === "error" && !message.text().startsWith("Failed to load resource:"))
-      faults.push(message.text());
-  });
-}

@@ -1,24 +1,23 @@
-/** An open contest with a real mail server, two of the organizer's machines and Chromium. */
+/** An open contest with a mail server and two of the organizer's machines. */
 import assert from "node:assert/strict";
-import path from "node:path";
+import { writeFile } from "node:fs/promises";
 import { test } from "node:test";
 import { askAboutAccount } from "../../../src/guest-client/mailed-links.ts";
-import { command, contestFolder, freePort, guestAt, Machine, newStorage, until } from "../../src/host/machine.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
+import { MailServer } from "../../campaign/mail-server.ts";
+import { command, contestFolder, guestAt, newStorage, until } from "../../src/host/machine.ts";
 import { eventually } from "../../support/eventually.ts";
 import { repeats } from "../../support/forms.ts";
-import { mailServer, NEEDS_MAILPIT } from "../../support/mail-server.ts";
-import { NO_BROWSER, startBrowser } from "../browser.ts";
+import { openWorld } from "../../support/world/index.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 import { enter, newPage, submit } from "./actions.ts";
 import { RIGHT, Room } from "./room.ts";
 
 const DIVISIONS = "evaluators: organizers\ndivision_choices: [Europe, Latin America]\n";
 
 async function open(t, options) {
+  const { browser } = await openWorldWithPages(t);
   const room = await Room.open({ machines: 0, ...options });
   t.after(async () => await room.close());
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
   const visit = async (url) => {
     const page = await newPage(browser);
     page.setDefaultTimeout(30_000);
@@ -28,13 +27,27 @@ async function open(t, options) {
   return { room, visit };
 }
 
+async function mailServer() {
+  const server = new MailServer();
+  return Object.assign(server, {
+    settings: { server: await server.listen(), from: "cup@example.org", perMinute: 60_000 },
+  });
+}
+
+/** A message's only part, which may be in quoted-printable. */
+function textOf({ data }) {
+  const body = data.slice(data.indexOf("") + 1).join("\n");
+  if (!data.includes("Content-Transfer-Encoding: quoted-printable")) return body;
+  return decodeURIComponent(body.replaceAll("=\n", "").replaceAll("%", "%25").replaceAll("=", "%"));
+}
+
 /** Returns the first link in the address's next message. */
 async function linkAfter(server, address, cause) {
-  const inbox = async () => (await server.messages()).filter(({ to }) => to === address);
-  const { length } = await inbox();
+  const inbox = () => server.messages.filter(({ to }) => to === address);
+  const { length } = inbox();
   await cause();
-  await eventually(`${address} has a message`, async () => (await inbox()).length > length, 30_000);
-  const { text } = (await inbox()).at(-1);
+  await eventually(`${address} has a message`, () => inbox().length > length, 30_000);
+  const text = textOf(inbox().at(-1));
   return { text, link: /http:\S+/.exec(text)[0] };
 }
 
@@ -72,14 +85,12 @@ async function solve(page) {
   await page.locator(".mine").getByText("Accepted").first().waitFor();
 }
 
-test("an open contest: a stranger registers, confirms, chooses a region, forgets her password, and gets her result", {
-  skip: NO_BROWSER || NEEDS_MAILPIT,
-}, async (t) => {
-  const server = await mailServer(t);
+test("an open contest: a stranger registers, confirms, chooses a region, forgets her password, and gets her result", async (t) => {
   const refusals = [];
   const onNotice = (_node, { type, reason }) => type === "registration-rejected" && refusals.push(reason);
   const { room, visit } = await open(t, { yaml: `${DIVISIONS}registration: email\n`, hasSecondSage: true, onNotice });
   const { network } = room;
+  const server = await mailServer();
   const addresses = { sage: await room.serveGuests("sage"), sage2: await room.serveGuests("sage2") };
   const [home] = network
     .node("sage")
@@ -152,9 +163,7 @@ test("an open contest: a stranger registers, confirms, chooses a region, forgets
   await phone.locator(".board-row.own").getByText("Zoë <b>").waitFor();
 });
 
-test("an open contest: without mail, a guest chooses her division at a contestant's node", {
-  skip: NO_BROWSER,
-}, async (t) => {
+test("an open contest: without mail, a guest chooses her division at a contestant's node", async (t) => {
   const { room, visit } = await open(t, { yaml: DIVISIONS, machines: 1 });
   const page = await visit(await room.serveGuests("p1"));
   await page.getByLabel("Your division").selectOption("Europe");
@@ -166,20 +175,16 @@ test("an open contest: without mail, a guest chooses her division at a contestan
 
 const FULL_ONLY = repeats("test/sage/divisions.test.ts", "test/src/node/accounts/router.test.ts").skip;
 
-async function hostCup(t, rules, ...options) {
-  const machines = [];
-  t.after(async () => await Promise.all(machines.map(async (machine) => await machine.kill())));
-  const directory = await temporaryDirectory(t);
-  machines.push(...["laptop", "spare", "own"].map((name) => new Machine(path.join(directory, name))));
-  const [laptop, spare, own] = machines;
-  const folder = await contestFolder(path.join(directory, "cup"), "Cup", `languages: [python3]\n${DIVISIONS}${rules}`);
-  const place = `127.0.0.1:${await freePort()}`;
+async function hostCup(world, rules, ...options) {
+  const [laptop, spare, own] = ["laptop", "spare", "own"].map((name) => world.machine(name));
+  const folder = await contestFolder(world.at("cup"), "Cup", `languages: [python3]\n${DIVISIONS}${rules}`);
+  const place = "127.0.0.1:8080";
   const { contest, invite } = await laptop.start(["sage", "--guests", place, "--contest", folder, ...options]);
   return { laptop, spare, own, contest, invite, address: `http://${place}` };
 }
 
 test("an open contest: a node chooses its division", { skip: FULL_ONLY }, async (t) => {
-  const { laptop, own, contest, invite } = await hostCup(t, "");
+  const { laptop, own, contest, invite } = await hostCup(await openWorld(t), "");
   const refused = await own.command(["join", invite, "--no-open", "--name", "Ada", "--division", "Mars"]);
   assert.match(refused.stderr, /no division Mars; choose one of Europe, Latin America/);
   await own.start(["join", invite, "--name", "Ada", "--division", "latin america"]);
@@ -192,16 +197,18 @@ test("an open contest: a node chooses its division", { skip: FULL_ONLY }, async 
 });
 
 test("an open contest: the laptop's link works on its standby, and the login on her own node", {
-  skip: NEEDS_MAILPIT || FULL_ONLY,
+  skip: FULL_ONLY,
 }, async (t) => {
-  const server = await mailServer(t);
+  const world = await openWorld(t);
+  const server = await mailServer();
+  await writeFile(world.at("smtp.txt"), `server: ${server.settings.server}\nfrom: ${server.settings.from}\n`);
   const { laptop, spare, own, contest, invite, address } = await hostCup(
-    t,
+    world,
     "registration: email\n",
     "--smtp-file",
-    server.file,
+    world.at("smtp.txt"),
   );
-  const place = `127.0.0.1:${await freePort()}`;
+  const place = "127.0.0.1:8081";
   await spare.start(["join", (await command(laptop, "standby", "invite"))[0].invite, "--guests", place]);
   await until("the standby has the server", async () => (await spare.call(contest, "mail")).server);
   await own.start(["join", invite, "--role", "observer"]);

@@ -6,17 +6,19 @@ import { rosterIn } from "../../../../src/host/hosted-roster.ts";
 import { contestsIn } from "../../../../src/node/config/index.ts";
 import { run } from "../../../support/in-process.ts";
 import { writeTree } from "../../../support/trees.ts";
-import { NO_BROWSER } from "../../browser.ts";
+import { openWorldWithPages } from "../../rendering/browser.ts";
 import { openContest } from "../dashboard/steps.ts";
 import { User } from "../user.ts";
 import { downloadedRows, inspect, openLaptop, submit } from "./laptop.ts";
 
-const MODEL = "print(int(input()) / 3)\n";
+const thirds = (round) => [3, 10, 20].map((n) => `# @FAKE@ when ${n}: print ${round(n / 3)}\n`).join("");
+const MODEL = thirds((third) => third.toFixed(12));
 /** It is accepted only with a tolerance. */
-const ROUNDED = "print(round(int(input()) / 3, 4))\n";
+const ROUNDED = thirds((third) => third.toFixed(4));
 
-test("a club writes a problem, fixes a test, and adds up two contests", { skip: NO_BROWSER }, async (t) => {
-  const { at, command, newPage } = await openLaptop(t);
+test("a club writes a problem, fixes a test, and adds up two contests", async (t) => {
+  const { browser } = await openWorldWithPages(t);
+  const { at, command, newPage } = await openLaptop(t, browser);
   const data = ["--data-dir", at("data")];
   let page = await command("web");
   let user = new User(page);
@@ -63,7 +65,7 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   );
   await page.getByLabel("Test 3: Input").waitFor();
   await user.press("Generate answers");
-  await preview.getByText("1.0", { exact: true }).waitFor();
+  await preview.getByText("1.000000000000", { exact: true }).waitFor();
   assert.match(await page.getByLabel("Test 2: Answer").inputValue(), /^3\.333/);
   await page.getByLabel("Tolerance for numbers").selectOption("0.001");
   await inspect(page, "editor");
@@ -75,9 +77,6 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   assert.match(await readFile(at("data", "made", "lesson-1", "contest.yaml"), "utf8"), /^duration: 1:00:00$/m);
   await writeFile(at("data", "made", "lesson-1", "roster.csv"), "Name\nBob\n");
 
-  // The model solution fails the wrong test, so the page asks first.
-  await page.getByText(/^The model solution gets Wrong answer on Test 3/).waitFor();
-  await user.press("This is intended");
   await user.press("Invite the class");
   const address = await page.locator(".guests-address").innerText();
   const ada = await newPage(address);
@@ -133,7 +132,7 @@ test("a club writes a problem, fixes a test, and adds up two contests", { skip: 
   const bob = await newPage(`${await page.locator(".guests-address").innerText()}/#login=${username}:${password}`);
   await bob.getByText("The problems will appear here").waitFor();
   await openContest(user);
-  await submit(bob, "print(3.3333)\n");
+  await submit(bob, "# @FAKE@ print 3.3333\n");
   await bob.locator(".mine").getByText("50/100").waitFor();
   await finish("week2.dikast-archive");
 
