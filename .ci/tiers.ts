@@ -87,12 +87,12 @@ export const REPETITIONS: Readonly<Record<string, readonly string[]>> = {
   "test/web/organizer/bell.long.test.ts": [
     "test/src/api/outages.test.ts",
     "test/src/api/open-items/outages.test.ts",
-    "test/web/organizer/drafts.long.test.ts",
+    "test/web/organizer/drafts.test.ts",
   ],
   "test/web/organizer/open-items.long.test.ts": [
     "test/src/api/open-items/list.test.ts",
     "test/web/organizer/dashboard/outage.test.ts",
-    "test/web/organizer/drafts.long.test.ts",
+    "test/web/organizer/drafts.test.ts",
   ],
   "test/web/organizer/setup/rehearsal.long.test.ts": [
     "test/web/organizer/setup/real-packages.long.test.ts",

@@ -30,12 +30,14 @@ export class FakeRunner implements Runner {
     interactor: Program,
     interactorInput: RunInput,
     interactorLimits: RunLimits,
+    onSaid?: (from: "judge" | "submission", bytes: Uint8Array) => void,
   ): Promise<InteractionOutcome> {
     await Promise.resolve();
     const talker = new Execution({ args: [], stdin: new Uint8Array() }, submissionLimits);
     const script = scriptOf(submission);
     if (script.some((instruction) => instruction.type === "guess")) return guessing(talker, interactorInput);
     const outcome = talker.carryOut(script);
+    onSaid?.("submission", outcome.stdout);
     const judge = new Execution({ ...interactorInput, stdin: outcome.stdout }, interactorLimits);
     return { submission: outcome, interactor: judge.carryOut(scriptOf(interactor)), endedFirst: "submission" };
   }

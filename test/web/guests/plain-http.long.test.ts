@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventually } from "../../support/eventually.ts";
+import { settled } from "../../support/settled.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
-import { enter, PHONE, submit, write } from "./actions.ts";
+import { enter, newPage, PHONE, submit, write } from "./actions.ts";
 import { RIGHT, Room } from "./room.ts";
 
 test("an outage on plain HTTP", { skip: NO_BROWSER }, async (t) => {
@@ -33,8 +34,22 @@ test("an outage on plain HTTP", { skip: NO_BROWSER }, async (t) => {
   await sage.ask("open-contest", { inMs: 0 });
   await ada.getByRole("link", { name: "Sum" }).click();
   await write(ada, "# before the outage");
+  const ben = await newPage(browser);
+  await ben.goto(address.replace(new URL(address).hostname, "127.0.0.1"));
+  await enter(ben, "Ben");
+  await ben.getByRole("link", { name: "Sum" }).click();
+  await write(ben, "# in a secure context");
+  await settled(ben);
   await room.stopServing("sage");
   await ada.locator(".banner").getByText("Do not reload").waitFor();
+
+  await t.test("in a secure context, the page can be reloaded meanwhile", async () => {
+    await ben.getByText("Cannot reach the contest.").waitFor();
+    assert.equal(await ben.getByText("Do not reload").count(), 0);
+    await ben.reload();
+    await ben.locator(".editor-pane").getByText("# in a secure context").waitFor();
+    await ben.context().close();
+  });
 
   await t.test("each page opens for the first time", async () => {
     await open("/problems");

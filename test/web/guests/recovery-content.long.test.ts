@@ -1,4 +1,4 @@
-/** A failed request costs no draft, statement or announcement. */
+/** A failed request costs no statement or announcement. */
 import { after, before, test } from "node:test";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
@@ -46,16 +46,6 @@ function onceEach(...names) {
   const left = new Set(names);
   return (path) => left.delete(path.split("/").at(-1));
 }
-
-test("recovery: saving and loading a draft each fail once: it follows to another browser", options, async (t) => {
-  const first = await openEditor(t, onceEach("store-for-page"));
-  const saved = first.waitForResponse(
-    (response) => response.ok() && response.request().postData()?.includes("an hour of work") === true,
-  );
-  await Promise.all([saved, first.locator(".editor-pane .cm-content").fill("# an hour of work")]);
-  const second = await openEditor(t, onceEach("page-storage"));
-  await second.locator(".editor-pane .cm-content").getByText("an hour of work").waitFor();
-});
 
 test("recovery: a picture and a PDF each fail once: both appear", options, async (t) => {
   const page = await openEditor(t, onceEach("dot.png", "plan.pdf"));

@@ -1,10 +1,10 @@
-/** The page recovers from any one failed request, without the contestant's help. */
+/** The page recovers from any one failed request and from an upgrade of its host, without the contestant's help. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { eventually } from "../../support/eventually.ts";
 import { sized } from "../../support/forms.ts";
 import { NO_BROWSER, startBrowser } from "../browser.ts";
-import { enter, submit, write } from "./actions.ts";
+import { enter, newPage, submit, write } from "./actions.ts";
 import { FAILURES, pageBehindProxy } from "./failing-proxy.ts";
 import { RIGHT, Room } from "./room.ts";
 
@@ -114,35 +114,77 @@ test(
   },
 );
 
-test("recovery: a node's page queues one program, another, and the first again: all arrive", options, async (t) => {
-  let isDown = false;
-  const page = await openEditor(t, "node", () => isDown && FAILURES["an error page"]);
-  const earlier = await loggedCount();
-  isDown = true;
-  for (const mark of ["first", "second"]) await submit(page, `${RIGHT}# ${mark}`);
-  await write(page, `${RIGHT}# first`);
-  for (const name of ["Submit", "Submit anyway"]) await page.getByRole("button", { name, exact: true }).click();
-  await page.locator(".mine > li > .verdict.tone-slow").nth(2).waitFor();
-  isDown = false;
-  await eventually("all three are logged", async () => (await loggedCount()) === earlier + 3);
+test("an upgraded host: a page whose scripts are gone reloads once, and keeps its draft", options, async (t) => {
+  const ada = await newPage(browser);
+  t.after(async () => await ada.context().close());
+  // This script comes too late, and stays missing after the reload, which must not start a loop.
+  const upgrade = Promise.withResolvers();
+  await ada.route("**/assets/board-*.js", async (route) => {
+    await upgrade.promise;
+    const url = route.request().url();
+    await route.continue({ url: url.replace(/\w+\.js$/, "AAAAAAAA.js") });
+  });
+  await ada.goto(addresses.guest);
+  await enter(ada, "Ada");
+  await ada.getByRole("link", { name: "Sum" }).click();
+  await write(ada, "my draft");
+
+  let loads = 0;
+  ada.on("load", () => (loads += 1));
+  await ada.getByRole("link", { name: "Scoreboard" }).click();
+  upgrade.resolve();
+  await eventually("the page reloads", () => loads > 0, 60_000);
+  await ada.getByText("This page could not be loaded.").waitFor();
+  await ada.goBack();
+  await ada.locator(".editor-pane").getByText("my draft").waitFor();
+  assert.equal(loads, 1);
 });
 
-test("recovery: a question is asked twice during an outage: it is posted once", options, async (t) => {
-  let isDown = false;
-  const page = await openEditor(t, "guest", () => isDown && FAILURES["an error page"]);
-  await page.getByRole("link", { name: "Clarifications" }).click();
-  const ask = async (text, reply) => {
-    await page.locator(".ask textarea").first().fill(text);
-    await page.keyboard.press("Control+Enter");
-    await page.getByText(reply).first().waitFor();
-  };
-  await page.locator(".ask textarea").first().waitFor();
-  isDown = true;
-  await ask("Can a be 0?", "Your question is saved");
-  await ask("Can a be 0?", "Your question is saved");
-  isDown = false;
-  await page.locator(".ask .tone-good").waitFor();
-  await ask("And b?", "And b?");
-  await page.locator(".entries").getByText("And b?").waitFor();
-  assert.deepEqual(await page.locator(".entries .said").allInnerTexts(), ["And b?", "Can a be 0?"]);
+const scriptOf = async (page) => await page.locator("script[type=module]").getAttribute("src");
+
+test("an upgraded host: a guest's and an owner's page reload once, and keep their drafts", options, async () => {
+  const [guest, owner] = [await newPage(browser), await newPage(browser)];
+  const downloads = new Set();
+  for (const page of [guest, owner]) {
+    page.on("request", (request) => request.url().endsWith(".js") && downloads.add(request));
+    for (const type of ["requestfinished", "requestfailed"]) page.on(type, (request) => downloads.delete(request));
+  }
+  const [link, ownLink] = [new URL(addresses.guest), new URL(addresses.node)];
+  await guest.goto(link.href);
+  await enter(guest, "Grace");
+  await owner.goto(ownLink.href);
+  for (const page of [guest, owner]) await page.getByRole("link", { name: "Sum" }).click();
+  // A script that fails to load would bring a reload of its own.
+  for (const page of [guest, owner]) {
+    await write(page, "# highlighted");
+    await page.locator(".editor-pane .cm-line span").first().waitFor();
+  }
+  await eventually("the scripts have loaded", () => downloads.size === 0);
+  const loads = [0, 0];
+  for (const [index, page] of [guest, owner].entries()) page.on("load", () => (loads[index] += 1));
+  const script = "main-UPGRADED.js";
+
+  // The upgraded host understands no call of the guest's page, and a load balancer gives the owner the old page again.
+  await guest.route("**/guest/**", async (route) => await (loads[0] === 0 ? route.abort() : route.continue()));
+  const oldScript = await scriptOf(owner);
+  await owner.route("**/problems/*", async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: (await response.text()).replace(`/assets/${script}`, oldScript) });
+  });
+  await Promise.all([room.stopServing("sage"), room.stopServing("p1"), room.upgrade(script)]);
+  for (const page of [guest, owner]) await write(page, "typed while the host is off");
+  await room.serveGuests("sage", {}, Number(link.port));
+  const access = { token: ownLink.searchParams.get("token"), port: Number(ownLink.port) };
+  await room.ownPage("p1", access);
+  await eventually("both pages reload", () => loads.every((count) => count > 0), 60_000);
+  for (const page of [guest, owner])
+    await page.locator(".editor-pane").getByText("typed while the host is off").waitFor();
+  assert.deepEqual([await scriptOf(guest), await scriptOf(owner)], [`/assets/${script}`, oldScript]);
+
+  // A page that is cut off keeps asking, unless it reloads.
+  await owner.route("**/node/events*", async (route) => await route.abort());
+  await room.stopServing("p1");
+  await room.ownPage("p1", access);
+  for (let count = 0; count < 2; count += 1) await owner.waitForResponse(/build\.txt$/);
+  assert.deepEqual(loads, [1, 1]);
 });

@@ -13,7 +13,7 @@ import { zipOf } from "../../../support/zips.ts";
 import { NO_BROWSER, startBrowser } from "../../browser.ts";
 import { openContest } from "../dashboard/steps.ts";
 import { User } from "../user.ts";
-import { fitsLaptop, inspect } from "./laptop.ts";
+import { fitsLaptop, inspect, openLaptop } from "./laptop.ts";
 import * as steps from "./steps.ts";
 
 const CLICKS_MAX = 8;
@@ -21,13 +21,8 @@ const OWN_TERMS = /guest|trusted judge|standby|recovery key|relay|forum|\bsage|c
 const LONG_MS = 60_000;
 
 /** Runs `dikast` until the test ends, and returns its first JSON line of this type. */
-async function started(
-  t: TestContext,
-  args: readonly string[],
-  type: string,
-  sandbox = "fake",
-): Promise<Record<string, unknown>> {
-  const flags = ["--json", "--no-open", "--sandbox", sandbox, "--listen", "/ip4/127.0.0.1/tcp/0"];
+async function started(t: TestContext, args: readonly string[], type: string): Promise<Record<string, unknown>> {
+  const flags = ["--json", "--no-open", "--sandbox", "fake", "--listen", "/ip4/127.0.0.1/tcp/0"];
   const child = spawn(process.execPath, [MAIN, ...args, ...flags], {
     stdio: ["ignore", "pipe", "inherit"],
     env: { ...process.env, DIKAST_NEARBY: "off" },
@@ -123,27 +118,36 @@ test("setup: from the first page to the start in a few clicks", { skip: NO_BROWS
   assert.deepEqual(faults, []);
 });
 
-test("setup: a problem has no timed solution: the cores are marked as a guess", { skip: NO_BROWSER }, async (t) => {
+test("setup: what needs the real sandbox or the browser's database", { skip: NO_BROWSER }, async (t) => {
   const directory = await temporaryDirectory(t);
   const zips = [...(await packages(directory, ["sum"])), ...(await packages(directory, ["chairs", "lamps"], {}))];
-  // The fake sandbox times nothing once a limit is stated.
-  const { address } = await started(t, ["web", "--data-dir", path.join(directory, "organizer")], "page", "wasm");
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
-  const page = await (await browser.newContext()).newPage();
-  page.setDefaultTimeout(LONG_MS);
-  await page.goto(String(address));
+  const page = await (await openLaptop(t)).command("web");
   const user = new User(page);
-  await steps.beginContest(user, "Spring Contest 2027");
-  await steps.addPackages(user, zips);
-  await steps.allJudged(user, 1);
-  await steps.fixAll(user);
-  await user.press("Try it out");
-  await page.getByRole("row", { name: /in a browser/ }).waitFor();
-  await inspect(page, "try-it-out");
-  assert.equal(await page.getByText("far fewer cores").count(), 0, "one core is the least");
-  await page.getByLabel("Expected turnout").selectOption("1000");
-  await page.getByRole("row", { name: /in a browser 10 Mbit/ }).waitFor();
-  await page.getByLabel("Expected turnout").selectOption("2000");
-  await page.getByText("no accepted solution has been timed for 2 problems.").waitFor();
+
+  await t.test("a half-written problem survives a reload, and stays with its own draft", async () => {
+    await user.press("New lesson");
+    await user.press("Write a problem");
+    await page.getByLabel("Problem name").fill("Half done");
+    await page.getByLabel("Test 1: Input").fill("17");
+    await page.waitForFunction(() => dispatchEvent(new Event("beforeunload", { cancelable: true })));
+    await page.reload();
+    assert.equal(await page.getByLabel("Problem name").inputValue(), "Half done");
+    assert.equal(await page.getByLabel("Test 1: Input").inputValue(), "17");
+    await page.getByRole("link", { name: "dikast", exact: true }).click();
+    await steps.beginContest(user, "Spring Contest 2027");
+  });
+
+  await t.test("a problem has no timed solution: the cores are marked as a guess", async () => {
+    await steps.addPackages(user, zips);
+    await steps.allJudged(user, 1);
+    await steps.fixAll(user);
+    await user.press("Try it out");
+    await page.getByRole("row", { name: /in a browser/ }).waitFor();
+    await inspect(page, "try-it-out");
+    assert.equal(await page.getByText("far fewer cores").count(), 0, "one core is the least");
+    await page.getByLabel("Expected turnout").selectOption("1000");
+    await page.getByRole("row", { name: /in a browser 10 Mbit/ }).waitFor();
+    await page.getByLabel("Expected turnout").selectOption("2000");
+    await page.getByText("no accepted solution has been timed for 2 problems.").waitFor();
+  });
 });

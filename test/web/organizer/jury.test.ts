@@ -1,36 +1,27 @@
-/** Follows docs/guides/running.md#reviewing-submissions in Chromium, with real processes and the real sandbox. */
+/** Follows docs/guides/running.md#reviewing-submissions. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import path from "node:path";
 import { test } from "node:test";
-import { connectApi } from "../../../src/api/client/index.ts";
-import { lineOf, type Running, SHARED_EVALUATOR, start } from "../../support/command.ts";
+import { contestPath } from "../../../protocol/model/contest-path.ts";
+import { gather, until } from "../../src/host/machine.ts";
 import { run } from "../../support/in-process.ts";
-import { eventually } from "../../support/eventually.ts";
-import { writeFolder } from "../../support/folders.ts";
-import { NO_BROWSER, startBrowser, savedPath } from "../browser.ts";
+import { writeTree } from "../../support/trees.ts";
+import { savedPath } from "../browser.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
 import { checkView } from "../pictures.ts";
 import { save } from "./end/steps.ts";
 import { go } from "./tabs.ts";
 import { User } from "./user.ts";
 import { publicYaml } from "../../support/public-settings.ts";
 
-const LONG_MS = 60_000;
 const CLICKS_MAX = 3;
-const FIRST = "a, b = map(int, input().split())\nprint(a - b)\n";
-const SECOND = "a, b = map(int, input().split())\nprint(min(a + b, 7))\n";
-const COPY = "x, y = map(int, input().split())\nprint(min(x + y, 7))\n";
-const CHECKER = `import sys
-got, wanted = sys.stdin.read().split(), open(sys.argv[2]).read().split()
-if got != wanted:
-    open(sys.argv[3] + "/judgemessage.txt", "w").write("the sum is too small")
-sys.exit(42 if got == wanted else 43)
-`;
-const INTERACTOR = `import sys
-word = open(sys.argv[1]).read().strip()
-print(word, flush=True)
-sys.exit(42 if input() == word else 43)
-`;
+/** The comments are for the fake sandbox, and the code is for the comparisons. */
+const CAPPED = "# @FAKE@ when 1 2: print 3\n# @FAKE@ when 20 22: print 7\n";
+const FIRST = "a, b = map(int, input().split())\nprint(a - b)\n# @FAKE@ print -1\n";
+const SECOND = `a, b = map(int, input().split())\nprint(min(a + b, 7))\n${CAPPED}`;
+const COPY = `x, y = map(int, input().split())\nprint(min(x + y, 7))\n${CAPPED}`;
+const CHECKER = "# @FAKE@ when 7: feedback judgemessage.txt the sum is too small\n# @FAKE@ compare\n";
+const INTERACTOR = "# @FAKE@ compare\n";
 
 /** The names in bold in the guide's section on wrong solutions. */
 async function namesInGuide(): Promise<readonly string[]> {
@@ -39,8 +30,9 @@ async function namesInGuide(): Promise<readonly string[]> {
   return Array.from(section.matchAll(/\*\*(.+?)\*\*/g), ([, name]) => name);
 }
 
-test("jury: the guide, from a failed test to an audited override", { skip: NO_BROWSER }, async (t) => {
-  const folder = await writeFolder({
+test("jury: the guide, from a failed test to an audited override", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  await writeTree(world.directory, {
     "contest/contest.yaml": publicYaml(
       "name: Club Round\nduration: 1:00:00\nproblems: [sum, echo]\nlanguages: [python3]\nevaluators: organizers\n" +
         "scoreboard_freeze_duration: 1:00:00\nscoreboard_type: score\n",
@@ -58,51 +50,31 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
     "contest/sum/data/secret/1.in": "20 22\n",
     "contest/sum/data/secret/1.ans": "42\n",
   });
-  const at = (name: string): string => path.join(folder.directory, name);
-  const running: Running[] = [];
-  t.after(async () => {
-    for (const { process: child } of running) child.kill("SIGINT");
-    await Promise.all(running.map(({ ended }) => ended));
-    await folder[Symbol.asyncDispose]();
-  });
-  const started = async (name: string, ...args: readonly string[]) => {
-    running.push(
-      start([...args, "--json", "--listen", "/ip4/127.0.0.1/tcp/0", "--data-dir", at(name)], SHARED_EVALUATOR, 900_000),
-    );
-    return await lineOf(running.at(-1), "ready", LONG_MS);
-  };
+  const at = (name) => world.at(name);
   const dikast = async (...args: readonly string[]): Promise<string> => {
     const { code, stdout, stderr } = await run(...args, "--data-dir", at("sage"));
     assert.equal(code, 0, stderr);
     return stdout;
   };
-  const { invite } = await started("sage", "sage", "--contest", at("contest"));
-  await Promise.all(["Ada", "Grace"].map((name) => started(name, "join", invite, "--name", name, "--web", "off")));
-  const [sage, ada, grace] = await Promise.all(["sage", "Ada", "Grace"].map((name) => connectApi(at(name))));
-  t.after(() => [sage, ada, grace].forEach((api) => api.close()));
-  await eventually("both are registered", async () => (await sage.call("machines", {})).machines.length === 2, LONG_MS);
-  await sage.call("open-contest", { inMs: 0 });
-  const submit = async (team, text: string, problem = "A") => {
-    await eventually("it has started", async () => (await team.call("status", {})).status.phase === "running", LONG_MS);
-    const source = Buffer.from(text).toString("base64");
-    const { submission } = await team.call("submit", { problem, language: "python3", filename: "a.py", source });
-    await team.request({ type: "watch", submission });
+  const machines = ["sage", "Ada", "Grace"].map((name) => world.machine(name));
+  const [sage, ada, grace] = machines;
+  const { contest } = await gather(t, at("contest"), machines, (each) => (each === sage ? [] : ["--web", "off"]));
+  await sage.open(contest);
+  await world.settled();
+  const seen = async (team, submission) => (await team.call(contest, "submission", { submission })).submission;
+  const submit = async (team, text, problem = "A") => {
+    const program = { problem, language: "python3", filename: "a.py", source: btoa(text) };
+    const { submission } = await team.call(contest, "submit", program);
+    await until("it is judged", async () => (await seen(team, submission)).verdict);
     return submission;
   };
   await submit(ada, FIRST);
   const second = await submit(ada, SECOND);
-  const broken = await submit(grace, "print(\n");
+  const broken = await submit(grace, "# @FAKE@ reject\n");
   await submit(grace, COPY);
 
-  const browser = await startBrowser();
-  t.after(async () => await browser.close());
-  const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, reducedMotion: "reduce" });
-  page.setDefaultTimeout(LONG_MS);
-  const errors: string[] = [];
-  page.on("pageerror", ({ message }) => errors.push(message));
-  const opened = start(["web", "--no-open", "--json", "--data-dir", at("sage")]);
-  running.push(opened);
-  await page.goto((await lineOf(opened, "page", LONG_MS)).address);
+  const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+  await page.goto(sage.pageOf(contest));
   const user = new User(page);
   await page.getByRole("table", { name: "Latest submissions" }).waitFor();
 
@@ -137,9 +109,10 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
   await checkView(page, "override");
   await page.getByLabel("Reason").press("Enter");
   await page.getByText("The organizers changed this result").waitFor();
-  const seen = async (api) => (await api.call("submission", { submission: second })).submission;
-  await eventually("Ada sees it", async () => (await seen(ada)).override?.pointsMicros === 40_000_000, LONG_MS);
-  assert.deepEqual([(await seen(grace)).verdict, (await seen(grace)).override], [null, undefined]);
+  await world.settled();
+  assert.equal((await seen(ada, second)).override.pointsMicros, 40_000_000);
+  const { verdict: shown, override } = await seen(grace, second);
+  assert.deepEqual([shown, override], [null, undefined]);
 
   await page.getByRole("heading").getByRole("link", { name: "Ada" }).click();
   await page.getByRole("table", { name: "Results" }).getByRole("cell", { name: "40" }).waitFor();
@@ -151,7 +124,7 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
   await go(user, "Audit log");
   await page.getByRole("row").filter({ hasText: "Result overridden" }).getByText("half marks").waitFor();
 
-  assert.match(await dikast("jury", broken.slice(0, 8)), /SyntaxError/);
+  assert.match(await dikast("jury", broken.slice(0, 8)), /fake: rejected/);
   assert.doesNotMatch(await dikast("export", "--format", "csv"), /,40\b/);
   assert.match(await dikast("export", "--format", "csv", "--full"), /Ada.*,40\b/);
   assert.match((await run("export", "--full", "--data-dir", at("Ada"))).stderr, /only organizers/);
@@ -162,16 +135,16 @@ test("jury: the guide, from a failed test to an audited override", { skip: NO_BR
   assert.match(await readFile(await savedPath(await save(user, "Scoreboard (CSV)")), "utf8"), /Ada.*,40\b/);
   await dikast("export", "--archive", at("archive"));
   await dikast("contest", "keys", "--out", at("keys.json"));
-  const audited = await run("audit", at("archive"), "--keys", at("keys.json"), "--reexecute", "4");
+  const audited = await run("audit", at("archive"), "--keys", at("keys.json"), "--reexecute", "4", "--sandbox", "fake");
   assert.equal(audited.code, 0, audited.stdout + audited.stderr);
   assert.match(audited.stdout, /\(WA 0 → WA 40\); the jury's decision: "half marks for the idea"/);
 
-  const talk = await submit(ada, 'input()\nprint("pong")\n', "B");
-  await page.goto(new URL(`/jury/${talk}`, page.url()).href);
+  const juryPageOf = (submission) => new URL(`${contestPath(contest)}/jury/${submission}`, page.url()).href;
+  const talk = await submit(ada, "# @FAKE@ print pong\n", "B");
+  await page.goto(juryPageOf(talk));
   await page.locator(".results").getByText("pong", { exact: true }).waitFor();
 
-  await page.goto(new URL(`/jury/${second}`, page.url()).href);
+  await page.goto(juryPageOf(second));
   await user.press("Rejudge");
   await page.getByText("One submission").waitFor();
-  assert.deepEqual(errors, []);
 });

@@ -1,14 +1,16 @@
-/** A lesson in Chromium: explained results, work that outlives the host, and drafts that the teacher counts. */
+/** A lesson: explained results, work that outlives the host, and drafts that the teacher counts. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { hostname } from "node:os";
 import { test } from "node:test";
 import { until } from "../../src/host/machine.ts";
-import { NO_BROWSER, savedPath } from "../browser.ts";
-import { closeTab, HALF, look, openSchool, press, RIGHT, type } from "./school.ts";
+import { savedPath } from "../browser.ts";
+import { openWorldWithPages } from "../rendering/browser.ts";
+import { closeTab, HALF, openSchool, press, RIGHT, type } from "./school.ts";
 
-test("a lesson: results explain themselves, and no work is lost in a browser", { skip: NO_BROWSER }, async (t) => {
-  const { teacher, start, invite, pupilAt, teacherAt } = await openSchool(t, ["ada", "ben"]);
+test("a lesson: results explain themselves, and no work is lost in a browser", async (t) => {
+  const { browser } = await openWorldWithPages(t);
+  const { teacher, start, invite, pupilAt, teacherAt } = await openSchool(t, ["ada", "ben"], browser);
   const lesson = await invite("lesson", "Lesson");
   await teacher.open(lesson);
   const [ada, ben] = [await pupilAt(lesson, "ada"), await pupilAt(lesson, "ben", hostname())];
@@ -18,19 +20,14 @@ test("a lesson: results explain themselves, and no work is lost in a browser", {
   await press(ada, "Submit");
   await ada.getByText("Your program fails a sample.").waitFor();
   await ada.locator(".mine .run.failed").waitFor();
-  await look(ada, "failed-sample");
   await type(ada, HALF);
   await press(ada, "Submit");
   await ada.getByText("Hidden tests passed: 1 of 2.").waitFor();
-  await look(ada, "partial");
   await type(ben, "");
 
-  // Ada reloads and keeps working. Ben's browser cannot, so he saves his work and leaves.
+  // Ada keeps working. Ben saves his work and leaves.
   await teacher.kill();
   await ada.getByText("Cannot reach the contest.").waitFor();
-  assert.equal(await ada.getByText("Do not reload").count(), 0);
-  await ada.reload();
-  await ada.locator(".cm-content").getByText("print 3").waitFor();
   await type(ada, RIGHT);
   await ada.getByText("exists only in this browser").waitFor();
   await type(ben, RIGHT);
@@ -38,13 +35,14 @@ test("a lesson: results explain themselves, and no work is lost in a browser", {
   await ben.getByText("Do not reload this page.").waitFor();
   await ben.getByText("has not been delivered yet").waitFor();
   assert.doesNotMatch(await ben.locator("body").innerText(), /safe/);
-  await look(ben, "undelivered");
   const [download] = await Promise.all([ben.waitForEvent("download"), press(ben, "Save it as a file")]);
   const file = await savedPath(download);
-  // Another tab drops a submission when it sees the receipt first. A frame shares the storage in the same way.
+  // Another tab drops a submission when it sees the receipt first.
   await ben.evaluate(() => {
-    const { localStorage: shared } = document.body.appendChild(document.createElement("iframe")).contentWindow;
-    for (const name of Object.keys(shared)) if (name.includes("/unlogged")) shared.removeItem(name);
+    for (const key of Object.keys(localStorage).filter((name) => name.includes("/unlogged"))) {
+      localStorage.removeItem(key);
+      dispatchEvent(new StorageEvent("storage", { key, storageArea: localStorage }));
+    }
   });
   await ben.getByText("has not been delivered yet").waitFor({ state: "detached" });
   assert.equal(await closeTab(ben), true);
@@ -73,31 +71,28 @@ test("a lesson: results explain themselves, and no work is lost in a browser", {
   await row("ada").getByText("draft").waitFor();
   await row("ada").getByRole("button", { name: "50" }).click();
   await page.getByText("This draft would get 100 points.").waitFor();
-  await look(page, "draft");
   await press(page, "Count this draft");
   await page.keyboard.press("Escape");
   await row("ada").getByRole("button", { name: "100" }).waitFor();
-  await look(page, "grades");
 
   await ada.locator('a[href$="/problems"]').first().click();
   await ada.getByText("Marked by your teacher").waitFor();
   await ada.getByText("Your teacher can still change these points.").waitFor();
   assert.doesNotMatch(await ada.locator("main").innerText(), /50/);
-  await look(ada, "summary");
-});
 
-test("a lesson without collect_drafts: the organizer cannot read a draft", { skip: NO_BROWSER }, async (t) => {
-  const { teacher, invite, pupilAt } = await openSchool(t, ["ada"]);
-  const lesson = await invite("lesson", "Lesson", { collect_drafts: null });
-  await teacher.open(lesson);
-  const ada = await pupilAt(lesson, "ada");
-  await type(ada, RIGHT);
-  const records = async () =>
-    await ada.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith("dikast/work/")));
-  await until("the draft is stored", async () => (await records()).some((name) => name.includes("/draft/")));
-  assert.deepEqual(
-    (await records()).filter((name) => name.includes("collected")),
-    [],
-  );
-  assert.equal(await ada.getByText("your teacher can read").count(), 0);
+  await t.test("without collect_drafts, the organizer cannot read a draft", async () => {
+    await Promise.all([page.close(), ada.close()]);
+    const next = await invite("lesson", "Private lesson", { collect_drafts: null });
+    await teacher.open(next);
+    const pupil = await pupilAt(next, "ada");
+    await type(pupil, RIGHT);
+    const records = async () =>
+      await pupil.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith("dikast/work/")));
+    await until("the draft is stored", async () => (await records()).some((name) => name.includes("/draft/")));
+    assert.deepEqual(
+      (await records()).filter((name) => name.includes("collected")),
+      [],
+    );
+    assert.equal(await pupil.getByText("your teacher can read").count(), 0);
+  });
 });

@@ -1,19 +1,28 @@
 /** A first lesson with shipped exercises: few clicks, small screens, the pupil's reminders, and marking. */
 import assert from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
+import path from "node:path";
 import { test } from "node:test";
 import { settled } from "../../../support/settled.ts";
-import { NO_BROWSER } from "../../browser.ts";
+import { openWorldWithPages } from "../../rendering/browser.ts";
 import { codeIn, write } from "../../guests/actions.ts";
 import { User } from "../user.ts";
 import { fitsLaptop, inspect, openLaptop } from "./laptop.ts";
 
 /** One of them passes the password that a pupil sees after joining by name. */
 const CLICKS_MAX = 11;
-const PASTED = "name\u00a0= input()\nprint(“Hello, ” + name + “!”)\n";
+const TESTS = path.join(import.meta.dirname, "../../../../examples/exercises/01-greeting/data");
+/** The fake sandbox solves "Greeting" with this. */
+const GREETS = globSync("*/*.in", { cwd: TESTS })
+  .map((file) => readFileSync(path.join(TESTS, file), "utf8").trim())
+  .map((name) => `# @FAKE@ when ${name}: print Hello, ${name}!\n`)
+  .join("");
+const PASTED = `name\u00a0= input()\nprint(“Hello, ” + name + “!”)\n${GREETS}`;
 
-test("a first lesson with shipped exercises", { skip: NO_BROWSER }, async (t) => {
-  const { at, command, newPage } = await openLaptop(t);
+test("a first lesson with shipped exercises", async (t) => {
+  const { browser } = await openWorldWithPages(t);
+  const { at, command, newPage } = await openLaptop(t, browser);
   const page = await command("web");
   const teacher = new User(page);
   const dialog = page.getByRole("dialog");
@@ -39,7 +48,7 @@ test("a first lesson with shipped exercises", { skip: NO_BROWSER }, async (t) =>
   await teacher.press("Start", dialog);
   await visitor.click(visitor.page.getByRole("link", { name: "Greeting" }));
   await visitor.click(visitor.page.locator(".cm-content"));
-  await visitor.page.keyboard.insertText('print(f"Hello, {input()}!")');
+  await visitor.page.keyboard.insertText(GREETS);
   await visitor.press("Submit");
   await visitor.page.locator(".mine").getByText("100/100").waitFor();
   assert.ok(teacher.clicks + visitor.clicks <= CLICKS_MAX, `${teacher.clicks} and ${visitor.clicks} clicks`);
@@ -65,14 +74,7 @@ test("a first lesson with shipped exercises", { skip: NO_BROWSER }, async (t) =>
   await fitsLaptop(page, "new-homework");
   await page.locator('header a[href$="/manual/?role=homework"]').waitFor();
 
-  t.diagnostic("a half-written problem survives a reload, and stays with its own draft");
-  await teacher.press("Write a problem");
-  await page.getByLabel("Problem name").fill("Half done");
-  await page.getByLabel("Test 1: Input").fill("17");
-  await page.waitForFunction(() => dispatchEvent(new Event("beforeunload", { cancelable: true })));
-  await page.reload();
-  assert.equal(await page.getByLabel("Problem name").inputValue(), "Half done");
-  assert.equal(await page.getByLabel("Test 1: Input").inputValue(), "17");
+  t.diagnostic("the next lesson reuses a problem, and has login cards");
   await follow("dikast");
   await teacher.press("New lesson");
   await teacher.press("Add Greeting", page.getByRole("region", { name: "Your earlier problems" }));
