@@ -1,4 +1,5 @@
 /** One organizer's month in a world: her machines, her rounds, and what she and her guests were told. */
+import { isUnreachable } from "../../src/guest-client/transport.ts";
 import { delay } from "../../system/clock/index.ts";
 import { currentProcess } from "../support/world/current.ts";
 import { guestAt, newStorage } from "../src/host/machine.ts";
@@ -170,7 +171,7 @@ export class Month {
     try {
       return await this.world.on(machine, visiting);
     } catch (error) {
-      throw isRefusal(error) ? new Refusal(error) : error;
+      throw isRefusal(error) || isUnreachable(error) ? new Refusal(error) : error;
     } finally {
       browser.kill("SIGKILL");
     }
