@@ -155,7 +155,6 @@ export const OWN_PROCESS: readonly string[] = [
   "test/web/explanations.long",
   "test/web/pdf.long",
   "test/web/views.long",
-  "test/web/workspace-views.long",
 ];
 
 /** Mailpit comes from conda-forge. `.ci/install-programs` leaves a mark if it has tried and failed. */

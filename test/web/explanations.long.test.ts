@@ -11,7 +11,7 @@ import { writeTree } from "../support/trees.ts";
 import { violations } from "./accessibility.ts";
 import { NO_BROWSER } from "./browser.ts";
 import { write } from "./guests/actions.ts";
-import { openProblem } from "./views/problem-stage.ts";
+import { openProblem } from "./views/browser.ts";
 import { sharedSandbox } from "../support/sandbox.ts";
 
 const PACKAGE = {

@@ -14,7 +14,7 @@ const unavailable = async (route) => await route.fulfill({ status: 503, body: "<
 
 test(
   "guests: a dispute reaches its result, and a submission without a leader says why it waits",
-  repeats("test/web/workspace-views.long.test.ts", "test/sim/rules/panels.test.ts"),
+  repeats("test/web/views/submitting.test.ts", "test/sim/rules/panels.test.ts"),
   async (t) => {
     const { browser } = await openWorldWithPages(t);
     // A dispute panel consists of machines outside the cluster that judged, and is drawn in a later session.

@@ -4,10 +4,10 @@ import { test } from "node:test";
 import { openDashboard } from "../../../scripts/screenshots/dashboard.ts";
 import { settled } from "../../support/settled.ts";
 import { NO_BROWSER } from "../browser.ts";
-import { leave, moveTo, newContext, openAt } from "./browser.ts";
+import { leave, newContext, openAt } from "./browser.ts";
 import { hashOf, fakeContest, nodeOf } from "../contest.ts";
 import { violations } from "../accessibility.ts";
-import { openStage } from "../stage.ts";
+import { moveTo, openStage } from "../stage.ts";
 
 const SCREENS = [
   { viewport: { width: 1280, height: 800 }, colorScheme: "light" },

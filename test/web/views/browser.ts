@@ -1,9 +1,9 @@
 /** The view tests share one browser, because starting it takes longer than most of them. */
-import { after } from "node:test";
+import { after, type TestContext } from "node:test";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
-import { settled } from "../../support/settled.ts";
 import { startBrowser } from "../browser.ts";
-import type { Stage } from "../stage.ts";
+import type { Answers, Stage } from "../stage.ts";
+import { problemStage, showProblem } from "./problem-stage.ts";
 
 let started: Promise<Browser> | undefined;
 
@@ -26,16 +26,17 @@ export async function openAt(page: Page, stage: Stage, place: string): Promise<v
   await page.goto(`${stage.server.address}${place}${hash}`);
 }
 
-/** Switches the view as a link does, which costs a fraction of loading the page. */
-export async function moveTo(page: Page, place: string): Promise<void> {
-  await page.evaluate(`history.pushState(null, "", "/${place}"); dispatchEvent(new Event("popstate"))`);
-  await settled(page);
-}
-
 /** Closes a stage and its pages, which would otherwise keep reconnecting. */
 export async function leave(stage: Stage): Promise<void> {
   const isThere = (address: string): boolean => address.startsWith(stage.server.address);
   for (const context of (await started)?.contexts() ?? [])
     if (context.pages().some((page) => isThere(page.url()))) await context.close();
   await stage.close();
+}
+
+export async function openProblem(t: TestContext, answers: Answers = {}, options: BrowserContextOptions = {}) {
+  const stage = await problemStage(answers);
+  t.after(async () => await leave(stage));
+  const context = await newContext({ viewport: { width: 1280, height: 800 }, ...options });
+  return await showProblem(await context.newPage(), stage);
 }

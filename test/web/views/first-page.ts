@@ -1,4 +1,4 @@
-/** The first page and the clarifications view, in a real browser. */
+/** The first page, in a real browser. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { until } from "../../src/host/machine.ts";
@@ -6,15 +6,15 @@ import type { Page } from "playwright-core";
 import { encodeQR } from "qr";
 import { NO_BROWSER } from "../browser.ts";
 import { leave, newContext, openAt } from "./browser.ts";
-import { hashOf, fakeContest, nodeOf } from "../contest.ts";
+import { hashOf } from "../contest.ts";
 import { openStage, type Stage } from "../stage.ts";
 
 const INVITE = `dikast://join/${"aBcDeF0123456789".repeat(12)}`;
 const FIRST = { type: "hello", state: "first-page", node: null, version: "0.1.0", at: Date.now() } as const;
 
-async function opened(stage: Stage, place = ""): Promise<Page> {
+async function opened(stage: Stage): Promise<Page> {
   const page = await (await newContext()).newPage();
-  await openAt(page, stage, place);
+  await openAt(page, stage, "");
   return page;
 }
 
@@ -58,74 +58,6 @@ test("page: first page: an invite as text, in a file, as a picture of its code",
     await page.reload();
     await file.setInputFiles({ name: "white.gif", mimeType: "image/gif", buffer: Buffer.from("GIF89a") });
     await page.getByText("No QR code was found in this picture").waitFor();
-  } finally {
-    await leave(stage);
-  }
-});
-
-test("page: first page: recent contests can be continued, names are text", { skip: NO_BROWSER }, async () => {
-  const name = '<img src=x onerror="document.title=1">';
-  const earlier = [{ contest: hashOf(3), name, displayName: "Ada", lastUsedAt: Date.now() - 90_000 }];
-  const nearby = [{ contest: hashOf(4), name: "Near <b>", invite: null }];
-  const stage = await openStage(
-    {
-      contests: ({ look }: { look: boolean }) => ({
-        type: "contests",
-        looks: true,
-        earlier,
-        nearby: look ? nearby : [],
-      }),
-      continue: { type: "joined" },
-    },
-    FIRST,
-  );
-  try {
-    const page = await opened(stage);
-    await page.getByText(name).waitFor();
-    // The local network is searched only on request.
-    assert.ok(stage.asked.every(({ request }) => request.look !== true));
-    await page.getByText("Find a contest").click();
-    await page.getByRole("button", { name: "Search for contests" }).click();
-    await page.getByText("Near <b>", { exact: true }).waitFor();
-    await page.getByRole("button", { name: "Open", exact: true }).click();
-    await page.getByRole("button", { name: "Opening…" }).waitFor();
-    assert.deepEqual(stage.asked.find(({ operation }) => operation === "continue").request, { contest: hashOf(3) });
-  } finally {
-    await leave(stage);
-  }
-});
-
-test("page: questions: notices and answers are text, a question is sent once", { skip: NO_BROWSER }, async () => {
-  const made = fakeContest({ teams: 6, problems: 3 });
-  const at = made.rules.startsAt + 60_000;
-  const script = "<script>document.title = 1</script>";
-  const notice = { id: hashOf(1), at: at + 5_000, by: nodeOf(9), problem: "problem-b", text: `Careful: ${script}` };
-  const answers = [{ at: at + 9_000, by: nodeOf(9), toAll: true, asked: "Is n positive?", text: "Yes." }];
-  const question = { id: hashOf(2), asker: nodeOf(5), displayName: "x", at, problem: null, text: null, answers };
-  const secret = { ...question, id: hashOf(3), answers: [{ ...answers[0], toAll: false, asked: null, text: null }] };
-  const stage = await openStage(
-    {
-      ...made.answers,
-      clarifications: { type: "clarifications", notices: [notice], questions: [question, secret] },
-      ask: { type: "asked", id: hashOf(4), at },
-    },
-    made.hello,
-  );
-  try {
-    const page = await opened(stage, "questions");
-    await page.getByText(`Careful: ${script}`).waitFor();
-    assert.deepEqual(await page.locator(".entry .said").allTextContents(), [
-      "Is n positive?",
-      "Yes.",
-      `Careful: ${script}`,
-    ]);
-    await page.getByLabel("Topic").selectOption({ label: "C. Problem C" });
-    await page.getByLabel("Question", { exact: true }).fill(" May m be 0? ");
-    await page.getByRole("button", { name: "Send" }).click();
-    await page.getByText("Your question was sent to the organizers.").first().waitFor();
-    const asked = stage.asked.filter(({ operation }) => operation === "ask");
-    assert.deepEqual(asked, [{ operation: "ask", request: { problem: "problem-c", text: "May m be 0?" } }]);
-    assert.equal(await page.getByLabel("Question", { exact: true }).inputValue(), "");
   } finally {
     await leave(stage);
   }

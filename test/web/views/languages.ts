@@ -1,19 +1,15 @@
-/** The contestant's views in other languages, and what the page keeps of a contestant's work. */
+/** The contestant's views in other languages. */
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 import { refused } from "../../../src/api/client/errors.ts";
-import { storedEntries, storeEntry } from "../../../src/api/handlers/page-storage.ts";
-import { temporaryDirectory } from "../../support/directories.ts";
-import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { hashOf, nodeOf } from "../contest.ts";
-import { write } from "../guests/actions.ts";
 import { checkView } from "../pictures.ts";
-import { openStage } from "../stage.ts";
-import { leave, moveTo, newContext, openAt } from "./browser.ts";
-import { contest, openProblem, PROBLEM, submissionView } from "./problem-stage.ts";
+import { moveTo, openStage } from "../stage.ts";
+import { leave, newContext, openAt } from "./browser.ts";
+import { contest, PROBLEM, submissionView } from "./problem-stage.ts";
 
 const at = contest.rules.startsAt + 60_000;
 const result = (id: string, verdict: string) => ({ id, verdict, cost: 1e6, memoryBytes: 2 ** 20 });
@@ -186,55 +182,3 @@ for (const [locale, statement, explanation, refusal] of [
     const { x, width } = await page.locator(".submissions table").boundingBox();
     assert.ok(x + width <= 390, "no verdict is cut off on a phone");
   });
-
-test("page: drafts: what 0.3.0 stored follows to another port, and Open in editor keeps it", {
-  skip: NO_BROWSER,
-}, async (t) => {
-  const directory = await temporaryDirectory(t);
-  const answers = {
-    ...ANSWERS,
-    "page-storage": async () => ({ type: "page-storage", entries: await storedEntries(directory) }),
-    "store-for-page": async (entry) => await storeEntry(directory, entry).then(() => ({ type: "done" })),
-  };
-  const old = await openProblem(t, answers);
-  const draft = { at: 1, files: [{ name: "main.cpp", text: "// from last week" }] };
-  const stored = {
-    [`dikast/draft/${contest.answers.status.status.contest}/${PROBLEM.id}/cpp`]: JSON.stringify(draft),
-    "dikast/theme": '"dark"',
-  };
-  await old.page.evaluate((entries) => Object.assign(localStorage, entries) && undefined, stored);
-  await old.page.reload();
-  await eventually("the node has both", async () => (await storedEntries(directory)).length === 2);
-
-  const { page } = await openProblem(t, answers);
-  await page.getByText("// from last week").waitFor();
-  await page.locator('html[data-theme="dark"]').waitFor();
-  await write(page, "// my new idea");
-  await page.getByRole("tab", { name: /^Submissions/ }).click();
-  await page.getByRole("link", { name: /^Wrong answer/ }).click();
-  await page.getByRole("button", { name: "Open in editor" }).click();
-  await page.getByRole("log").getByText("Your previous draft is under Earlier versions").waitFor();
-  await eventually("the node has the version", async () =>
-    (await storedEntries(directory)).some(({ key, text }) => key.includes("versions") && text.includes("my new idea")),
-  );
-
-  await old.page.reload();
-  await old.page.getByRole("button", { name: "Earlier versions" }).click();
-  await old.page.locator("dialog .output", { hasText: "my new idea" }).getByRole("button", { name: "Restore" }).click();
-  await old.page.locator(".cm-content", { hasText: "// my new idea" }).waitFor();
-});
-
-test("page: a hanging node: the submission has a row at once, and a banner follows", {
-  skip: NO_BROWSER,
-}, async (t) => {
-  const { promise, resolve } = Promise.withResolvers();
-  const { page, count } = await openProblem(t, { submit: async () => await promise });
-  await page.locator(".cm-content").pressSequentially("x");
-  await page.getByRole("button", { name: "Submit", exact: true }).click();
-  await page.locator(".mine li").waitFor();
-  await page.getByText("dikast is not responding on this machine.").waitFor();
-  await page.locator(".mine").getByText("Your submission exists only in this browser.").waitFor();
-  resolve({ type: "submitted", submission: hashOf(7) });
-  await page.locator(".banner").waitFor({ state: "detached" });
-  assert.equal(count("submit"), 1);
-});

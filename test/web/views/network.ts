@@ -115,25 +115,3 @@ test("page: network: 3 and 200 machines: all are drawn, also on a phone", { skip
     }
   }
 });
-
-test("page: network: in a class, a trusted judge's machine has this tab, and other observers do not", {
-  skip: NO_BROWSER,
-}, async (t) => {
-  const made = fakeContest({ teams: 3, problems: 1 });
-  const statusOf = (judge) => ({ ...made.answers.status.status, role: "observer", secrecy: { judge, pretests: [] } });
-  const answers = {
-    ...made.answers,
-    status: { type: "status", status: statusOf("no") },
-    classroom: { type: "classroom", isClass: true },
-  };
-  const stage = await openStage(answers, made.hello);
-  t.after(async () => await leave(stage));
-  const page = await (await newContext()).newPage();
-  await page.goto(stage.address);
-  const tabOf = (name) => page.getByRole("navigation").getByRole("link", { name });
-  await tabOf("Problems").waitFor();
-  await tabOf("Network").waitFor({ state: "detached" });
-  answers.status = { type: "status", status: statusOf("trusted") };
-  stage.emit(answers.status);
-  await tabOf("Network").waitFor();
-});

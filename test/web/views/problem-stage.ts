@@ -1,9 +1,7 @@
 /** Opens one problem of a fake contest. A test overrides the node's replies that it is about. */
-import type { TestContext } from "node:test";
-import type { BrowserContextOptions } from "playwright-core";
+import type { Page } from "playwright-core";
 import { fakeContest, hashOf } from "../contest.ts";
-import { type Answers, openStage } from "../stage.ts";
-import { leave, newContext } from "./browser.ts";
+import { type Answers, openStage, type Stage } from "../stage.ts";
 
 export const contest = fakeContest({ teams: 3, problems: 1 });
 
@@ -19,6 +17,19 @@ export const PROBLEM = {
   statements: [{ language: "en", title: "Problem A", format: "html", html: "<p>Read.</p>", warnings: [] }],
   samples: [{ type: "run", name: "1", input: "1\n", answer: "2\n", cut: false }],
   attachments: [],
+};
+
+export const RUN = {
+  sample: null,
+  verdict: "AC",
+  virtualMs: 1,
+  memoryBytes: 1,
+  exitCode: 0,
+  errors: "",
+  cut: false,
+  expected: null,
+  turns: null,
+  remark: null,
 };
 
 export function submissionView(number: number, fields: object = {}) {
@@ -47,14 +58,14 @@ export function submissionView(number: number, fields: object = {}) {
   };
 }
 
-export async function openProblem(t: TestContext, answers: Answers = {}, options: BrowserContextOptions = {}) {
-  const stage = await openStage(
+export async function problemStage(answers: Answers): Promise<Stage> {
+  return await openStage(
     { ...contest.answers, "problem-page": { type: "problem-page", page: PROBLEM }, ...answers },
     contest.hello,
   );
-  t.after(async () => await leave(stage));
-  const context = await newContext({ viewport: { width: 1280, height: 800 }, reducedMotion: "reduce", ...options });
-  const page = await context.newPage();
+}
+
+export async function showProblem(page: Page, stage: Stage) {
   await page.goto(stage.address);
   await page.getByRole("link", { name: "Problem A" }).click();
   await page.locator(".cm-content").waitFor();

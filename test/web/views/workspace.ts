@@ -1,24 +1,12 @@
-/** The editor's settings, custom tests, and the layout of results and formulas. */
+/** The editor's settings, a suspended tab, and the layout of results and formulas. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventually } from "../../support/eventually.ts";
 import { NO_BROWSER } from "../browser.ts";
-import { hashOf, nodeOf } from "../contest.ts";
-import { contest, openProblem, PROBLEM } from "./problem-stage.ts";
+import { openProblem } from "./browser.ts";
+import { contest, PROBLEM, RUN, submissionView } from "./problem-stage.ts";
 
 const options = { skip: NO_BROWSER };
-const RUN = {
-  sample: null,
-  verdict: "AC",
-  virtualMs: 1,
-  memoryBytes: 1,
-  exitCode: 0,
-  errors: "",
-  cut: false,
-  expected: null,
-  turns: null,
-  remark: null,
-};
 
 test("page: editor: font size, Vim keys and a personal template", options, async (t) => {
   const { page } = await openProblem(t);
@@ -32,39 +20,6 @@ test("page: editor: font size, Vim keys and a personal template", options, async
   assert.equal(await page.evaluate("getComputedStyle(document.querySelector('.cm-content')).fontSize"), "20px");
   await page.locator(".cm-content").pressSequentially("ggdd");
   assert.deepEqual(await page.locator(".cm-line").allTextContents(), ["// second"]);
-});
-
-test("page: custom tests are saved and compared, starting with the input that 0.2.0 stored", options, async (t) => {
-  const { page } = await openProblem(t, {
-    try: ({ input }: { input: string }) => ({
-      type: "tried",
-      verdict: "AC",
-      compileLog: "",
-      runs: [
-        input === "crash"
-          ? { ...RUN, verdict: "RE", exitCode: 1, output: "" }
-          : { ...RUN, output: `${2 * Number(input)}\n` },
-      ],
-    }),
-  });
-  await page.evaluate(`localStorage.removeItem("dikast/tests/${hashOf(7)}/problem-a");
-    localStorage.setItem("dikast/input/${hashOf(7)}/problem-a", '"21"')`);
-  await page.reload();
-  await page.getByRole("tab", { name: "Custom tests" }).click();
-  await page.getByLabel("Expected output").fill(" 42 ");
-  for (const [input, expected] of [
-    ["1", "3"],
-    ["crash", ""],
-  ] as const) {
-    await page.getByRole("button", { name: "Add test" }).click();
-    await page.getByLabel("Input for your program").fill(input);
-    await page.getByLabel("Expected output").fill(expected);
-  }
-  await page.reload();
-  await page.getByRole("tab", { name: "Custom tests" }).click();
-  await page.getByRole("button", { name: "Run", exact: true }).click();
-  await page.getByText("2 of 3 tests failed.").waitFor();
-  assert.deepEqual(await page.locator(".run .verdict").allTextContents(), ["Passed", "Wrong answer", "Runtime error"]);
 });
 
 for (const viewport of [
@@ -126,19 +81,6 @@ test("page: a formula stays on one line with its punctuation at any width", opti
   assert.deepEqual(broken, []);
 });
 
-test("page: an announcement renders Markdown, but not products or scripts", options, async (t) => {
-  const text =
-    "**Note:** `n` is a*b*c, or 2**3 * 4**5. See [this](https://example.org/a), not [that](javascript:x) <b>.";
-  const notices = [{ id: hashOf(1), at: contest.rules.startsAt, by: nodeOf(9), problem: null, text }];
-  const { page } = await openProblem(t, { clarifications: { type: "clarifications", notices, questions: [] } });
-  await page.getByRole("link", { name: "Clarifications" }).click();
-  assert.equal(
-    await page.locator(".said").innerText(),
-    "Note: n is a*b*c, or 2**3 * 4**5. See this, not [that](javascript:x) <b>.",
-  );
-  assert.deepEqual(await page.locator(".said > *").allTextContents(), ["Note:", "n", "this"]);
-});
-
 test("page: the chosen theme overrides the system's", options, async (t) => {
   const { page } = await openProblem(t, {}, { colorScheme: "dark" });
   const background = "getComputedStyle(document.querySelector('.bar')).backgroundColor";
@@ -146,4 +88,42 @@ test("page: the chosen theme overrides the system's", options, async (t) => {
   await page.getByRole("button", { name: "Settings" }).click();
   await page.getByText("Light", { exact: true }).click();
   await eventually("it is light", async () => (await page.evaluate(background)) === "rgb(255, 255, 255)");
+});
+
+test("page: a problem shows its time factors and file names, and the list its balloon", options, async (t) => {
+  const [listed] = (contest.answers["problems"] as { problems: object[] }).problems;
+  const problem = { ...PROBLEM, timeFactors: { python3: 3, java: 2 }, fileIo: { input: "in.txt", output: "out.txt" } };
+  const { page } = await openProblem(t, {
+    problems: { type: "problems", problems: [{ ...listed, balloon: "gold" }] },
+    "problem-page": { type: "problem-page", page: problem },
+  });
+  const limits = await page.locator(".limits").innerText();
+  assert.match(limits, /1\ss \(Python: 3\ss\).*Input:\s+in\.txt\s+Output:\s+out\.txt/s);
+  await page.goBack();
+  const colour = await page
+    .getByTitle("Balloon colour")
+    .evaluate("getComputedStyle(document.querySelector('.problem-balloon')).backgroundColor");
+  assert.equal(colour, "rgb(255, 215, 0)");
+});
+
+test("page: a second tab gets events while the first one is suspended", options, async (t) => {
+  const { page, stage } = await openProblem(t);
+  const second = await page.context().newPage();
+  await second.goto(page.url());
+  await second.locator(".cm-content").waitFor();
+  // A phone suspends a background tab without closing it. The debugger does the same here.
+  const client = await page.context().newCDPSession(page);
+  await client.send("Debugger.enable");
+  const paused = new Promise((resolve) => client.once("Debugger.paused", resolve));
+  await client.send("Debugger.pause");
+  await paused;
+  await eventually(
+    "the second tab hears a submission",
+    async () => {
+      stage.emit({ type: "submission", submission: submissionView(1) as never });
+      return await second.getByRole("tab", { name: "Submissions (1)" }).isVisible();
+    },
+    60_000,
+  );
+  await client.send("Debugger.resume");
 });
