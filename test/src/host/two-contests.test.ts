@@ -1,25 +1,23 @@
-/** A teacher and a pupil with two contests at one address, in a browser. */
+/** A teacher and a pupil with two contests at one address. */
 import assert from "node:assert/strict";
 import { readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { test } from "node:test";
-import { temporaryDirectory } from "../../support/directories.ts";
 import { settled } from "../../support/settled.ts";
-import { NO_BROWSER, startBrowser, savedPath } from "../../web/browser.ts";
+import { savedPath } from "../../web/browser.ts";
 import { newPage, submit } from "../../web/guests/actions.ts";
 import { inspect } from "../../web/organizer/setup/laptop.ts";
-import { contestFolder, freePort, Machine, SOURCES, until } from "./machine.ts";
+import { openWorldWithPages } from "../../web/rendering/browser.ts";
+import { contestFolder, SOURCES, until } from "./machine.ts";
 
 const CLASS = "evaluators: organizers\nlanguages: [python3]\n";
 const ROSTER = { "roster.csv": "Name,Username,Password\nAda,ada,pear-lamp-7\n" };
 
-test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => {
-  const browser = await startBrowser();
-  let laptop;
-  t.after(async () => await Promise.all([browser.close(), laptop.kill()]));
-  const directory = await temporaryDirectory(t);
-  laptop = new Machine(path.join(directory, "data"));
-  const guests = `127.0.0.1:${await freePort()}`;
+test("homework and a lesson at one address", async (t) => {
+  const { world, browser } = await openWorldWithPages(t);
+  const { directory } = world;
+  let laptop = world.machine("data");
+  const guests = "127.0.0.1:8080";
   // Problems with the same tests would be one entry of the library.
   const folder = async (name) =>
     await contestFolder(path.join(directory, name), name, CLASS, {
@@ -108,7 +106,8 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     await pupil.goto("about:blank");
     await laptop.kill();
     await laptop.start(["web"], "page");
-    await until("the lesson is back", async () => await pupil.goto(`http://${guests}/home/`));
+    await until("the lesson is back", async () => (await fetch(`http://${guests}/home/`)).ok);
+    await pupil.goto(`http://${guests}/home/`);
     await pupil.getByRole("region", { name: "Finished" }).getByRole("link", { name: "Homework" }).click();
     await pupil.locator('.problem-list a[href*="/problems/"]').first().click();
     await submit(pupil, `${SOURCES.AC}# again\n`);
@@ -142,7 +141,8 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     await teacher.goto(laptop.pageOf(homework.contest));
     await teacher.getByText("This contest is open only for reading.").waitFor();
     await teacher.getByRole("navigation").getByRole("link", { name: "Results" }).click();
-    await teacher.locator(".end-exports").evaluate((menu) => (menu.open = true));
+    await teacher.locator(".end-exports").waitFor({ state: "attached" });
+    await teacher.locator(".end-exports").evaluateAll(([menu]) => (menu.open = true));
     const grades = teacher.waitForEvent("download");
     await teacher
       .getByRole("button", { name: /^Download grades/ })
@@ -156,7 +156,7 @@ test("homework and a lesson at one address", { skip: NO_BROWSER }, async (t) => 
     );
     await laptop.kill();
     for (const name of ["Homework", "Lesson"]) await rm(path.join(directory, name), { recursive: true });
-    laptop = new Machine(path.join(directory, "new"));
+    laptop = world.machine("new");
     await teacher.goto((await laptop.start(["web"], "page")).address);
     await teacher.getByText("Backup and recovery").click();
     await teacher.getByLabel("Backup file").setInputFiles(file);
