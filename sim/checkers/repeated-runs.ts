@@ -2,6 +2,7 @@
  * "No machine runs the same source on the same tests twice", and the answer "comes no sooner than a run's would"
  * (protocol.md §7). It watches the worlds in which a source is sent more than once.
  */
+import { testsIdAt } from "../../protocol/ledger/secrecy/tests.ts";
 import { DISPUTE_PANEL, hashOf, type TaskId } from "../../protocol/model/index.ts";
 import { type Notice, submissionIn } from "../../sessions/index.ts";
 import type { Host } from "../world/host.ts";
@@ -14,7 +15,7 @@ const COST_SHARE_MIN = 0.8 / 1.25;
 const ASLEEP_MS = 8000;
 
 export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
-  const { scenario, plannedOf, world } = contest;
+  const { scenario, plannedOf, nodeOf, world } = contest;
   if (scenario.workload.every(({ copyOf }) => copyOf === undefined)) return { name: NAME, kinds: [] };
   /** The task that is running each source on each machine, or null once it has a result. */
   const runs = new Map<string, TaskId | null>();
@@ -41,9 +42,19 @@ export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
     return submission.rejudging !== null || submission.assignments.some(({ cluster }) => cluster === DISPUTE_PANEL);
   };
 
+  /** "A machine that is outvoted, or contradicts its own run, forgets them all." That takes a sandbox that differs. */
+  const isFaulty = (node: number | undefined): boolean => scenario.evaluatorRoles[node ?? -1] !== undefined;
+
+  const noteOutvoted = (host: Host, notice: Notice): void => {
+    if (notice.type !== "verdict-settled" || notice.voters.includes(host.id)) return;
+    const hasJudged = startedAt.has([host.index, notice.submission, notice.attempt].join());
+    if (!hasJudged || !(scenario.upgrades !== undefined || notice.voters.some((id) => isFaulty(nodeOf.get(id)))))
+      return;
+    for (const run of runs.keys()) if (run.startsWith(`${host.index},`)) runs.delete(run);
+  };
+
   const checkDuration = (host: Host, notice: Notice): void => {
     if (notice.type !== "evaluation-started" && notice.type !== "evaluation-finished") return;
-    if (scenario.evaluatorRoles[host.index] !== undefined) return;
     const task = [host.index, notice.submission, notice.attempt].join();
     if (notice.type === "evaluation-started") return void startedAt.set(task, world.now);
     const tookMs = (world.now - (startedAt.get(task) ?? 0)) / 1000;
@@ -55,7 +66,7 @@ export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
     name: NAME,
     survivesForks: true,
     stepped(host, event, effects) {
-      if (!isHonest(host.index)) return;
+      if (!isHonest(host.index) || isFaulty(host.index)) return;
       // "A run during which the machine slept is not kept."
       if (event.at - (steppedAt.get(host) ?? event.at) > ASLEEP_MS)
         for (const task of runs.values()) if (task !== null) end(host, task, false);
@@ -65,9 +76,13 @@ export const repeatedRuns: CheckerMaker = ({ contest, isHonest }) => {
       for (const effect of effects) {
         // The notice itself may wait for the disk.
         if (effect.type === "notify") checkDuration(host, effect.notice as Notice);
+        if (effect.type === "notify") noteOutvoted(host, effect.notice as Notice);
         if (effect.type === "cancel-evaluation") end(host, effect.task, false);
         if (effect.type !== "evaluate" || effect.request.turn?.checkpoint !== undefined) continue;
         const { task, problem, revision, files, selfTest } = effect.request;
+        // A machine that is asked before its log has the new tests cannot tell which ones the run is for.
+        const ledger = contest.stateOf(host)?.live?.ledger;
+        if (ledger !== undefined && testsIdAt(ledger, problem, revision) === undefined) continue;
         const sources = files.map(({ source }) => hashOf(source));
         const run = [host.index, host.incarnation, problem, revision, ...sources].join();
         const earlier = runs.get(run);

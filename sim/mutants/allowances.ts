@@ -41,4 +41,19 @@ export const ALLOWANCE_MUTANTS: readonly (readonly [string, string, string, stri
     "return rejudging === null ? 0 :",
     "return rejudging === null ? (ledger.disputes.heard.length + ledger.administration.rejudgings.size > 0 ? Infinity : 0) :",
   ],
+  // It also allows one if the machine was outvoted, or did not know the tests of the first run.
+  [
+    "majority-forgets-all",
+    "a machine forgets its runs after each verdict, although it was not outvoted",
+    "sessions/evaluation/evaluator.ts",
+    "if (!sameFinding(verdict.statement, ownResult.statement)) forgetRuns",
+    "forgetRuns",
+  ],
+  [
+    "new-tests-unremembered",
+    "a machine remembers no run on replaced tests, although its log has them",
+    "sessions/evaluation/memory.ts",
+    "if (tests === undefined) return undefined;",
+    "if (tests === undefined || revision > 0) return undefined;",
+  ],
 ];

@@ -197,7 +197,11 @@ const SITUATIONS = {
       clusterSize: PARTICIPANTS,
       reruns: "members",
       workload: [...copies(atMs), ...slow(atMs + 3000), ...slow(atMs + 11_000), ...copies(atMs + 18_000)],
-      agenda: agendaOf(null, ...(random.chance(0.5) ? [{ type: "rejudge", seat: 0, atMs: atMs + 2000 } as const] : [])),
+      agenda: agendaOf(null, {
+        type: random.pick(["notice", "rejudge", "replace"] as const),
+        seat: 0,
+        atMs: atMs + 2000,
+      }),
       safetyMs: atMs + 24_000,
     };
   },

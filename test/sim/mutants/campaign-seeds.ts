@@ -109,7 +109,9 @@ export const CAMPAIGN_SEEDS = {
   "dropped-receipt-unruled": [170_900_147, forks, "settledOnce"],
   "keys-after-switching": [52, scheme("prying across a fork"), "secrecy"],
   "cancelling-forgets-all": [172, scheme("equal sources"), "repeatedRuns"],
-  "doubt-spreads": [385, scheme("equal sources", takes("rejudge")), "repeatedRuns"],
+  "majority-forgets-all": [172, scheme("equal sources"), "repeatedRuns"],
+  "new-tests-unremembered": [172, scheme("equal sources", takes("replace")), "repeatedRuns"],
+  "doubt-spreads": [659, scheme("equal sources", takes("rejudge")), "repeatedRuns"],
 };
 
 /** The `n`th seed to try, from 1 on. */
