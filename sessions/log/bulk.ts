@@ -4,6 +4,7 @@
  * every block at once. A bystander then passes it on, and gathers the blocks itself: it verifies only the last proof,
  * and folds and stores them together.
  */
+import { TAIL_MAX } from "../../protocol/ledger/chain.ts";
 import { parseBlocks } from "../../protocol/ledger/linked-block.ts";
 import { type Committed, memo, type NodeId, type SignedMessage, verifyMessage } from "../../protocol/model/index.ts";
 import {
@@ -53,14 +54,17 @@ function gatheredWith(
   const blocks = parseBlocks(body.blocks) ?? [];
   const since = gathered?.since ?? Math.min(m.now, blocks[0]?.block.at ?? 0);
   if (gathered === null && m.now - since >= RUSH_BATCH_MS) return undefined;
-  let end = gathered?.end ?? chain.committed.head.hash;
+  // Together they must fit into one proof and one stored group.
+  const bytes = (gathered?.bytes ?? 0) + message.body.length;
+  if (bytes > 2 * BYTES_MAX || blocks.length > TAIL_MAX - BLOCKS_MAX) return undefined;
+  let end = gathered?.end ?? chain.committed.head;
   for (const { block, hash } of blocks) {
-    if (block.previous !== end || block.term !== chain.committed.term) return undefined;
+    const isNext = block.previous === end.hash && block.index === end.index + 1;
+    if (!isNext || block.term !== chain.committed.term) return undefined;
     if (block.entries.some((entry) => mayWaitFor(m, live, entry))) return undefined;
-    end = hash;
+    end = { hash, index: block.index };
   }
   if (blocks.length === 0 || !isLeadersWord(m, live, message)) return undefined;
-  const bytes = (gathered?.bytes ?? 0) + message.body.length;
   return { body: gathered === null ? body : joined(gathered.body, body), end, bytes, since, from };
 }
 

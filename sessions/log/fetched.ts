@@ -27,8 +27,8 @@ export interface CatchUp {
 /** Consecutive blocks after the head, which a bystander has not verified yet (`bulk.ts`). */
 export interface Gathered {
   readonly body: Committed;
-  /** The last block's hash, and the peer that brought it. */
-  readonly end: Hash;
+  /** The last block, and the peer that brought it. */
+  readonly end: { readonly hash: Hash; readonly index: number };
   readonly from: NodeId;
   readonly bytes: number;
   /** The first block's time. */

@@ -101,13 +101,15 @@ function announceFalseProof(s, [bystander]) {
   const leader = s.state(s.leader());
   const block = { index: head.index + 1, term: head.term, previous: head.hash, at: m.now, entries: [] };
   const acks = [{ member: leader.self, signature: new Uint8Array(64) }];
-  const message = signed(leader, "committed", { blocks: [signed(leader, "block", block)], acks });
-  const receive = (node) => {
+  const announced = (each) => signed(leader, "committed", { blocks: [signed(leader, "block", each)], acks });
+  const receive = (node, message = announced(block)) => {
     const state = s.state(node);
     const event = { type: "message-received", at: state.clock.localMs, from: s.id(0), via: "gossip", message };
     return handleEvent(state, event).validity.outcome;
   };
   const member = s.far.find((node) => node !== s.leader());
+  // Such a block would never be verified, so the leader could have any number of them passed on.
+  assert.equal(receive(bystander, announced({ ...block, index: head.index - 1 })), "ignore");
   assert.deepEqual([receive(bystander), receive(member)], ["accept", "ignore"]);
   handleEvent(m, { type: "timer-fired", at: m.clock.localMs, timer: BULK_TIMER });
   assert.deepEqual([live.chain.committed.head, receive(bystander)], [head, "ignore"]);
