@@ -39,9 +39,11 @@ function openCorrections(ledger: Ledger): readonly Rejudging[] {
 export async function rejudgeCorrected(node: ServiceNode, problem: string): Promise<void> {
   const actions = node.state.live?.ledger.administration.orders.map(({ action }) => action) ?? [];
   const last = actions.filter((action) => action.type === "replace").findLast((action) => action.problem === problem);
-  if (last === undefined || last.isEarly === true || changesOnlyStatement(last)) return;
-  if (!statementCorrections(ledgerOf(node)).has(last.sealedBundle))
-    await startRejudging(node, problem, last.reason).catch(logFailure("start the rejudging of a corrected problem"));
+  if (last === undefined || last.isEarly === true) return;
+  if (!statementCorrections(ledgerOf(node)).has(last.sealedBundle)) {
+    const reason = changesOnlyStatement(last) ? "the edited folder had earlier tests" : last.reason;
+    await startRejudging(node, problem, reason).catch(logFailure("start the rejudging of a corrected problem"));
+  } else if (changesOnlyStatement(last)) return;
   await retryJudgingErrors(node, problem).catch(logFailure("retry the Judging errors of a corrected problem"));
 }
 

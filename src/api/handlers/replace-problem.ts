@@ -8,6 +8,7 @@ import {
   isAdvice,
   withoutRepeats,
 } from "../../../problems/packages/check/index.ts";
+import { statementCorrections } from "../../../protocol/ledger/administration/statement-corrections.ts";
 import { orderOf } from "../../../protocol/model/order-request.ts";
 import { changesOnlyStatement } from "../../../protocol/model/statement-only.ts";
 import type { Sandbox } from "../../../sandbox/index.ts";
@@ -64,7 +65,13 @@ export async function replaceProblem(
     .filter((finding) => !isAdvice(finding))
     .map((finding) => ({ isError: finding.severity === "error", text: formatFinding(finding) }));
   const limitChanges = findings.flatMap(({ rule, message }) => (rule === "time-limit-changed" ? message : []));
-  const changesVerdicts = !hasSameTests && !changesOnlyStatement(command);
+  // Only the log knows what another of the organizer's machines has replaced.
+  const ledger = node.state.live?.ledger;
+  const revisions = ledger?.administration.revisions.get(command.problem) ?? [];
+  const changesVerdicts =
+    ledger !== undefined && revisions.some(({ sealedBundle }) => sealedBundle === command.sealedBundle)
+      ? !statementCorrections(ledger).has(command.sealedBundle)
+      : !hasSameTests && !changesOnlyStatement(command);
   return { type: "done", judging, mistakes, limitChanges, changesVerdicts };
 }
 

@@ -6,9 +6,11 @@ import { syncBuiltinESMExports } from "node:module";
 import path from "node:path";
 import { test } from "node:test";
 import { testsAt } from "../../../../protocol/ledger/secrecy/tests.ts";
+import { STATEMENT_ONLY } from "../../../../protocol/model/statement-only.ts";
 import { openArchivedContest } from "../../../../src/api/archive/archived-contest.ts";
 import { readProblemText } from "../../../../src/api/archive/index.ts";
 import { BundleFiles } from "../../../../src/node/bundles/index.ts";
+import { REPLACED_FILE } from "../../../../src/node/organizer/index.ts";
 import { packProblem } from "../../../../src/node/packing/index.ts";
 import { temporaryDirectory } from "../../../support/directories.ts";
 import { guestNamed, memoryNode } from "../../../support/memory-node.ts";
@@ -133,6 +135,12 @@ for (const evaluators of ["all", "organizers"])
     assert.equal(await isPacked("sum/data/secret/2.ans", "12\n"), true);
     assert.equal(await isPacked(STATEMENT, "Add both numbers.\n"), false);
     assert.deepEqual([await judge(), administration().rejudgings.size], [["WA", 3], 1]);
+
+    // Another of the organizer's machines knows of none of this, and fixes a typo in its own folder.
+    await REPLACED_FILE.write(host.dataDirectory, {});
+    await writeTree(folder, { ...SUM, [STATEMENT]: "Add two numbers.\n" });
+    const { changesVerdicts } = await host.call("exchange-tests", { problem: "A", folder, reason: STATEMENT_ONLY });
+    assert.deepEqual([changesVerdicts, await judge(), administration().rejudgings.size], [true, ["AC", 3], 2]);
   });
 
 for (const [level, settings] of [
