@@ -22,6 +22,7 @@ import { learnAuthorities } from "./joining/joining.ts";
 import { beginVoting } from "./evaluation/coordinator.ts";
 import { onAssignmentLogged, onSettledAtEvaluator } from "./evaluation/evaluator.ts";
 import { onContradicted, onDisputed, onDisputeResolved, onDisputePanelDrawn } from "./disputes/logged.ts";
+import { onJudgedAgain } from "./evaluation/running.ts";
 import { forget } from "./forgetting.ts";
 import { type ChangeOf, notifyOfChange } from "./log/notifications.ts";
 import { greetNextCluster } from "./liveness/heartbeats.ts";
@@ -244,6 +245,7 @@ function onRejudged(m: Machine, live: Live, change: Extract<LedgerChange, { read
   if (change.verdict === submission.verdict)
     notify(m, { type: "board-changed", index: live.chain.committed.head.index });
   forget(m, live, submission);
+  onJudgedAgain(m, live, submission, change.before, change.verdict);
   onSettledAtEvaluator(m, live, submission, change.verdict);
 }
 

@@ -4,7 +4,7 @@ import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/subm
 import type { EvaluationOutcome, Hash, TaskId } from "../../protocol/model/index.ts";
 import { CONFIRMED_AT_ONCE_MAX } from "../../protocol/model/messages/confirmation.ts";
 import { hasIdleSlot, startIdleRun, stopIdleRun } from "../evaluation/idle.ts";
-import { takesSlot } from "../evaluation/running.ts";
+import { usesSandbox } from "../evaluation/running.ts";
 import { evaluationOf } from "../secrecy/judging.ts";
 import type { Live, Machine } from "../state.ts";
 import { isDue, isVote, recordFailure, takeNext } from "./backlog.ts";
@@ -49,7 +49,7 @@ export function advanceReruns(m: Machine, live: Live): void {
       recordFailure(m, live, id, HUNG);
     }
   }
-  const replays = [...live.evaluator.idle.values()].filter((run) => !takesSlot(run)).length;
+  const replays = [...live.evaluator.idle.values()].filter((run) => !usesSandbox(run)).length;
   while (reruns.size < m.slots + PREFETCHED + Math.min(replays, FINDINGS_MAX) && findings.size < FINDINGS_MAX) {
     const next = takeNext(m, live);
     if (next === undefined) return;

@@ -2,6 +2,7 @@
 import type { Hash } from "../../protocol/model/index.ts";
 import { notify } from "../effects.ts";
 import { onTaskLogged, onSettledAtEvaluator } from "../evaluation/evaluator.ts";
+import { onJudgedAgain } from "../evaluation/running.ts";
 import { forget } from "../forgetting.ts";
 import type { LedgerSubmission } from "../../protocol/ledger/submission.ts";
 import type { Live, Machine } from "../state.ts";
@@ -59,5 +60,6 @@ export function onDisputeResolved(m: Machine, live: Live, submission: LedgerSubm
   if (isOverturned) notify(m, { type: "board-changed", index: live.chain.committed.head.index });
   settleDetail(m, submission.id, submission.verdict);
   forget(m, live, submission);
+  if (isOverturned) onJudgedAgain(m, live, submission, before, after);
   onSettledAtEvaluator(m, live, submission, isOverturned ? after : null);
 }

@@ -50,8 +50,7 @@ import type { JudgingPause } from "../../protocol/model/judging-turn.ts";
 import { mustAbstain, OTHER_SANDBOX } from "../upgrades/own-sandbox.ts";
 import { PENDING_MAX } from "../submissions/admissible.ts";
 import { fitIdleRuns, makeRoomForTask } from "./idle.ts";
-import { forgetRuns } from "./memory.ts";
-import { beginTurn, freshSince, prepareTurn, takesSlot } from "./running.ts";
+import { beginTurn, forgetRuns, freshSince, prepareTurn, usesSandbox } from "./running.ts";
 import { collect } from "../administration/collecting.ts";
 import type { Detail } from "../../protocol/model/secrecy.ts";
 import { keepForUnheardHosts } from "../guests/hosts.ts";
@@ -225,8 +224,7 @@ function startNext(m: Machine, live: Live): void {
 
     const inTurn = turn === undefined ? request : { ...request, turn };
     prepareTurn(m, live, job, inTurn, freshSince(live, job.task));
-    if (takesSlot(job)) makeRoomForTask(m, live);
-    else if (isDecidedAlone(live.ledger, job.task.cluster)) emit(m, { type: "judge-room-changed" });
+    if (usesSandbox(job)) makeRoomForTask(m, live);
     running.set(id, job);
     if (job.task.cluster === PANEL && !m.secrets.isTicking) emit(m, { type: "panel-work-started" });
     beginTurn(m, job, inTurn);
@@ -388,7 +386,7 @@ export function onSettledAtEvaluator(
       challengeVerdict(m, live, logged, { statement, message: signed(m, RESULT_KIND, statement) });
     }
     if (ownResult === undefined || attempt !== verdict?.statement.attempt) continue;
-    if (!sameFinding(verdict.statement, ownResult.statement)) forgetRuns(m.memory);
+    if (!sameFinding(verdict.statement, ownResult.statement)) forgetRuns(m);
     // Only the first judge that signed the verdict sends the details.
     if (verdict.voters[0] === m.self) sendDetail(m, live, logged, attempt, ownResult);
   }

@@ -5,7 +5,7 @@
 import type { EvaluationRequest, TaskId } from "../../protocol/model/index.ts";
 import type { Live, Machine } from "../state.ts";
 import { isHostInRush } from "../submissions/rush.ts";
-import { beginTurn, prepareTurn, takesSlot } from "./running.ts";
+import { beginTurn, prepareTurn, usesSandbox } from "./running.ts";
 
 /** Stopping a run costs the sandbox a process, so none is started while tasks follow each other this closely. */
 const QUIET_MS = 500;
@@ -19,7 +19,7 @@ export function hasIdleSlot(m: Machine, live: Live): boolean {
 }
 
 function slotsInUse({ evaluator: { running, idle } }: Live): number {
-  return [...running.values(), ...idle.values()].filter(takesSlot).length;
+  return [...running.values(), ...idle.values()].filter(usesSandbox).length;
 }
 
 export function startIdleRun(m: Machine, live: Live, request: EvaluationRequest): void {
@@ -42,5 +42,5 @@ export function makeRoomForTask(m: Machine, live: Live): void {
 /** Stops idle runs until no more slots than these are in use. The newest go first, because they lose the least work. */
 export function fitIdleRuns(m: Machine, live: Live, slots: number): void {
   for (const [task, run] of [...live.evaluator.idle].reverse())
-    if (takesSlot(run) && slotsInUse(live) > slots) stopIdleRun(m, live, task);
+    if (usesSandbox(run) && slotsInUse(live) > slots) stopIdleRun(m, live, task);
 }

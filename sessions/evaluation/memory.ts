@@ -165,8 +165,7 @@ function forget(memory: RunMemory, name: string): void {
   if (entry instanceof Uint8Array && !memory.unsaved.delete(name)) memory.stale.add(name);
 }
 
-/** One wrong result may be a faulty machine's, which must not repeat its other results once it is repaired. */
-export function forgetRuns(memory: RunMemory): void {
+export function forgetAll(memory: RunMemory): void {
   for (const name of memory.runs.keys()) forget(memory, name);
 }
 

@@ -1,10 +1,11 @@
 /**
  * Every evaluation begins here. It goes to the sandbox, unless this machine has run the same source on the same tests,
- * or is doing so now. It is then a *replay* of that run, which takes no slot.
+ * or is doing so now. It is then a *replay* of that run, which leaves the sandbox to idle work.
  *
  * Suppose that Ben suspects that Ann has sent the obvious brute force, and submits it too. An instant verdict would
  * tell him. So a replay waits for its turn like any task, reports the run's progress at the same pace, pauses when a
- * run would, and ends no sooner.
+ * run would, and ends no sooner. It also keeps other tasks out of its slot, or Ben could send a short program right
+ * behind it, and see whether that has to wait.
  */
 import {
   DISPUTE_PANEL,
@@ -15,9 +16,22 @@ import {
   type TaskId,
 } from "../../protocol/model/index.ts";
 import type { JudgingPause } from "../../protocol/model/judging-turn.ts";
+import { sameFinding } from "../../protocol/ledger/disputes/finding.ts";
+import { testsIdAt } from "../../protocol/ledger/secrecy/tests.ts";
+import type { LedgerSubmission, LedgerVerdict } from "../../protocol/ledger/submission.ts";
 import { setTimer } from "../effects.ts";
 import type { Live, Machine } from "../state.ts";
-import { forgetRuns, keyOf, type Playable, type Position, recall, remember, type Replay, type Run } from "./memory.ts";
+import {
+  forgetAll,
+  keyOf,
+  type Playable,
+  type Position,
+  recall,
+  remember,
+  type Replay,
+  type Run,
+  takeRunWrites,
+} from "./memory.ts";
 
 export const REPLAY_TIMER_PREFIX = "replay/";
 /** Real runs differ a little, so a replay is up to this much slower than its run. */
@@ -32,7 +46,7 @@ const ASLEEP_MS = 10_000;
 
 export type SandboxEvent = Extract<Event, { readonly type: "evaluation-progressed" | "evaluation-finished" }>;
 
-export function takesSlot({ playing }: Playable): boolean {
+export function usesSandbox({ playing }: Playable): boolean {
   return playing?.type !== "replay";
 }
 
@@ -43,6 +57,32 @@ export function freshSince({ ledger }: Live, { submission, cluster }: Task): num
   if (cluster === DISPUTE_PANEL) return Number.POSITIVE_INFINITY;
   const rejudging = ledger.submissions.get(submission)?.rejudging ?? null;
   return rejudging === null ? 0 : (ledger.administration.rejudgings.get(rejudging)?.at ?? 0);
+}
+
+/**
+ * One wrong result may be a faulty machine's, which must not repeat its other results once it is repaired. A repair
+ * means a restart, which may come before the next block.
+ */
+export function forgetRuns({ memory, effects }: Machine): void {
+  forgetAll(memory);
+  const writes = takeRunWrites(memory);
+  if (writes.length > 0) effects.push({ type: "store", writes });
+}
+
+/** A dispute or a rejudging has a result. If other machines have contradicted this one, its runs are in doubt. */
+export function onJudgedAgain(
+  m: Machine,
+  { ledger }: Live,
+  { problem, assignments }: LedgerSubmission,
+  before: LedgerVerdict | null,
+  after: LedgerVerdict | null,
+): void {
+  if (before === null || after === null) return;
+  // A machine that ran it again has compared its two runs already.
+  if (!before.voters.includes(m.self) || after.voters.includes(m.self)) return;
+  const testsOf = ({ statement }: LedgerVerdict): string | undefined =>
+    testsIdAt(ledger, problem, assignments[statement.attempt - 1]?.revision ?? 0);
+  if (testsOf(before) === testsOf(after) && !sameFinding(before.statement, after.statement)) forgetRuns(m);
 }
 
 /** Decides between a run and a replay. Call it before each turn, and then {@link beginTurn}. */
@@ -99,7 +139,7 @@ export function record(m: Machine, live: Live, event: SandboxEvent): void {
   } else if (event.outcome.type === "judged" && event.outcome.result.verdict !== "JE") {
     // An abstention or a judge error says nothing about the next try.
     run.end = { ms, outcome: event.outcome };
-    if (earlierDigest !== undefined && earlierDigest !== event.outcome.result.digest) forgetRuns(m.memory);
+    if (earlierDigest !== undefined && earlierDigest !== event.outcome.result.digest) forgetRuns(m);
     remember(m.memory, key, run);
   }
 }

@@ -7,7 +7,6 @@ import { isDecidedAlone } from "../../protocol/ledger/secrecy/route.ts";
 import { DISPUTE_PANEL, type Instant, type NodeId } from "../../protocol/model/index.ts";
 import type { JudgingTurn } from "../../protocol/model/judging-turn.ts";
 import type { EvaluationJob, Live, Machine } from "../state.ts";
-import { takesSlot } from "./running.ts";
 import { fairest, type Waiting } from "./task-order.ts";
 
 /** Continuing costs some tens of milliseconds, so a turn is much longer than that. */
@@ -52,7 +51,7 @@ export function quickLaneOpensInMs(m: Machine, live: Live): number | undefined {
   const { queue, running } = live.evaluator;
   if (m.config.takesTurns !== true || queue.size === 0) return undefined;
   const inSlots = jobsInSlots(live);
-  if ([...running.values()].some((job) => takesSlot(job) && job.run?.isQuick === true)) return undefined;
+  if ([...running.values()].some((job) => job.run?.isQuick === true)) return undefined;
   // The clock may have been set back since a turn began.
   const ranMs = ({ run, pause }: EvaluationJob): number =>
     pause === undefined ? Math.abs(m.now - (run?.turnAt ?? m.now)) : LONG_MS;
@@ -66,7 +65,7 @@ function reservedForMs({ now }: Machine, live: Live): number {
 }
 
 function jobsInSlots({ evaluator }: Live): readonly EvaluationJob[] {
-  return [...evaluator.running.values()].filter((job) => takesSlot(job) && job.run?.isQuick !== true);
+  return [...evaluator.running.values()].filter((job) => job.run?.isQuick !== true);
 }
 
 /** Paused jobs have the first claim to half of the slots, so that a stream of new ones cannot starve them. */

@@ -15,7 +15,6 @@ import { expireJudges, feedJudges, lineUp, watchJudges } from "./judge-queue.ts"
 import { lockedProblems, requestKeys } from "./key-exchange.ts";
 import { dealShares } from "./shares.ts";
 import { reportPanelWork } from "../evaluation/evaluator.ts";
-import { takesSlot } from "../evaluation/running.ts";
 import { hasUsableSandbox } from "../upgrades/own-sandbox.ts";
 
 export const SECRECY_TIMER = "secrecy";
@@ -55,7 +54,8 @@ export function reportStatus(m: Machine, live: Live): boolean {
     .map((id) => {
       const [submission, attempt] = id.split("/");
       const task = { submission: submission as Hash, attempt: Number(attempt) };
-      return isLongTask(live, id) ? { ...task, long: true as const } : task;
+      // The leader then sends a further task, for the quick lane.
+      return evaluator.paused.has(id) ? { ...task, long: true as const } : task;
     });
   const receivers = new Set([...(leader === null ? [] : [leader.leader]), ...ledger.administration.seats.holders()]);
   sendAll(m, receivers, "judge-status", {
@@ -66,11 +66,6 @@ export function reportStatus(m: Machine, live: Live): boolean {
     ...(hasWorkInHand(live.confirming) ? { confirming: true as const } : {}),
   });
   return true;
-}
-
-/** The leader then sends further tasks, for the quick lane or for the slot that a replay leaves free. */
-function isLongTask({ evaluator }: Live, task: string): boolean {
-  return evaluator.paused.has(task) || !takesSlot(evaluator.running.get(task) ?? {});
 }
 
 /** Called after the other submodules have handled the event. */

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { outdatedVerdicts } from "../../../protocol/ledger/administration/caveats.ts";
 import { hashOfText, restoredFrom, STORED } from "../../../protocol/model/index.ts";
+import { STATEMENT_ONLY } from "../../../protocol/model/statement-only.ts";
 import {
   MEMORY_BYTES_MAX,
   newRunMemory,
@@ -77,15 +78,20 @@ for (const [when, isSentFirst] of [
     assert.equal(verdictOf(s, id, 0), "WA");
   });
 
-test("memory: replays take no slot, so another program does not wait for them", () => {
-  const s = begin(ALONE);
-  send(s, 1, "WA 900");
-  wait(s, 3);
-  for (const node of [1, 2, 3]) send(s, node, "WA 900");
-  const other = send(s, 4, "AC 50");
-  wait(s, 0.5);
-  assert.deepEqual([verdictOf(s, other, 0), s.ledger().pending.size], ["AC", 3]);
-});
+for (const costMs of [900, 7000])
+  test(`memory: a team sends a program of ${costMs} ms, and then a short one: its wait does not show a replay`, () => {
+    const [replayed, run] = [`WA ${costMs}`, "WA 10"].map((rivals) => {
+      const s = begin(ALONE);
+      send(s, 1, rivals);
+      wait(s, 10);
+      const sentAt = EPOCH_MS + s.world.now / 1000;
+      send(s, 2, `WA ${costMs}`);
+      const probe = send(s, 2, "AC 50");
+      wait(s, 10);
+      return s.ledger().submissions.get(probe).verdict.at - sentAt;
+    });
+    assert.ok(Math.abs(replayed / run - 1) < 0.15, `${replayed} ms against ${run}`);
+  });
 
 test("memory: public tests: the rival gets the same progress messages at the same pace", () => {
   const s = begin({ participants: 3, clusterSize: 3, reruns: "none" });
@@ -184,7 +190,11 @@ test("memory: public tests: a corrected statement keeps it and outdates no verdi
   assert.deepEqual(afterReplacing("typo", { publicTests }), [1, 0]);
   assert.deepEqual(afterReplacing("second"), [2, 2]);
   // A standby has replaced the tests, and the main machine then corrects the statement in its older folder.
-  assert.deepEqual(afterReplacing("other typo", { publicTests }), [2, 3]);
+  const fromPage = { publicTests, reason: STATEMENT_ONLY };
+  assert.deepEqual(afterReplacing("other typo", fromPage), [2, 3]);
+  // A damaged bundle is packed again, and then only the reason tells.
+  assert.deepEqual(afterReplacing("packed again", { reason: STATEMENT_ONLY }), [3, 3]);
+  assert.deepEqual(afterReplacing("last typo", fromPage), [3, 3]);
 });
 
 test("memory: the final tests run it again, once for both teams", () => {
@@ -216,6 +226,29 @@ for (const doubt of ["rejudging", "dispute"])
     wait(s, 2);
     assert.deepEqual([...[submission, ...copies].map((id) => verdictOf(s, id, 0)), runs.length], ["AC", "AC", "AC", 4]);
   });
+
+test("memory: a faulty run, and another machine rejudges it: the false result is not repeated", () => {
+  const s = begin({ ...ALONE, sages: 2, machines: {} });
+  const reform = lie(s, [0, 1]);
+  const submission = send(s, 2, "AC 50");
+  wait(s, 2);
+  reform();
+  const faulty = [0, 1].find((node) => s.ledger().submissions.get(submission).verdict.voters.includes(s.id(node)));
+  const judgeOnlyAt = (node) => {
+    for (const each of [0, 1]) s.command(each, { type: "set-slots", slots: Number(each === node) });
+    wait(s, 20);
+  };
+  judgeOnlyAt(1 - faulty);
+  const selection = { submission, problem: null, language: null, verdict: null };
+  s.order({ type: "rejudge-apply", rejudging: s.order({ type: "rejudge", selection, reason: "" }) });
+  s.world.runWhile(() => verdictOf(s, submission, faulty) !== "AC", s.world.now + 5e6, 1000);
+  wait(s, 0.1);
+  restart(s, faulty);
+  judgeOnlyAt(faulty);
+  const copy = send(s, 3, "AC 50");
+  wait(s, 2);
+  assert.deepEqual([verdictOf(s, submission, 0), verdictOf(s, copy, 0)], ["AC", "AC"]);
+});
 
 test("memory: the run that a copy waits for fails: the copy is run itself", () => {
   const s = begin(ALONE);
