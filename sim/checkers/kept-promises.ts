@@ -21,7 +21,7 @@ const NAME = "6-kept-promises";
 class OldCopy {
   readonly #context: CheckerContext;
   /** The node that will get the mishap, if the network may also cut it off. */
-  readonly #victim: number | undefined;
+  readonly #victim: number | "leader" | undefined;
   #startBeforeMishap: number | undefined;
   #hasStartedTwice = false;
 

@@ -86,7 +86,7 @@ export const openItems: CheckerMaker = ({ contest, folded, history, isHonest }) 
       const marked = outagesOf(ledger).flatMap(({ isRejected, submissions }) => (isRejected ? [] : submissions));
       const late = marked.filter((id) => isLateSolve(ledger, ledger.submissions.get(id) as LedgerSubmission));
       const asked =
-        late.length === 0 ? [] : decisiveOutages(ledger, ledger.blockAt).flatMap((each) => each.submissions);
+        late.length === 0 ? [] : decisiveOutages(ledger, ledger.blockAt, "score").flatMap((each) => each.submissions);
       const unasked = late.find((id) => !asked.includes(id));
       if (unasked !== undefined)
         throw new Violation(NAME, `no one is asked about ${unasked.slice(0, 6)}, a solution from after the end`);

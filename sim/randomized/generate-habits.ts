@@ -1,5 +1,5 @@
 /** What contestants and organizers do in any kind of world: resubmit at once, send equal sources, and upgrade. */
-import type { GuestSubmission, Scenario } from "../contest/scenario.ts";
+import { type GuestSubmission, isSage, type Scenario } from "../contest/scenario.ts";
 import { Randomness, type RandomStream } from "../engine/random.ts";
 
 const RESUBMISSIONS_SHARE = 0.4;
@@ -48,6 +48,8 @@ function resubmitted<T extends GuestSubmission>(random: RandomStream, planned: r
 function withDrawnCopies(scenario: Scenario): Scenario {
   const random = new Randomness(scenario.seed).stream(-1, "draw/copies");
   const { workload } = scenario;
+  // A solver's own copy can need a trusted judge, and would wait for one that never returns.
+  if (scenario.leftDown.some((node) => isSage(scenario, node))) return scenario;
   if (workload.length === 0 || !random.chance(COPIES_SHARE)) return scenario;
   const copyOf = random.integer(workload.length);
   const original = workload[copyOf] as Scenario["workload"][number];
