@@ -143,9 +143,13 @@ function restart(s, node = 0) {
 test("memory: the judge restarts: a rival's copy is not run, and takes as long; another sandbox runs it", () => {
   const s = begin({ ...ALONE, judgeProfile: RELEASED_PROFILE });
   const runs = runsAt(s);
+  // The next release has the same kind of sandbox, so only its profile tells them apart.
+  const nameSandbox = () => Object.assign(s.state(0).config, { sandbox: "wasm" });
+  nameSandbox();
   const first = send(s, 1, "WA 1000");
   wait(s, 3);
   restart(s);
+  nameSandbox();
   const second = send(s, 2, "WA 1000");
   wait(s, 3);
   assert.deepEqual([runs.length, verdictOf(s, second, 0)], [1, "WA"]);
