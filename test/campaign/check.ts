@@ -80,8 +80,8 @@ async function lookAt(month, machine, rounds, views) {
   for (const round of rounds.filter((each) => each === month.round || each.hosts.has(machine))) {
     const view = await viewOf(month, machine, round);
     views.push(view);
-    failures.push(...(await checkFacts(month, view)));
-    if (round === month.round) failures.push(...unknownTeamsIn(view), ...(await checkGuests(month, machine, view)));
+    failures.push(...(await checkFacts(month, view)), ...(await checkGuests(month, view)));
+    if (round === month.round) failures.push(...unknownTeamsIn(view));
     for (const check of [checkNotices, checkResults, checkMail]) failures.push(...(await check(month, machine, round)));
   }
   return failures;
@@ -155,12 +155,12 @@ function disagreementsIn(round, allViews) {
 }
 
 /** A new browser has no copy of the test results, so it shows what the host has. */
-async function checkGuests(month, machine, { teams }) {
-  const { submissions, newLogins } = month.round;
+async function checkGuests(month, { machine, round, teams }) {
+  const { submissions, newLogins } = round;
   const failures = [];
   const usernames = new Set([...submissions.map(({ username }) => username), ...newLogins]);
-  for (const team of [...usernames].flatMap((username) => teams.get(username) ?? []))
-    await month.visit(machine, team, async (guest) => {
+  for (const team of [...usernames].flatMap((username) => teams.get(username) ?? [])) {
+    const openAll = async (guest) => {
       for (const { id, hasTests } of submissions.filter(({ username }) => username === team.username)) {
         const { submission } = await guest.call("submission", { submission: id }).catch((error) => ({ error }));
         const text = `${team.username}'s submission ${id.slice(0, 8)}`;
@@ -168,7 +168,9 @@ async function checkGuests(month, machine, { teams }) {
         else if (hasTests && !(submission.tests?.length > 0))
           failures.push(new Failure("lost test results", `${text} has no test results`));
       }
-    });
+    };
+    await month.visit(machine, team, openAll, round);
+  }
   return failures;
 }
 

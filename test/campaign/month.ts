@@ -152,20 +152,21 @@ export class Month {
     return new Map(named.map((team) => [team.username, team]));
   }
 
-  async visit(machine, { username, password }, use) {
-    return await this.browse(machine, async (guest, storage) => {
+  async visit(machine, { username, password }, use, round = this.round) {
+    const signedIn = async (guest, storage) => {
       await guest.signIn(username, password);
       return await use(guest, storage);
-    });
+    };
+    return await this.browse(machine, signedIn, newStorage(), round);
   }
 
   /** Opens a browser on that machine's network, and closes it after `use`. @throws Refusal */
-  async browse(machine, use, storage = newStorage()) {
+  async browse(machine, use, storage = newStorage(), round = this.round) {
     let browser;
     const visiting = async () => {
       browser = currentProcess();
       const givingUp = delay(VISIT_MS).then(() => Promise.reject(new Refusal(NO_ANSWER)));
-      const guest = await guestAt(machine.address, this.round.contest, storage);
+      const guest = await guestAt(machine.address, round.contest, storage);
       return await Promise.race([use(guest, storage), givingUp]);
     };
     try {

@@ -58,13 +58,14 @@ export async function openFirstRound(month) {
 }
 
 /** The organizer tries again if she is told to. After another refusal she brings her machines together, once. */
-async function insist(month, act, { waitsMax = 10, hasMet = false } = {}) {
+async function insist(month, act, { waitsMax = 17, hasMet = false } = {}) {
   try {
     return await act();
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     month.say(`refused: ${error.message}`);
-    if (error.code === "DIKAST_OPENING" && waitsMax > 0) {
+    const isRecording = hasMet && error.message.includes("still being recorded");
+    if ((error.code === "DIKAST_OPENING" || isRecording) && waitsMax > 0) {
       await month.world.pass(3_500);
       return await insist(month, act, { waitsMax: waitsMax - 1, hasMet });
     }
