@@ -127,7 +127,10 @@ function inMessages(all: readonly Submission[]): readonly (readonly Submission[]
   return messages;
 }
 
-/** A report key cannot be checked, so only the team, its one-time key and the trusted judges are believed. */
+/**
+ * A report key cannot be checked, so only the team, its one-time key and the trusted judges are believed. A solver that
+ * has the grant can use that key too, which at worst makes a report unreadable that it has seen anyway.
+ */
 export function onGrants(m: Machine, { ledger }: Live, parcel: BodyOf<"grants">, signer: NodeId): Validity {
   if (ledger.secrecy.solves.size === 0) return ignore("no-solvers");
   const sender = parcel.from ?? signer;

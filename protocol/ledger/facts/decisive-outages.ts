@@ -1,9 +1,11 @@
 /** Which marked times the organizer is asked about before finalizing. */
-import { compareRows, orderOf, rankingOf, type UnrankedRow } from "../../contest/index.ts";
-import type { Action, NodeId } from "../../model/index.ts";
+import { compareRows, type Order, orderOf, rankingOf, type UnrankedRow } from "../../contest/index.ts";
+import type { Action, Hash, NodeId } from "../../model/index.ts";
 import { INSTANT_MAX } from "../../model/messages/manifest.ts";
 import { changesScore, scoreAfter } from "../claims.ts";
 import type { Ledger } from "../state.ts";
+import { judged, type LedgerSubmission } from "../submission.ts";
+import { submissionsBy } from "../submission-index.ts";
 import { supposing } from "../supposing.ts";
 import { type OutageRecord, outagesOf } from "./reports.ts";
 
@@ -15,43 +17,98 @@ export type Stake = "rank" | "score";
 
 /** The outages that the organizer is asked about. */
 export function decisiveOutages(ledger: Ledger, now: number, stake: Stake): readonly OutageRecord[] {
-  const open = outagesOf(ledger).filter(({ isRejected }) => !isRejected);
+  const open = outagesOf(ledger).filter(({ isRejected, submissions }) => !isRejected && submissions.length > 0);
   const changing = changingScores(ledger, open, now);
   // Relative points depend on the other teams, so a team cannot be ranked from its own submissions.
   const isRelative = ledger.basis.manifest.problems.some(({ optimization }) => optimization !== undefined);
-  if (stake === "score" || isRelative || changing.length === 0) return changing;
-  const scored = changing.filter(({ submissions }) => submissions.length <= SCORED_MAX);
-  const inDoubt = ranksInDoubt(ledger, scored, now);
-  return changing.filter((each) => !scored.includes(each) || teamsIn(ledger, each).some((team) => inDoubt.has(team)));
+  if (stake === "score" || isRelative || open.length === 0) return changing;
+
+  const scored = open.filter(({ submissions }) => submissions.length <= SCORED_MAX);
+  const spans = spansOf(ledger, scored, now);
+  const ranks = ranksInDoubt(orderOf(ledger.standings.rules), spans);
+  const firstSolves = firstSolvesInDoubt(spans);
+  const marked = new Set(open.flatMap(({ submissions }) => submissions));
+  const isInDoubt = (each: LedgerSubmission): boolean =>
+    firstSolves.has(`${each.submitter}/${each.problem}`) || mayHidePenalty(ledger, each, marked);
+  return open.filter((outage) => {
+    if (!scored.includes(outage) || submissionsIn(ledger, outage).some(isInDoubt)) return true;
+    return changing.includes(outage) && teamsIn(ledger, outage).some((team) => ranks.has(team));
+  });
 }
 
-function teamsIn(ledger: Ledger, { submissions }: OutageRecord): readonly NodeId[] {
-  return [...new Set(submissions.flatMap((id) => ledger.submissions.get(id)?.submitter ?? []))];
+function submissionsIn(ledger: Ledger, { submissions }: OutageRecord): readonly LedgerSubmission[] {
+  return submissions.flatMap((id) => ledger.submissions.get(id) ?? []);
+}
+
+function teamsIn(ledger: Ledger, outage: OutageRecord): readonly NodeId[] {
+  return [...new Set(submissionsIn(ledger, outage).map(({ submitter }) => submitter))];
+}
+
+/** The rows that one team could have, best first. */
+interface Span {
+  readonly rows: readonly UnrankedRow[];
+  readonly best: UnrankedRow;
+  readonly worst: UnrankedRow;
 }
 
 /**
- * The teams that could pass or tie another one, if any of these times were false and the others true. Rejecting all of
- * them would not show that: Ann and Bob may both lose ten minutes then, although only Ann has lied.
+ * Each team's rows if any of these times were false and the others true. Rejecting all of them would not show that:
+ * Ann and Bob may both lose ten minutes then, although only Ann has lied.
  */
-function ranksInDoubt(ledger: Ledger, outages: readonly OutageRecord[], at: number): ReadonlySet<NodeId> {
+function spansOf(ledger: Ledger, outages: readonly OutageRecord[], at: number): readonly Span[] {
   const { standings } = supposing(ledger, { actions: [], at });
   const order = orderOf(standings.rules);
-  const compare = (a: UnrankedRow, b: UnrankedRow): number => compareRows(order, a, b);
   const rowsOf = new Map(rankingOf(standings, null).rows.map((row) => [row.team, [row]]));
   for (const outage of outages)
     for (const only of teamsIn(ledger, outage))
       for (const actions of [[rejectionOf(outage)], allRejections(ledger, outage)])
         rowsOf.get(only)?.push(...rankingOf(supposing(ledger, { actions, at, only }).standings, null).rows);
-
-  const spans = [...rowsOf].map(([team, rows]) => {
-    rows.sort(compare);
-    return { team, best: rows[0] as UnrankedRow, worst: rows.at(-1) as UnrankedRow };
+  return [...rowsOf.values()].map((rows) => {
+    rows.sort((a, b) => compareRows(order, a, b));
+    return { rows, best: rows[0] as UnrankedRow, worst: rows.at(-1) as UnrankedRow };
   });
-  const moving = spans.filter(({ best, worst }) => compare(best, worst) !== 0);
-  const inDoubt = moving.filter((own) =>
-    spans.some((other) => other !== own && compare(other.best, own.worst) <= 0 && compare(own.best, other.worst) <= 0),
+}
+
+/** The teams that could pass or tie another one. Solves and points always matter, because a season adds them up. */
+function ranksInDoubt(order: Order, spans: readonly Span[]): ReadonlySet<NodeId> {
+  const reaches = (a: Span, b: Span): boolean => compareRows(order, a.best, b.worst) <= 0;
+  const inDoubt = spans.filter((own) => {
+    const { rows, best, worst } = own;
+    if (rows.some((row) => row.solved !== best.solved || row.pointsMicros !== best.pointsMicros)) return true;
+    if (compareRows(order, best, worst) === 0) return false;
+    return spans.some((other) => other !== own && reaches(other, own) && reaches(own, other));
+  });
+  return new Set(inDoubt.map(({ best }) => best.team));
+}
+
+/** As `team/problem`, wherever more than one team of a division could have been the first to solve a problem. */
+function firstSolvesInDoubt(spans: readonly Span[]): ReadonlySet<string> {
+  const solves = spans.flatMap(({ rows, best: { team, division = "", unofficial, cells } }) =>
+    cells.flatMap(({ problem }, column) => {
+      const minutes = rows.map((row) => (row.cells[column]?.solved ? (row.cells[column].minutes ?? 0) : Infinity));
+      const [earliest, latest] = [Math.min(...minutes), Math.max(...minutes)];
+      return unofficial || earliest === Infinity ? [] : [{ team, problem, division, earliest, latest }];
+    }),
   );
-  return new Set(inDoubt.map(({ team }) => team));
+  const races = Map.groupBy(solves, ({ problem, division }) => `${problem}/${division}`);
+  const inDoubt = [...races.values()].flatMap((race) => {
+    const decidedBy = race.reduce((minute, { latest }) => Math.min(minute, latest), Infinity);
+    const contenders = race.filter(({ earliest }) => earliest <= decidedBy);
+    return contenders.length > 1 ? contenders : [];
+  });
+  return new Set(inDoubt.map(({ team, problem }) => `${team}/${problem}`));
+}
+
+/**
+ * Suppose that Ann fails at 10:10, solves the problem at 10:30, and has her solution dated 10:09. If both times are
+ * marked, a rejection keeps them in that order, so none of her rows has the penalty.
+ */
+function mayHidePenalty(ledger: Ledger, solution: LedgerSubmission, marked: ReadonlySet<Hash>): boolean {
+  if (ledger.standings.rules.type !== "icpc" || judged(solution).verdict !== "AC") return false;
+  return submissionsBy(ledger, solution.submitter).some(({ id, problem, at }) => {
+    if (problem !== solution.problem || at <= solution.at || !marked.has(id)) return false;
+    return judged(ledger.submissions.get(id) as LedgerSubmission).verdict !== "AC";
+  });
 }
 
 /**

@@ -35,10 +35,14 @@ function mayCount({ marks }: Result, { fact, time, status }: Outcome): boolean {
   return marks.get(fact.id)?.some(({ at }) => at < time.at) === true;
 }
 
-/** An earlier start costs its team time. Rejecting it changes nothing if the team has signed the same time. */
+/**
+ * An earlier start costs its team time. Rejecting a council's time changes nothing if the team has signed the same one.
+ * But a thief has the teams' keys, and can sign both a rival's start and its receipt.
+ */
 function timeOfStart(result: Result, start: StartFact): readonly MarkedTime[] {
   const time = result.marked.has(start.id) ? believedTime(result, start) : undefined;
-  if (time === undefined || time.at >= start.signedAt - COUNCIL_LEAD_MS) return [];
+  if (time === undefined) return [];
+  if (time.source !== "locked-out" && time.at >= start.signedAt - COUNCIL_LEAD_MS) return [];
   const submissions = (result.byTeam.get(start.team) ?? []).map(({ fact }) => fact.id);
   return submissions.length === 0 ? [] : ifMarked(result, start, time, submissions);
 }

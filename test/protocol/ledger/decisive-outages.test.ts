@@ -8,6 +8,7 @@ import { signSubmission } from "../../../protocol/model/submission-header.ts";
 import {
   ANN,
   BOB,
+  CAT,
   contest,
   MINUTE,
   minute,
@@ -151,6 +152,57 @@ test("marked times: in a ranking, rejecting all keeps the order, but only Ann ma
   backdated(log.at(30), "AC", 10);
   vouch(log, log.at(35).judged(BOB, "AC", { at: minute(15) }).id, 15);
   assert.deepEqual(asked(log, "rank"), [2]);
+});
+
+/** Bob is far ahead with two solves. He solves the first problem in this minute. */
+function withLeader(bobsMinute) {
+  const log = newLog();
+  for (const problem of ["a", "b"]) stamp(log, log.at(bobsMinute).judged(BOB, "AC", { problem }).id);
+  return log;
+}
+
+test("marked times: Ann stays second, but takes Bob's first solve: the organizer is asked", () => {
+  const log = withLeader(15);
+  backdated(log.at(20), "AC", 10);
+  assert.deepEqual([log.row(ANN).rank, log.row(ANN).cells[0].first], [2, true]);
+  assert.deepEqual(asked(log, "rank"), [1]);
+});
+
+test("marked times: Ann stays first, and gets a solve from after the end for her season: the organizer is asked", () => {
+  const log = newLog();
+  seen(log.at(10), "AC");
+  backdated(log.at(70), "AC", 59, { problem: "b" });
+  assert.equal(log.row(ANN).solved, 2);
+  assert.deepEqual(asked(log, "rank"), [1]);
+});
+
+test("marked times: a solution is dated to before a wrong attempt of the same outage: the organizer is asked", () => {
+  const log = newLog();
+  stamp(log, log.at(5).judged(CAT, "AC").id);
+  const wrong = log.at(10).judged(ANN, "WA");
+  const solution = log.at(30).judged(ANN, "AC", { at: minute(9) });
+  vouch(log, solution.id, 9);
+  vouch(log, wrong.id, 10);
+  stamp(log, log.at(40).judged(BOB, "AC").id);
+  // Her true penalty is 50, but rejecting the times leaves her 29.
+  assert.deepEqual([log.row(ANN).penaltyMinutes, log.row(BOB).penaltyMinutes], [9, 40]);
+  assert.deepEqual(asked(log, "rank"), [2]);
+});
+
+test("marked times: a thief starts a rival's window early with her key: the organizer is asked, and can undo it", () => {
+  const log = newLog({ windowMs: 30 * MINUTE });
+  log.addStandby();
+  log.at(5).removeStandby();
+  stamp(log, log.at(25).start(ANN)[0].fact);
+  seen(log.at(35), "AC");
+  const [{ fact }] = log.at(40).carry(sign(ANN, "start", { at: minute(1) }));
+  stamp(log, fact);
+  stamp(log, fact, { at: minute(1) }, STANDBY);
+  assert.equal(log.row(ANN).solved, 0);
+  assert.deepEqual(asked(log, "rank"), [1]);
+  const [{ machine, from, until, lockedOut }] = decisiveOutages(log.ledger, log.now, "rank");
+  log.order({ type: "reject-outage", machine, from, until, lockedOut, out: true, reason: "" });
+  assert.equal(log.row(ANN).penaltyMinutes, 10);
 });
 
 test("supposing: a solution was overtaken by the next attempt: it keeps its place", () => {

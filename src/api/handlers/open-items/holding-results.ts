@@ -63,15 +63,15 @@ export function leavesUnconfirmed(items: readonly OpenItem[], decision: FinalDec
     .some(({ id }) => isForced(decision) || decision.leavesOpen?.includes(id) === true);
 }
 
-/** The items that keep the results from being finalized, or finalized again. A revision waits only for new claims. */
+/** The items that keep the results from being finalized, or finalized again. A revision waits only for new times. */
 export function blockingAmong({ state: { live } }: ServiceNode, items: readonly OpenItem[]): readonly OpenItem[] {
   const blocking = items.filter(({ blocksFinalizing }) => blocksFinalizing);
   if (live?.ledger.administration.finalized == null) return blocking;
   // Ann's work must not stay out of the final results because Ben, whom they lack anyway, is still away.
   const overruled = leftOpenIn(live.ledger)?.split("; ") ?? [];
-  const isNewClaim = (item: OpenItem): boolean =>
-    item.kind === "claimed-times" && !overruled.includes(publicNameOf(item));
-  return blocking.filter((item) => withParts([item]).some(isNewClaim));
+  const isNewTime = (item: OpenItem): boolean =>
+    item.kind === "vouched-times" || (item.kind === "claimed-times" && !overruled.includes(publicNameOf(item)));
+  return blocking.filter((item) => withParts([item]).some(isNewTime));
 }
 
 /**

@@ -172,7 +172,9 @@ function subjectOf({ id, submissions }: Pick<ResultsReview["outages"][number], "
 /** The times that no trusted machine has seen for itself, and those on which the clocks disagree. */
 export function timeItems(situation: Situation, review: ResultsReview | null): readonly Item[] {
   const { lookup, ledger } = situation;
-  if (review === null || ledger.administration.finalized !== null) return [];
+  const { late } = ledger.facts;
+  const isFinal = ledger.administration.finalized !== null;
+  if (review === null || (isFinal && late.size === 0)) return [];
   const reason = "";
   const teamsIn = ({ items }: ResultsReview["outages"][number]["submissions"]): readonly NodeId[] =>
     items.flatMap(({ submission }) => ledger.submissions.get(submission)?.submitter ?? []);
@@ -180,7 +182,9 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
     (each) => !each.isRejected && !lookup.isClosed(idOf({ kind: "vouched-times", subject: subjectOf(each) })),
   );
   const stake = situation.isClass || situation.givesGrades ? "score" : "rank";
-  const decisive = unanswered.length === 0 ? [] : decisiveOutages(ledger, situation.state.now, stake);
+  const found = unanswered.length === 0 ? [] : decisiveOutages(ledger, situation.state.now, stake);
+  // Colluders could otherwise wait for the final results, and then pose as a room that was cut off.
+  const decisive = found.filter(({ submissions }) => !isFinal || submissions.some((id) => late.has(id)));
   const vouched = unanswered
     .filter(({ machine, from }) => decisive.some((each) => each.machine === machine && each.from === from))
     .map(
@@ -206,6 +210,7 @@ export function timeItems(situation: Situation, review: ResultsReview | null): r
         },
       }),
     );
+  if (isFinal) return vouched;
   const doubted = review.disagreements.filter((each) => !isMereDelay(situation, each));
   const clocks = doubted.map(
     ({ id, machine, from, until, byMs, submissions }): Item => ({

@@ -69,3 +69,17 @@ test("marked times: a late solution takes the time of a backdated program that n
   exam.wait(25);
   await assertAskedAndRejected(exam, solution);
 });
+
+test("marked times: a late solution is backdated after finalizing: the organizer is asked before it is included", async (t) => {
+  const { exam, s, send, sign, attest } = await withSilentCouncil(t);
+  s.until(108);
+  await exam.finalize();
+  const solution = sign("AC", 40);
+  attest(solution, 40);
+  send(solution);
+  exam.wait(25);
+  assert.deepEqual(await exam.kinds(), ["vouched-times", "late-facts"]);
+  await assert.rejects(exam.finalize(), /contestants' machines timed/);
+  await exam.answer("vouched-times", "decline");
+  assert.equal(s.ledger().facts.late.size, 0);
+});
