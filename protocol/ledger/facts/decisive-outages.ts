@@ -85,7 +85,9 @@ function ranksInDoubt(order: Order, spans: readonly Span[]): ReadonlySet<NodeId>
 function firstSolvesInDoubt(spans: readonly Span[]): ReadonlySet<string> {
   const solves = spans.flatMap(({ rows, best: { team, division = "", unofficial, cells } }) =>
     cells.flatMap(({ problem }, column) => {
-      const minutes = rows.map((row) => (row.cells[column]?.solved ? (row.cells[column].minutes ?? 0) : Infinity));
+      const minutes = rows
+        .map((row) => row.cells[column])
+        .map((cell) => (cell?.solved ? (cell.minutes ?? 0) : Infinity));
       const [earliest, latest] = [Math.min(...minutes), Math.max(...minutes)];
       return unofficial || earliest === Infinity ? [] : [{ team, problem, division, earliest, latest }];
     }),

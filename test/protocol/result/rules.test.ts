@@ -261,6 +261,15 @@ test("result, rule 7: a window opens at the team's earliest start, even if it st
   assert.deepEqual(outcomesOf(facts, basis), ["s24 counts 24", "s26 practice 26", "s5 not-started 5"]);
 });
 
+test("result, rule 7: a locked-out machine's receipt for a start counts, but not before the team's own time", () => {
+  const removed = new Map([["standby", { at: minute(1), accepts: [] }]]);
+  const opening = (at) => {
+    const facts = [start("s", 10), stamp("s", 40), stamp("s", at, { by: "standby" })];
+    return resultOf(basisWith({ windowMs: 15 * MINUTE }), facts, removed).timeline.starts.ann;
+  };
+  assert.deepEqual([opening(12), opening(2)], [minute(12), minute(10)]);
+});
+
 test("result, rule 8: the earliest submissions use up the limit, and one that comes too soon counts later", () => {
   const facts = [30, 10.5, 10].flatMap((at) => [submission(`s${at}`, at), stamp(`s${at}`, at)]);
   const basis = basisWith({ submissionsMax: 2, intervalMs: MINUTE });
