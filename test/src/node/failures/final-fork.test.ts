@@ -33,6 +33,9 @@ test("the organizer finalizes early while cut off: the other room is named, and 
   assert.match((await sage.ok("decide")).stdout, /do not include: 1 submission of Far/);
   await world.until("its guest sees that it is practice", async () => (await far.own())[0].practice);
 
+  // Only that room's council has seen the time.
+  await world.until("she is asked", async () => (await sage.ok("decide")).stdout.includes("vouched-times"));
+  await sage.ok("decide", "--accept", "vouched-times");
   await world.until("it is finalized again", async () => (await sage.command(["contest", "finalize"])).code === 0);
   const solved = async () => (await ask(bob, "board")).board.rows.filter((row) => row.solved > 0).length;
   await world.until("both rooms count", async () => (await solved()) === 2);
