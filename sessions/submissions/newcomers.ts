@@ -4,6 +4,7 @@
  * Suppose that the sage admits Ann while no block can be committed, and she submits at once. No log has her yet, so she
  * shows her admission to the attestors too. They attest her submission like any other, and deliver both.
  */
+import { decisionIn } from "../../protocol/result/reading.ts";
 import { openAdmission } from "../../protocol/ledger/administration/late-admission.ts";
 import { takesPart } from "../../protocol/ledger/clusters/history.ts";
 import type { Admission, NodeId, SignedMessage, Submission } from "../../protocol/model/index.ts";
@@ -24,10 +25,16 @@ function keepNewcomer(m: Machine, live: Live, admission: Admission, message: Sig
     live.newcomers.set(admission.node, message);
 }
 
-/** A fork has dropped this admission. Even a guest may continue to submit, because she was in the log. */
+/**
+ * A fork has dropped this admission, or this machine's decision that put teams on the roster. Even a guest may continue
+ * to submit, because she was in the log.
+ */
 export function noteDroppedAdmission(m: Machine, live: Live, message: SignedMessage): void {
   const admission = openAdmission(message);
   if (admission?.role === "participant" || admission?.role === "guest") keepNewcomer(m, live, admission, message);
+  const action = message.signer === m.self ? decisionIn(message)?.action : undefined;
+  for (const { id, enrolled } of action?.type === "teams" ? action.teams : [])
+    if (enrolled === true && !takesPart(live.ledger.maps, id)) live.newcomers.set(id, message);
 }
 
 /** Call this once the log has her admission. */

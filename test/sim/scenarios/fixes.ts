@@ -339,6 +339,13 @@ export const FIXES = {
     fixed: "seats.mayReclaim(node)",
     undone: "false",
   },
+  "enrolled-on-losing-branch": {
+    situation: "a team is put on the roster on a branch that loses, and submits while the other one is stalled",
+    breaks: "21-results/true-times",
+    file: "sessions/submissions/newcomers.ts",
+    fixed: "enrolled === true",
+    undone: "false",
+  },
   "withheld-in-quiet-log": {
     situation: "a source turns out to be withheld while nothing else is logged",
     breaks: "open-items",
