@@ -42,7 +42,7 @@ export function clockCompliance(name) {
   test(`clock ${name}: a timer gets its arguments and its context, and can be started again`, async () => {
     const [context, fired] = [new AsyncLocalStorage(), []];
     const timer = context.run("own", () =>
-      setTimeout((word) => fired.push(`${context.getStore()} ${word}`), 2, "word"),
+      setTimeout((word) => fired.push(`${String(context.getStore())} ${word}`), 2, "word"),
     );
     await clock.delay(2);
     context.run("own", () => timer.refresh());

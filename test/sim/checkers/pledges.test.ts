@@ -26,10 +26,10 @@ describe("simulator: pledges", () => {
   });
 });
 
-describe("simulator: signed record", () => {
-  const central = (round: number, candidate: string, index = 0) =>
-    ({ ...vote(round, 0, index), cluster: null, candidate }) as Vote;
+const central = (round: number, candidate: string, index = 0) =>
+  ({ ...vote(round, 0, index), cluster: null, candidate }) as Vote;
 
+describe("simulator: signed record", () => {
   it("a second candidate in one ballot: a contradiction", () => {
     const record = new SignedRecord(3);
     assert.equal(record.choose(central(1, "ann"), false), undefined);
