@@ -1,9 +1,7 @@
 /** Serves the real page with canned replies instead of a node, for testing and measuring views. */
 import path from "node:path";
-import type { Page } from "playwright-core";
 import type { Operations, PageEvent } from "../../src/api/operations/index.ts";
 import { Client, newAccess, type PageServer, servePage } from "../../src/servers/page/index.ts";
-import { settled } from "../support/settled.ts";
 
 const ROOT = path.resolve(import.meta.dirname, "../..");
 
@@ -61,12 +59,6 @@ export async function openStage(
     },
     close: async () => await server.close(),
   };
-}
-
-/** Switches the view as a link does, which costs a fraction of loading the page. */
-export async function moveTo(page: Page, place: string): Promise<void> {
-  await page.evaluate(`history.pushState(null, "", "/${place}"); dispatchEvent(new Event("popstate"))`);
-  await settled(page);
 }
 
 /** Type-checks a canned reply. */

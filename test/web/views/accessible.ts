@@ -7,7 +7,8 @@ import { NO_BROWSER } from "../browser.ts";
 import { leave, newContext, openAt } from "./browser.ts";
 import { hashOf, fakeContest, nodeOf } from "../contest.ts";
 import { violations } from "../accessibility.ts";
-import { moveTo, openStage } from "../stage.ts";
+import { openStage } from "../stage.ts";
+import { moveTo } from "./navigation.ts";
 
 const SCREENS = [
   { viewport: { width: 1280, height: 800 }, colorScheme: "light" },

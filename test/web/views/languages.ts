@@ -7,7 +7,8 @@ import { refused } from "../../../src/api/client/errors.ts";
 import { NO_BROWSER } from "../browser.ts";
 import { hashOf, nodeOf } from "../contest.ts";
 import { checkView } from "../pictures.ts";
-import { moveTo, openStage } from "../stage.ts";
+import { openStage } from "../stage.ts";
+import { moveTo } from "./navigation.ts";
 import { leave, newContext, openAt } from "./browser.ts";
 import { contest, PROBLEM, submissionView } from "./problem-stage.ts";
 

@@ -4,7 +4,8 @@ import { test } from "node:test";
 import { openDashboard } from "../../../scripts/screenshots/dashboard.ts";
 import { eventually } from "../../support/eventually.ts";
 import { fakeContest, hashOf } from "../contest.ts";
-import { moveTo, openStage } from "../stage.ts";
+import { openStage } from "../stage.ts";
+import { moveTo } from "./navigation.ts";
 import { inWorld } from "./windows.ts";
 
 test("page: dashboard: its old path, recent activity, Enter in a dialog, and the end", async (t) => {
