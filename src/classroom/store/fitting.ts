@@ -24,7 +24,7 @@ interface Records {
   readonly registry: Registry;
   readonly desk: LwwMap;
   readonly store: TeamStore;
-  readonly roster: Pick<Roster, "teams">;
+  readonly roster: Pick<Roster, "teams" | "awaitsRecord">;
 }
 
 export async function fitParticipations(records: Records, due: Due, situation: Situation): Promise<void> {
@@ -93,7 +93,10 @@ function adopted(held: Participation, person: Person | Tombstone, store: TeamSto
 
 /** The sage cannot refuse a name that it knows only as a pseudonym. */
 async function renameStrangers({ store, roster }: Records, ids: readonly NodeId[]): Promise<void> {
-  const strangers = [...new Set(ids)].filter((id) => store.participationOf(id)?.isOfClass !== true);
+  const strangers: NodeId[] = [];
+  // A team that another machine has just reset looks like its own namesake until its record arrives.
+  for (const id of new Set(ids))
+    if (store.participationOf(id)?.isOfClass !== true && !(await roster.awaitsRecord(id))) strangers.push(id);
   const given = new Set<string>();
   const renamed = (await roster.teams(strangers)).flatMap((team) => {
     const has = (key: string): boolean =>

@@ -49,8 +49,11 @@ export const teamsIn = (store, strangers) => async (only) => {
 /** A running contest of a class. `follow` does what its link does, and returns the teams by name. */
 export function contestIn(registry, classId, usual) {
   const desk = LwwMap.unstored();
-  const [store, strangers] = [new TeamStore(desk, { keepsPasswords: true }), []];
-  const roster = { teams: teamsIn(store, strangers) };
+  const [store, strangers, awaited] = [new TeamStore(desk, { keepsPasswords: true }), [], new Set()];
+  const roster = {
+    teams: teamsIn(store, strangers),
+    awaitsRecord: async (id) => awaited.has(id),
+  };
   async function follow(situation) {
     const people = [...registry.people.keys()];
     await putOnDesk(registry, desk, people);
@@ -73,7 +76,7 @@ export function contestIn(registry, classId, usual) {
     );
     return store.records().toSorted((a, b) => a.name.localeCompare(b.name));
   }
-  return { store, strangers, follow };
+  return { store, strangers, awaited, follow };
 }
 
 export function copyOf({ people, teams, ...rest }) {

@@ -168,6 +168,13 @@ test("teams: namesakes keep their numbers in any order, and a visitor cannot tak
   ]);
 });
 
+test("teams: a team whose record is on its way from another machine is not renamed as a visitor", async () => {
+  const { teams, follow, strangers, awaited } = await contestOf(["Al"]);
+  strangers.push(registered("reset", "Al"));
+  awaited.add("reset");
+  assert.deepEqual(await follow(), teams);
+});
+
 const gradeOf = (team, person, submissions = 1) => ({
   team,
   person,
