@@ -11,7 +11,7 @@ import type { Signer } from "../../protocol/model/index.ts";
 import type { Membership, Settings } from "../node/config/index.ts";
 import type { Budget, SharedPorts } from "../node/network/index.ts";
 import type { OrganizedContest } from "../node/organizer/index.ts";
-import type { RunningNode } from "../node/runtime/index.ts";
+import type { OtherRounds, RunningNode } from "../node/runtime/index.ts";
 import type { Store } from "../node/store/index.ts";
 import type { GuestServers } from "../servers/guests/index.ts";
 import type { Follow } from "./follow.ts";
@@ -103,6 +103,7 @@ export interface SharedBy<Run> {
   readonly meter?: ResourceMeter;
   readonly practice?: PracticeHub;
   readonly toolsListeners?: ToolsListeners;
+  readonly roundsBeside?: (directory: string) => OtherRounds;
   readonly guestServers: () => Promise<GuestServers>;
   /** Returns the address of the contest's page with the browser's token, or null if no page is served. */
   readonly showPage: (run: Run) => Promise<string | null>;

@@ -122,6 +122,7 @@ export async function startContest<Run extends StartingRun>(
     onFatal,
     budget: shared.budget,
     ports: shared.ports,
+    otherRounds: shared.roundsBeside?.(directory),
     reach: () => portReachOf(settings, parts.guests?.choice, isForRoom),
   });
   parts.node = node;

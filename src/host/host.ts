@@ -99,6 +99,7 @@ export class HostProcess {
       budget: new Budget(),
       toolsListeners: new Map(),
       ports: new SharedPorts((name) => this.opener.onUnknownConnection(name)),
+      roundsBeside: (directory) => this.opener.roundsBeside(directory),
       guestServers: async () => await (this.#guestServers ??= this.#openGuestServers()),
       showPage: async (run) => {
         if (run.plan.settings.web !== "off") return await (await this.pages()).show(run);

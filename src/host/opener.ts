@@ -22,7 +22,7 @@ import { onFreePorts, storedPlan, whileReading } from "./reading.ts";
 import { leaveReplaced } from "./replaced.ts";
 import { isRestored } from "./restored.ts";
 import { besideOthers, keptSettings, savedSettings } from "./saved-settings.ts";
-import type { RunningNode } from "../node/runtime/index.ts";
+import type { OtherRounds, RunningNode } from "../node/runtime/index.ts";
 
 /** What the opener needs of the process. */
 export interface OpeningHost {
@@ -210,6 +210,24 @@ export class Opener {
       open: async (contest) => {
         const known = this.at(contestPath(contest));
         if (known !== undefined) await this.open(known, true);
+      },
+    };
+  }
+
+  /** A contest that this machine can only read is left out, because it neither hands on its log nor continues it. */
+  roundsBeside(own: string): OtherRounds {
+    const organized = (): readonly KnownContest[] =>
+      this.contests().filter(({ role, directory }) => {
+        const isReadOnly = staysOffline(directory) || isKnownAsEarlier(directory);
+        return directory !== own && !isReadOnly && (scheduleIn(directory)?.organizes ?? role === "sage");
+      });
+    return {
+      list: () =>
+        organized().map(({ contest, directory }) => ({ contest, isFinal: scheduleIn(directory)?.isFinal === true })),
+      open: (contest) => {
+        const known = organized().find((each) => each.contest === contest);
+        if (known !== undefined)
+          this.open(known, true).catch(logFailure("open a round whose end a machine has missed"));
       },
     };
   }

@@ -1,6 +1,7 @@
 /** A few fixed months. `run.ts` plays any number of others, and shrinks those that fail. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { PROGRESS_FACTS_MAX } from "../../src/node/sages/index.ts";
 import { openWorld } from "../support/world/index.ts";
 import { drawPlan } from "./plan.ts";
 import { play, reportOf, shrink } from "./play.ts";
@@ -23,15 +24,23 @@ for (const [seed, kinds] of MONTHS)
     assert.deepEqual(missing, [], "if the plans have changed, choose another seed with `run.ts --with`");
   });
 
+/** They make the longest question whether a standby is ready. */
+const NOTICES = "notice 0 0, ".repeat(PROGRESS_FACTS_MAX);
+
 /** Orders that few seeds reach. A step is its kind, its machine, and a number that chooses among its variants. */
 const SITUATIONS = [
   ["a message is greylisted, and its sender crashes", "mailing 0 0, wait 0 1, crash 0 1"],
   ["a standby misses a report, and the judge restarts", "start 0 0, meet 0 0, crash 1 1, submit 0 1, crash 0 1"],
-  ["the laptop is lost as soon as its standby is ready", "wait 0 3, ranges 0 0, takeover 0 0"],
+  ["the laptop is lost as soon as its standby is ready", `${NOTICES}wait 0 3, ranges 0 0, takeover 0 0`],
   ["the laptop is lost as soon as a restarted standby is ready", "start 0 0, crash 1 1, notice 0 0, takeover 0 0"],
   [
     "a club's standby is off for a whole round",
     "wait 0 2, crash 1 1, start 0 0, end 0 0, finalize 0 0, next-round 0 0, crash 0 0",
+    "club",
+  ],
+  [
+    "the laptop is lost as soon as a standby that has missed a round's end is ready for the next",
+    "start 0 0, split 0 0, end 0 0, finalize 0 0, next-round 0 0, crash 0 1, takeover 0 0",
     "club",
   ],
 ];

@@ -16,6 +16,7 @@ import {
   authorities,
   codec,
   type ContestId,
+  type Hash,
   type LogHead,
   type NodeId,
   signMessage,
@@ -26,6 +27,7 @@ import type { OrganizedContest } from "../organizer/index.ts";
 import type { Libp2pHost } from "../network/host.ts";
 import {
   askForCredentials,
+  askForFinalRounds,
   askForProgress,
   askForStatus,
   askToGiveBack,
@@ -37,6 +39,7 @@ import {
   type SageStatus,
 } from "../sages/index.ts";
 import type { Logger } from "./logging.ts";
+import { lacksFinalization, offerFinalRounds, type OtherRounds } from "./other-rounds.ts";
 import { Readiness } from "./readiness.ts";
 import { type NodeMachine, SAGE_STARTED } from "../../../sessions/core/index.ts";
 import { speaksFor } from "../../../protocol/ledger/administration/authority.ts";
@@ -72,6 +75,7 @@ export interface AuthorityOptions {
   readonly desk: LwwMap;
   /** Resolves with whether the desk now has everything from that machine's. */
   readonly fetchDesk: (from: NodeId) => Promise<boolean>;
+  readonly otherRounds?: OtherRounds | undefined;
   /** What this machine reports about itself to the organizer's other machines. */
   readonly condition: () => MachineCondition;
   readonly publicName: () => string;
@@ -377,11 +381,30 @@ export class Authority implements SageSource {
     return speaksForContest(this.#options.machine, requester) ? this.#readiness.progress() : null;
   }
 
+  finalRoundsFor(requester: NodeId, rounds: readonly Hash[]): readonly Hash[] | null {
+    const { machine, otherRounds } = this.#options;
+    if (!speaksForContest(machine, requester)) return null;
+    const secret = this.#organized?.recoverySecret;
+    return otherRounds === undefined || secret === undefined ? [] : offerFinalRounds(otherRounds, secret, rounds);
+  }
+
+  async #isBehind(other: OtherMachine): Promise<boolean> {
+    const { host, contest, otherRounds } = this.#options;
+    const secret = this.#organized?.recoverySecret;
+    if (!(await this.#readiness.catchUpWith(other))) return true;
+    if (otherRounds === undefined || secret === undefined) return false;
+    return await lacksFinalization(
+      otherRounds,
+      secret,
+      async (tags) => await askForFinalRounds(host, contest, other.id, tags),
+    );
+  }
+
   /** With `other`, this machine is ready only if it has what that one has. */
   async status(other?: OtherMachine): Promise<SageStatus> {
     const { machine, hasBundles, signer } = this.#options;
     const isCompared = other !== undefined && [other.id, signer.id].every((id) => speaksForContest(machine, id));
-    const isBehind = isCompared && !(await this.#readiness.catchUpWith(other));
+    const isBehind = isCompared && (await this.#isBehind(other));
     // Only a machine that the recovery key has appointed, or that has replaced that key, has stored authorities.
     const isStarting = this.#organized?.authorities !== undefined && this.#readiness.isStarting();
     const sage = machine.sage();

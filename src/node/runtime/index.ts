@@ -22,6 +22,7 @@ export { type ProblemText, problemTextOf, type ProblemView, StatementError } fro
 export type { ProblemStatus } from "./problem-library.ts";
 export { type TestRunRequest, type TestRunHooks } from "../test-runs/index.ts";
 export type { AuthorityReply } from "./authority.ts";
+export type { OtherRounds } from "./other-rounds.ts";
 export { openSandbox } from "./sandboxes.ts";
 export { slotsFor } from "./slots.ts";
 export type { NetworkChanged } from "./network-watch.ts";

@@ -14,6 +14,7 @@ import type { NetworkCounters, Budget, PortReach, SharedPorts } from "../network
 import type { OrganizedContest } from "../organizer/index.ts";
 import type { Store } from "../store/index.ts";
 import type { Logger } from "./logging.ts";
+import type { OtherRounds } from "./other-rounds.ts";
 import type { Hardware } from "./slots.ts";
 
 export interface NodeOptions {
@@ -38,6 +39,7 @@ export interface NodeOptions {
   readonly hardware?: Hardware | undefined;
   /** The ports that it shares with the other contests of its process. */
   readonly ports?: SharedPorts | undefined;
+  readonly otherRounds?: OtherRounds | undefined;
   /** Whether other networks reach it through those ports. */
   readonly reach?: () => PortReach;
   /** The upload budget that it shares with them. */

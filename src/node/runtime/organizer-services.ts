@@ -34,7 +34,7 @@ interface NodeParts {
 }
 
 export function organizerServices(
-  { contest, settings, store, logger, organized, secretKey, isReadOnly = false }: NodeOptions,
+  { contest, settings, store, logger, organized, secretKey, otherRounds, isReadOnly = false }: NodeOptions,
   { machine, network, driver, signer, slots, problems, files, disk, sageConfig, emit, now }: NodeParts,
 ): {
   readonly organizing: Organizing;
@@ -82,6 +82,7 @@ export function organizerServices(
       deliver: (message) => driver.onMessage(network.id, message),
       sageConfig,
       hasBundles: async () => await problems.hasBundles(),
+      otherRounds,
       desk: organizing.desk,
       fetchDesk: async (from) => await organizing.deskSync.catchUpWith(from),
       publicName: () => (organizing.isOrganizer ? organizing.publicName() : ""),

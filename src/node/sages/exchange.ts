@@ -6,6 +6,7 @@ import {
   AUTHORITIES_MAX,
   codec,
   type ContestId,
+  type Hash,
   type NodeId,
   PROBLEMS_MAX,
   SHORT_NAME,
@@ -18,10 +19,15 @@ import { sendRequest, serveRequests } from "../network/requests.ts";
 
 export const SAGE_PROTOCOL = "/dikast/sage/1";
 const TIMEOUT_MS = 5_000;
-const QUESTION_BYTES_MAX = 2_048;
+/** The longest list of hashes alone takes over 2 KiB. */
+const QUESTION_BYTES_MAX = 4_096;
 const ANSWER_BYTES_MAX = 1024 * 1024;
 /** A person makes only a few decisions in the seconds that they take to spread. */
 export const PROGRESS_FACTS_MAX = 32;
+/** An organizer has only a few contests that are not final. */
+export const ROUNDS_ASKED_MAX = 32;
+
+const roundTags = codec.list(codec.hash, ROUNDS_ASKED_MAX);
 
 const progress = codec.struct({
   /** The last committed block, or null before the first. */
@@ -41,9 +47,11 @@ export interface OtherMachine {
 
 const question = codec.struct({
   contest: codec.hash,
-  ask: codec.oneOf(["credentials", "give-back", "status", "condition", "name", "progress"]),
+  ask: codec.oneOf(["credentials", "give-back", "status", "condition", "name", "progress", "final-rounds"]),
   /** With `status`: the client's own. */
   progress: codec.optional(progress),
+  /** With `final-rounds`: the client's other contests that are not final there. */
+  rounds: codec.optional(roundTags),
 });
 type Question = codec.ShapeOf<typeof question>;
 
@@ -84,6 +92,8 @@ export interface SageSource {
   status(other?: OtherMachine): Promise<SageStatus>;
   /** Null unless the client speaks for the contest. */
   progressFor(client: NodeId): Progress | null;
+  /** Those of the client's other contests that are final here. Null unless it speaks for this one. */
+  finalRoundsFor(client: NodeId, rounds: readonly Hash[]): readonly Hash[] | null;
   /** Null unless the client speaks for the contest. */
   conditionFor(client: NodeId): MachineCondition | null;
   /** Empty unless this is an organizer's machine that has been given a name. */
@@ -107,6 +117,10 @@ async function answerTo(asked: Question, client: NodeId, source: SageSource): Pr
   if (ask === "progress") {
     const own = source.progressFor(client);
     return own === null ? undefined : codec.encode(progress, own);
+  }
+  if (ask === "final-rounds") {
+    const final = source.finalRoundsFor(client, asked.rounds ?? []);
+    return final === null ? undefined : codec.encode(roundTags, final);
   }
   if (ask === "name") return codec.encode(nameAnswer, source.publicName());
   if (ask === "give-back") {
@@ -144,7 +158,7 @@ export async function askForStatus(
   sage: NodeId,
   own?: Progress,
 ): Promise<SageStatus | undefined> {
-  return await ask(host, contest, sage, "status", status, own);
+  return await ask(host, contest, sage, "status", status, own && { progress: own });
 }
 
 export async function askForProgress(
@@ -153,6 +167,15 @@ export async function askForProgress(
   sage: NodeId,
 ): Promise<Progress | undefined> {
   return await ask(host, contest, sage, "progress", progress);
+}
+
+export async function askForFinalRounds(
+  host: Libp2pHost,
+  contest: ContestId,
+  sage: NodeId,
+  rounds: readonly Hash[],
+): Promise<readonly Hash[] | undefined> {
+  return await ask(host, contest, sage, "final-rounds", roundTags, { rounds });
 }
 
 export async function askForName(host: Libp2pHost, contest: ContestId, sage: NodeId): Promise<string | undefined> {
@@ -173,14 +196,14 @@ async function ask<T>(
   peer: NodeId,
   what: Question["ask"],
   shape: codec.Shape<T>,
-  own?: Progress,
+  details?: Pick<Question, "progress" | "rounds">,
 ): Promise<T | undefined> {
   const connection = bestConnection(host, peer);
   if (connection === undefined) return undefined;
   return await sendRequest(
     (...args) => connection.newStream(...args),
     PROTOCOL,
-    { contest, ask: what, ...(own && { progress: own }) },
+    { contest, ask: what, ...details },
     { shape, bytesMax: ANSWER_BYTES_MAX },
   );
 }
