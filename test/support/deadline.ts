@@ -1,5 +1,6 @@
 /** Deadlines that catch a hang, but not a busy machine. */
 import { availableParallelism, loadavg } from "node:os";
+import { virtualWorld } from "./world/current.ts";
 
 /** A hang must still end on a machine that stays overloaded. */
 const SLOWDOWN_MAX = 5;
@@ -15,8 +16,9 @@ export function deadline(ms: number, load = (): number => (loadavg()[0] ?? 0) / 
   };
 }
 
-/** Returns a function that cancels it. */
+/** Returns a function that cancels it. A world's time does not depend on the load. */
 export function atDeadline(ms: number, act: () => void): () => void {
+  if (virtualWorld() !== undefined) return clearTimeout.bind(undefined, setTimeout(act, ms));
   const hasPassed = deadline(ms);
   const timer = setInterval(
     () => {

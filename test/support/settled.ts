@@ -4,6 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { deadline } from "./deadline.ts";
 import { within } from "./eventually.ts";
 import { workReports } from "./probe.cjs";
+import { virtualWorld } from "./world/current.ts";
 
 const TIMEOUT_MS = 60_000;
 const PAUSE_MS = { min: 20, max: 250 };
@@ -22,11 +23,11 @@ export async function settled(...given) {
   const timeoutMs = given.find((part) => "timeoutMs" in part)?.timeoutMs ?? TIMEOUT_MS;
   const parts = given.filter((part) => !("timeoutMs" in part)).flatMap((part) => part.parts ?? part);
   assert.ok(parts.length > 0, "settled() has nothing to wait for");
-  const hasPassed = deadline(timeoutMs);
+  const wait = virtualWorld() === undefined ? pausing(timeoutMs) : stepping(virtualWorld(), timeoutMs);
 
   /** Returns the shared values at which the parts have come to rest. */
   async function quiet(isRefresh) {
-    let [quietLooks, pauseMs, lastBusy] = [0, PAUSE_MS.min, ["the log or the desk keeps changing"]];
+    let [quietLooks, lastBusy] = [0, ["the log or the desk keeps changing"]];
     for (let isFirst = true; ; isFirst = false) {
       const reports = await lookAt(parts, isRefresh && isFirst, timeoutMs);
       const busy = [...unfinishedIn(reports), ...disagreementsIn(reports)];
@@ -34,15 +35,36 @@ export async function settled(...given) {
       if (quietLooks === QUIET_LOOKS) return JSON.stringify(reports.flatMap(({ shared }) => shared ?? []));
 
       if (busy.length > 0) lastBusy = busy;
-      if (hasPassed()) assert.fail([`not settled within ${timeoutMs} ms:`, ...lastBusy].join("\n  "));
-      pauseMs = busy.length === 0 ? PAUSE_MS.min : Math.min(PAUSE_MS.max, 1.5 * pauseMs);
-      await delay(pauseMs);
+      if (!(await wait(busy.length > 0)))
+        assert.fail([`not settled within ${timeoutMs} ms:`, ...lastBusy].join("\n  "));
     }
   }
 
   // The polls must have looked after the last change.
   let [before, after] = [undefined, await quiet(true)];
   while (before !== after) [before, after] = [after, await quiet(true)];
+}
+
+/** Both return a function that waits for the next look, and returns false if the time is up. */
+function pausing(timeoutMs) {
+  const hasPassed = deadline(timeoutMs);
+  let pauseMs = PAUSE_MS.min;
+  return async (isBusy) => {
+    pauseMs = isBusy ? Math.min(PAUSE_MS.max, 1.5 * pauseMs) : PAUSE_MS.min;
+    return !hasPassed() && (await delay(pauseMs, true));
+  };
+}
+
+function stepping(world, timeoutMs) {
+  const lastMs = world.clock.elapsedMs + timeoutMs;
+  let isRested = false;
+  return async (isBusy) => {
+    // A look can begin work, which may need no timer.
+    if (isBusy && isRested) return await world.step(lastMs);
+    isRested = isBusy;
+    await world.rest();
+    return world.clock.elapsedMs <= lastMs;
+  };
 }
 
 async function lookAt(parts, isRefresh, timeoutMs) {

@@ -5,6 +5,7 @@ import path from "node:path";
 import { type BundleCounters, BundleFiles, fetchBundle, serveBundles } from "../../src/node/bundles/index.ts";
 import { type ContestId, type Hash, hashOf } from "../../protocol/model/index.ts";
 import { createLibp2pNetwork, type Libp2pNetwork } from "../../src/node/network/index.ts";
+import { delay } from "../../system/clock/index.ts";
 import { Recorder } from "../compliance/network.ts";
 import { eventually } from "./eventually.ts";
 import { secretKeyFor } from "./keys.ts";
@@ -54,8 +55,6 @@ export async function* randomStream(bytes: number): AsyncGenerator<Uint8Array> {
 export async function fetchAll(peer: SwarmPeer, bundle: Hash, signal: AbortSignal): Promise<void> {
   const { network, files } = peer;
   const sources = (): readonly Libp2pNetwork["id"][] => sourcesOf(peer);
-  while (!(await fetchBundle(bundle, { host: network.host, files, sources, swarm: network, signal }))) {
-    signal.throwIfAborted();
-    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
-  }
+  const options = { host: network.host, files, sources, swarm: network, signal };
+  while (!(await fetchBundle(bundle, options))) await delay(RETRY_MS, undefined, { signal });
 }

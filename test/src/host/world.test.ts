@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { stat, writeFile } from "node:fs/promises";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { withRegistryLocked } from "../../../src/classroom/store/index.ts";
 import { delay } from "../../../system/clock/index.ts";
@@ -71,10 +72,31 @@ test("world: a step runs timers until its condition holds, and fails when none i
   assert.equal(Date.now(), rungAt);
 });
 
+test("world: a wait looks once after each event, and not after a machine's idle timers", async (t) => {
+  const world = await openWorld(t);
+  const [file, looks] = [world.at("file"), []];
+  world.on("laptop", () => {
+    setInterval(() => {}, 100);
+    setTimeout(() => void writeFile(file, "text"), 30_050);
+  });
+  await world.until("it is written", async () => {
+    looks.push(world.clock.elapsedMs);
+    AbortSignal.timeout(500);
+    return await stat(file);
+  });
+  assert.deepEqual(looks, [0, 30_050]);
+});
+
+test("world: a test cannot sleep", async (t) => {
+  await openWorld(t);
+  assert.throws(() => sleep(50), /does not sleep/);
+  await assert.rejects(new Promise((resolve) => setTimeout(resolve, 50)), /does not sleep/);
+});
+
 test("world: a process that ends during an edit of its people blocks no other", async (t) => {
   const world = await openWorld(t);
   void world.on("laptop", async () => await withRegistryLocked(world.at("laptop"), () => delay(1000, process.exit())));
-  await world.pass(1);
+  await world.rest();
   assert.equal(await withRegistryLocked(world.at("spare"), async () => "edited"), "edited");
 });
 

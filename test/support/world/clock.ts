@@ -4,18 +4,21 @@ import fs from "node:fs";
 import os from "node:os";
 import timers from "node:timers/promises";
 import { delay } from "../../../system/clock/index.ts";
-import { currentProcess, currentWorld } from "./current.ts";
+import { currentProcess, currentWorld, looking, noteEvent } from "./current.ts";
 
 export const REAL = { setTimeout, setInterval, clearTimeout, now: Date.now, delay: timers.setTimeout };
 
 const DELAY_MS_MAX = 2 ** 31 - 1;
 /** At the real pace, a request from outside may set an earlier timer during a pause. */
 const PAUSE_MS_MAX = 20;
+/** A timer up to this long only gives others a turn, or collects a batch. */
+const BRIEF_MS = 50;
 const FILE_TIME_DIVISOR = 1024;
 
 class Timer {
   owner = currentProcess();
   #context = new AsyncResource("Timer");
+  #isEvent = this.owner === undefined && looking.getStore() === undefined;
   #isReferenced = true;
   #isCleared = false;
   #clock;
@@ -26,12 +29,14 @@ class Timer {
   constructor(clock, work, ms, repeats) {
     [this.#clock, this.#work, this.#repeats] = [clock, work, repeats];
     this.#ms = ms >= 1 && ms <= DELAY_MS_MAX ? Math.trunc(ms) : 1;
+    this.isBrief = !repeats && this.#ms <= BRIEF_MS;
     this.refresh();
   }
 
   fire() {
     this.#clock.timers.delete(this);
     if (this.#repeats) this.refresh();
+    if (this.#isEvent) noteEvent();
     // An error must be as uncaught as a real timer's, and must not stop the world's loop.
     this.#context.runInAsyncScope(() => queueMicrotask(() => this.#isCleared || this.#work()));
   }
@@ -163,6 +168,10 @@ export class Clock {
   /** Then things also happen outside the world, at any moment. */
   get hasRealPace() {
     return this.#aheadMs !== Infinity;
+  }
+
+  hasBriefTimer() {
+    return this.timers.values().some(({ isBrief, owner }) => isBrief && (owner?.state ?? "running") === "running");
   }
 
   msToNextTimer() {

@@ -5,6 +5,7 @@ import type { ChildProcessWithoutNullStreams } from "node:child_process";
 /** What the helpers whose types are checked need of a world. */
 interface OpenWorld {
   readonly clock: { readonly hasRealPace: boolean };
+  events: number;
   until<T>(what: string, read: () => T | Promise<T>, limitMs?: number): Promise<T>;
   spawn(args: readonly string[], env: NodeJS.ProcessEnv): ChildProcessWithoutNullStreams;
 }
@@ -19,6 +20,17 @@ export const virtualWorld = (): OpenWorld | undefined => (open?.clock.hasRealPac
 export function setCurrentWorld(world: OpenWorld | undefined): void {
   open = world;
 }
+
+/**
+ * Something has happened that a test could see: a machine has received, printed or written something, or has ended, or
+ * one of the test's own pages and nodes has had a timer. Most timers of a machine find nothing to do.
+ */
+export function noteEvent(): void {
+  if (open !== undefined) open.events += 1;
+}
+
+/** Set while `until` reads. The timers that this leaves behind are no reason to read again. */
+export const looking = new AsyncLocalStorage();
 
 export const runningProcess = new AsyncLocalStorage();
 

@@ -27,13 +27,14 @@ import { temporaryDirectory } from "../directories.ts";
 import { settled } from "../settled.ts";
 import { Background } from "./background.ts";
 import { Clock, REAL } from "./clock.ts";
-import { currentWorld, setCurrentWorld } from "./current.ts";
+import { currentWorld, looking, setCurrentWorld } from "./current.ts";
 import { installFastCurve } from "./curve.ts";
 import { fetchOverHttp } from "./fetch.ts";
 import { installFiles } from "./files.ts";
 import { Patches } from "./patches.ts";
 import { installProcesses, WorldProcess } from "./processes.ts";
 import { installRandom, SEEDED_START_MS } from "./random.ts";
+import { forbidSleeping } from "./sleeping.ts";
 import { Sockets } from "./sockets.ts";
 import { installStorage } from "./storage.ts";
 
@@ -41,8 +42,9 @@ import { installStorage } from "./storage.ts";
 const HANG_MS = 20 * 60_000;
 /** In real time. Building the page can keep a world busy for a minute on a loaded machine. */
 const BUSY_MS_MAX = 180_000;
-/** How long `until` waits by default, and how far it may go past the moment at which its condition came true. */
-const UNTIL_MS = { limit: 120_000, overshoot: 400 };
+const UNTIL_MS = 120_000;
+/** An endless chain of brief timers, such as an animation, would never let the world rest. */
+const REST_MS_MAX = 100;
 /** A world has no sandbox processes, and its nodes do not mind the real machine's battery. */
 const ENVIRONMENT = { DIKAST_SANDBOX: "fake", DIKAST_LISTEN: "/ip4/127.0.0.1/tcp/0", DIKAST_LOW_BATTERY: "0" };
 
@@ -94,11 +96,14 @@ function abandon() {
 }
 
 class World {
+  /** Counts what `noteEvent` is told. */
+  events = 0;
   sockets = new Sockets((one, other) => this.#delayBetween(one?.machine, other?.machine));
   #background = new Background();
   #patches = new Patches();
   #processes = new Map();
   #idleActions = [];
+  #waiters = new Set();
   /** The machines that are cut off, each with the group that it can still reach. */
   #groups = new Map();
   #delays = new Map();
@@ -117,6 +122,7 @@ class World {
     for (const part of [this.clock, this.sockets, this.#background]) part.install(this.#patches);
     installProcesses(this.#patches, this.#processes);
     installStorage(this.#patches);
+    forbidSleeping(this.#patches);
     installFastCurve(this.#patches);
     this.#patches.set(globalThis, "fetch", fetchOverHttp);
     syncBuiltinESMExports();
@@ -138,7 +144,7 @@ class World {
    */
   async settled(...machines) {
     this.#expect(0);
-    await this.#idle();
+    await this.rest();
     const names = machines.map(nameOf);
     const isMeant = ({ machine }) => (names.length > 0 ? names.includes(machine) : !this.#groups.has(machine));
     await settled(
@@ -146,22 +152,38 @@ class World {
     );
   }
 
+  /** Returns when nothing is left to do now. Work that a brief timer has put off belongs to that. */
+  async rest() {
+    const lastMs = this.clock.elapsedMs + REST_MS_MAX;
+    await this.#idle();
+    while (this.clock.hasBriefTimer() && this.clock.elapsedMs < lastMs) await this.#fireDue();
+  }
+
+  /** The one way to wait: moves to the next timer, and runs until at rest. Returns false if none is due by `lastMs`. */
+  async step(lastMs) {
+    await this.#idle();
+    if (this.clock.elapsedMs + this.clock.msToNextTimer() > lastMs) return false;
+    await this.#fireDue();
+    await this.rest();
+    return true;
+  }
+
   /**
-   * Fires the timers in turn until `read` returns something truthy, and returns that. It fails when no timer is left
-   * within `limitMs`. `read` is called only while nothing else can happen, and an error counts as "not yet".
+   * Takes steps until `read` returns something truthy, and returns that. It fails when no timer is left within
+   * `limitMs`. `read` is called once after each step in which something has happened. An error counts as "not yet".
    */
-  async until(what, read, limitMs = UNTIL_MS.limit) {
+  async until(what, read, limitMs = UNTIL_MS) {
     this.#expect(limitMs);
-    const startedMs = this.clock.elapsedMs;
+    const lastMs = this.clock.elapsedMs + limitMs;
+    await this.rest();
     for (;;) {
-      await this.#idle();
-      const [{ value, reason }] = await Promise.allSettled([(async () => await read())()]);
+      const [{ value, reason }] = await Promise.allSettled([looking.run(true, async () => await read())]);
       if (value) return value;
-      const [waitedMs, nextMs] = [this.clock.elapsedMs - startedMs, this.clock.msToNextTimer()];
-      if (waitedMs + nextMs > limitMs)
+      await this.rest();
+      const { events } = this;
+      if (!(await this.step(lastMs)))
         throw new Error(`not within ${limitMs} ms: ${what}: ${reason?.message ?? "no error"}`, { cause: reason });
-      // Most timers are heartbeats, and a look after each of them would cost more than they do.
-      await delay(Math.max(nextMs, Math.min(UNTIL_MS.overshoot, waitedMs / 4)));
+      while (this.events === events && !this.clock.hasRealPace) if (!(await this.step(lastMs))) break;
     }
   }
 
@@ -246,6 +268,13 @@ class World {
     return new Promise((resolve) => this.whenIdle(resolve));
   }
 
+  /** Waits until the world's loop has fired the next timer, and the others of the same moment. */
+  async #fireDue() {
+    const dueMs = this.clock.elapsedMs + this.clock.msToNextTimer();
+    const isOver = () => this.clock.elapsedMs + this.clock.msToNextTimer() > dueMs;
+    await new Promise((resolve) => this.#waiters.add({ isOver, resolve }));
+  }
+
   #delayBetween(one, other) {
     if (one === undefined || other === undefined || one === other) return 0;
     if (this.#groups.get(one) !== this.#groups.get(other)) return Infinity;
@@ -271,6 +300,7 @@ class World {
     if (this.#idleActions.length > 0) return this.#idleActions.shift()();
     for (const child of this.#processes.values())
       if (child.returnedCode !== undefined && !this.#keepsAlive(child)) return child.exit(child.returnedCode);
+    for (const waiter of this.#waiters) if (waiter.isOver()) return this.#waiters.delete(waiter) && waiter.resolve();
     const pauseMs = this.clock.catchUp();
     if (pauseMs > 0) return REAL.delay(pauseMs);
     if (this.clock.fireNext() && this.clock.elapsedMs < this.#hangsAtMs) return;

@@ -4,7 +4,7 @@ import { PassThrough, Writable } from "node:stream";
 import Mutex from "p-mutex";
 import { runCommand } from "../../../bin/program.ts";
 import { workReports } from "../probe.cjs";
-import { currentProcess, runningProcess } from "./current.ts";
+import { currentProcess, noteEvent, runningProcess } from "./current.ts";
 
 /** No system has such ids, so they cannot mean a real process. */
 const FIRST_PID = 2 ** 30;
@@ -43,6 +43,7 @@ export class WorldProcess extends EventEmitter {
       new Writable({
         write: (chunk, _encoding, done) => {
           if (this.state !== "ended") pipe.write(chunk);
+          noteEvent();
           done();
         },
       });
@@ -94,6 +95,7 @@ export class WorldProcess extends EventEmitter {
       await Promise.all([...this.held.values()].map((release) => release()));
       [this.exitCode, this.signalCode] = [code, signal];
       for (const pipe of [this.stdout, this.stderr]) pipe.end();
+      noteEvent();
       this.emit("exit", code, signal);
       this.emit("close", code, signal);
     };

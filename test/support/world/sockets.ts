@@ -9,7 +9,7 @@ import { existsSync, rmSync, writeFileSync } from "node:fs";
 import http from "node:http";
 import net from "node:net";
 import { Duplex } from "node:stream";
-import { currentProcess } from "./current.ts";
+import { currentProcess, noteEvent } from "./current.ts";
 
 const LOOPBACK = "127.0.0.1";
 const FIRST_FREE_PORT = 40_000;
@@ -65,6 +65,7 @@ class MemorySocket extends Duplex {
       const waitMs = this.#arriving[0].sentMs + this.#sockets.delayTo(this) - performance.now();
       if (waitMs === Infinity) return;
       if (waitMs > 0) return void setTimeout(() => this.deliver(), waitMs).unref();
+      noteEvent();
       this.#arriving.shift().act();
     }
   }

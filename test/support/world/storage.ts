@@ -10,12 +10,13 @@ import { setImmediate } from "node:timers/promises";
 import { inspectStore } from "../../../src/node/store/index.ts";
 import { checksumOf } from "../../../src/node/store/leveldb/checksum.ts";
 import { MemoryStore } from "../memory-store.ts";
-import { currentProcess } from "./current.ts";
+import { currentProcess, noteEvent } from "./current.ts";
 
 const BLOCK_BYTES = 32 * 1024;
 const HEADER_BYTES = 7;
 const [FULL, FIRST, MIDDLE, LAST] = [1, 2, 3, 4];
 const LAST_KEY = "\uffff";
+const FILE_CHANGES = ["writeFile", "appendFile", "rename", "rm", "unlink"];
 
 const load = createRequire(import.meta.url);
 const { ClassicLevel } = load("classic-level");
@@ -105,6 +106,11 @@ class MemoryIterator extends AbstractIterator {
 
 const logOf = async ({ location }) => new Log(location, (await inspectStore(location)).sequence);
 
+function noting(change, ...args) {
+  noteEvent();
+  return change(...args);
+}
+
 export function installStorage(patches) {
   const level = ClassicLevel.prototype;
   const { _open: open, _close: close, _iterator: iterator, compactRange } = level;
@@ -142,6 +148,7 @@ export function installStorage(patches) {
     const writes = operations.map(({ key, value }) => ({ key, value: value && new Uint8Array(value) }));
     if (state.compacting !== undefined) await state.compacting;
     state.log.append(writes);
+    noteEvent();
     await state.memory.write(writes);
     await setImmediate();
   });
@@ -155,6 +162,11 @@ export function installStorage(patches) {
     };
     await (state.compacting = Promise.resolve(state.compacting).then(compact));
   });
+
+  for (const name of FILE_CHANGES) {
+    patches.wrap(fs.promises, name, noting);
+    patches.wrap(fs, `${name}Sync`, noting);
+  }
 
   // Killing a process loses nothing that it has written.
   patches.set(Object.getPrototypeOf(sample), "sync", async () => {});

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { test } from "node:test";
-import { setTimeout as delay } from "node:timers/promises";
+import { delay } from "../../../../system/clock/index.ts";
 import {
   type ContestId,
   hashOf,
@@ -116,21 +116,21 @@ test("network: the largest messages over a slow link: all arrive", async (t) => 
 });
 
 test("network: gossip that a busy node ignored: it is delivered when it is published again", async (t) => {
-  await openWorld(t);
+  const world = await openWorld(t);
   await using pair = await pairOf("busy");
   const { a, heard } = pair;
   const message = note("said twice");
   heard.validity = "ignore";
   await eventually("the first one is heard", async () => {
     a.publish(message);
-    await delay(50);
+    await world.rest();
     return heard.gossip.length > 0;
   });
   const before = heard.gossip.length;
   heard.validity = "accept";
   await eventually("it is heard again", async () => {
     a.publish(message);
-    await delay(50);
+    await world.rest();
     return heard.gossip.length > before;
   });
 });

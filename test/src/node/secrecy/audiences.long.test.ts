@@ -7,7 +7,6 @@ import { syncBuiltinESMExports } from "node:module";
 import os from "node:os";
 import path from "node:path";
 import { test } from "node:test";
-import { setTimeout as delay } from "node:timers/promises";
 import { publishSolutions } from "../../../../bin/support/published-solutions.ts";
 import { openArchivedContest } from "../../../../src/api/archive/index.ts";
 import { GUEST_OPERATIONS } from "../../../../src/api/operations/guests.ts";
@@ -21,6 +20,7 @@ import { sized } from "../../../support/forms.ts";
 import { RIGHT, startContest } from "./contest.ts";
 import { FOLDER, HOST_NAME, markersFor, markersIn, PACKAGES, REASON, ROSTER, STUDENT_NUMBER } from "./marked.ts";
 import { filesBelow, snoop } from "./snoop.ts";
+import { currentWorld } from "../../../support/world/current.ts";
 import { openWorld } from "../../../support/world/index.ts";
 
 const FILES = Object.entries(PACKAGES).flatMap(([problem, files]) =>
@@ -74,8 +74,8 @@ async function everyReply(call, { root }, submission) {
 async function backlogOf({ body }) {
   const reader = body.getReader();
   const chunks = [];
-  for (let next = await reader.read(); next?.done === false; next = await Promise.race([reader.read(), delay(500)]))
-    chunks.push(next.value);
+  const more = async () => await Promise.race([reader.read(), currentWorld().rest()]);
+  for (let next = await reader.read(); next?.done === false; next = await more()) chunks.push(next.value);
   await reader.cancel();
   return Buffer.concat(chunks).toString();
 }
