@@ -86,7 +86,7 @@ describe("revised results", () => {
       await spare.call(contest, "order", { wish: { type: "notice", problem: null, text: "Time is up." } });
       await spare.end(contest);
       const { stderr } = await w.finalize(spare, "--force");
-      assert.match(stderr, /took the contest over.*not heard since before the end: Ada\n.*can finalize again/s);
+      assert.match(stderr, /not heard since before the end: Ada\n.*can finalize again/s);
       assert.deepEqual(await w.solvers(spare), ["Ada"]);
 
       await late.start(["join"]);
@@ -102,11 +102,10 @@ describe("revised results", () => {
       const page = await resultsPage(w.browser, spare, contest);
       await page.getByText("Late: points 0 → 1").waitFor();
       await checkView(page, "review-late");
-      await page.getByRole("button", { name: "Finalize again" }).click();
-      await page
-        .getByRole("dialog")
-        .getByRole("button", { name: /^Finalize/ })
-        .click();
+      for (const name of ["Keep these times", "Include it"]) {
+        await page.getByRole("button", { name }).click();
+        await page.getByRole("dialog").getByRole("button", { name }).click();
+      }
       for (const machine of [spare, late])
         await until("the solve counts", async () => (await w.solvers(machine)).length === 2, LONG_MS);
       assert.match((await late.ok("board")).stdout, /revised .*: 1 submission added\n[^]*these results are final/);
