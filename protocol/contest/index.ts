@@ -63,7 +63,7 @@ export { type OverrideView, withOverride } from "./overrides.ts";
 export { type Packed, packed, packedOne, type PackedSubmission, unpacked } from "./packed.ts";
 export { rulesShownTo, withOvertimeMark } from "./private-decisions.ts";
 export { type Replay, replayedAt, replayFrom, replayFrozenFrom } from "./replay.ts";
-export { compareRows, orderOf, type UnrankedRow } from "./rows.ts";
+export { compareRows, type Order, orderOf, type UnrankedRow } from "./rows.ts";
 export type { Adjustment, JudgedSubmission, ScoredProblem, ScoringRules, Team } from "./rules.ts";
 export {
   boardOf,
