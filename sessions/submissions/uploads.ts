@@ -118,8 +118,11 @@ export function completeUpload(m: Machine, live: Live, fact: SubmissionFact | un
 /** A team could otherwise announce its solution, try another program meanwhile, and deliver it only if that fails. */
 function hasSeenLaterVerdict({ ledger }: Live, { id, team, problem }: SubmissionFact, at: number): boolean {
   const receivedIn = ledger.submissions.get(id)?.block ?? Infinity;
-  const wasJudgedFirst = (other: Hash): boolean =>
-    (ledger.submissions.get(other)?.verdict?.block ?? Infinity) < receivedIn;
+  // An accepted correction that overtook it leaves nothing to gain, and must keep its own header's time.
+  const hasFailedFirst = (other: Hash): boolean => {
+    const verdict = ledger.submissions.get(other)?.verdict;
+    return verdict != null && verdict.block < receivedIn && verdict.statement.verdict !== "AC";
+  };
   const later = ledger.facts.result.byTeam.get(team)?.filter((each) => each.at > at) ?? [];
-  return later.some(({ fact }) => fact.problem === problem && wasJudgedFirst(fact.id));
+  return later.some(({ fact }) => fact.problem === problem && hasFailedFirst(fact.id));
 }
