@@ -33,6 +33,7 @@ function watchingSage({ reports = false } = {}) {
         notePollAnswer(m, m.clock.localMs, peer);
         if (reports) m.stamping.contact.poll.reported.set(peer, live.chain.committed.head.index);
       }
+      m.stamping.contact.poll.isLed = reports;
       onContactTimer(m, live);
     }
   }
