@@ -25,7 +25,13 @@ async function project(files) {
     "package.json": '{ "type": "module" }',
     ...files,
   });
-  for (const name of ["scripts/test.ts", "scripts/test-costs.ts", "scripts/testing", "test/support/deadline.ts"])
+  for (const name of [
+    "scripts/test.ts",
+    "scripts/test-costs.ts",
+    "scripts/testing",
+    "test/support/deadline.ts",
+    "test/support/world/current.ts",
+  ])
     cpSync(path.join(import.meta.dirname, "../..", name), path.join(cwd, name), { recursive: true });
   // With this variable, the inner tests would report to an outer `node --test`.
   const { NODE_TEST_CONTEXT: _, INIT_CWD: _folder, DIKAST_TEST_FULL: _form, ...env } = process.env;
